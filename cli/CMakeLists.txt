@@ -8,6 +8,10 @@ endif()
 target_link_libraries(ackboard_cli PUBLIC ackboard_report_import CLI11::CLI11)
 target_compile_definitions(ackboard_cli PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
 ackboard_embed(ackboard_cli starter_files starter.json)
+# The exercises are here and not in `levels`, so that a browser does not download them.
+set(lessons "${PROJECT_SOURCE_DIR}/examples/lessons")
+ackboard_embed(ackboard_cli python_exercise_files ${lessons}/exercise-*.py ${lessons}/solution-*.py ${lessons}/shop.py)
+ackboard_embed(ackboard_cli node_exercise_files ${lessons}/exercise-*.mjs ${lessons}/solution-*.mjs ${lessons}/shop.mjs)
 
 add_executable(ackboard main.cpp)
 ackboard_target(ackboard)

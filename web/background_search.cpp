@@ -106,8 +106,9 @@ void read_into(FinishedSearch& judged, const Json& json) {
 
 // All that a player's search states.
 Json request_of(const Variant& variant, const SearchOptions& options, SearchFor purpose) {
-  Json kinds = Json::array();
+  Json kinds = Json::array(), together = Json::array();
   for (const FaultKind* kind : options.kinds) kinds.push_back(kind->name);
+  for (const FaultKind* kind : options.kinds_together) together.push_back(kind->name);
   return {{"scenario", document_text(variant_file(variant, "search", "", options.seed))},
           {"doubts", variant.doubts},  // these come from comparing the variant with the rest of its file
           {"file_has_recovery", variant.file_has_recovery},
@@ -117,7 +118,8 @@ Json request_of(const Variant& variant, const SearchOptions& options, SearchFor 
           {"assume", bytes_of(options.assume)},
           {"excuses_pauses", options.excuses_pauses},
           {"timings", bytes_of(options.timings)},
-          {"kinds", std::move(kinds)}};
+          {"kinds", std::move(kinds)},
+          {"kinds_together", std::move(together)}};
 }
 
 }  // namespace
@@ -169,6 +171,8 @@ extern "C" EMSCRIPTEN_KEEPALIVE const char* ackboard_search(const char* text) {
   options.excuses_pauses = request["excuses_pauses"].get<bool>();
   read_bytes(options.timings, request["timings"]);
   for (const Json& name : request["kinds"]) options.kinds.push_back(find_fault_kind(name.get<std::string>()));
+  for (const Json& name : request["kinds_together"])
+    options.kinds_together.push_back(find_fault_kind(name.get<std::string>()));
   double judged = 0, all = 0;
   int stage = 0;
   options.stage = [&](const char* /*name*/, std::uint64_t size) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/commands/command.hpp"
+#include "cli/exercise.hpp"
 #include "cli/input.hpp"
 #include "cli/level_input.hpp"
 #include "cli/progress.hpp"
@@ -314,6 +315,31 @@ CommandAction declare_levels_code(CLI::App& app) {
   return [arguments](Console& console) { return translate(*arguments, console); };
 }
 
+// ---- exercise ----
+
+CommandAction declare_levels_exercise(CLI::App& app) {
+  const auto arguments = std::make_shared<ExerciseArguments>();
+  app.add_option("LEVEL", arguments->level, "The level's name or number")
+      ->required()
+      ->check(not_empty("it names no level"))
+      ->type_name("");
+  app.add_option("--language", arguments->language, "The consumer's language (default: python)")
+      ->check(CLI::IsMember({"python", "node"}).description(""))
+      ->type_name("python|node");
+  app.add_option("--out", arguments->folder, "The folder to write to (default: LEVEL-LANGUAGE)")
+      ->check(not_empty("it names no folder"))
+      ->type_name("FOLDER");
+  app.add_flag("--solution", arguments->solution, "Write the fixed consumer instead");
+  app.footer(
+      "The consumer has the bug that the level is about, and `ackboard try` passes once you have\n"
+      "fixed it. It needs no server. An existing file is never overwritten.\n\nLevels with an exercise:\n" +
+      exercise_list() +
+      "\n\nExamples:\n"
+      "  ackboard levels exercise 2\n"
+      "  ackboard levels exercise which-number --language node");
+  return [arguments](Console& console) { return write_exercise(*arguments, console); };
+}
+
 using DeclaredActions = std::vector<std::pair<CLI::App*, CommandAction>>;
 
 CommandAction declare_levels(CLI::App& app) {
@@ -327,6 +353,7 @@ CommandAction declare_levels(CLI::App& app) {
   add("check", "Grade a board (--board), or validate levels", declare_levels_check);
   add("census", "Count a level's solutions by cost and number of steps", declare_levels_census);
   add("code", "Convert a board to a short shareable code, or back", declare_levels_code);
+  add("exercise", "Write a broken consumer in Python or Node for you to fix", declare_levels_exercise);
   app.require_subcommand(1);
   app.footer(
       "A level is an exercise: a board (a system design) that fails its goals, and a list of what you\n"

@@ -3,10 +3,10 @@
 
 #include <vector>
 
+#include "explain/counts/books.hpp"
 #include "explain/playback/flights.hpp"
 #include "explain/playback/playback.hpp"
 #include "explain/story/story.hpp"
-#include "gui/logic/books.hpp"
 #include "gui/logic/marks.hpp"
 #include "verdict/run_verdict.hpp"
 

@@ -75,7 +75,6 @@ std::string Knob::name() const {
 }
 
 std::string Knob::value() const {
-  // A list of steps does not fit here. The worker shows the chosen one.
   if (rule->spec->type == ParamType::steps) return say("{1} of {2}", {now + 1, values.size()});
   if (const auto* truth = std::get_if<bool>(&values[now])) return *truth ? say("yes") : say("no");
   return term_words(setting_text(*rule->spec, values[now]));

@@ -4,6 +4,7 @@
 
 #include "gui/logic/texts.hpp"
 #include "io/text/unit_text.hpp"
+#include "levels/level/coverage_words.hpp"
 
 namespace ackboard {
 
@@ -22,6 +23,9 @@ std::string failure_summary(const SearchResult& result) {
   const auto needs_no_fault = [](const Break& broken) { return broken.fault_count() == 0; };
   if (std::any_of(result.breaks.begin(), result.breaks.end(), needs_no_fault))
     return say("A goal is violated even without a fault.");
+  const auto needs_pair = [](const Break& broken) { return broken.fault_count() > 1; };
+  if (std::all_of(result.breaks.begin(), result.breaks.end(), needs_pair))
+    return say("No single fault violates a goal, but a pair of faults does. The first for each goal:");
   if (fails_only_by_timing(result)) {
     return say(
         "A single fault violates a goal in {1} of {2} races and other timings. The first for each goal:",
@@ -29,6 +33,13 @@ std::string failure_summary(const SearchResult& result) {
   }
   return say("{1} of {2} single faults violate a goal. The first for each goal:",
              {count(result.depths[1].broken), count(single_faults_tried(result))});
+}
+
+std::string covered_words(const SearchOptions& options) {
+  const std::string kinds = fault_kinds_words(options.kinds);
+  if (options.most_faults > 1)
+    return say("Covered: any one {1}, and the pairs that `ackboard search` tries.", {kinds});
+  return say("Covered: any one {1}.", {kinds}) + " " + untried_words(options.kinds);
 }
 
 std::string star_summary(const SearchResult& result) {

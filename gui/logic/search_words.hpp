@@ -1,4 +1,4 @@
-// The result of a search of single faults, in one sentence.
+// The result of a search, in one sentence.
 #pragma once
 
 #include <string>
@@ -12,6 +12,9 @@ bool fails_only_by_timing(const SearchResult& result);
 
 // For the workbench: "70 of 141 single faults violate a goal." Precondition: the search has a counterexample.
 std::string failure_summary(const SearchResult& result);
+
+// Which faults a search with these options tries, and which it does not.
+std::string covered_words(const SearchOptions& options);
 
 // For a level's second star: "120 faults and 80 other timings tried, no harm".
 std::string star_summary(const SearchResult& result);

@@ -92,7 +92,8 @@ void Stage::end() {
   now_ = film_->lasts();
   last_scene_ = scene();
   last_is_over_ = true;
-  outcome_ = tell_outcome(*run_);
+  summary_ = summary_of(run_->playback.recording());
+  outcome_ = tell_outcome(*run_, summary_);
   why_ = tell_why(*run_);
   set_act(Act::verdict);
 }

@@ -75,6 +75,7 @@ class Stage {
   [[nodiscard]] const Saying& saying(const Saying& usual) const;
 
   // What the run came to, and why; told once it has ended.
+  [[nodiscard]] const RunSummary& summary() const { return summary_; }
   [[nodiscard]] const Saying& outcome() const { return outcome_; }
   [[nodiscard]] const std::vector<Telling>& why() const { return why_; }
 
@@ -108,6 +109,7 @@ class Stage {
   std::optional<Scene> scene_, last_scene_;
   std::size_t shown_ = 0;  // entries in scene_
   bool last_is_over_ = false;
+  RunSummary summary_;
   Saying outcome_;
   std::vector<Telling> why_;
 };

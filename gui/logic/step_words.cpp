@@ -159,6 +159,10 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
            : name == kNewer   ? say("the event is not outdated")
                               : say("redelivered");
   };
+  if (step.find("if") != nullptr && step.find("unless") != nullptr) {
+    line.does = say("if {2}, unless {3}: {1}", {line.does, condition("if"), condition("unless")});
+    return line;
+  }
   if (step.find("if") != nullptr) line.does = say("if {2}: {1}", {line.does, condition("if")});
   if (step.find("unless") != nullptr) line.does = say("unless {2}: {1}", {line.does, condition("unless")});
   return line;

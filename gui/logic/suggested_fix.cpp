@@ -11,17 +11,31 @@
 #include "verdict/repair/scenario_fix.hpp"
 
 namespace ackboard {
+namespace {
+
+// A change that leaves a goal violated may only prepare the one that matters, so both are offered together.
+std::optional<Repair> whole_change(const Variant& variant, std::uint64_t seed, const SearchPolicy& policy,
+                                   const Context& context) {
+  std::optional<Repair> first = best_change(variant, seed, policy, context);
+  if (!first || first->screening.violated.empty()) return first;
+  std::optional<Repair> second = best_change(first->design.variant, seed, policy, context);
+  if (!second || second->screening.violated.size() >= first->screening.violated.size()) return first;
+  second->changes.insert(second->changes.begin(), first->changes.begin(), first->changes.end());
+  return second;
+}
+
+}  // namespace
 
 std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_faults,
-                                        std::chrono::milliseconds budget) {
+                                        std::uint32_t most_faults, std::chrono::milliseconds budget) {
   const std::optional<Variant> variant = session.variant_now();
   if (!variant) return std::nullopt;
   const Context context{.spent = [budget, start = std::chrono::steady_clock::now()](std::int64_t percent) {
     return std::chrono::steady_clock::now() - start >= budget * percent / 100;
   }};
   const std::optional<Repair> found =
-      best_change(for_own_faults ? *variant : variant_to_search(*variant, false), session.seed(),
-                  {.most_faults = 1}, context);
+      whole_change(for_own_faults ? *variant : variant_to_search(*variant, false), session.seed(),
+                   {.most_faults = most_faults}, context);
   if (!found) return std::nullopt;
   SuggestedFix fix{session.scenario(), {}, {}, {}};
   for (const char* section : {"board", "links"})

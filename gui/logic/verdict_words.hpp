@@ -14,8 +14,8 @@
 
 namespace ackboard {
 
-// The headline at the end of a run. Its numbers are the engine's.
-Saying tell_outcome(const BoardRun& run);
+// The headline at the end of a run.
+Saying tell_outcome(const BoardRun& run, const RunSummary& summary);
 
 // What a measure is called on the stage: "redeliveries".
 std::string measure_words(const MeasureKind& measure, const Board& board);
@@ -26,10 +26,6 @@ std::string goal_words(const GoalResult& goal, const Board& board);
 // How many steps of the level's board belong to handlers that the player cannot change. Counts leave them
 // out.
 std::size_t fixed_steps(const Level& level);
-
-// Whether the run missed a goal about duplicated, lost or stale effects, and not only one such as time or
-// cost.
-bool is_incorrect(const BoardRun& run);
 
 // What the third star of a level asks for: "completion time under 9 s · at most 3 steps".
 std::string par_words(const Level& level);
@@ -44,12 +40,11 @@ struct Telling {
 std::vector<Telling> tell_why(const BoardRun& run);
 
 // Connects an explanation's "lease" with the stage's "visibility timeout"; empty unless a lease expired.
-std::string tell_lease(const BoardRun& run);
+std::string tell_lease(const Board& board, const RunSummary& summary);
 
 // What a rollback cannot undo; empty unless the handler has both a transaction and a call.
 std::string tell_reach(const Board& board);
-// The rule about totals, refunds, scans, order or timeouts that a failed run illustrates; empty if there is
-// none.
-std::string tell_recovery_rule(const BoardRun& run);
+// The rule that the hazard illustrates; empty for Hazard::none.
+std::string tell_hazard(Hazard hazard);
 
 }  // namespace ackboard

@@ -1,7 +1,6 @@
 #include "gui/logic/voice.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <span>
 #include <utility>
@@ -14,15 +13,6 @@
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
-
-std::string customer_name(JobId job) {
-  // Other languages may know other names: "Dan" is "and" in Indonesian.
-  static constexpr std::array kNames{later("Ana"), later("Ben"),  later("Cleo"), later("Dan"),
-                                     later("Eva"), later("Finn"), later("Gus"),  later("Hana"),
-                                     later("Ivo"), later("Jo"),   later("Kim"),  later("Leo")};
-  if (index(job) < kNames.size()) return say(kNames[index(job)]);
-  return say("Customer {1}", {job_number(job)});
-}
 
 std::string dollars(std::int64_t amount) {
   return (amount < 0 ? "−$" : "$") + std::to_string(amount < 0 ? -amount : amount);
@@ -124,6 +114,13 @@ class Teller {
     const Filling number(entry.job == kNoJob ? 0U : job_number(entry.job));
     const std::string who = entry.job == kNoJob ? std::string() : customer_name(entry.job);
     if (finds_key(entry.what)) return tell_known(entry, scene, who, number);
+    if (queue_.is_sender && entry.what == What::dead_lettered)
+      return Said{Weight::crash,
+                  {say("The sender gives up on payment {1}.", {number}), say("It only logs the failure.")}};
+    if (queue_.is_sender && entry.what == What::redriven)
+      return Said{Weight::again,
+                  {say("Payment {1} is redriven.", {number}),
+                   say("Your scheduled job finds it in the log, and requests it again.")}};
     for (const EventLine& line : kEventLines) {
       if (line.event == name_of(entry.what))
         return Said{
@@ -214,10 +211,7 @@ class Teller {
     const Customer& customer = scene.customers[index(entry.job)];
     const AttemptKey key{entry.message, entry.delivery};
     const std::string found = say("ID {1} is recorded already.", {number});
-    const bool is_own = std::any_of(scene.notes.begin(), scene.notes.end(), [&](const Note& note) {
-      return note.job == entry.job && note.by == key && note.ink != Writing::erased;
-    });
-    if (is_own)
+    if (scene.has_key_of(key))
       return Said{Weight::again, {found, say("This worker has just recorded it, and now skips to ack.")}};
     const bool took = std::any_of(customer.taken.begin(), customer.taken.end(), [&](const Taken& each) {
       return each.by == key && each.effect == money_of(board_) && each.ink == Writing::ink;

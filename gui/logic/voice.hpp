@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "gui/logic/customer_names.hpp"
 #include "gui/logic/film.hpp"
 
 namespace ackboard {
@@ -13,8 +14,6 @@ struct Saying {
   std::string sentence;
 };
 
-// "Dan", or "Customer 14".
-std::string customer_name(JobId job);
 // "$80", "−$20".
 std::string dollars(std::int64_t amount);
 

@@ -19,7 +19,7 @@ DrawerContent content_of(Drawer drawer) {
     case Drawer::faults:
       return {later("Faults"), draw_faults};
     case Drawer::search:
-      return {later("Try every fault"), draw_search};
+      return {later("Fault search"), draw_search};
     case Drawer::none:
       break;
   }

@@ -67,7 +67,7 @@ void draw_run_verdict(Player& player) {
   } else if (verdict == Verdict::meets) {
     wrapped(ui.theme.good, ui.fonts.body,
             was_searched ? later("✓ This run meets its goals.")
-                         : later("✓ This run meets its goals. Now try every fault."));
+                         : later("✓ This run meets its goals. Now try single faults."));
   } else if (verdict == Verdict::meets_unexpectedly) {
     wrapped(ui.theme.warning, ui.fonts.body, "This variant is expected to fail, but does not. See Variants.");
   } else if (conclusion_of(run) == Conclusion::fail) {
@@ -94,7 +94,7 @@ void draw_editor_status(Player& player) {
   if (flowing_button(ui, say("Undo"), "undo", true, ButtonLook::plain, "Ctrl+Z")) player.undo();
   if (flowing_button(ui, say("Redo"), "redo", false, ButtonLook::plain, "Ctrl+Y")) player.redo();
   const ButtonLook look = runs ? ButtonLook::accent : ButtonLook::plain;
-  if (flowing_button(ui, say("Try every fault"), "Try every fault", false, look, "F"))
+  if (flowing_button(ui, say("Try single faults"), "Try single faults", false, look, "F"))
     player.try_every_fault();
   if (flowing_button(ui, say("Watch"), "watch", false, ButtonLook::plain, later("Play the run (E)")))
     toggle_editor(player);

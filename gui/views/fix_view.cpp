@@ -31,7 +31,9 @@ bool draw_fix_offer(Player& player, bool for_own_faults) {
   } else if (advice.frames_to_wait > 0) {
     wrapped(ui.theme.text, ui.fonts.body, "Looking for a fix…");
     if (--advice.frames_to_wait == 0)
-      advice.fix = suggest_fix(player.session, for_own_faults, player.editor.time_for_fix);
+      advice.fix =
+          suggest_fix(player.session, for_own_faults, player.found ? player.found->options.most_faults : 1,
+                      player.editor.time_for_fix);
   } else if (advice.fix) {
     if (draw_fix(player, *advice.fix)) return true;
   } else {

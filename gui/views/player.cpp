@@ -137,13 +137,13 @@ void Player::show(std::string_view view) {
   if (view == "search") try_every_fault();
 }
 
-void Player::try_every_fault() {
+void Player::try_every_fault(std::uint32_t most_faults) {
   const std::optional<Variant> variant = session.variant_now();
   if (!variant) return tell("This board cannot run yet.", true);
   drawer = Drawer::search;
   found.reset();
   editor.advice = {};
-  SearchPolicy policy{.most_faults = 1};
+  SearchPolicy policy{.most_faults = most_faults};
   if (const Level* level = levels.level()) {
     policy.kinds = level->lesson.fault_kinds;
     policy.keeps_faults = true;

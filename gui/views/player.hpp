@@ -108,9 +108,9 @@ class Player {
   void next_variant();
   void next_hint();
   void focus_next_area();
-  // Runs `ackboard search --faults 1` on the board in hand, in the background. In a level it keeps the faults
+  // Runs `ackboard search --faults N` on the board in hand, in the background. In a level it keeps the faults
   // and tries only the level's kinds, as the second star does.
-  void try_every_fault();
+  void try_every_fault(std::uint32_t most_faults = 1);
   // Whether `found` is about the board in hand.
   [[nodiscard]] bool is_search_current() const;
   // Makes a counterexample the faults of the scenario, paused at the event that violates the goal.

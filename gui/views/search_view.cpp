@@ -1,4 +1,4 @@
-// Every single fault, tried in the background: how far it is, what holds, and what breaks.
+// Single faults or pairs, tried in the background: how far it is, what holds, and what breaks.
 #include <algorithm>
 #include <string>
 
@@ -20,7 +20,7 @@ namespace {
 void draw_running(Player& player) {
   const std::uint64_t all = player.search.all();
   const std::uint64_t judged = std::min(player.search.judged(), all);  // a stage may have just begun
-  wrapped(player.ui.theme.text, player.ui.fonts.body, "Trying single faults, then races, then margins.");
+  wrapped(player.ui.theme.text, player.ui.fonts.body, "Trying faults, then races, then margins.");
   const std::string tried = say("Stage {1}: {2} of {3}",
                                 {std::max(player.search.stage(), 1U), number_text(judged), number_text(all)});
   ImGui::ProgressBar(all == 0 ? 0 : static_cast<float>(judged) / static_cast<float>(all),
@@ -45,12 +45,13 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
   if (broken.faults.empty())
     wrapped(player.ui.theme.text, player.ui.fonts.body, "It is violated without an injected fault.");
   if (broken.faults.size() > broken.fault_count())
-    wrapped(player.ui.theme.faint, player.ui.fonts.small, "One fault, in this timing:");
+    wrapped(player.ui.theme.faint, player.ui.fonts.small,
+            broken.fault_count() == 1 ? later("One fault, in this timing:")
+                                      : later("Two faults, in this timing:"));
   for (const Injection& injection : broken.faults) {
     wrapped(player.ui.theme.text, player.ui.fonts.body, fault_words(searched.board, injection));
   }
-  std::uint64_t others = 0;
-  for (std::size_t at = 1; at < broken.also_broken.size(); ++at) others += broken.also_broken[at];
+  const std::uint64_t others = broken.also_broken.size() > 1 ? broken.also_broken[1] : 0;
   if (others > 0)
     wrapped(player.ui.theme.faint, player.ui.fonts.small,
             broken.faults.empty()
@@ -121,16 +122,21 @@ void draw_pass(Player& player, const FinishedSearch& found) {
     ui.note("held before");
   } else if (draw_own_run(player)) {
     if (conclusion_of(player.session.board(0).judged) == Conclusion::fail && draw_fix_offer(player, true))
-      return player.try_every_fault();  // which discards `found`
+      return player.try_every_fault(found.options.most_faults);  // which discards `found`
     wrapped(ui.theme.text, ui.fonts.body, passed);
   } else {
     wrapped(ui.theme.good, ui.fonts.bold, say("✓ {1}", {passed}));
     ui.note("holds");
   }
+  wrapped(ui.theme.text, ui.fonts.body, covered_words(found.options));
   if (found.result.timings.safe > 0)
     wrapped(
         ui.theme.faint, ui.fonts.body,
         say("The search also tried {1} races and other timings.", {number_text(found.result.timings.safe)}));
+  if (found.options.most_faults == 1 && player.levels.level() == nullptr &&
+      button(ui, "Try pairs too", ButtonLook::accent,
+             later("The search of the playground and the command. It takes longer.")))
+    return player.try_every_fault(2);  // which discards `found`
   draw_margins(player, found.margins, is_old ? ui.theme.faint : ui.theme.text);
 }
 
@@ -167,7 +173,8 @@ void draw_found(Player& player, const FinishedSearch& found) {
     return wrapped(player.ui.theme.faint, player.ui.fonts.body,
                    say("No goal was violated by the {1} single faults that were tried.",
                        {number_text(single_faults_tried(found.result))}));
-  if (draw_fix_offer(player, false)) return player.try_every_fault();  // which discards `found`
+  if (draw_fix_offer(player, false))
+    return player.try_every_fault(found.options.most_faults);  // which discards `found`
   wrapped(player.ui.theme.text, player.ui.fonts.body, failure_summary(found.result));
   for (std::size_t at = 0; at < found.result.breaks.size(); ++at) draw_break(player, found, at);
 }
@@ -184,8 +191,10 @@ void draw_search(Player& player) {
         !player.session.board(0).playback.board().faults.empty())
       wrapped(player.ui.theme.faint, player.ui.fonts.small,
               "The search leaves out the scenario's own faults.");
-    if (button(player.ui, "Try again")) player.try_every_fault();
-  } else if (button(player.ui, "Try every fault", ButtonLook::accent)) {
+    if (!player.found) return ImGui::EndChild();  // a fix was applied
+    const std::uint32_t most_faults = player.found->options.most_faults;
+    if (button(player.ui, "Try again")) player.try_every_fault(most_faults);
+  } else if (button(player.ui, "Try single faults", ButtonLook::accent)) {
     player.try_every_fault();
   }
   scroll_by_dragging();

@@ -9,6 +9,7 @@
 #include "io/document/patch.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_parts.hpp"
+#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -54,9 +55,11 @@ class BuildPainter {
     const Box& box = d_.layout.palette;
     const std::vector<Knob> knobs = knobs_of(level_, session_);
     const std::size_t steps = can_build_ ? rule_->steps.size() : 0;
-    if (steps + knobs.size() == 0) return;
+    std::size_t tiles = 0;
+    for (const Knob& knob : knobs) tiles += tiles_of(*knob.rule);
+    if (steps + tiles == 0) return;
     const PaletteSize size =
-        palette_size(d_.ui, d_.layout.is_stacked, {box.width(), box.height()}, steps, knobs.size());
+        palette_size(d_.ui, d_.layout.is_stacked, {box.width(), box.height()}, steps, tiles);
     const bool has_pages = size.is_split && d_.layout.is_stacked, is_second = d_.stage.shows_second_page;
     Box room = box;
     if (has_pages) {
@@ -78,9 +81,17 @@ class BuildPainter {
     for (std::size_t at = 0; at < steps && !(has_pages && is_second); ++at)
       draw_offer(rule_->steps[at], cell(at, steps, size.tile));
     const bool is_at_right = size.is_split && !has_pages;
-    if (is_at_right) draw_title(d_, room = customers_, say("Settings"));
-    for (std::size_t at = 0; at < knobs.size() && (!has_pages || is_second); ++at)
-      draw_knob(knobs[at], cell(at, knobs.size(), size.knob));
+    if (is_at_right)
+      draw_title(d_, room = customers_,
+                 knobs.size() < tiles && knobs.size() == 1 ? say("Choose one {1}", {knobs[0].name()})
+                                                           : say("Settings"));
+    std::size_t placed = 0;
+    for (const Knob& knob : knobs) {
+      for (std::size_t at = 0; at < tiles_of(*knob.rule) && (!has_pages || is_second); ++at) {
+        const Box tile = cell(placed++, tiles, size.knob);
+        knob.rule->spec->type == ParamType::steps ? draw_choice(knob, at, tile) : draw_knob(knob, tile);
+      }
+    }
     if (is_at_right) customers_.from.y = room.from.y + d_.px(30);
   }
 
@@ -129,6 +140,22 @@ class BuildPainter {
     if (!touched.pressed || d_.player.dragged_step) return;
     const std::size_t place = d_.player.selected_step ? *d_.player.selected_step + 1 : steps_.size();
     change(with_step(handler_, place, node), "with " + line.name, std::min(place, steps_.size()));
+  }
+
+  void draw_choice(const Knob& knob, std::size_t at, Box tile) {
+    const Node steps = value_node(*knob.rule->spec, knob.values[at]);
+    StepLine line = steps.items.empty() ? StepLine{{}, say("no {1}", {knob.name()}), {}, {}}
+                                        : step_line(steps.items.front(), queue_);
+    line.term = steps.items.size() > 1 ? say("and {1} more", {steps.items.size() - 1}) : "";
+    const std::string name =
+        knob.rule->part + " " + std::string(knob.rule->spec->name) + " " + std::to_string(at + 1);
+    const Touched touched = d_.stage.act() == Act::build ? touch(d_, name, tile) : Touched{};
+    const bool is_on = at == knob.now;
+    signs_.panel(tile.from, tile.to, is_on || touched.hovered ? theme_.card_hovered : theme_.panel,
+                 is_on ? theme_.accent : theme_.border, 7, is_on ? 2 : 1);
+    draw_step_words(d_, line, {{tile.from.x + d_.px(8), tile.from.y}, {tile.to.x - d_.px(4), tile.to.y}},
+                    theme_.text, theme_.faint);
+    if (touched.pressed && !is_on) turned_ = std::pair(knob, at);
   }
 
   void draw_knob(const Knob& knob, Box box) {
@@ -330,8 +357,10 @@ float palette_height(const Player& player, float width) {
   const Act act = player.stage.act();
   if (level == nullptr || (act != Act::build && act != Act::guess)) return 0;
   std::size_t steps = 0, knobs = 0;
-  for (const ChangeRule& rule : level->lesson.may_change)
-    rule.steps.empty() ? ++knobs : steps += rule.steps.size();
+  for (const ChangeRule& rule : level->lesson.may_change) {
+    steps += rule.steps.size();
+    knobs += tiles_of(rule);
+  }
   if (act == Act::guess) steps = 0;
   if (steps + knobs == 0) return 0;
   return palette_size(player.ui, true, {width, 0}, steps, knobs).height;

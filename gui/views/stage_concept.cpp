@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "gui/views/stage_drawing.hpp"
+#include "levels/level/coverage_words.hpp"
 
 namespace ackboard {
 namespace {
@@ -33,7 +34,9 @@ float draw_concept_page(const StageDrawing& drawing, const Box& box, float top, 
     const float end = y + row * static_cast<float>(taught.snippet.size() + 1) + drawing.px(12);
     signs.panel({left, y}, {left + width, end}, theme.background, theme.border, 5);
     y += drawing.px(6);
-    signs.words({left + drawing.px(8), y}, 12 * zoom, theme.faint, taught.snippet_for);
+    signs.words({left + drawing.px(8), y}, 12 * zoom, theme.faint,
+                taught.example.empty() || is_stacked ? taught.snippet_for
+                                                     : taught.snippet_for + " · " + taught.example);
     for (const std::string& line : taught.snippet)
       signs.words({left + drawing.px(8), y += row}, size, theme.text, line);
     y = end + drawing.px(8);
@@ -42,6 +45,12 @@ float draw_concept_page(const StageDrawing& drawing, const Box& box, float top, 
   if (is_stacked && shows_rest) add(15, theme.text, say(lesson.idea), true);
   if (!is_stacked || shows_rest)
     add(14, theme.text, say("In real systems: {1}", {say(lesson.debrief.where)}));
+  if (lesson.at_work && lesson.at_work->has_exercise && !is_second)
+    add(14, theme.accent,
+        say("Fix it in Python or Node: {1}",
+            {"ackboard levels exercise " + drawing.player.levels.number_words()}));
+  if (lesson.debrief.limit && (!is_stacked || shows_rest))
+    add(14, theme.warning, limit_words(*lesson.debrief.limit));
   return y + drawing.px(4) - top;
 }
 

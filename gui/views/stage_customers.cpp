@@ -125,7 +125,7 @@ float draw_chips(const StageDrawing& drawing, const Seen& seen, ImVec2 right, bo
   return x;
 }
 
-std::string side_note(const Seen& seen) {
+std::string side_note(const Seen& seen, const Board& board) {
   const std::vector<Taken>& taken = seen.customer.taken;
   const bool is_back = std::any_of(taken.begin(), taken.end(), [&](const Taken& each) {
     return each.ink == Writing::erased && each.effect == seen.money;
@@ -133,7 +133,7 @@ std::string side_note(const Seen& seen) {
   if (is_back) return say("gets it back");
   if (seen.customer.standing.is_undone()) return say("refunded");
   if (seen.customer.standing.is_declined()) return say("declined");
-  if (seen.customer.set_aside) return say("dead letter");
+  if (seen.customer.set_aside) return has_sender(board) ? say("not delivered") : say("dead letter");
   if (seen.customer.overwrote) return say("stale write");
   if (seen.customer.kept_newer) return say("skipped");
   if (seen.customer.told_failed) return say("told “failed”");
@@ -156,7 +156,7 @@ void draw_row(const StageDrawing& drawing, const Seen& seen, Box row) {
   const std::string name = customer_name(seen.job);
   const float from = left + drawing.px(76);
   signs.beside({from, middle}, 16, theme.text, name, focus || wronged, std::max(1.0F, chips - from));
-  const std::string note = side_note(seen);
+  const std::string note = side_note(seen, drawing.stage.run().playback.board());
   const float end = from + signs.size_of(16, name, true).x + drawing.px(8);
   if (!note.empty() && end + signs.size_of(13, note, true).x < chips)
     signs.right({chips - drawing.px(4), middle}, 13, theme.pencil, note, true);
@@ -178,8 +178,10 @@ void draw_tile(const StageDrawing& drawing, const Seen& seen, Box tile) {
   const std::string both = number + " " + customer_name(seen.job);
   const bool is_bold = focus || seen.is_wronged();
   const ImVec2 label(tile.middle().x, tile.to.y - std::min(drawing.px(13), tile.height() * 0.24F));
-  if (seen.customer.set_aside)
-    return signs.centred(label, 12, theme.warning, number + " " + say("DLQ"), true);
+  if (seen.customer.set_aside) {
+    const std::string where = has_sender(drawing.stage.run().playback.board()) ? say("failed") : say("DLQ");
+    return signs.centred(label, 12, theme.warning, number + " " + where, true);
+  }
   const bool fits = signs.size_of(13, both, true).x < tile.width() - drawing.px(4);
   const bool has_name = index(seen.job) < kMostRows && fits;
   signs.centred(label, 13, theme.text, has_name ? both : number, is_bold);

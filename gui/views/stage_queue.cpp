@@ -72,8 +72,9 @@ void RunPainter::draw_messages(Box box) {
 void RunPainter::draw_dead_letters(Box box) {
   signs_.line(box.from, d_.layout.is_stacked ? ImVec2(box.from.x, box.to.y) : ImVec2(box.to.x, box.from.y),
               theme_.border);
-  signs_.beside({box.from.x + d_.px(8), box.from.y + d_.px(12)}, 12, theme_.faint, say("dead-letter queue"),
-                false, box.width() - d_.px(10));
+  signs_.beside({box.from.x + d_.px(8), box.from.y + d_.px(12)}, 12, theme_.faint,
+                queue_.is_sender ? say("failed deliveries") : say("dead-letter queue"), false,
+                box.width() - d_.px(10));
   const std::vector<JobId>& dead = scene_.set_aside;
   const auto fits = static_cast<std::size_t>((box.width() - d_.px(8)) / d_.px(26));
   for (std::size_t at = 0; at < std::min(dead.size(), fits); ++at) {

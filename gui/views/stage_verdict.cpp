@@ -15,6 +15,7 @@
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/census.hpp"
+#include "levels/level/coverage_words.hpp"
 #include "levels/level/judge.hpp"
 #include "levels/level/lesson.hpp"
 
@@ -156,10 +157,7 @@ class VerdictPainter {
 
   void draw_faults_star() {
     const std::vector<const FaultKind*>& kinds = levels_.level()->lesson.fault_kinds;
-    const bool has_crashes =
-        std::any_of(kinds.begin(), kinds.end(), [](const FaultKind* kind) { return kind->is_crash; });
-    heading(has_crashes ? say("Survives any single fault") : say("Survives any single lost message"),
-            Star::faults);
+    heading(say("Survives any one {1}", {fault_kinds_words(kinds)}), Star::faults);
     const std::optional<FinishedSearch>& found = levels_.found();
     std::uint64_t tried = tried_, all = std::max(all_, tried), broken = 0;
     if (found && found->result.depths.size() > 1) {
@@ -178,6 +176,7 @@ class VerdictPainter {
     if (found) words += broken_goals(*found);
     paragraph(left_, 14, theme_.faint, words);
     draw_squares(tried, all, broken);
+    if (!d_.layout.is_stacked) paragraph(left_, 13, theme_.faint, untried_words(kinds));
   }
 
   [[nodiscard]] std::string broken_goals(const FinishedSearch& found) const {
@@ -347,20 +346,22 @@ class VerdictPainter {
   void draw_why() {
     const std::vector<Telling>& why = d_.stage.why();
     const bool is_small = d_.layout.is_stacked, is_won = shows_stars(d_), has_idea = is_won && !is_small;
-    const std::string reach = is_incorrect(run_) ? tell_reach(run_.playback.board()) : "";
+    const std::string reach = is_incorrect(run_.playback.report()) ? tell_reach(run_.playback.board()) : "";
     if (why.empty() && reach.empty() && !has_idea) return;
     y_ += d_.px(6);
     signs_.line({box_.from.x, y_}, {box_.to.x, y_}, theme_.border);
     y_ += d_.px(is_won ? 8 : 16);
     const float left = box_.from.x + d_.px(is_small ? 12 : 24);
     if (has_idea) paragraph(left, 15, theme_.text, say(levels_.level()->lesson.idea), true);
-    if (is_incorrect(run_)) paragraph(left, 15, theme_.text, tell_recovery_rule(run_), true);
+    if (is_incorrect(run_.playback.report()))
+      paragraph(left, 15, theme_.text, tell_hazard(d_.stage.summary().hazard), true);
     for (std::size_t at = 0; at < why.size(); ++at) {
       paragraph(left, is_small || is_won ? 14 : 16, theme_.text, why[at].sentence);
       if (why[at].moment != kNoEntry) draw_watch_link(left, why[at].moment, at);
       if (!is_won) y_ += d_.px(6 * zoom_);
     }
-    if (!run_.playback.report().met) paragraph(left, 14, theme_.faint, tell_lease(run_));
+    if (!run_.playback.report().met)
+      paragraph(left, 14, theme_.faint, tell_lease(run_.playback.board(), d_.stage.summary()));
     paragraph(left, 14, theme_.faint, reach);
     if (const auto& topic = levels_.level()->lesson.at_work;
         topic && !is_small && !run_.playback.report().met)

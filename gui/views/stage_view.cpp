@@ -257,7 +257,7 @@ Saying verdict_saying(const StageDrawing& drawing) {
   if (drawing.stage.is_challenge() && run.playback.report().met)
     return {say("The design passed."), say("One fault does break it. Run it again and try another place.")};
   if (drawing.stage.is_disturbed()) {
-    if (is_incorrect(run))
+    if (is_incorrect(run.playback.report()))
       return {outcome.headline, say("One fault did it. Build a board that survives it.")};
     if (!run.playback.report().met)
       return {outcome.headline,

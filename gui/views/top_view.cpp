@@ -41,7 +41,7 @@ std::vector<Way> main_ways(const Player& player) {
   if (player.is_editing()) return all;
   all.push_back({later("Why"), later("What went wrong, and the diagram of a job (W)"),
                  player.drawer == Drawer::story, [](Player& p) { p.show(Drawer::story); }});
-  all.push_back({later("Try every fault"), later("One after the other, in the background (F)"),
+  all.push_back({later("Try single faults"), later("One after the other, in the background (F)"),
                  player.drawer == Drawer::search, [](Player& p) { p.try_every_fault(); }});
   return all;
 }

@@ -10,6 +10,7 @@
 #include "io/values/goal_text.hpp"
 #include "io/values/value_parts.hpp"
 #include "levels/level/change_rules_reader.hpp"
+#include "levels/level/level.hpp"
 #include "levels/level/tried_answers_reader.hpp"
 #include "sim/report.hpp"
 
@@ -48,9 +49,11 @@ namespace {
 constexpr std::string_view kMembers[] = {"title",       "task",    "story",      "idea",    "may_change",
                                          "fault_kinds", "hints",   "prediction", "debrief", "concept",
                                          "par",         "answers", "break_first"};
-constexpr std::string_view kConceptMembers[] = {"term", "meaning", "snippet_for", "snippet"};
+constexpr std::string_view kConceptMembers[] = {"term",    "meaning", "snippet_for",
+                                                "snippet", "example", "exercise"};
 constexpr std::string_view kPredictionMembers[] = {"question", "measure", "choices", "because"};
-constexpr std::string_view kDebriefMembers[] = {"why", "where", "source"};
+constexpr std::string_view kDebriefMembers[] = {"why", "where", "source", "limit"};
+constexpr std::string_view kLimitMembers[] = {"misses", "why", "see"};
 constexpr std::string_view kParMembers[] = {"goals", "steps", "monthly_cost"};
 const ParamSpec kParCost{.name = "monthly_cost", .type = ParamType::money};
 const ParamSpec kParSteps{.name = "steps", .type = ParamType::count, .least = std::int64_t{1}};
@@ -189,13 +192,28 @@ std::optional<Prediction> read_prediction(const Spot& spot, std::vector<Problem>
   return prediction;
 }
 
+std::optional<AnswerLimit> read_limit(const std::optional<Spot>& spot) {
+  if (!spot || !spot->expect(Node::Kind::object, "an object that says what still breaks the solution"))
+    return std::nullopt;
+  spot->refuse_others(kLimitMembers);
+  AnswerLimit limit{{},
+                    needed_words(*spot, "why", "what still breaks the solution"),
+                    needed_words(*spot, "see", "the level that deals with it")};
+  if (const auto misses = needed(*spot, "misses", "the goals that a search can violate"))
+    limit.misses = read_kinds(*misses, "measure", measure_kinds());
+  if (!limit.see.empty() && !find_level(limit.see))
+    spot->find("see")->complain("There is no level named " + in_quotes(limit.see) + '.',
+                                nearest_level(limit.see));
+  return limit;
+}
+
 Debrief read_debrief(const Spot& level) {
   const std::optional<Spot> spot = needed(level, "debrief", "why it worked, where it happens and the source");
   if (!spot || !spot->expect(Node::Kind::object, "an object of texts")) return {};
   spot->refuse_others(kDebriefMembers);
   return {needed_words(*spot, "why", "why the solution works"),
           needed_words(*spot, "where", "where it happens in real systems"),
-          needed_words(*spot, "source", "a public source")};
+          needed_words(*spot, "source", "a public source"), read_limit(spot->find("limit"))};
 }
 
 std::optional<Concept> read_concept(const Spot& spot, std::vector<Problem>& advice) {
@@ -205,6 +223,9 @@ std::optional<Concept> read_concept(const Spot& spot, std::vector<Problem>& advi
                read_short(spot, "meaning", "what the term means", {{words_in, "words", 30}}, advice),
                needed_words(spot, "snippet_for", "the product or language of the snippet"),
                {}};
+  if (const auto example = spot.find("example")) read.example = read_words(*example);
+  if (const auto exercise = spot.find("exercise"))
+    read.has_exercise = exercise->expect(Node::Kind::boolean, "true or false") && exercise->node.boolean;
   const std::optional<Spot> lines = needed(spot, "snippet", "a list of lines");
   if (!lines || !lines->expect(Node::Kind::array, "a list of lines")) return read;
   constexpr std::size_t kMostLines = 8, kMostColumns = 46;

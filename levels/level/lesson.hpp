@@ -55,11 +55,19 @@ std::optional<std::int64_t> value_in(const RunReport& report, const MeasureKind&
 // `because` with the values of that run, which is the untouched one: "11 deliveries of 10 payments."
 std::string because_words(const Prediction& prediction, const RunReport& untouched);
 
+// What the default search still finds in a level's solution.
+struct AnswerLimit {
+  std::vector<const MeasureKind*> misses;  // the goals that it violates
+  std::string why;                         // a sentence or two that name the faults and their harm
+  std::string see;                         // the built-in level that deals with them
+};
+
 // What is told when the level is solved.
 struct Debrief {
   std::string why;     // it worked
   std::string where;   // it happens in real systems
   std::string source;  // a public one
+  std::optional<AnswerLimit> limit{};
 };
 
 // What engineers call the subject of a level, and how it is written in a real product.
@@ -67,7 +75,9 @@ struct Concept {
   std::string term;                  // "Idempotency key"
   std::string meaning;               // a sentence or two
   std::string snippet_for;           // the product or language: "PostgreSQL"
-  std::vector<std::string> snippet;  // lines of SQL or configuration, which are never translated
+  std::vector<std::string> snippet;  // lines of code or configuration, which are never translated
+  std::string example{};      // the file of the repository that has those lines, if they are a handler's
+  bool has_exercise = false;  // `ackboard levels exercise` writes one for this level
 };
 
 // What a board and its run are to achieve besides, for the third star.

@@ -3,6 +3,7 @@
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/board_code.hpp"
+#include "levels/level/coverage_words.hpp"
 #include "report/json/run_json.hpp"
 #include "report/level/level_output.hpp"
 #include "report/text/comparison.hpp"
@@ -46,8 +47,8 @@ std::string faults_words(const AnswerResult& result) {
   if (faults == nullptr) return "Not tested, because this star needs the first one";
   if (!faults->broken.empty()) return "One additional fault violates a goal";
   if (!holds(faults->result)) return "The fault search did not finish";
-  return "Your board meets them under all " + number_text(single_faults_tried(faults->result)) +
-         " single faults";
+  return "Your board meets them under any one " + fault_kinds_words(result.level->lesson.fault_kinds) + " (" +
+         number_text(single_faults_tried(faults->result)) + " single faults)";
 }
 
 std::string par_words(const AnswerResult& result) {
@@ -95,6 +96,11 @@ std::string answer_text(const AnswerResult& result, const Style& style) {
   text += star_text(result, Star::goals, goals_words(result), style);
   text += star_text(result, Star::faults, faults_words(result), style);
   text += star_text(result, Star::par, par_words(result), style);
+  if (result.judgement.stars[Star::faults]) {
+    const std::optional<AnswerLimit>& limit = level.lesson.debrief.limit;
+    text += paragraph("", untried_words(level.lesson.fault_kinds) + (limit ? " " + limit_words(*limit) : ""),
+                      style.columns);
+  }
   for (const BrokenGoal& missed : result.missed) text += broken_text(missed, result, style);
   if (const VariantSearch* faults = result.faults()) {
     for (const BrokenGoal& broken : faults->broken) text += broken_text(broken, result, style);

@@ -11,6 +11,7 @@
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
+#include "levels/level/coverage_words.hpp"
 #include "levels/level/retired.hpp"
 #include "report/json/problems_json.hpp"
 #include "report/text/problems_text.hpp"
@@ -103,16 +104,24 @@ std::string rules_text(const Level& level, const Style& style) {
 
 std::string stars_text(const Level& level, const Style& style) {
   std::string text = heading("Stars", style);
-  std::string kinds;
-  for (const FaultKind* kind : level.lesson.fault_kinds)
-    kinds += (kinds.empty() ? "" : ", ") + std::string(kind->name);
   const Par& par = level.lesson.par;
   text += paragraph("  1  ", "Meet the goals. " + goals_words(level.untouched.goals) + '.', style.columns);
-  text += paragraph("  2  ", "Meet them under any one additional fault of these kinds: " + kinds + '.',
+  text += paragraph("  2  ",
+                    "Meet them under any one additional " + fault_kinds_words(level.lesson.fault_kinds) + '.',
                     style.columns);
   std::string besides = par.steps ? "At most " + counted(*par.steps, "step") + " in the handlers" : "";
   if (!par.goals.empty()) besides += (besides.empty() ? "" : "; ") + goals_words(par.goals);
   text += paragraph("  3  ", besides + '.', style.columns);
+  return text;
+}
+
+std::string concept_text(const Level& level, const Concept& taught, const Style& style) {
+  std::string text =
+      heading("At work: " + taught.term, style) + paragraph("  ", taught.meaning, style.columns) +
+      paragraph("  ", taught.snippet_for + (taught.example.empty() ? "" : ", from " + taught.example) + ':',
+                style.columns);
+  for (const std::string& line : taught.snippet) text.append("    ").append(line) += '\n';
+  if (taught.has_exercise) text += "  Fix it in real code: ackboard levels exercise " + level.name + '\n';
   return text;
 }
 
@@ -125,11 +134,8 @@ std::string solution_text(const Level& level, const Style& style) {
   text += paragraph("  ", level.lesson.idea, style.columns) + paragraph("  ", debrief.why, style.columns) +
           paragraph("  ", debrief.where, style.columns) +
           paragraph("  Source: ", debrief.source + '.', style.columns);
-  if (const auto& taught = level.lesson.at_work) {
-    text += heading("At work: " + taught->term, style) + paragraph("  ", taught->meaning, style.columns) +
-            paragraph("  ", taught->snippet_for + ':', style.columns);
-    for (const std::string& line : taught->snippet) text.append("    ").append(line) += '\n';
-  }
+  if (debrief.limit) text += paragraph("  ", limit_words(*debrief.limit), style.columns);
+  if (level.lesson.at_work) text += concept_text(level, *level.lesson.at_work, style);
   if (const auto& prediction = level.lesson.prediction) {
     const RunReport report = run_and_judge(level.untouched.board, level.seed, {});
     text += heading("Answer to the question", style) +
@@ -238,7 +244,14 @@ void add_solution(const Level& level, Json& json) {
     json["concept"] = {{"term", taught->term},
                        {"meaning", taught->meaning},
                        {"snippet_for", taught->snippet_for},
-                       {"snippet", taught->snippet}};
+                       {"snippet", taught->snippet},
+                       {"example", taught->example.empty() ? Json() : Json(taught->example)},
+                       {"exercise", taught->has_exercise}};
+  }
+  if (debrief.limit) {
+    json["debrief"]["limit"] = {{"misses", names_of<MeasureKind>(debrief.limit->misses)},
+                                {"why", debrief.limit->why},
+                                {"see", debrief.limit->see}};
   }
   Json& answers = json["answers"] = Json::array();
   for (std::size_t at = 0; at < level.answers.size(); ++at) {

@@ -61,10 +61,16 @@ Json prediction_schema() {
 }
 
 Json debrief_schema() {
+  const Json limit = object_of("What `ackboard search` still finds in the solution.",
+                               {{"misses", list_of_names("The goals that it violates.", measure_kinds())},
+                                {"why", words_schema("The faults and their harm.")},
+                                {"see", words_schema("The built-in level that deals with them.")}},
+                               {"misses", "why", "see"});
   return object_of("Shown once the level is won.",
                    {{"why", words_schema("Why the solution works.")},
                     {"where", words_schema("Where it happens in real systems.")},
-                    {"source", words_schema("A public source.")}},
+                    {"source", words_schema("A public source.")},
+                    {"limit", limit}},
                    {"why", "where", "source"});
 }
 
@@ -74,10 +80,14 @@ Json concept_schema() {
                     {"meaning", words_schema("What the term means, best in up to 30 words.")},
                     {"snippet_for", words_schema("The product or language of the snippet.")},
                     {"snippet",
-                     {{"description", "SQL or configuration, best in up to 8 lines of 46 characters."},
+                     {{"description", "Code or configuration, best in up to 8 lines of 46 characters."},
                       {"type", "array"},
                       {"minItems", 1},
-                      {"items", {{"type", "string"}}}}}},
+                      {"items", {{"type", "string"}}}}},
+                    {"example", words_schema("The runnable file from which the snippet is taken.")},
+                    {"exercise",
+                     {{"description", "Whether `ackboard levels exercise` has one for this level."},
+                      {"type", "boolean"}}}},
                    {"term", "meaning", "snippet_for", "snippet"});
 }
 

@@ -213,7 +213,8 @@ void turn_to(Driver& driver, const Level& level, const Change& change) {
     REQUIRE(wanted != knob->values.end());
     const auto to = static_cast<std::size_t>(wanted - knob->values.begin());
     if (to == knob->now) return;
-    driver.click(rule.part + " " + std::string(rule.spec->name) + (to > knob->now ? " more" : " less"));
+    const std::string button = tiles_of(rule) > 1 ? std::to_string(to + 1) : to > knob->now ? "more" : "less";
+    driver.click(rule.part + " " + std::string(rule.spec->name) + " " + button);
   }
   FAIL("the setting does not turn: " << rule.path);
 }

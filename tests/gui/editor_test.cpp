@@ -70,7 +70,7 @@ class User {
   }
 
   void search() {
-    press("Try every fault");
+    press("Try single faults");
     driver.wait_for_search();
   }
 
@@ -181,31 +181,29 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   CHECK(user.text() == board);
 }
 
-TEST_CASE("suggested fixes repair the shop, and each is one step of undo", "[player][editor][large]") {
+TEST_CASE("one suggested fix repairs the shop, and is one step of undo", "[player][editor][large]") {
   User user(1280, 800);
   user.start("Empty board");
   build_shop(user);
   user.player.editor.time_for_fix = std::chrono::hours(1);  // the result must not depend on the machine
   const std::string broken = user.text();
   user.search();
-  int fixes = 0;
-  bool was_warned = false;
-  for (; fixes < 3 && !user.driver.sees("holds"); ++fixes) {
-    user.press("Suggest a fix");
-    user.photograph("fix-" + std::to_string(fixes));
-    was_warned = was_warned || is_on_screen("Check that the real system can do that");
-    user.press("apply fix");
-    user.driver.wait_for_search();
-  }
+  user.press("Suggest a fix");
+  user.photograph("fix");
+  CHECK(is_on_screen("Check that the real system can do that"));  // the mail service must accept keys
+  CHECK_FALSE(is_on_screen("Still violated"));
+  user.press("apply fix");
+  user.driver.wait_for_search();
   CHECK(user.driver.sees("holds"));
-  CHECK(was_warned);  // the mail service must accept idempotency keys
+  CHECK(is_on_screen("Not tried: pairs of faults."));
 
   user.select("mail", "links");
   user.press("remove link worker->mail");
   user.player.drawer = Drawer::search;
   user.driver.frames(2);
   CHECK(user.driver.sees("held before"));  // an unfinished board has not passed
-  for (int undone = 0; undone <= fixes; ++undone) user.press("undo");
+  user.press("undo");
+  user.press("undo");
   CHECK(user.text() == broken);
 }
 
@@ -376,7 +374,7 @@ TEST_CASE("whatever is clicked in the editor, the board can be opened again", "[
     for (int click = 0; click < 250; ++click) {
       std::vector<std::string> names, parts;
       for (const Widget& widget : user.player.ui.widgets) {
-        const bool leaves = widget.to.y < 48 || widget.name == "watch" || widget.name == "Try every fault";
+        const bool leaves = widget.to.y < 48 || widget.name == "watch" || widget.name == "Try single faults";
         if (!leaves)
           (widget.name.starts_with("part ") && widget.name != "part name" ? parts : names)
               .push_back(widget.name);

@@ -105,6 +105,7 @@ void add_levels(Texts& texts) {
          {lesson.title, lesson.task, lesson.story, lesson.idea, lesson.debrief.where})
       add(texts, text);
     if (lesson.at_work) add(texts, lesson.at_work->term), add(texts, lesson.at_work->meaning);
+    if (lesson.debrief.limit) add(texts, lesson.debrief.limit->why);
     if (!lesson.break_first.empty()) add(texts, lesson.break_first);
     for (const std::string& hint : lesson.hints) add(texts, hint);
     if (lesson.prediction) add(texts, lesson.prediction->question), add(texts, lesson.prediction->because);

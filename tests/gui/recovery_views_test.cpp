@@ -78,7 +78,8 @@ TEST_CASE("the stage and the film show a balance and its lost update", "[player]
   CHECK(film.story.back().text.starts_with("Job 3 writes 60"));
   CHECK(film_of(level.solution, 1, FilmFocus{JobId{0}, JobId{5}}).done == "declined");
   BoardRun run(level.solution, 1);
-  CHECK(tell_outcome(run).headline == "5 of 6 customers paid, each once.");
+  CHECK(tell_outcome(run, summary_of(run.playback.recording())).headline ==
+        "5 of 6 customers paid, each once.");
   CHECK(part_counts(run, run.playback.size()).back().totals.at(0).second == 0);
 }
 
@@ -98,6 +99,33 @@ TEST_CASE("a refunded job is shown as neither applied nor lost", "[player][recov
   CHECK(lasting(film, Stand::done) == 0);
   CHECK(lasting(film, Stand::undone) == 1);
   CHECK(film_of(level.answers.front(), 1).story.back().what == What::undone);
+}
+
+TEST_CASE("each compensation is spelled out, and the stars say what they leave out", "[player][recovery]") {
+  const bool is_phone = GENERATE(false, true);
+  Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
+  driver.open_to_build("the-wrong-refund");
+  driver.build_solution();
+  photograph(driver, "choices");
+  CHECK(shows("no compensation"));
+  CHECK(shows("if the charge exists"));
+  driver.run_to_verdict();
+  photograph(driver, "stars");
+  CHECK(shows("Survives any one lost message or crash"));
+  if (is_phone) driver.click("more");
+  CHECK(shows("The worker never retries"));
+  CHECK(shows("Level 5 deals with that."));
+}
+
+TEST_CASE("a debrief keeps its text size, and calls a webhook's failure no dead letter",
+          "[player][recovery]") {
+  const bool is_phone = GENERATE(false, true);
+  Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
+  for (const char* level : {"24", "25", "26", "27"}) {
+    play_untouched(driver, level);
+    CHECK_FALSE(shows("dead-letter queue"));
+  }
+  CHECK(shows("unpaid and not logged as failed: 0"));
 }
 
 TEST_CASE("the stage and the film show a scan", "[player][recovery]") {

@@ -7,9 +7,9 @@
 #include <sstream>
 #include <string>
 
-#include "explain/film/board_film.hpp"
 #include "gui/logic/search_words.hpp"
 #include "gui/views/screen_text.hpp"
+#include "io/counterexample/counterexample.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/files/whole_file.hpp"
 #include "tests/gui/driver.hpp"
@@ -82,7 +82,7 @@ std::vector<std::string> causes_of(const Node& explained, const Board& board) {
   std::vector<std::string> causes;
   for (const Node& story : node_at(explained, "stories").items) causes.push_back(text_at(story, "sentence"));
   for (const Node& missed : node_at(explained, "missed").items) causes.push_back(text_at(missed, "cause"));
-  for (std::string& cause : causes) cause = with_noun(cause, board.has_versions ? "event" : "payment");
+  for (std::string& cause : causes) cause = with_customer_names(cause, board);
   return causes;
 }
 
@@ -200,6 +200,18 @@ TEST_CASE("the search of a shared board leaves out its loaded fault, as ackboard
   CHECK(
       is_on_screen(is_fixed ? "No violation in all 290 single faults" : "124 of 200 single faults violate"));
   CHECK(driver.sees("holds") == is_fixed);
+}
+
+TEST_CASE("a pass of single faults says that it tried no pairs, and offers them", "[player][large]") {
+  Driver driver(1280, 800);
+  const Level level = built_in_level(find_level("half-done").value());
+  driver.player.open_text(document_text(variant_file(level.solution, "pairs", "", level.seed)), "pairs.json");
+  CHECK(conclusion_of(search_in(driver)) == Conclusion::pass);
+  CHECK(is_on_screen("Not tried: pairs of faults."));
+  driver.click("Try pairs too");
+  driver.wait_for_search();
+  CHECK(conclusion_of(driver.player.found.value()) == Conclusion::fail);
+  CHECK(is_on_screen("No single fault violates a goal, but a pair of faults does."));
 }
 
 TEST_CASE("the search of a scenario file is that of ackboard search", "[player]") {

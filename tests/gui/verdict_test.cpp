@@ -1,6 +1,5 @@
 // What the stage says of a run that has ended: the real cause, and the right person.
 #include <algorithm>
-#include <regex>
 #include <set>
 
 #include "gui/logic/document_edit.hpp"
@@ -29,6 +28,8 @@ std::optional<Variant> with_handler(const Level& level, const Variant& board, co
   ReadResult read = read_scenario(document_text(file), {});
   return read.scenario ? std::optional(std::move(read.scenario->variants.front())) : std::nullopt;
 }
+
+Saying outcome_of(const BoardRun& run) { return tell_outcome(run, summary_of(run.playback.recording())); }
 
 std::string why(const Variant& variant) {
   std::string all;
@@ -105,6 +106,7 @@ const std::vector<Claim>& claims() {
       {"had no ack",
        [](W w) { return (w.is("returned") || w.is("lease_ended")) && w.is_charged_once_later(); }},
       {"was redriven", [](W w) { return w.is("redriven") && w.is_charged_once_later(); }},
+      {"was sent again after its failure", [](W w) { return w.is("redriven") && w.is_charged_once_later(); }},
       {"deduplication window", [](W w) { return w.is("ignored"); }},
       {"waited for the row lock", [](W w) { return w.is("waiting_for_row"); }},
       {"stopped the refund",
@@ -117,11 +119,24 @@ const std::vector<Claim>& claims() {
   return all;
 }
 
+// `explain` counts the charges in the trace, and the engine counts them in its state.
+void check_charges(const BoardRun& run) {
+  const Board& board = run.playback.board();
+  const State& state = run.playback.last_state();
+  std::vector<std::size_t> charges;
+  for (std::size_t job = 0; job < board.jobs; ++job) {
+    const std::size_t place = job * board.most_effects + money_of(board);
+    charges.push_back(state.effects[place].effects - (board.has_undos ? state.undos[place].cancelled : 0));
+  }
+  CHECK(summary_of(run.playback.recording()).charges == charges);
+}
+
 // The causes of a failing run are those of `ackboard explain`; see same_as_command_test.cpp.
 void check_debrief(const Variant& variant, std::uint64_t seed, std::set<std::string>& seen) {
   const BoardRun run(variant, seed);
+  check_charges(run);
   const std::vector<Telling> why = tell_why(run);
-  if (is_incorrect(run)) CHECK_FALSE(why.empty());
+  if (is_incorrect(run.playback.report())) CHECK_FALSE(why.empty());
   if (!run.playback.report().met || why.empty()) return;
   const Telling& told = why.front();
   INFO(told.sentence);
@@ -132,10 +147,8 @@ void check_debrief(const Variant& variant, std::uint64_t seed, std::set<std::str
     seen.insert(claim.phrase);
     const Witness witness(run, told.moment);
     CHECK(claim.is_true(witness));
-    static const std::regex number("[0-9]+");
-    std::smatch named;
-    REQUIRE(std::regex_search(told.sentence, named, number));
-    CHECK(named.str() == std::to_string(job_number(witness.at.job)));
+    const std::string payment = payment_name(variant.board, witness.at.job);
+    CHECK((contains(told.sentence, payment) || told.sentence.starts_with(capitalized(payment))));
   }
   CHECK(is_checked);
 }
@@ -143,11 +156,11 @@ void check_debrief(const Variant& variant, std::uint64_t seed, std::set<std::str
 }  // namespace
 
 TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
-  CHECK(
-      why(level_named("delivered-twice").untouched)
-          .starts_with("Payment 4 was applied at 4.004 s and again at 5.011 s: its acknowledgment was lost"));
+  CHECK(why(level_named("delivered-twice").untouched)
+            .starts_with(
+                "Dan’s payment was applied at 4.004 s and again at 5.011 s: its acknowledgment was lost"));
   CHECK(why("delivered-twice", R"(["record", "effect", "check", "ack"])") ==
-        "When payment 4 came again, the step “record” found its ID and skipped the charge.");
+        "When Dan’s payment came again, the step “record” found its ID and skipped the charge.");
   CHECK(why(level_named("two-hands").untouched)
             .ends_with("the first attempt had not recorded it yet. The same happened to 6 other customers."));
   CHECK(contains(why(level_named("the-out-tray").untouched), "its effect `parcel` is lost"));
@@ -158,13 +171,14 @@ TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
 
 TEST_CASE("the debrief of undelivered webhooks names the outage and the lost response", "[player][stage]") {
   const Level& level = level_named("nobody-retries");
-  CHECK(tell_outcome(BoardRun(level.untouched, level.seed)).headline == "The sender gave up on 4 webhooks.");
-  CHECK(
-      why(level.untouched) ==
-      "Payment 3 was dead-lettered at 20.001 s after its only attempt: worker had crashed at 15 s and was "
-      "unreachable at 20.001 s. The same happened to 2 other customers.\n"
-      "Payment 7 was dead-lettered at 70 s after its only attempt: its 2xx response was lost at 60.001 s, so "
-      "the sender timed out at 70 s, though it had been charged at 60.151 s.");
+  CHECK(outcome_of(BoardRun(level.untouched, level.seed)).headline == "The sender gave up on 4 webhooks.");
+  CHECK(why(level.untouched) ==
+        "Cleo’s payment was dead-lettered at 20.001 s after its only attempt: worker had crashed at 15 s and "
+        "was "
+        "unreachable at 20.001 s. The same happened to 2 other customers.\n"
+        "Gus’s payment was dead-lettered at 70 s after its only attempt: its 2xx response was lost at 60.001 "
+        "s, so "
+        "the sender timed out at 70 s, though it had been charged at 60.151 s.");
 }
 
 TEST_CASE("a record that follows the call is not credited with stopping the charge", "[player][stage]") {
@@ -180,8 +194,8 @@ TEST_CASE("payments that a poison message takes along are explained too", "[play
   const Level& level = level_named("poison");
   const auto answer = std::find_if(level.answers.begin(), level.answers.end(),
                                    [](const Variant& each) { return each.name == "tries-and-queue"; });
-  CHECK(why(*answer).starts_with("Payment 3 was dead-lettered"));
-  CHECK(contains(why(*answer), "on payment 3, with this one in its buffer"));
+  CHECK(why(*answer).starts_with("Cleo’s payment was dead-lettered"));
+  CHECK(contains(why(*answer), "on Cleo’s payment, with this one in its buffer"));
 }
 
 TEST_CASE("the protection that a debrief credits is at work in the trace", "[player][stage]") {
@@ -214,7 +228,7 @@ TEST_CASE("the protection that a debrief credits is at work in the trace", "[pla
 TEST_CASE("counts leave out the second consumer, which the player does not build", "[player][stage]") {
   const Level& level = level_named("the-out-tray");
   const BoardRun run(level.solution, level.seed);
-  CHECK(tell_outcome(run).sentence == "Payment 3 was delivered again, and did no harm.");
+  CHECK(outcome_of(run).sentence == "Cleo’s payment was delivered again, and did no harm.");
   CHECK(fixed_steps(level) == 5);
   CHECK(par_words(level_named("delivered-twice")) == "at most 3 steps");
   CHECK(tell_reach(level_named("slow-hands").solution.board).empty());

@@ -235,10 +235,10 @@ test('a shop is built from the empty board, broken and fixed, and its link opens
     for (const part of ['database', 'payment_provider', 'mail']) await player.drag('part worker', 'part ' + part);
     await player.drag('part users', 'part broker');
     await player.drag('part broker', 'part worker');
-    await click('Try every fault', 'load break 1', 'Edit', 'part worker', 'tab settings');
+    await click('Try single faults', 'load break 1', 'Edit', 'part worker', 'tab settings');
     await player.type('worker requeue_after', '2 s');
     await click('tab handler', 'Deduplicate in a transaction', 'Send idempotency keys');
-    await click('part mail', 'tab settings', 'mail idempotency_keys', 'Try every fault');
+    await click('part mail', 'tab settings', 'mail idempotency_keys', 'Try single faults');
     await player.place('holds');
     await click('share board');
     await player.tells(/link to this board is copied/);

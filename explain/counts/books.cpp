@@ -1,4 +1,4 @@
-#include "gui/logic/books.hpp"
+#include "explain/counts/books.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,0 +1,90 @@
+#include "explain/counts/run_summary.hpp"
+
+#include <algorithm>
+
+#include "explain/counts/ledger.hpp"
+#include "explain/story/chronicle.hpp"
+#include "explain/story/stale.hpp"
+
+namespace ackboard {
+namespace {
+
+Hazard hazard_of(const Recording& recording, const RunSummary& summary) {
+  const auto has = [trace = recording.trace()](What what) {
+    return std::any_of(trace.begin(), trace.end(), [what](const Entry& entry) { return entry.what == what; });
+  };
+  const bool has_duplicates = violates(recording.report(), {"duplicates"});
+  if (has(What::update_lost)) return Hazard::lost_update;
+  if (summary.wrongly_refunded != kNoJob) return Hazard::wrong_refund;
+  if (has_duplicates && has(What::selected)) return Hazard::eager_scan;
+  if (violates(recording.report(), {"stale"}) && has(What::overwrote)) return Hazard::reordering;
+  return has_duplicates && has(What::timed_out) ? Hazard::function_timeout : Hazard::none;
+}
+
+std::optional<OverwrittenValue> overwritten_value(const Recording& recording) {
+  if (!violates(recording.report(), {"stale"})) return std::nullopt;
+  const Chronicle chronicle(recording.board(), recording.trace());
+  const auto stale = find_stale_value(chronicle);
+  if (!stale || stale->overwritten == kNoEntry) return std::nullopt;
+  return OverwrittenValue{recording.board().effects_of(stale->newest)[stale->effect].name,
+                          chronicle[stale->overwritten].job, chronicle[stale->written].job};
+}
+
+}  // namespace
+
+RunSummary summary_of(const Recording& recording) {
+  const Board& board = recording.board();
+  Ledger ledger(board);
+  for (const Entry& entry : recording.trace()) ledger.read(entry);
+  RunSummary summary{.stale = overwritten_value(recording)};
+  for (const Customer& customer : ledger.customers)
+    summary.charges.push_back(customer.times(money_of(board)));
+  std::vector<std::size_t> deliveries(board.jobs);
+  for (const Entry& entry : recording.trace()) {
+    if (entry.what == What::received &&
+        board.parts[index(entry.part)].first_replica == index(worker_of(board)))
+      ++deliveries[index(entry.job)];
+    if (entry.what == What::lease_ended && entry.detail == 0) summary.has_expired_lease = true;
+    if (entry.what == What::undone_again && summary.refunded_twice == kNoJob)
+      summary.refunded_twice = entry.job;
+    if (entry.what == What::undone && summary.wrongly_refunded == kNoJob &&
+        summary.charges[index(entry.job)] == 0 && ledger.customers[index(entry.job)].standing.has_some())
+      summary.wrongly_refunded = entry.job;
+  }
+  for (std::uint32_t job = 0; job < board.jobs; ++job) {
+    const Customer& customer = ledger.customers[job];
+    const std::size_t charges = summary.charges[job];
+    if (charges > 0) ++summary.paid;
+    if (charges > 1) summary.paid_twice.push_back(JobId{job});
+    if (charges == 0 && !customer.set_aside && !customer.standing.is_withdrawn())
+      summary.unpaid.push_back(JobId{job});
+    if (deliveries[job] > 1) summary.repeated.push_back(JobId{job});
+  }
+  summary.hazard = hazard_of(recording, summary);
+  return summary;
+}
+
+bool violates(const RunReport& report, std::initializer_list<std::string_view> measures) {
+  return std::any_of(report.goals.begin(), report.goals.end(), [&](const GoalResult& goal) {
+    return !goal.met &&
+           std::find(measures.begin(), measures.end(), goal.goal.measure->name) != measures.end();
+  });
+}
+
+bool violates_by_losses(const RunReport& report) {
+  return violates(report, {"lost_writes", "applied", "effects", "half_done"});
+}
+
+bool is_incorrect(const RunReport& report) {
+  return violates_by_losses(report) || violates(report, {"duplicates", "jobs_charged_twice", "stale",
+                                                         "wrong_totals", "below_minimum", "wrong_outcomes"});
+}
+
+PartId worker_of(const Board& board) {
+  const auto found = std::find_if(board.parts.begin(), board.parts.end(),
+                                  [](const Part& part) { return part.role == Role::consumer; });
+  return found == board.parts.end() ? kNoPart
+                                    : PartId{static_cast<std::uint16_t>(found - board.parts.begin())};
+}
+
+}  // namespace ackboard

@@ -1,0 +1,20 @@
+// Says which faults a star covers, and what a level's best answer does not survive.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "levels/level/lesson.hpp"
+
+namespace ackboard {
+
+// "lost message or crash". It fits after "any one".
+std::string fault_kinds_words(std::span<const FaultKind* const> kinds);
+
+// "Not tried: any error, slow step or disconnect, and pairs of faults."
+std::string untried_words(std::span<const FaultKind* const> tried);
+
+// "Even the best answer has a limit. ... Level 2 deals with that."
+std::string limit_words(const AnswerLimit& limit);
+
+}  // namespace ackboard

@@ -1,0 +1,144 @@
+// What the levels teach is true: their best answers against the command's search, and their cards against the
+// runnable examples. tests/try/lesson_trials.py runs those.
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "io/files/whole_file.hpp"
+#include "levels/level/board_code.hpp"
+#include "levels/level/coverage_words.hpp"
+#include "tests/levels/level_samples.hpp"
+#include "verdict/search/scenario_search.hpp"
+
+namespace ackboard::level_truth_test {
+namespace {
+
+const std::filesystem::path kRoot = ACKBOARD_SOURCE_DIR;
+
+// A default goal follows from the written ones, so it is named only if it is violated alone.
+std::set<std::string_view> violated_goals(const VariantSearch& search) {
+  std::set<std::string_view> written, implied;
+  for (const BrokenGoal& broken : search.broken) {
+    REQUIRE(broken.goal);
+    (broken.goal->is_implied ? implied : written).insert(broken.goal->measure->name);
+  }
+  return written.empty() ? implied : written;
+}
+
+// Runs `ackboard search FILE --variant solution`.
+void check_best_answer(std::string_view name) {
+  INFO(name);
+  ReadResult read = read_scenario_or_level(level_files()[find_level(name).value()].text, {});
+  REQUIRE(read.scenario);
+  std::erase_if(read.scenario->variants, [](const Variant& variant) { return variant.name != kSolution; });
+  const ScenarioSearch search = search_scenario(*read.scenario, {}, {});
+  REQUIRE(search.variants.size() == 1);
+  const std::optional<AnswerLimit> limit = level_named(name).lesson.debrief.limit;
+  CHECK(status_of(search) == (limit ? ExitStatus::goal_missed : ExitStatus::all_met));
+  if (!limit) return;
+  std::set<std::string_view> named;
+  for (const MeasureKind* measure : limit->misses) named.insert(measure->name);
+  CHECK(violated_goals(search.variants.front()) == named);
+  CHECK(limit->see != name);
+}
+
+// Whether the file has these lines in a row, all with the same further indentation.
+bool has_excerpt(const std::string& file, const std::vector<std::string>& lines) {
+  constexpr std::size_t kDeepest = 16;
+  for (std::size_t indent = 0; indent <= kDeepest; ++indent) {
+    std::string excerpt = "\n";
+    for (const std::string& line : lines) excerpt.append(indent, ' ').append(line) += '\n';
+    if (file.find(excerpt) != std::string::npos) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+TEST_CASE("the search passes the best answer of each level, or its debrief says what breaks it",
+          "[long][truth]") {
+  for (const LevelFile& file : level_files()) check_best_answer(file.name);
+}
+
+TEST_CASE("the search agrees with the debriefs of a sample of levels", "[truth][large]") {
+  for (const char* name : {"delivered-twice", "charged-once", "two-notebooks", "the-wrong-refund"})
+    check_best_answer(name);
+}
+
+TEST_CASE("the best refund of the-wrong-refund checks for the charge", "[truth]") {
+  const Level level = level_named("the-wrong-refund");
+  const auto duplicates = [&](const Variant& variant) {
+    SearchOptions options = star_search(level, {});
+    options.kinds = {find_fault_kind("fail")};
+    Board board = variant.board;
+    board.faults.clear();
+    std::vector<Goal> goals = variant.goals;
+    std::erase_if(goals, [](const Goal& goal) { return goal.measure->name != "duplicates"; });
+    return !search(board, goals, options).breaks.empty();
+  };
+  CHECK_FALSE(duplicates(level.solution));
+  // This refund was once the best answer, so stored codes have it. It keeps its stars.
+  Changes earlier = changes_between(level, level.solution.board);
+  std::get<Handler>(earlier.back().value).steps.front().if_true.clear();
+  REQUIRE(decode_board(board_code(level, earlier)).changes == earlier);
+  std::vector<Problem> problems;
+  const std::optional<Variant> unchecked = variant_with(level, earlier, problems);
+  REQUIRE(unchecked);
+  CHECK(duplicates(*unchecked));
+  CHECK(judge(level, *unchecked, {}).stars.count() == kStars);
+}
+
+TEST_CASE("each card with handler code is an excerpt of a runnable example", "[truth]") {
+  // These cards show settings, a cleanup job or a protocol.
+  const std::set<std::string_view> without_handler{"poison",
+                                                   "the-handler-throws",
+                                                   "the-note-said-done",
+                                                   "the-wrong-fix",
+                                                   "set-aside-but-charged",
+                                                   "the-queue-that-forgets",
+                                                   "slow-hands",
+                                                   "the-waiting-room",
+                                                   "a-batch-comes-back",
+                                                   "a-job-of-four-hours",
+                                                   "still-alive",
+                                                   "twelve-dollars",
+                                                   "the-function-times-out",
+                                                   "nobody-retries"};
+  for (const LevelFile& file : level_files()) {
+    INFO(file.name);
+    const std::optional<Concept> card = level_named(file.name).lesson.at_work;
+    REQUIRE(card);
+    CHECK(card->example.empty() == without_handler.contains(file.name));
+    for (const std::string extension : {".py", ".mjs"}) {
+      const std::string exercise = "examples/lessons/exercise-" + std::string(file.name) + extension;
+      CHECK(card->has_exercise == std::filesystem::exists(kRoot / exercise));
+    }
+    if (card->example.empty()) continue;
+    const std::string example = read_whole_file(kRoot / card->example).value_or("");
+    CHECK(has_excerpt(example, card->snippet));
+    // The trial of such an example must fail, so its card must have the warning.
+    const auto warns = [](const std::string& text) { return text.find("# Lacks ") != std::string::npos; };
+    CHECK(warns(example) == std::any_of(card->snippet.begin(), card->snippet.end(), warns));
+  }
+}
+
+TEST_CASE("a star names the faults that it covers and those that it leaves out", "[truth]") {
+  CHECK(fault_kinds_words(level_named("1").lesson.fault_kinds) == "lost message");
+  CHECK(fault_kinds_words(level_named("two-notebooks").lesson.fault_kinds) ==
+        "lost message, crash or client retry");
+  CHECK(untried_words(level_named("29").lesson.fault_kinds).starts_with("Not tried: any error, slow step"));
+  CHECK(untried_words(searched_fault_kinds()) == "Not tried: pairs of faults.");
+}
+
+TEST_CASE("a limit must name a level that exists", "[truth]") {
+  const std::string text = sound_level_with(
+      R"("source": "A source")",
+      R"("source": "A source", "limit": {"misses": ["duplicates"], "why": "So.", "see": "poisson"})");
+  CHECK(told(read_level(text).problems)
+            .ends_with("level.debrief.limit.see: There is no level named \"poisson\". -> poison\n"));
+}
+
+}  // namespace ackboard::level_truth_test
