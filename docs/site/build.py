@@ -18,6 +18,9 @@ LINK = re.compile(r"\[([^\]]*)\]\(([^)\s]+)\)")
 FENCE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
 # The web build writes these pages. tests/web/manual_test.mjs checks that they exist.
 NEIGHBORS = {"../index.html", "../play.html", "../playground.html"}
+FLAG = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
+FLAG_HYPHEN = "\N{NON-BREAKING HYPHEN}"
+LEXERS = {"jsonc": "json"}  # Pygments' names, where they differ from GitHub's
 
 
 def page_name(source: Path) -> str:
@@ -48,7 +51,7 @@ def code_block(fence: re.Match[str]) -> str:
     else:
         links = [playground_link(f"Open {file.name} in the playground", file.read_text("utf-8"))
                  for file in scenarios_in(code)]
-    return f"```{language}\n{code}```\n" + "".join(f'\n<p class="open">{link}</p>\n' for link in links)
+    return f"```{LEXERS.get(language, language)}\n{code}```\n" + "".join(f'\n<p class="open">{link}</p>\n' for link in links)
 
 
 class Staging:
@@ -125,7 +128,7 @@ def broken_links(manual: Path) -> list[str]:
     for name, page in pages.items():
         for tag, address in page.addresses:
             url = urlsplit(address)
-            path = url.path.removeprefix("./") or name
+            path = url.path.removeprefix("./").removeprefix("../manual/") or name
             if url.scheme or url.netloc:
                 works = tag == "a" or url.scheme == "data"
             elif path in pages:
@@ -137,6 +140,38 @@ def broken_links(manual: Path) -> list[str]:
     return broken
 
 
+def mkdocs_settings(manual: Path, pages: list[Path]) -> dict[str, object]:
+    header = (ROOT / "web/page/site_header.html").read_text("utf-8").replace("{{root}}", "../")
+    return {
+        "site_name": "Ackboard manual",
+        "site_dir": str(manual),
+        "use_directory_urls": False,
+        "nav": navigation(pages),
+        "theme": {
+            "name": "material",
+            "custom_dir": str(ROOT / "docs/site/theme"),
+            "font": False,  # the theme would load fonts from another host
+            "palette": [{"media": f"(prefers-color-scheme: {light})", "scheme": scheme}
+                        for light, scheme in [("light", "default"), ("dark", "slate")]],
+            "features": ["navigation.sections", "toc.integrate", "search.highlight"],
+        },
+        "extra": {"site_header": header, "homepage": "index.html", "generator": False},
+        "extra_css": ["manual.css"],
+        "plugins": [{"search": {"separator": rf"[^\w{FLAG_HYPHEN}]+"}}],
+        "markdown_extensions": ["sane_lists", "pymdownx.highlight", "pymdownx.superfences",
+                                {"toc": {"permalink": True, "toc_depth": 3}}],
+    }
+
+
+def index_flags(index_file: Path) -> None:
+    """Makes each flag one word of the search index, so that `--faults` does not find every "faults"."""
+    index = json.loads(index_file.read_text("utf-8"))
+    for section in index["docs"]:
+        words = " ".join(sorted({flag.lstrip("-") for flag in FLAG.findall(section["text"])}))
+        section["text"] = FLAG.sub(lambda flag: flag[0].replace("-", FLAG_HYPHEN), section["text"]) + " " + words
+    index_file.write_text(json.dumps(index), "utf-8")
+
+
 def build(manual: Path) -> None:
     pages = [ROOT / "README.md", ROOT / "CHANGELOG.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/*.md"))]
     with tempfile.TemporaryDirectory() as temporary:
@@ -145,16 +180,14 @@ def build(manual: Path) -> None:
         for page in pages:
             staging.add_page(page)
         settings = Path(temporary, "mkdocs.yml")
-        settings.write_text(json.dumps({
-            "site_name": "Ackboard",
-            "site_dir": str(manual),
-            "use_directory_urls": False,
-            "nav": navigation(pages),
-            "theme": {"name": None, "custom_dir": str(ROOT / "docs/site/theme"), "static_templates": ["results.html"]},
-            "plugins": [{"search": {"separator": r"[^\w]+"}}],
-            "markdown_extensions": ["sane_lists"],
-        }))
+        settings.write_text(json.dumps(mkdocs_settings(manual, pages)))
         subprocess.run(["mkdocs", "build", "--quiet", "--config-file", settings], check=True)
+    index_flags(manual / "search/search_index.json")
+    (manual / "404.html").unlink()  # its links work only at the root of a host
+    # The manual is in English, and its readers do not debug the theme.
+    shutil.rmtree(manual / "assets/javascripts/lunr", ignore_errors=True)
+    for source_map in manual.rglob("*.map"):
+        source_map.unlink()
     if broken := broken_links(manual):
         sys.exit("\n".join(broken))
 

@@ -19,15 +19,56 @@ after(async () => {
   server.close();
 });
 
+// Returns the addresses of the pages found.
+async function search(page, query) {
+  const box = page.getByRole('textbox', {name: 'Search'}), results = page.locator('.md-search-result__item > a:first-child');
+  await box.clear();
+  await box.press('Space');  // the theme searches when a key is released
+  await page.getByText('Type to start searching').waitFor();
+  await box.fill(query);
+  await box.press('End');
+  await results.first().waitFor();
+  return results.evaluateAll(links => links.map(link => link.pathname.split('/').pop()));
+}
+
 test('the search of the manual leads to a section, on a phone too', () =>
-  visit(browser, `${server.address}/site/manual/`, {viewport: {width: 390, height: 844}}, async (page, context, said) => {
-    await page.getByRole('searchbox').fill('event_key_jmespath');
-    await page.keyboard.press('Enter');
-    await page.getByRole('main').getByRole('link', {name: 'Powertools', exact: true}).click();
-    await page.waitForURL(/guide-sqs\.html#powertools$/);
+  visit(browser, `${server.address}/site/manual/`, {viewport: {width: 390, height: 844}}, async page => {
+    await page.locator('.md-header__button[for=__search]').click();
+    await search(page, 'event_key_jmespath');
+    await page.locator('.md-search-result__link[href$="#powertools"]').click();
+    await page.waitForURL(/guide-sqs\.html.*#powertools$/);
     assert.equal(await page.locator('html').evaluate(html => html.scrollWidth), 390);
-    said.splice(0, said.length, ...said.filter(line => !line.includes('Lunr')));  // MkDocs logs its progress
   }));
+
+test('the search of the manual finds flags, messages and the beginnings of words', () =>
+  visit(browser, `${server.address}/site/manual/`, {}, async page => {
+    for (const [query, wanted] of [['--faults', 'search.html'], ['--webhook', 'try.html'], ['dedup', 'glossary.html'],
+                                   ['exit code', 'pipelines.html'], ['celery', 'try-sources.html']]) {
+      const pages = await search(page, query);
+      assert.ok(pages.includes(wanted), `${query}: ${pages}`);
+    }
+    assert.ok((await search(page, '--faults')).length < (await search(page, 'faults')).length);
+    await search(page, 'fail: Duplicates');
+    assert.ok(await page.locator('.md-search-result mark').count() > 0);
+  }));
+
+test('code in the manual has syntax colours', () => visit(browser, `${server.address}/site/manual/`, {}, async page => {
+  const colours = await page.locator('.highlight', {hasText: '"version"'}).first().locator('span')
+    .evaluateAll(spans => spans.map(span => getComputedStyle(span).color));
+  assert.ok(new Set(colours).size >= 3);
+}));
+
+test('the page, the playground and the manual have the same header', async () => {
+  const headers = [];
+  for (const name of ['index.html', 'playground.html', 'manual/try.html']) {
+    await visit(browser, `${server.address}/site/${name}`, {viewport: {width: 360, height: 740}}, async page => {
+      headers.push(await page.locator('header.site a').evaluateAll(links => links.map(link => `${link.text} ${link.href}`)));
+      assert.equal(await page.locator('html').evaluate(html => html.scrollWidth), 360, name);
+    });
+  }
+  assert.equal(headers[0].length, 5);
+  assert.deepEqual(headers.slice(1), [headers[0], headers[0]]);
+});
 
 test('each link out of the manual leads to a page of the site, and each scenario in one is valid', () => {
   const html = readdirSync(manual).filter(name => name.endsWith('.html')).map(name => readFileSync(join(manual, name))).join('');
