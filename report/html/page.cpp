@@ -370,17 +370,28 @@ std::string page_diagrams_html(const RunScenario& page) {
   return html;
 }
 
-// Empty if the scenario is too large for a link.
-std::string playground_address(const std::string& scenario) {
-  if (scenario.size() > kLargestDemo) return {};
+std::string percent_encoded(const std::string& text) {
   constexpr std::string_view kHex = "0123456789ABCDEF";
-  std::string address = "playground.html#scenario=";
-  for (const char letter : valid_utf8(scenario)) {
+  std::string encoded;
+  for (const char letter : valid_utf8(text)) {
     const auto byte = static_cast<unsigned char>(letter);
     const bool is_plain = (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9');
-    address += is_plain ? std::string{letter} : std::string{'%', kHex[byte / 16U], kHex[byte % 16U]};
+    encoded += is_plain ? std::string{letter} : std::string{'%', kHex[byte / 16U], kHex[byte % 16U]};
   }
-  return address;
+  return encoded;
+}
+
+// Opens the variant whose story the page tells. Empty if the scenario is too large for a link.
+std::string playground_address(const RunScenario& run) {
+  if (run.text.size() > kLargestDemo) return {};
+  const std::string& variant = run.scenario.variants[telling_pair(run.result).told].name;
+  return "playground.html#scenario=" + percent_encoded(run.text) +
+         (run.scenario.states_variants ? "&amp;variant=" + percent_encoded(variant) : "");
+}
+
+std::string jobs_html(const Board& board) {
+  return html_text(rounded_text(Quantity::count, board.jobs)) + " " + std::string(job_noun(board)) +
+         (board.jobs == 1 ? "" : "s");
 }
 
 }  // namespace
@@ -415,7 +426,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"style", std::string(page_file("style")).append(page_file("figure"))},
               {"diagrams", options.diagrams.empty() ? page_diagrams_html(page) : options.diagrams},
               {"playground", options.has_playground ? "playground.html" : ""},
-              {"source", options.has_playground ? playground_address(page.text) : ""},
+              {"site_header",
+               options.has_playground ? filled_template(page_file("site_header"), {{"root", ""}}) : ""},
               {"script", std::string(page_file("script"))},
               {"table", table_html(table)},
               {"completion", completion_note(table, board)},
@@ -427,8 +439,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"scenario", html_text(scenario.name)},
               {"seed", std::to_string(scenario.seed)},
               {"engine", html_text(kEngine)},
-              {"jobs", html_text(rounded_text(Quantity::count, board.jobs)) + " " +
-                           std::string(job_noun(board)) + (board.jobs == 1 ? "" : "s")}};
+              {"jobs", jobs_html(board)},
+              {"demo_jobs", jobs_html(demo.scenario.variants[telling_pair(demo.result).told].board)}};
   Json data = Json::object();
   for (const char* name : {"boards", "picker", "steps", "rules", "marks", "others", "sentence"})
     parts[name] = "";
@@ -458,6 +470,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   // A page with a demo of its own introduces Ackboard. Any other page reports on its scenario first.
   const bool is_front = &demo.scenario != &page.scenario && !shown.html.empty();
   parts["first_demo"] = is_front ? shown.html : "";
+  // The demo is small, so the playground has its verdict at once.
+  parts["source"] = options.has_playground ? playground_address(is_front ? demo : page) : "";
   parts["demo"] = is_front ? "" : shown.html;
   parts["report"] = is_front ? "" : "yes";
   parts["how"] =

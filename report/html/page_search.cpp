@@ -7,6 +7,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/values/goal_text.hpp"
 #include "report/ci/failure_diagrams.hpp"
 #include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
@@ -34,6 +35,17 @@ std::string search_verdict_html(const std::string& verdict, const std::string& t
          "</span>: " + html_text(text) + "</p>";
 }
 
+// A search can have other goals than a run, and a margin means nothing without them.
+std::string searched_goals_text(const std::vector<Goal>& goals) {
+  std::string text;
+  for (const Goal& goal : goals) {
+    if (goal.is_implied || goal.is_any()) continue;
+    text += (text.empty() ? " The search has these goals: " : "; ") + std::string(goal.measure->label) + " " +
+            goal_phrase(goal);
+  }
+  return text.empty() ? text : text + ".";
+}
+
 std::string passed_search_html(const VariantSearch& judged, const Assumptions& assumed) {
   const SearchResult& result = judged.result;
   std::string tried = "no goal is violated by " + (result.depths.size() > 2
@@ -41,7 +53,8 @@ std::string passed_search_html(const VariantSearch& judged, const Assumptions& a
                                                        : schedules_text(result.depths.back().schedules, 1));
   if (result.timings.safe > 0) tried += ", nor by " + tried_timings_text(result);
   const auto length = [](std::optional<Duration> duration) { return exact_text(duration.value_or(0s)); };
-  return search_verdict_html("pass", tried + ".") + search_list(coverage_sentences(judged, *judged.stated)) +
+  return search_verdict_html("pass", tried + "." + searched_goals_text(judged.stated->goals)) +
+         search_list(coverage_sentences(judged, *judged.stated)) +
          search_list(margin_sentences(judged.margins)) + "<p class=\"note\">The search covered " +
          coverage_words(judged, judged.stated->board) + " It assumed outages of up to " +
          length(assumed.outage) + ", pauses of up to " + length(assumed.pause) + ", client retries within " +

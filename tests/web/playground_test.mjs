@@ -3,7 +3,7 @@
 //   node --test tests/web/playground_test.mjs        after ./dev web --build
 import assert from 'node:assert/strict';
 import {spawnSync} from 'node:child_process';
-import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
+import {mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {basename, join} from 'node:path';
 import {after, before, test} from 'node:test';
@@ -167,6 +167,7 @@ test('the keyboard reaches Fix and Apply, and undoes the fix', () => playground(
 test('a cancelled search is no pass, and the next edit is checked', () =>
   playground(fragment(design(kSafe).replace('"jobs": 2', '"jobs": 100000')), {}, async page => {
     await page.getByText('Trying every single fault').waitFor();
+    await page.locator('#count', {hasText: /\d/}).waitFor();
     await press(page, 'Cancel');
     assert.equal(await outcome(page), 'inconclusive');
     await replaceText(page, design());
@@ -214,6 +215,21 @@ test('pairs are searched although the run fails, and both crashes are drawn in o
     }
   });
 });
+
+test('the values that the selected variant replaces are dimmed', () =>
+  playground(fragment(design({}, {variants: {today: {}, safe: {board: {worker: kSafe}}}})) + '&variant=safe', {}, async page => {
+    assert.notEqual(await outcome(page), 'error');
+    assert.equal((await page.locator('#editor .overridden').allTextContents()).join('').replace(/\s/g, ''), '"handler":["effect","ack"]');
+    await page.locator('#variant').selectOption('today');
+    await page.locator('#editor .overridden').first().waitFor({state: 'detached'});
+  }));
+
+test('each template has a title', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  const options = await page.locator('#template option').evaluateAll(all => all.slice(1).map(({value, text}) => [value, text]));
+  assert.deepEqual(options.map(([name]) => name + '.json').sort(), readdirSync(join(root, 'scenarios/designs')).sort());
+  for (const [name, title] of options) assert.notEqual(title, name);
+}));
 
 test('undo after a reload keeps the draft', () => playground(fragment('{'), {}, async page => {
   await outcome(page);
@@ -264,17 +280,18 @@ test('text from a link stays text, and a damaged link is reported', () =>
     await page.getByText('The link is damaged').waitFor();
   }));
 
-test('the page opens its scenario in the playground, which needs less than 1 MB', () =>
+test('the page opens its demo's failing variant in the playground, which needs less than 1 MB', () =>
   visit(browser, `${server.address}/site/`, {}, async (page, context) => {
     assert.ok(await page.locator('.diagram svg:visible').count() > 0);
     const files = new Set(['playground-worker.js', 'playground-engine.js']);
     context.on('request', request => files.add(basename(new URL(request.url()).pathname)));
-    await page.getByRole('link', {name: 'Open this scenario'}).click();
-    await page.locator('#table td').first().waitFor();
+    await page.getByRole('link', {name: 'Open the demo’s 10 payments'}).click();
+    assert.equal(await outcome(page), 'fail');
+    assert.equal(await page.locator('#variant').inputValue(), 'every-delivery');
     const bytes = [...files].filter(name => /^(playground|scenario)/.test(name))
       .reduce((sum, name) => sum + gzipSync(readFileSync(join(site, name))).length, 0);
     assert.ok(files.has('playground-engine.wasm') && bytes < 1_000_000, `${bytes} bytes`);
-    assert.equal(await downloaded(page), readFileSync(join(root, 'scenarios/idempotent-consumer.json'), 'utf8'));
+    assert.equal(await downloaded(page), readFileSync(join(root, 'scenarios/mini-board.json'), 'utf8'));
   }));
 
 test('the comment and the HTML report draw a counterexample, and names stay text', () => {

@@ -1,6 +1,6 @@
 // Checks a draft in stages: a run, a search of single faults, and then the command's default search of pairs.
 // If the selected variant passes, the other variants follow.
-import {scrollToDamage, showFix, showOutdated, showRun, showSearch, showStatus} from './results.js';
+import {byId, scrollToDamage, showFix, showOutdated, showRun, showSearch, showStatus} from './results.js';
 import {Cancelled, Simulator} from './simulator.js';
 
 /** @typedef {import('./simulator.js').Draft} Draft */
@@ -109,10 +109,17 @@ export class Checker {
 
   /** Single faults come first because they find most failures sooner. @param {Draft} draft @param {string} prefix */
   async #search(draft, prefix) {
-    showStatus('busy', prefix + 'Trying every single fault…', 'cancel');
-    const singles = await this.#simulator.call('search', draft, 1);
+    const singles = await this.#searchWithCount(draft, 1, prefix + 'Trying every single fault…');
     if (singles.outcome === 'fail') return singles;
-    showStatus('busy', prefix + 'Trying pairs of faults…', 'cancel');
-    return this.#simulator.call('search', draft, kMostFaults);
+    const soFar = singles.outcome === 'pass' ? 'No single fault breaks it. ' : '';
+    return this.#searchWithCount(draft, kMostFaults, `${prefix}${soFar}Trying pairs of faults…`);
+  }
+
+  /** @param {Draft} draft @param {number} faults @param {string} status */
+  #searchWithCount(draft, faults, status) {
+    showStatus('busy', status, 'cancel');
+    return this.#simulator.call('search', draft, faults, ({stage, done}) => {
+      byId('count').textContent = `${stage && stage + ': '}${done.toLocaleString('en')}`;
+    });
   }
 }

@@ -7,6 +7,7 @@ import {lintKeymap, setDiagnostics} from '@codemirror/lint';
 import {StateField, Transaction} from '@codemirror/state';
 import {Decoration, EditorView, highlightSpecialChars, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
 import {classHighlighter, tags} from '@lezer/highlight';
+import {dimming, dimValues, hangingIndent} from './lines.js';
 import {choicesAt} from './schema.js';
 
 /** @typedef {{line: number | null, column: number | null, path: string, message: string, nearest?: string | null}} Problem */
@@ -76,6 +77,7 @@ export class Editor {
       lineNumbers(), history(), highlightSpecialChars(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
       StreamLanguage.define({...json, tokenTable: {property: tags.propertyName}}),  // unlike CodeMirror's JSON grammar, this mode accepts comments
       syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions, fixHighlight,
+      hangingIndent, dimming,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON'}),
       EditorView.updateListener.of(update => update.docChanged && onChange()),
@@ -110,6 +112,9 @@ export class Editor {
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
   }
 
+  /** Dims the members whose names start at these places. @param {{line: number, column: number}[]} places */
+  dim(places) { dimValues(this.#view, places.map(place => this.#rangeOf(place).from)); }
+
   /** @param {Problem} problem */
   goTo(problem) {
     const {from, to} = this.#rangeOf(problem);
@@ -117,7 +122,7 @@ export class Editor {
     this.#view.focus();
   }
 
-  /** Returns the token at the problem's place. Columns count characters, not UTF-16 units. @param {Problem} problem */
+  /** Returns the token at the problem's place. Columns count characters, not UTF-16 units. @param {Pick<Problem, 'line' | 'column'>} problem */
   #rangeOf(problem) {
     const {doc} = this.#view.state;
     const line = doc.line(Math.min(problem.line ?? 1, doc.lines));

@@ -1,6 +1,9 @@
 // What the playground's worker calls. Each result is JSON, and its members that end in "html" are escaped
 // markup.
 #include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,6 +12,7 @@
 #include "io/edit/line_diff.hpp"
 #include "io/files/embedded.hpp"
 #include "io/scenario/open_values.hpp"
+#include "io/scenario/overridden.hpp"
 #include "levels/level/level.hpp"
 #include "report/ci/failure_diagrams.hpp"
 #include "report/html/figure_html.hpp"
@@ -60,7 +64,14 @@ Json variants_json(const Scenario& scenario, const ScenarioResult& result, const
   return variants;
 }
 
-Json run_result(const Scenario& scenario, const std::string& name) {
+Json places_json(const std::vector<Place>& places) {
+  Json json = Json::array();
+  for (const Place place : places) json.push_back({{"line", place.line}, {"column", place.column}});
+  return json;
+}
+
+Json run_result(const ScenarioFile& file, const std::string& name) {
+  const Scenario& scenario = *file.scenario;
   const ScenarioResult result = run_scenario(scenario, {}, {});
   const std::size_t chosen = chosen_variant(scenario, name);
   const Variant& variant = scenario.variants[chosen];
@@ -81,14 +92,26 @@ Json run_result(const Scenario& scenario, const std::string& name) {
           {"search_error", plan.problems.empty() ? "" : plan.problems.front().message},
           {"can_search", !has_open_values(variant)},
           {"notes", notes_json(run_notes(scenario, result))},
+          {"overridden", places_json(overridden_members(file.text, variant))},
           {"steps", steps_json(variant.board)},
           {"board_html", board_figure_html(variant.board, diagrams)},
           {"table_html", result_table_html(result)},
           {"html", html}};
 }
 
+// Prints the progress of a search ten times a second. The worker passes each line on to the page.
+std::function<void(const WorkDone&)> progress_printer() {
+  return [last = std::chrono::steady_clock::now()](const WorkDone& work) mutable {
+    const auto now = std::chrono::steady_clock::now();
+    if (now - last < std::chrono::milliseconds(100)) return;
+    last = now;
+    const Json progress = {{"stage", work.stage == nullptr ? "" : work.stage}, {"done", work.done}};
+    std::puts(progress.dump().c_str());
+  };
+}
+
 Json search_result(const Scenario& scenario, const SearchPolicy& policy) {
-  const ScenarioSearch search = search_scenario(scenario, policy, {});
+  const ScenarioSearch search = search_scenario(scenario, policy, {.on_progress = progress_printer()});
   if (!search.problems.empty()) return {{"error", search.problems.front().message}};
   const VariantSearch& searched = search.variants.front();
   std::vector<Sequence> diagrams;
@@ -150,7 +173,7 @@ Json result_of_call(std::string_view call, const std::string& text, const std::s
   if (call != "run" && !variant.empty()) read.variants = {variant};
   const ScenarioFile file = scenario_of_text("scenario.json", text, read);
   if (!file.scenario) return problems_json(file.file, file.problems);
-  if (call == "run") return run_result(*file.scenario, variant);
+  if (call == "run") return run_result(file, variant);
   const SearchPolicy policy{.most_faults = faults, .takes_all_variants = true};
   return call == "fix" ? fix_result(file, policy) : search_result(*file.scenario, policy);
 }

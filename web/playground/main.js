@@ -13,6 +13,7 @@ const codec = new Simulator();  // has its own worker, so that a search does not
 const editor = new Editor(byId('editor'), () => isOpening || edited(), pasted);
 const checker = new Checker(run => {
   editor.mark(run.errors ?? run.notes, run.errors ? 'error' : 'warning');
+  editor.dim(run.overridden ?? []);
   showProblems(run.errors ?? run.notes, problem => editor.goTo(problem));
   variant = run.variant ?? variant;
 });
@@ -55,8 +56,9 @@ async function readLink(link) {
   const fragment = link.slice(link.indexOf('#') + 1);
   if (fragment.startsWith('AB1_')) throw new Error('This link has a solution to a level. Open it in the player, and press Playground there.');
   if (!fragment.startsWith(kScenarioFragment)) return codec.call('decode', {text: fragment});
+  const [text, chosen = ''] = fragment.slice(kScenarioFragment.length).split('&variant=');
   try {
-    return {text: decodeURIComponent(fragment.slice(kScenarioFragment.length)), variant: ''};
+    return {text: decodeURIComponent(text), variant: decodeURIComponent(chosen)};
   } catch {
     throw new Error('The link is damaged or cut off.');
   }

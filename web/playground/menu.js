@@ -4,6 +4,32 @@ import {replacedDrafts, storeReplaced} from './storage.js';
 
 /** @typedef {import('./simulator.js').Draft} Draft */
 
+/** The templates' titles, in the order of the menu. */
+const kTitles = new Map([
+  ['stripe-webhook-postgres', 'Stripe webhooks with PostgreSQL'],
+  ['redis-guard', 'A webhook with a Redis guard'],
+  ['rabbitmq-postgres-card', 'RabbitMQ workers that charge cards'],
+  ['sqs-workers', 'SQS workers with a slow call'],
+  ['sqs-function-in-batches', 'Lambda with SQS batches'],
+  ['sqs-lambda-powertools', 'Lambda with Powertools idempotency'],
+  ['kafka-group', 'A Kafka consumer group'],
+  ['kafka-outbox', 'Kafka with a transactional outbox'],
+  ['kafka-transactions', 'Kafka transactions'],
+  ['celery-redis', 'Celery on Redis with a long task'],
+  ['jetstream-workers', 'NATS JetStream workers'],
+  ['fan-out-to-two-services', 'Two services with one deduplication table'],
+  ['wallet', 'A wallet with concurrent debits'],
+  ['order-saga', 'An order saga with a reconciler'],
+]);
+
+/**
+ * Removes the path of the schema, which is valid only in the repository. Joins the lines of each comment, because the editor
+ * wraps them at its own width.
+ * @param {string} text
+ */
+const forEditor = text => text.replace(/^ *"\$schema".*\n/m, '')
+  .replace(/^ *\/\/ .*(\n *\/\/ .*)+/gm, comment => comment.replace(/\n *\/\//g, ''));
+
 export class Menu {
   /** @type {Map<string, Draft>} */
   templates = new Map();
@@ -22,10 +48,9 @@ export class Menu {
 
   /** @param {Record<string, string>} texts */
   addTemplates(texts) {
-    for (const [name, text] of Object.entries(texts)) {
-      // The path of the schema is valid only in the repository.
-      this.templates.set(name, {text: text.replace(/^ *"\$schema".*\n/m, ''), variant: ''});
-      byId('template').append(new Option(name, name));
+    for (const name of new Set([...kTitles.keys(), ...Object.keys(texts)])) {
+      this.templates.set(name, {text: forEditor(texts[name]), variant: ''});
+      byId('template').append(new Option(kTitles.get(name) ?? name, name));
     }
   }
 

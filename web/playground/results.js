@@ -29,6 +29,7 @@ export function element(tag, properties, ...children) {
 export function showStatus(state, text, ...buttons) {
   byId('status').dataset.state = state;
   byId('verdict').textContent = text;
+  byId('count').textContent = '';
   if (state === 'error') byId('results').scrollTop = 0;
   for (const button of byId('status').querySelectorAll('button')) {
     const isShown = buttons.includes(button.id);

@@ -1,6 +1,7 @@
 // The simulator in a worker. Cancelling ends the worker, and the next call starts another.
 
 /** @typedef {{text: string, variant: string}} Draft */
+/** @typedef {{stage: string, done: number}} Progress */
 
 // Texts travel on the engine's stack of 5 MB, where a character takes four bytes.
 const kLongestText = 1 << 20, kLongestVariant = 1000;
@@ -29,15 +30,17 @@ export class Simulator {
    * Resolves to the JSON that engine.cpp returns.
    * @param {'templates' | 'encode' | 'decode' | 'run' | 'search' | 'fix'} name
    * @param {Partial<Draft>} draft
+   * @param {(progress: Progress) => void} onProgress
    * @returns {Promise<any>}
    */
-  call(name, {text = '', variant = ''} = {}, faults = 1) {
+  call(name, {text = '', variant = ''} = {}, faults = 1, onProgress = () => {}) {
     return new Promise((resolve, reject) => {
       if (text.length > kLongestText) throw new Error('The playground takes scenarios of up to 1 MB.');
       const worker = this.#worker ??= new Worker('playground-worker.js', {type: 'module'});
       worker.onerror = () => this.cancel(new Error('The simulator could not be started.'));
       const {port1, port2} = new MessageChannel();
       port1.onmessage = ({data}) => {
+        if (data.progress) return this.#pending.has(reject) && onProgress(data.progress);
         port1.close();
         this.#pending.delete(reject);
         if (data.error) reject(new Error(data.error));
