@@ -4,6 +4,7 @@ import argparse
 import base64
 import hashlib
 import json
+import os
 import shutil
 import subprocess
 import sys
@@ -33,6 +34,9 @@ def machine_of(program: Path) -> tuple[str, str]:
 
 
 def pack_npm(folder: Path, manifest: dict[str, Any], out: Path) -> None:
+    # npm rejects a package from a trusted workflow unless it names that workflow's repository.
+    if repository := os.environ.get("GITHUB_REPOSITORY"):
+        manifest = {**manifest, "repository": {"type": "git", "url": f"git+https://github.com/{repository}.git"}}
     (folder / "package.json").write_text(json.dumps(manifest, indent=2) + "\n")
     shutil.copy(ROOT / "LICENSE", folder)
     subprocess.run(["npm", "pack", "--silent", folder], cwd=out, check=True)

@@ -40,24 +40,30 @@ jobs:
           npm install --global --offline ./packages/ackboard-[0-9]*.tgz
           ackboard run scenarios/mini-board.json --format json | node tests/package/check_mini_board.cjs
 
+  # npm trusts this workflow by its file name, so there is no token. CONTRIBUTING.md has the setup.
   publish:
+    needs: npm
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@v8
+        with: {name: packages, path: packages}
+      # Trusted publishing needs npm 11.5.1 or later, which the current Node 24 has.
+      - uses: actions/setup-node@v6
+        with: {node-version: 24, check-latest: true, registry-url: "https://registry.npmjs.org"}
+      - run: |
+          npm publish ./packages/ackboard-linux-*.tgz
+          npm publish ./packages/ackboard-[0-9]*.tgz
+
+  pypi:
     needs: npm
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
       - uses: actions/download-artifact@v8
         with: {name: packages, path: packages}
-      - uses: actions/setup-node@v6
-        with: {node-version: 24, registry-url: "https://registry.npmjs.org"}
-      - run: |
-          if [ -n "$NPM_TOKEN" ]; then
-            NODE_AUTH_TOKEN=$NPM_TOKEN npm publish ./packages/ackboard-linux-*.tgz
-            NODE_AUTH_TOKEN=$NPM_TOKEN npm publish ./packages/ackboard-[0-9]*.tgz
-          else
-            echo "::warning::The secret NPM_TOKEN is not set, so the npm package was not published. The action and the hooks need it."
-          fi
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
       - run: |
           if [ -n "$TWINE_PASSWORD" ]; then
             pipx run twine upload --username __token__ packages/*.whl

@@ -41,6 +41,11 @@ function runWebAssembly() {
   });
 }
 
+// npx passes its own options on in the environment. A consumer that starts with `npx tsx` would look for tsx in our package.
+if (process.env.npm_command === 'exec') {
+  for (const option of ['package', 'call']) delete process.env[`npm_config_${option}`];
+}
+
 const program = nativeProgram();
 if (program) runNative(program);
 else runWebAssembly();
