@@ -78,8 +78,7 @@ std::size_t fewest_faults(const VariantSearch& search) {
   return fewest;
 }
 
-// After "passes", "1,408 of 44,000" would read as if the others had failed.
-static std::string all_tried_text(const SearchResult& result) {
+std::string all_tried_text(const SearchResult& result) {
   std::vector<std::string> parts;
   bool is_sample = false;
   for (std::size_t faults = 1; faults < result.depths.size(); ++faults) {

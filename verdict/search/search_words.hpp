@@ -17,6 +17,9 @@ std::string schedules_text(std::uint64_t count, std::size_t faults);
 // "all 131 single faults and all 11,650 pairs", "131 single faults and 40 of 11,650 pairs". Empty if no fault
 // was tried.
 std::string tried_schedules_text(const SearchResult& result);
+// "all 1,408 single faults that were tried". After "passes", "1,408 of 44,000" would read as if the others
+// had failed.
+std::string all_tried_text(const SearchResult& result);
 
 // "41,200 timed pairs and 2,667 races and other timings". Empty if there were none.
 std::string tried_timings_text(const SearchResult& result);
