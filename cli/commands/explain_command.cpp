@@ -18,7 +18,8 @@ namespace {
 
 constexpr const char* kExplainFooter =
     "Runs each variant and explains every duplicate, lost write, dead letter and violated\n"
-    "goal. Of those with the same cause, three are shown and the rest are counted.\n"
+    "goal: first in one sentence and a few steps, then in full. Of the full stories with the\n"
+    "same cause, three are shown and the rest are counted.\n"
     "--format json always lists all of them, with their trace events.\n\n"
     "Exit status: 0 even if a goal is violated; use ackboard run as a CI check.\n"
     "See ackboard --help for the error statuses.\n\n"
