@@ -34,8 +34,16 @@ std::string expired_claim_words(const Chronicle& chronicle, EntryId expired) {
 }
 
 std::string trouble_words(const Chronicle& chronicle, EntryId id, JobId own) {
+  const Entry& entry = chronicle[id];
   StoryDraft draft(chronicle);
-  if (event_kind(chronicle[id].what).trouble.empty()) {
+  if (entry.what == What::given_up_on) {
+    draft.say(chronicle[entry.cause].what == What::sent ? later("the <ack timeout> expired")
+                                                        : later("the heartbeats stopped"));
+  } else if (entry.what == What::redriven) {
+    draft.say(
+        phrase_at(chronicle.board(), entry.part, later("it was moved out of the dead-letter queue {1}")),
+        {StoryPiece{}});
+  } else if (event_kind(entry.what).trouble.empty()) {
     say_crash_or_loss(draft, chronicle, id, own);
   } else {
     say_trouble(draft, chronicle, id);
@@ -99,7 +107,10 @@ std::string EventWords::of_write(const Subject& subject, const std::vector<Entry
     return say("{1}, although there was nothing to undo", {clause});
   const bool is_again =
       is_any_event(entry.what, {What::applied_again, What::undone_again, What::rewritten, What::unchanged});
-  return is_again ? say("{1} again", {clause}) : clause;
+  if (is_again) clause = say("{1} again", {clause});
+  const EntryId stopped = (*tracks_.delivery_of(id))[What::attempt_stopped];
+  return stopped != kNoEntry && stopped < id ? say("{1} (the request was already on its way)", {clause})
+                                             : clause;
 }
 
 // A total has an amount, and the value of an entity has a version. Empty for other effects.
@@ -140,10 +151,9 @@ std::string EventWords::of_message(const Subject& subject) const {
     case What::sent:
       return of_delivery(subject);
     case What::published:
-      return say(entry.delivery > 1 && chronicle_.part_of(id).role == Role::publisher
-                     ? later("{1} published {2} again")
-                     : later("{1} published {2}"),
-                 {actor, job});
+      return say(
+          tracks_.is_published_again(id) ? later("{1} published {2} again") : later("{1} published {2}"),
+          {actor, job});
     case What::selected:
       return say("{1} found {2} unfinished and published it", {actor, job});
     case What::asked_again:
@@ -153,14 +163,11 @@ std::string EventWords::of_message(const Subject& subject) const {
                         : say("{1} sent the <ack> of {2}", {actor, job});
     case What::marked:
       return say("{1} held back the <ack> of {2} until the end of its batch", {actor, job});
-    case What::lease_ended: {
-      const EntryId end = std::max((*delivery)[What::attempt_stopped], (*delivery)[What::attempt_ended]);
-      const bool is_running = delivery->has(What::attempt_started) &&
-                              (*delivery)[What::attempt_started] < id && (end == kNoEntry || end > id);
-      return say(is_running ? later("the <lease> of {1} expired while its handler was still running")
-                            : later("the <lease> of {1} expired"),
+    case What::lease_ended:
+      return say(is_running_at(*delivery, id)
+                     ? later("the <lease> of {1} expired while its handler was still running")
+                     : later("the <lease> of {1} expired"),
                  {job});
-    }
     case What::send_failed:
       return for_job(subject, actor + " " + say(send_failure_words(entry)));
     case What::settled_nothing:
@@ -171,6 +178,12 @@ std::string EventWords::of_message(const Subject& subject) const {
                  : entry.what == What::dropped ? later("{1} dropped {2}")
                                                : later("{1} dead-lettered {2}"),
                  {actor, job});
+    case What::rejected:
+      return for_job(subject, say("the handler <rejected it>"));
+    case What::redriven:
+      return trouble_words(chronicle_, id, entry.job);
+    case What::given_up_on:
+      return say("{1} closed the connection, because {2}", {actor, trouble_words(chronicle_, id, kNoJob)});
     case What::partition_moved:
       return say("{1} reassigned the partition, starting at the last committed offset", {actor});
     default:

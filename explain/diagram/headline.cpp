@@ -95,10 +95,13 @@ class Headline {
       words = say("{1} timed out", {part});
     } else if (entry.what == What::failed) {
       words = is_own ? say("its handler failed") : say("{1} failed on {2}", {part, job_text(entry.job)});
-    } else if (entry.what == What::unrouted || entry.what == What::redriven) {
+    } else if (entry.what == What::unrouted) {
       words = part + " " + say(event_kind(entry.what).sentence);
     } else {
-      words = trouble_words(chronicle_, id, track_.job);
+      const BoardStep* const step = entry.what == What::threw && is_own ? tracks_.step_of(id) : nullptr;
+      words = step == nullptr ? trouble_words(chronicle_, id, track_.job)
+                              : say("{1} raised an error at {2}",
+                                    {part, step_name_of(chronicle_.board(), entry.job, *step)});
       if (!is_own && !event_kind(entry.what).trouble.empty())
         words = say("{1} on {2}", {words, job_text(entry.job)});
     }
@@ -111,9 +114,12 @@ class Headline {
   void tell_repeat() {
     const DeliveryTrack *own = tracks_.delivery_of(cause_.decided),
                         *rival = tracks_.delivery_of(cause_.harm.rival);
-    if (own == nullptr || rival == nullptr ||
-        is_any_event(chronicle_[events_.trigger.entry].what,
-                     {What::selected, What::asked_again, claim_events().expired}))
+    if (own == nullptr || rival == nullptr) return;
+    const EntryId trigger = events_.trigger.entry;
+    if (chronicle_[trigger].what == What::selected &&
+        (is_running_at(*own, trigger) || is_running_at(*rival, trigger)))
+      repeat_ = say("{1} while it was still being handled", {trigger_});
+    if (is_any_event(chronicle_[trigger].what, {What::selected, What::asked_again, claim_events().expired}))
       return;
     const bool is_duplicate = cause_.harm.kind == StoryHarm::Kind::duplicate;
     const auto queue_of = [this](const DeliveryTrack* each) {
@@ -202,16 +208,15 @@ class Headline {
       last = id;
     }
     const std::string& undoer = handler_of(events_.undo);
-    if (last == kNoEntry) {
-      reason_ = undone.is_charge() ? say("{1} then refunded the charge", {undoer})
-                                   : say("{1} then undid `{2}`", {undoer, undone.name});
-      return;
-    }
     harm_ = undone.is_charge() ? say("{1} was refunded by {2}", {job_, undoer})
                                : say("{1} had its `{2}` undone by {3}", {job_, undone.name, undoer});
+    reason_.clear();
+    if (last == kNoEntry) {
+      harm_ = say("{1}, but keeps {2}", {harm_, effects(track_.standing.effects())});
+      return;
+    }
     harm_ = say("{1}, but {2} then applied {3} anyway", {harm_, handler_of(last), effects(later_ones)});
     trigger_.clear();
-    reason_.clear();
   }
 
   // Empty unless the event kept a retry from applying what is missing.

@@ -19,6 +19,13 @@ inline bool is_write_event(What what) {
                              What::unchanged, What::undone, What::undone_again});
 }
 
+// Whether the delivery's handler had begun and not ended at that event.
+inline bool is_running_at(const DeliveryTrack& delivery, EntryId id) {
+  const EntryId end = std::max(delivery[What::attempt_stopped], delivery[What::attempt_ended]);
+  return delivery.has(What::attempt_started) && delivery[What::attempt_started] < id &&
+         (end == kNoEntry || end > id);
+}
+
 class JobTracks {
  public:
   explicit JobTracks(const Chronicle& chronicle) : chronicle_(chronicle) {}  // keeps a reference
@@ -49,6 +56,9 @@ class JobTracks {
   [[nodiscard]] bool is_repeat(const DeliveryTrack& delivery) const {
     return delivery.number > 1 || copy_of(delivery) > 1;
   }
+
+  // Whether the job was published to the same broker before this `published`.
+  [[nodiscard]] bool is_published_again(EntryId published) const;
 
   // The step of the event's handler that caused it. Null if the trace does not show one.
   [[nodiscard]] const BoardStep* step_of(EntryId id) const;

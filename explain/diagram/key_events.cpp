@@ -9,6 +9,8 @@
 #include "explain/story/claims.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/trouble.hpp"
+#include "sim/entities.hpp"
+#include "sim/totals.hpp"
 
 namespace ackboard {
 namespace {
@@ -46,6 +48,8 @@ EventRank rank_of_event(const Entry& entry) {
 EntryId main_event_of(const JobTracks& tracks, EntryId id) {
   const Chronicle& chronicle = tracks.chronicle();
   const Entry& entry = chronicle[id];
+  const DeliveryTrack* const delivery = tracks.delivery_of(id);
+  const auto has = [delivery](What what) { return delivery != nullptr && delivery->has(what); };
   switch (entry.what) {
     case What::update_lost:
     case What::overdrawn:
@@ -54,9 +58,12 @@ EntryId main_event_of(const JobTracks& tracks, EntryId id) {
     case What::stored:
       return main_event_of(tracks, entry.cause);
     case What::settled:
-      return entry.kept_by != kNoEntry ? entry.kept_by : entry.cause;
+      return main_event_of(
+          tracks, entry.kept_by != kNoEntry && !has(What::acknowledged) ? entry.kept_by : entry.cause);
+    case What::acknowledged:
+      return has(What::suppressed) && (*delivery)[What::suppressed] < id ? (*delivery)[What::suppressed] : id;
     case What::received:
-      return (*tracks.delivery_of(id))[What::sent];
+      return (*delivery)[What::sent];
     case What::published:
       return is_any_event(chronicle[entry.cause].what, {What::selected, What::asked_again}) ? entry.cause
                                                                                             : id;
@@ -96,6 +103,7 @@ class KeyEventChooser {
     const EntryId trigger = find_trigger();
     offer(trigger, EventRank::essential);
     offer_circumstances();
+    offer_beginning();
     take_best();
     mark_rows();
     for (const KeyEvent& event : result_.shown) {
@@ -168,7 +176,7 @@ class KeyEventChooser {
   // For a redelivery it is the last of the strongest events before it, and otherwise the first.
   [[nodiscard]] EntryId find_trigger() const {
     const DeliveryTrack* const before = delivery_before_repeat();
-    EntryId end = is_about_end_ ? Road::kAtTheEnd : decided_, from = kNoEntry;
+    EntryId end = is_about_end_ ? Road::kAtTheEnd : decided_, from = rival_;
     if (before != nullptr && before->given_back() != kNoEntry) {
       from = (*before)[What::sent];
       end = before->given_back();
@@ -190,18 +198,31 @@ class KeyEventChooser {
       if (chronicle_[id].what == What::step_skipped && result_.undo == kNoEntry && guards_missing(id))
         offer(id, EventRank::major);
       if (delivery == nullptr || (rank != EventRank::essential && !is_skip)) continue;
-      const bool is_decisive = id == decided_ || id == rival_ || is_skip;
-      if (is_decisive && tracks_.is_repeat(*delivery)) offer((*delivery)[What::sent], EventRank::major);
-      if (is_decisive && is_write_event(chronicle_[id].what)) offer_reads(*delivery, id);
-      if (id == rival_ && harm_.kind == StoryHarm::Kind::duplicate)
-        offer((*delivery)[What::marked], EventRank::told);
+      if (is_skip) offer_key_before(id);
+      if (!is_skip && ((id != decided_ && id != rival_) || !is_write_event(chronicle_[id].what))) continue;
+      if (tracks_.is_repeat(*delivery)) offer((*delivery)[What::sent], EventRank::major);
+      if (!is_skip) offer_reads(*delivery, id);
+      if (id != rival_ || harm_.kind != StoryHarm::Kind::duplicate) continue;
+      for (const EntryId each : {(*delivery)[What::marked], (*delivery)[What::key_forgotten]}) {
+        if (each < decided_) offer(each, EventRank::told);
+      }
     }
+  }
+
+  // Offers how the job came to the first handler that the steps show.
+  void offer_beginning() {
     const JobTrack& track = tracks_.of(job_);
-    if (harm_.kind == StoryHarm::Kind::overwrite || track.publishes.empty()) return;
-    const bool was_sent = !track.messages.empty() && !track.messages.front().deliveries.empty();
-    if (was_sent) offer(track.messages.front().deliveries.front()[What::sent], EventRank::context);
-    if (!was_sent || harm_.kind == StoryHarm::Kind::other)
-      offer(track.publishes.front().published, EventRank::context);
+    if (track.publishes.empty() || (harm_.kind == StoryHarm::Kind::overwrite && rival_ != kNoEntry)) return;
+    const DeliveryTrack* first = nullptr;
+    for (auto each = ranks_.begin(); each != ranks_.end() && first == nullptr; ++each) {
+      if (chronicle_[each->first].job == job_) first = tracks_.delivery_of(each->first);
+    }
+    if (first == nullptr) return offer(track.publishes.front().published, EventRank::context);
+    const EntryId published = track.publishes[track.message(first->message).publish].published;
+    const bool has_copy = rival_ != kNoEntry && chronicle_[rival_].message != chronicle_[decided_].message;
+    if (has_copy || harm_.kind == StoryHarm::Kind::other)
+      offer(main_event_of(tracks_, published), EventRank::context);
+    if (first->has(What::received)) offer((*first)[What::sent], EventRank::context);
   }
 
   [[nodiscard]] bool guards_missing(EntryId skipped) const {
@@ -210,13 +231,37 @@ class KeyEventChooser {
            result_.missing[step->effect];
   }
 
+  // Other jobs may have changed the total too, between this read and the damage.
+  void offer_changes_since(EntryId read) {
+    const Board& board = chronicle_.board();
+    const std::size_t cell = cell_of(board, chronicle_[read].job, chronicle_[read].detail);
+    for (auto at = static_cast<std::uint32_t>(read); EntryId{at} < decided_; ++at) {
+      const Entry& entry = chronicle_[EntryId{at}];
+      if (is_write_event(entry.what) && has_total(board, entry.job, entry.detail) &&
+          cell_of(board, entry.job, entry.detail) == cell)
+        offer(EntryId{at}, EventRank::context);
+    }
+  }
+
+  // A handler skips a job because of the last key that was written for it.
+  void offer_key_before(EntryId skip) {
+    EntryId written = kNoEntry;
+    for (const EntryId id : chronicle_.entries_of(chronicle_[skip].job)) {
+      if (id < skip && is_any_event(chronicle_[id].what,
+                                    {What::key_recorded, claim_events().claimed, claim_events().completed}))
+        written = id;
+    }
+    offer(written, EventRank::major);
+  }
+
   void offer_reads(const DeliveryTrack& delivery, EntryId write) {
     for (EntryId id = write; tracks_.delivery_of(id) == &delivery; id = chronicle_[id].cause) {
       const Entry& entry = chronicle_[id];
       const bool is_read = entry.what == What::fetched ||
                            (entry.what == What::total_read && entry.detail == chronicle_[write].detail);
       if (is_read && harm_.kind == StoryHarm::Kind::overwrite) offer(id, EventRank::major);
-      if (entry.what == What::condition_met && write == decided_ &&
+      if (is_read && entry.what == What::total_read && write == decided_) offer_changes_since(id);
+      if (entry.what == What::condition_met && tracks_.is_repeat(delivery) &&
           harm_.kind == StoryHarm::Kind::duplicate && tracks_.step_of(id) == tracks_.step_of(write))
         offer(id, EventRank::told);
     }
@@ -228,8 +273,9 @@ class KeyEventChooser {
     const DeliveryTrack* const delivery = tracks_.delivery_of(id);
     const bool has_subject =
         is_write_event(entry.what) || entry.what == What::condition_met || entry.what == What::step_skipped;
-    const bool is_repeat = entry.what == What::sent ? tracks_.is_repeat(*delivery)
-                                                    : entry.what == What::published && entry.delivery > 1;
+    const bool is_repeat = entry.what == What::sent
+                               ? tracks_.is_repeat(*delivery)
+                               : entry.what == What::published && tracks_.is_published_again(id);
     return std::tuple(entry.what, entry.job, chronicle_.part_of(id).first_replica,
                       has_subject ? entry.detail : std::uint8_t{is_repeat});
   }
@@ -299,7 +345,7 @@ class KeyEventChooser {
                                            : event.entry == decided_;
       if (is_fault_event(entry.what)) event.mark = RowMark::fault;
       if (is_damage) event.mark = RowMark::damage;
-      if (force_of(entry) > 1 && entry.what != What::selected) event.times = times_of(event.entry);
+      if (force_of(entry) > 1 && rival_ == kNoEntry) event.times = times_of(event.entry);
       has_damage = has_damage || is_damage;
     }
     if (has_cause_ && !has_damage && !result_.shown.empty() && result_.shown.back().mark == RowMark::none)

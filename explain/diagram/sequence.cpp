@@ -19,9 +19,9 @@ std::string with_curly_quotes(std::string text) {
   return text;
 }
 
-// "30 s" instead of "30.0 s".
+// "30 s" instead of "29.9 s" or "30.0 s".
 std::string pause_text(Duration pause) {
-  std::string text = rounded_text(pause);
+  std::string text = rounded_text(std::chrono::round<std::chrono::seconds>(pause));
   const std::size_t point = text.find('.'), unit = text.find(' ');
   if (point == std::string::npos) return text;
   const std::size_t last = text.find_last_not_of('0', unit - 1), end = last == point ? point : last + 1;
@@ -55,6 +55,8 @@ class SequenceBuilder {
       routes.push_back(route_of(tracks_, event));
       names_jobs = names_jobs || (entry.job != job_ && entry.job != kNoJob);
       is_timed_ = is_timed_ || is_about_time(entry);
+      if (routes.size() > 1)
+        least_pause_ = std::max(least_pause_, (entry.at - chronicle_[(&event)[-1].entry].at) / 8);
     }
     if (events_.missing.any() && !routes.empty()) routes.push_back(route_of_missing(routes.back()));
     const SequenceLanes lanes(chronicle_, routes);
@@ -92,7 +94,7 @@ class SequenceBuilder {
     if (!text.starts_with(actor + " ")) actor.clear();
     std::string predicate = text.substr(actor.empty() ? 0 : actor.size() + 1);
     const Duration pause = rows_.empty() ? Duration{} : entry.at - rows_.back().at;
-    if (is_timed_ && pause >= std::chrono::seconds(1)) {
+    if (is_timed_ && pause >= least_pause_) {
       text = say("after {1}, {2}", {pause_text(pause), text});
       predicate = say("after {1}, {2}", {pause_text(pause), predicate});
     }
@@ -174,7 +176,8 @@ class SequenceBuilder {
   const Chronicle& chronicle_;
   const KeyEvents& events_;
   JobId job_;
-  bool is_timed_;  // the steps say how long each pause was
+  bool is_timed_;                                   // the steps say how long each pause was
+  Duration least_pause_ = std::chrono::seconds(1);  // or an eighth of the longest
   std::vector<SequenceRow> rows_;
   std::vector<Piece> pieces_;
 };

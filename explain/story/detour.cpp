@@ -205,10 +205,13 @@ Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, E
       {job_words(track.job), chronicle.board().effects_of(track.job)[entry.detail].name, at_time(again)});
   detour.say_events(again);
   const std::vector<BoardStep>& steps = chronicle.part_of(track.delivery(entry)[What::attempt_started]).steps;
-  const bool lacks_key = std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
-    return step.role == StepRole::calls && step.effect == entry.detail && step.undoes == is_undo &&
-           step.key == KeyOf::none;
-  });
+  const auto calls_with = [&](KeyOf key) {
+    return std::any_of(steps.begin(), steps.end(), [&](const BoardStep& step) {
+      return step.role == StepRole::calls && step.effect == entry.detail && step.undoes == is_undo &&
+             step.key == key;
+    });
+  };
+  const bool lacks_key = calls_with(KeyOf::none);
   if (was_applied && lacks_key)
     detour.draft.clause().say("the request to {1} had no idempotency key", {chronicle.part_of(again).name});
   const bool has_own_offset =
@@ -216,6 +219,8 @@ Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, E
   if (has_own_offset) detour.draft.clause().say("that copy had an offset of its own");
   Story story = detour.draft.finish(StoryKind::duplicate, again);
   if (!(was_applied && lacks_key) && !has_own_offset) story.harm.reason.clear();
+  if (was_applied && (calls_with(KeyOf::fresh) || calls_with(KeyOf::per_call)))
+    story.harm.reason = say("its idempotency key was new");
   for (const EntryId id : chronicle.entries_of(track.job)) {
     const What what = chronicle[id].what;
     const bool is_alike =

@@ -47,12 +47,13 @@ TEST_CASE("explain tells why a goal was missed that no story is about, goals of 
       "and before step `effect` (0.152 s, 1.159 s, ... and 59.565 s).";
   const Answer answer = ackboard_says(asked);
   INFO(answer.out);
-  CHECK(says(answer.out,
-             "Goal violated: Applied is 1, expected exactly 4. Goal violated: Dead-lettered is 0, expected "
-             "exactly 1. "
-             "Goal violated: Drain time is never, expected under 5 s. Goal violated: Settled is no, expected "
-             "yes. Cause: " +
-                 cause));
+  CHECK(says(
+      answer.out,
+      "Goal violated: Applied is 1, expected exactly 4. Goal violated: Dead-lettered is 0, expected "
+      "exactly 1. "
+      "Goal violated: Drain time is never, expected under 5 s. Goal violated: Settled is no, expected "
+      "yes. Cause: Job 2 is still held by the broker, and has no effect: payments crashed 60 times. 1. "));
+  CHECK(says(answer.out, "In full: At the end, the broker still holds 4 messages. " + cause));
   std::vector<std::string> as_json = asked;
   as_json.insert(as_json.end(), {"--format", "json"});
   const auto missed = nlohmann::json::parse(ackboard_says(as_json).out)["variants"][0]["missed"];
@@ -82,6 +83,9 @@ TEST_CASE("with --job explain tells the whole story of a job, with its connectio
   const Answer answer = ackboard_says({"explain", mini_board(), "--variant", "every-delivery", "--job", "4"});
   CHECK(answer.status == 0);
   CHECK(contains(answer.out, R"(every-delivery ("Every delivery runs the effect"), job 4: 1 duplicate.
+Cause: Job 4 was charged twice: )"));
+  CHECK(contains(answer.out, R"(
+In full:
   0.0000 s  users     published it
   0.0005 s  broker    stored it
 )"));
