@@ -48,9 +48,8 @@ std::string with_customer_names(std::string text, const Board& board) {
 }
 
 Sequence with_customer_names(Sequence sequence, const Board& board) {
-  for (SequenceRow& row : sequence.rows) row.text = with_customer_names(std::move(row.text), board);
-  sequence.cause = with_customer_names(std::move(sequence.cause), board);
-  return sequence;
+  return reworded(std::move(sequence),
+                  [&board](std::string text) { return with_customer_names(std::move(text), board); });
 }
 
 }  // namespace ackboard

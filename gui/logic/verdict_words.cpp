@@ -97,10 +97,11 @@ std::vector<Telling> tell_failures(const BoardRun& run) {
     if (told.size() == kMostCauses) break;
     Sequence diagram =
         with_customer_names(sequence_of(run.playback.recording(), cause), run.playback.board());
+    std::string sentence = diagram.headline.empty() ? diagram.cause : diagram.headline;
     if (others > 0)
-      diagram.cause += " " + say_count(others, "The same happened to {1} other customer.",
-                                       "The same happened to {1} other customers.");
-    told.push_back({diagram.cause, cause.decided, diagram});
+      sentence += " " + say_count(others, "The same happened to {1} other customer.",
+                                  "The same happened to {1} other customers.");
+    told.push_back({std::move(sentence), cause.decided, std::move(diagram)});
   }
   return told;
 }

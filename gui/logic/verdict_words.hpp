@@ -36,7 +36,7 @@ struct Telling {
   EntryId moment = kNoEntry;
   Sequence diagram{};  // of a failure
 };
-// If a goal is missed, these are sentences of `ackboard explain`.
+// If a goal is missed, these are headlines of `ackboard explain`.
 std::vector<Telling> tell_why(const BoardRun& run);
 
 // Connects an explanation's "lease" with the stage's "visibility timeout"; empty unless a lease expired.

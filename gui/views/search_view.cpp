@@ -70,8 +70,9 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
   }
   const Sequence& diagram = player.found_diagrams[which];
   if (which == 0 || diagram.cause != player.found_diagrams[which - 1].cause) {
+    draw_explanation(player.ui, diagram);
     draw_sequence(player.ui, diagram, false);
-    if (!diagram.cause.empty()) wrapped(player.ui.theme.text, player.ui.fonts.body, diagram.cause);
+    if (!diagram.cause.empty()) wrapped(player.ui.theme.faint, player.ui.fonts.body, diagram.cause);
   }
   ImGui::Dummy({0, player.ui.px(6)});
   ImGui::PopID();

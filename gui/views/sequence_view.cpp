@@ -43,6 +43,16 @@ void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float sc
 
 }  // namespace
 
+std::string numbered_step(const Sequence& sequence, std::size_t step) {
+  return std::to_string(step + 1) + ". " + sequence.steps[step].text;
+}
+
+void draw_explanation(Ui& ui, const Sequence& sequence) {
+  if (!sequence.headline.empty()) wrapped(ui.theme.text, ui.fonts.bold, sequence.headline);
+  for (std::size_t step = 0; step < sequence.steps.size(); ++step)
+    wrapped(ui.theme.text, ui.fonts.body, numbered_step(sequence, step));
+}
+
 EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable) {
   const float width = ImGui::GetContentRegionAvail().x;
   if (sequence.rows.empty() || width < 1) return kNoEntry;
@@ -71,6 +81,7 @@ EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable) {
 }
 
 void draw_sequence(Player& player, std::size_t board, const Sequence& sequence) {
+  draw_explanation(player.ui, sequence);
   if (const EntryId clicked = draw_sequence(player.ui, sequence, true); clicked != kNoEntry)
     player.session.cursor().go_to_position(board, player.session.board(board).playback.position_of(clicked));
 }

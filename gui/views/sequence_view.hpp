@@ -11,10 +11,15 @@ namespace ackboard {
 
 class Player;
 
+// "2. the broker delivered it again". A step may begin with the name of a part, so it is not capitalized.
+std::string numbered_step(const Sequence& sequence, std::size_t step);
+// Draws the headline and the numbered steps.
+void draw_explanation(Ui& ui, const Sequence& sequence);
+
 // Draws the diagram across the current window. If its rows are clickable, it returns the event of the row
 // that was clicked, and otherwise kNoEntry.
 EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable);
-// A click on a row pauses that board's run at the row's event.
+// Draws the explanation and its diagram. A click on a row pauses that board's run at the row's event.
 void draw_sequence(Player& player, std::size_t board, const Sequence& sequence);
 
 void draw_part_icon(const Ui& ui, std::string_view kind, ImVec2 center, float side, ImU32 colour);

@@ -39,7 +39,7 @@ std::optional<std::size_t> shown_diagram(const StageDrawing& drawing) {
   return 0;
 }
 
-// A diagram that replaces the result has its cause beneath it, and a way back.
+// The full story follows the diagram. One that replaces the result also has its steps, and a way back.
 void draw_diagram_panel(const StageDrawing& drawing, Box box, std::size_t cause, bool replaces_result) {
   const Sequence& diagram = drawing.stage.why()[cause].diagram;
   Signs(drawing.signs).panel(box.from, box.to, drawing.theme.panel, drawing.theme.border);
@@ -51,8 +51,9 @@ void draw_diagram_panel(const StageDrawing& drawing, Box box, std::size_t cause,
   if (replaces_result &&
       button(drawing.ui, "← Result", ButtonLook::plain, nullptr, "close diagram", {0, drawing.px(36)}))
     drawing.stage.chosen_diagram.reset();
+  if (replaces_result) draw_explanation(drawing.ui, diagram);
   const EntryId clicked = draw_sequence(drawing.ui, diagram, true);
-  if (replaces_result) wrapped(drawing.theme.text, drawing.ui.fonts.body, diagram.cause);
+  wrapped(drawing.theme.faint, drawing.ui.fonts.small, diagram.cause);
   scroll_by_dragging();
   ImGui::EndChild();
   if (clicked != kNoEntry) drawing.stage.watch(drawing.stage.film().beat_of(clicked).from);
@@ -69,7 +70,8 @@ class VerdictPainter {
         box_(box),
         left_(box.from.x + drawing.px(drawing.layout.is_stacked ? 50 : 76)) {}
 
-  // Where room is short, the squares take fewer rows, then the census goes, and then the text shrinks.
+  // Where room is short, the squares take fewer rows, then the census or the asides go, then the goals that
+  // a failed run met, then the steps, which the diagram has too, and only then does the text shrink.
   void draw() {
     if (!d_.layout.is_stacked)
       draw_title(d_, box_, shows_stars(d_) ? say("Your stars") : say("What happened"));
@@ -77,7 +79,8 @@ class VerdictPainter {
     while (draw_from(kOffScreen) > box_.height() && zoom_ > 0.5F) {
       if (square_rows_ > 1) {
         --square_rows_;
-      } else if (!std::exchange(has_census_, false)) {
+      } else if (!std::exchange(has_extras_, false) && !std::exchange(has_met_goals_, false) &&
+                 !std::exchange(has_steps_, false)) {
         zoom_ -= 0.04F;
       }
     }
@@ -290,7 +293,7 @@ class VerdictPainter {
   void draw_census() {
     const Census* census = census_of(levels_.level()->name);
     const bool is_known = census != nullptr && !census->counts.empty() && levels_.stars()[Star::faults];
-    if (!is_known || !has_census_) return;
+    if (!is_known || !has_extras_) return;
     const Level& level = *levels_.level();
     const std::size_t fixed = fixed_steps(level);
     std::map<std::int64_t, std::uint64_t> by_steps, by_cost;
@@ -331,10 +334,9 @@ class VerdictPainter {
 
   // Without the first star: what was wanted, and what it came to.
   void draw_missed() {
-    const float x = box_.from.x + d_.px(d_.layout.is_stacked ? 16 : 24),
-                size = d_.layout.is_stacked ? 15 : 17;
+    const float x = box_.from.x + d_.px(d_.layout.is_stacked ? 16 : 24), size = 15;
     for (const GoalResult& goal : run_.playback.report().goals) {
-      if (!goal.is_shown()) continue;
+      if (!goal.is_shown() || (goal.met && !has_met_goals_ && !run_.playback.report().met)) continue;
       y_ += d_.px(6 * zoom_);
       const ImVec2 sign(x + d_.px(8), y_ + d_.px(size * zoom_ / 2));
       goal.met ? signs_.tick(sign, d_.px(7), theme_.good) : signs_.cross(sign, d_.px(6), theme_.bad);
@@ -353,13 +355,17 @@ class VerdictPainter {
     y_ += d_.px(is_won ? 8 : 16);
     const float left = box_.from.x + d_.px(is_small ? 12 : 24);
     if (has_idea) paragraph(left, 15, theme_.text, say(levels_.level()->lesson.idea), true);
-    if (is_incorrect(run_.playback.report()))
-      paragraph(left, 15, theme_.text, tell_hazard(d_.stage.summary().hazard), true);
     for (std::size_t at = 0; at < why.size(); ++at) {
-      paragraph(left, is_small || is_won ? 14 : 16, theme_.text, why[at].sentence);
+      paragraph(left, is_won ? 14 : 15, theme_.text, why[at].sentence, !why[at].diagram.steps.empty());
+      const bool lists_steps = has_steps_ && shown_diagram(d_).value_or(0) == at;
+      for (std::size_t step = 0; lists_steps && step < why[at].diagram.steps.size(); ++step)
+        paragraph(left, 14, theme_.text, numbered_step(why[at].diagram, step));
       if (why[at].moment != kNoEntry) draw_watch_link(left, why[at].moment, at);
       if (!is_won) y_ += d_.px(6 * zoom_);
     }
+    if (is_incorrect(run_.playback.report()))
+      paragraph(left, 14, theme_.warning, tell_hazard(d_.stage.summary().hazard));
+    if (!has_extras_ && !is_won) return;
     if (!run_.playback.report().met)
       paragraph(left, 14, theme_.faint, tell_lease(run_.playback.board(), d_.stage.summary()));
     paragraph(left, 14, theme_.faint, reach);
@@ -402,7 +408,7 @@ class VerdictPainter {
   Box box_;
   float left_ = 0, y_ = 0, zoom_ = 1;
   std::size_t square_rows_ = 4;
-  bool has_census_ = true;
+  bool has_extras_ = true, has_met_goals_ = true, has_steps_ = true;
 };
 
 }  // namespace

@@ -119,6 +119,8 @@ void draw_story(Player& player) {
       selection.job = kNoJob;
     ImGui::SameLine();
     heading(player.ui, say("Job {1}", {job_number(selection.job)}));
+    if (selection.job != kNoJob)
+      draw_sequence(player, selection.board, player.diagram(selection.board, selection.job));
     bool told = false;
     for (const Story& story : run.stories) {
       if (story.job != selection.job) continue;
@@ -126,8 +128,6 @@ void draw_story(Player& player) {
       told = true;
     }
     if (!told) wrapped(player.ui.theme.faint, player.ui.fonts.body, "Nothing went wrong with this job.");
-    if (selection.job != kNoJob)
-      draw_sequence(player, selection.board, player.diagram(selection.board, selection.job));
   }
   scroll_by_dragging();
   ImGui::EndChild();

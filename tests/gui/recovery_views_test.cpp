@@ -117,14 +117,17 @@ TEST_CASE("each compensation is spelled out, and the stars say what they leave o
   CHECK(shows("Level 5 deals with that."));
 }
 
-TEST_CASE("a debrief keeps its text size, and calls a webhook's failure no dead letter",
+TEST_CASE("a debrief starts with its headline and steps, and calls a webhook's failure no dead letter",
           "[player][recovery]") {
   const bool is_phone = GENERATE(false, true);
   Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
   for (const char* level : {"24", "25", "26", "27"}) {
     play_untouched(driver, level);
-    CHECK_FALSE(shows("dead-letter queue"));
+    const Sequence& first = driver.player.stage.why().at(0).diagram;
+    CHECK(shows(first.headline));
+    CHECK(shows("1. " + first.steps.at(0).text));
   }
+  CHECK_FALSE(shows("dead-letter"));
   CHECK(shows("unpaid and not logged as failed: 0"));
 }
 

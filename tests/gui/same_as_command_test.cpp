@@ -185,7 +185,8 @@ TEST_CASE("the start of every level has the counts and causes of ackboard explai
     const std::vector<std::string> causes = causes_of(explained, level.untouched.board);
     CHECK_FALSE(stage.why().empty());
     for (const Telling& told : stage.why()) {
-      const std::string cause = told.sentence.substr(0, told.sentence.find(" The same happened to "));
+      const std::string& cause = told.diagram.cause;
+      CHECK(told.sentence.starts_with(told.diagram.headline));
       INFO(cause);
       CHECK(std::count(causes.begin(), causes.end(), cause) > 0);
     }

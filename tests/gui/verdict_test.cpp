@@ -31,10 +31,11 @@ std::optional<Variant> with_handler(const Level& level, const Variant& board, co
 
 Saying outcome_of(const BoardRun& run) { return tell_outcome(run, summary_of(run.playback.recording())); }
 
+// Of a failure, this returns the full stories.
 std::string why(const Variant& variant) {
   std::string all;
   for (const Telling& told : tell_why(BoardRun(variant, 1)))
-    all.append(all.empty() ? "" : "\n") += told.sentence;
+    all.append(all.empty() ? "" : "\n") += told.diagram.cause.empty() ? told.sentence : told.diagram.cause;
   return all;
 }
 
@@ -161,8 +162,9 @@ TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
                 "Dan’s payment was applied at 4.004 s and again at 5.011 s: its acknowledgment was lost"));
   CHECK(why("delivered-twice", R"(["record", "effect", "check", "ack"])") ==
         "When Dan’s payment came again, the step “record” found its ID and skipped the charge.");
-  CHECK(why(level_named("two-hands").untouched)
-            .ends_with("the first attempt had not recorded it yet. The same happened to 6 other customers."));
+  CHECK(why(level_named("two-hands").untouched).ends_with("the first attempt had not recorded it yet."));
+  const Telling race = tell_why(BoardRun(level_named("two-hands").untouched, 1)).at(0);
+  CHECK(race.sentence == race.diagram.headline + " The same happened to 6 other customers.");
   CHECK(contains(why(level_named("the-out-tray").untouched), "its effect `parcel` is lost"));
   CHECK(contains(why(level_named("twelve-dollars").untouched), "its lease expired"));
   CHECK(contains(why(level_named("the-older-event-wins").untouched), "the older event 2 overwrote it"));
@@ -175,7 +177,7 @@ TEST_CASE("the debrief of undelivered webhooks names the outage and the lost res
   CHECK(why(level.untouched) ==
         "Cleo’s payment was dead-lettered at 20.001 s after its only attempt: worker had crashed at 15 s and "
         "was "
-        "unreachable at 20.001 s. The same happened to 2 other customers.\n"
+        "unreachable at 20.001 s.\n"
         "Gus’s payment was dead-lettered at 70 s after its only attempt: its 2xx response was lost at 60.001 "
         "s, so "
         "the sender timed out at 70 s, though it had been charged at 60.151 s.");
