@@ -71,6 +71,10 @@ ExitStatus write_new_files(const std::filesystem::path& folder, const NamedTexts
   for (const auto& [name, text] : files) {
     const std::string error = write_whole_file(folder / name, text, FileKind::own);
     if (error.empty()) continue;
+    for (const auto& written : files) {
+      if (written.first == name) break;
+      std::filesystem::remove(folder / written.first, failed);
+    }
     console.error << "ackboard: " << printable(error) << '\n';
     return ExitStatus::internal_fault;
   }

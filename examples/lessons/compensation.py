@@ -19,7 +19,7 @@ def place_order(db: Database, payment: Payment) -> str:
 
 def handle(payment: Payment) -> None:
     with connect() as db:
-        # An error means a retry, never a refund.
+        # Raises unless the charge exists.
         paid = charge(payment)
         # Commits "placed" or "sold out" once, and
         # returns what is committed.

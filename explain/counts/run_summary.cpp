@@ -21,13 +21,12 @@ Hazard hazard_of(const Recording& recording, const RunSummary& summary) {
   return has_duplicates && has(What::timed_out) ? Hazard::function_timeout : Hazard::none;
 }
 
-std::optional<OverwrittenValue> overwritten_value(const Recording& recording) {
-  if (!violates(recording.report(), {"stale"})) return std::nullopt;
+std::string stale_effect(const Recording& recording) {
+  if (!violates(recording.report(), {"stale"})) return {};
   const Chronicle chronicle(recording.board(), recording.trace());
   const auto stale = find_stale_value(chronicle);
-  if (!stale || stale->overwritten == kNoEntry) return std::nullopt;
-  return OverwrittenValue{recording.board().effects_of(stale->newest)[stale->effect].name,
-                          chronicle[stale->overwritten].job, chronicle[stale->written].job};
+  if (!stale || stale->overwritten == kNoEntry) return {};
+  return recording.board().effects_of(stale->newest)[stale->effect].name;
 }
 
 }  // namespace
@@ -36,7 +35,7 @@ RunSummary summary_of(const Recording& recording) {
   const Board& board = recording.board();
   Ledger ledger(board);
   for (const Entry& entry : recording.trace()) ledger.read(entry);
-  RunSummary summary{.stale = overwritten_value(recording)};
+  RunSummary summary{.stale = stale_effect(recording)};
   for (const Customer& customer : ledger.customers)
     summary.charges.push_back(customer.times(money_of(board)));
   std::vector<std::size_t> deliveries(board.jobs);

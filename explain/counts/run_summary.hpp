@@ -1,9 +1,9 @@
 // How a run ended for its payments: who paid how often, and which well-known hazard did the damage.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <initializer_list>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,20 +21,15 @@ enum class Hazard : std::uint8_t {
   function_timeout
 };
 
-struct OverwrittenValue {
-  std::string effect;
-  JobId late = kNoJob, newer = kNoJob;  // the first job's write replaced that of the second
-};
-
 struct RunSummary {
-  std::vector<std::size_t> charges{};       // by job, without the refunded ones
-  std::size_t paid = 0;                     // the number of jobs with a charge
-  std::vector<JobId> paid_twice{};          // or more often
-  std::vector<JobId> unpaid{};              // and neither dead-lettered, declined nor canceled
-  std::vector<JobId> repeated{};            // delivered more than once to the first worker, by any message
-  JobId wrongly_refunded = kNoJob;          // the first job that was refunded and keeps another effect
-  JobId refunded_twice = kNoJob;            // the first job with an undo that had nothing to cancel
-  std::optional<OverwrittenValue> stale{};  // only if that violates a goal
+  std::vector<std::size_t> charges{};  // by job, without the refunded ones
+  std::size_t paid = 0;                // the number of jobs with a charge
+  std::vector<JobId> paid_twice{};     // or more often
+  std::vector<JobId> unpaid{};         // and neither dead-lettered, declined nor canceled
+  std::vector<JobId> repeated{};       // delivered more than once to the first worker, by any message
+  JobId wrongly_refunded = kNoJob;     // the first job that was refunded and keeps another effect
+  JobId refunded_twice = kNoJob;       // the first job with an undo that had nothing to cancel
+  std::string stale{};  // the effect whose newer value was overwritten, if that violates a goal
   Hazard hazard = Hazard::none;
   bool has_expired_lease = false;
 };

@@ -38,9 +38,6 @@ std::string payment_name(const Board& board, JobId job) {
 std::string with_customer_names(std::string text, const Board& board) {
   for (std::uint32_t at = 0; at < board.jobs; ++at) {
     const std::string job = say("job {1}", {at + 1}), payment = payment_name(board, JobId{at});
-    // The label of an arrow has room only for the name.
-    if (!board.has_versions && at < kCustomerNames.size() && text.starts_with(job + " ·"))
-      text.replace(0, job.size(), customer_name(JobId{at}));
     replace_numbered(text, job, payment);
     replace_numbered(text, capitalized(job), capitalized(payment));
   }

@@ -184,11 +184,7 @@ Saying tell_outcome(const BoardRun& run, const RunSummary& summary) {
   const Board& board = run.playback.board();
   const RunReport& report = run.playback.report();
   if (std::string wrong = wrong_money_words(report, summary); !wrong.empty()) return {std::move(wrong), {}};
-  if (const auto& stale = summary.stale) {
-    return {say("The {1} has a stale value.", {with_words(stale->effect)}),
-            say("Version {1} arrived late, and overwrote version {2}.",
-                {job_number(stale->late), job_number(stale->newer)})};
-  }
+  if (!summary.stale.empty()) return {say("The {1} has a stale value.", {with_words(summary.stale)}), {}};
   const std::vector<JobId>& twice = summary.paid_twice;
   if (twice.size() == 1) {
     const std::size_t times = summary.charges[index(twice.front())];

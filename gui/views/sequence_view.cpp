@@ -43,14 +43,9 @@ void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float sc
 
 }  // namespace
 
-std::string numbered_step(const Sequence& sequence, std::size_t step) {
-  return std::to_string(step + 1) + ". " + sequence.steps[step].text;
-}
-
 void draw_explanation(Ui& ui, const Sequence& sequence) {
   if (!sequence.headline.empty()) wrapped(ui.theme.text, ui.fonts.bold, sequence.headline);
-  for (std::size_t step = 0; step < sequence.steps.size(); ++step)
-    wrapped(ui.theme.text, ui.fonts.body, numbered_step(sequence, step));
+  for (const std::string& step : numbered_steps(sequence)) wrapped(ui.theme.text, ui.fonts.body, step);
 }
 
 EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable) {

@@ -11,8 +11,6 @@ namespace ackboard {
 
 class Player;
 
-// "2. the broker delivered it again". A step may begin with the name of a part, so it is not capitalized.
-std::string numbered_step(const Sequence& sequence, std::size_t step);
 // Draws the headline and the numbered steps.
 void draw_explanation(Ui& ui, const Sequence& sequence);
 

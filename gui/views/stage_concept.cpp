@@ -47,7 +47,7 @@ float draw_concept_page(const StageDrawing& drawing, const Box& box, float top, 
     add(14, theme.text, say("In real systems: {1}", {say(lesson.debrief.where)}));
   if (lesson.at_work && lesson.at_work->has_exercise && !is_second)
     add(14, theme.accent,
-        say("Fix it in Python or Node: {1}",
+        say("Fix a Python or Node webhook with this bug: {1}",
             {"ackboard levels exercise " + drawing.player.levels.number_words()}));
   if (lesson.debrief.limit && (!is_stacked || shows_rest))
     add(14, theme.warning, limit_words(*lesson.debrief.limit));

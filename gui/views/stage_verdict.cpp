@@ -179,7 +179,8 @@ class VerdictPainter {
     if (found) words += broken_goals(*found);
     paragraph(left_, 14, theme_.faint, words);
     draw_squares(tried, all, broken);
-    if (!d_.layout.is_stacked) paragraph(left_, 13, theme_.faint, untried_words(kinds));
+    if (has_extras_ || !d_.layout.is_stacked) return paragraph(left_, 13, theme_.faint, untried_words(kinds));
+    paragraph(left_, 13, theme_.faint, say("Not tried: other faults, and pairs."));
   }
 
   [[nodiscard]] std::string broken_goals(const FinishedSearch& found) const {
@@ -357,9 +358,10 @@ class VerdictPainter {
     if (has_idea) paragraph(left, 15, theme_.text, say(levels_.level()->lesson.idea), true);
     for (std::size_t at = 0; at < why.size(); ++at) {
       paragraph(left, is_won ? 14 : 15, theme_.text, why[at].sentence, !why[at].diagram.steps.empty());
-      const bool lists_steps = has_steps_ && shown_diagram(d_).value_or(0) == at;
-      for (std::size_t step = 0; lists_steps && step < why[at].diagram.steps.size(); ++step)
-        paragraph(left, 14, theme_.text, numbered_step(why[at].diagram, step));
+      if (has_steps_ && shown_diagram(d_).value_or(0) == at) {
+        for (const std::string& step : numbered_steps(why[at].diagram))
+          paragraph(left, 14, theme_.text, step);
+      }
       if (why[at].moment != kNoEntry) draw_watch_link(left, why[at].moment, at);
       if (!is_won) y_ += d_.px(6 * zoom_);
     }

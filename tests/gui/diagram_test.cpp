@@ -58,7 +58,7 @@ TEST_CASE("a failed level names its lesson, and its diagram leads into the run",
   const Stage& stage = driver.player.stage;
   driver.open_to_build("the-function-times-out");
   driver.run_to_verdict();
-  CHECK(tell_recovery_rule(stage.run()).starts_with("A timeout"));
+  CHECK(tell_hazard(stage.summary().hazard).starts_with("A timeout"));
   driver.open_to_build("the-older-event-wins");
   driver.run_to_verdict();
   CHECK(stage.outcome().headline == "The plan has a stale value.");

@@ -175,10 +175,10 @@ TEST_CASE("the debrief of undelivered webhooks names the outage and the lost res
   const Level& level = level_named("nobody-retries");
   CHECK(outcome_of(BoardRun(level.untouched, level.seed)).headline == "The sender gave up on 4 webhooks.");
   CHECK(why(level.untouched) ==
-        "Cleo’s payment was dead-lettered at 20.001 s after its only attempt: worker had crashed at 15 s and "
+        "Cleo’s payment was given up at 20.001 s after its only attempt: worker had crashed at 15 s and "
         "was "
         "unreachable at 20.001 s.\n"
-        "Gus’s payment was dead-lettered at 70 s after its only attempt: its 2xx response was lost at 60.001 "
+        "Gus’s payment was given up at 70 s after its only attempt: its 2xx response was lost at 60.001 "
         "s, so "
         "the sender timed out at 70 s, though it had been charged at 60.151 s.");
 }

@@ -126,9 +126,8 @@ TEST_CASE("what a level lacks is told with the place of the level") {
         "15:12 level: \"idea\" is missing; expected the one idea that it teaches.\n");
   CHECK(spoilt("\"source\": \"A source\"", "\"sauce\": \"A source\"") ==
         "31:16 level.debrief: \"source\" is missing; expected a public source.\n"
-        "31:55 level.debrief.sauce: The name \"sauce\" is unknown here; expected \"why\", \"where\" or "
-        "\"source\". -> "
-        "source\n");
+        "31:55 level.debrief.sauce: The name \"sauce\" is unknown here; expected \"why\", \"where\", "
+        "\"source\" or \"limit\". -> source\n");
   CHECK(spoilt("\"par\": {\"steps\"", "\"bar\": {\"steps\"") ==
         "15:12 level: \"par\" is missing; expected what the third star asks for.\n"
         "32:5 level.bar: The name \"bar\" is unknown here. -> par\n");

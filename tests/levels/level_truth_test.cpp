@@ -80,10 +80,15 @@ TEST_CASE("the best refund of the-wrong-refund checks for the charge", "[truth]"
     return !search(board, goals, options).breaks.empty();
   };
   CHECK_FALSE(duplicates(level.solution));
-  // This refund was once the best answer, so stored codes have it. It keeps its stars.
-  Changes earlier = changes_between(level, level.solution.board);
-  std::get<Handler>(earlier.back().value).steps.front().if_true.clear();
-  REQUIRE(decode_board(board_code(level, earlier)).changes == earlier);
+  // This code has the refund that was once the best answer. It keeps its stars.
+  const Changes earlier =
+      decode_board(
+          "AB1_gnB0aGUtd3JvbmctcmVmdW5konRib2FyZC53b3JrZXIuaGFuZGxlcoaCZGNhbGyhY2tleWtidXNpbmVzc19p"
+          "ZGViZWdpbmZyZWNvcmSCZmVmZmVjdKJkbmFtZWVvcmRlcmhyZXF1aXJlc2ZjaGFyZ2VmY29tbWl0Y2Fja3gZYm9h"
+          "cmQud29ya2VyLm9uX2dpdmluZ191cIGCZGNhbGyjY2tleWtidXNpbmVzc19pZGZ1bmRvZXNmY2hhcmdlZnVubGVz"
+          "c2VvcmRlcl7obUU")
+          .changes;
+  REQUIRE(earlier.size() == 2);
   std::vector<Problem> problems;
   const std::optional<Variant> unchecked = variant_with(level, earlier, problems);
   REQUIRE(unchecked);

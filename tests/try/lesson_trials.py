@@ -20,11 +20,11 @@ ROOT = Path(__file__).resolve().parents[2]
 LESSONS = ROOT / "examples/lessons"
 NODE_MODULES = ROOT / "tests/try/guests/sdk/node_modules"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg", "--proxy": "redis"}
-DUPLICATE, LOSS = r"charged twice", r"never charged|not charged|0 instead of 1|no change|missing"
+DUPLICATE, LOSS = r"charged twice", r"payment 1 never (charged|written)"
 # Each exercise must fail for the reason that its level teaches.
 EXERCISE_FAILURES = {"charged-once": r"ledger: new rows: 0 instead of 1", "the-note-said-done": LOSS,
                      "somebody-elses-books": DUPLICATE, "which-number": r"First failure: second event",
-                     "the-lost-answer": DUPLICATE, "half-done": r"transfer"}
+                     "the-lost-answer": DUPLICATE, "half-done": r"never sent to /v1/transfers"}
 
 
 def example_trials():
