@@ -16,9 +16,17 @@ TEST_CASE("explain tells what went wrong in each variant, or that nothing did") 
   CHECK(answer.error.empty());
   CHECK(answer.out.starts_with(
       R"(Variant every-delivery ("Every delivery runs the effect"): 1 duplicate and 1 violated goal.
+Goal violated: Duplicates is 1, expected none.
+Cause: Job 4 was charged twice: it was redelivered after its acknowledgment was lost, and nothing
+       remembered the first charge.
+  1. broker delivered job 4 to payments
+  2. payments charged job 4
+  3. the acknowledgment of job 4 was lost
+  4. broker redelivered job 4 to payments
+  5. payments charged job 4 again
+In full:
   Job 4 was charged at 0.601 s and again at 0.758 s: its acknowledgment was lost with its connection
   at 0.601 s, the broker delivered it again at 0.608 s, and nothing remembered the first charge.
-Goal violated: Duplicates is 1, expected none.
 Fix: )"));
   CHECK(answer.out.ends_with(R"(
 Variant id-check ("Key checked before the effect"): no duplicates, lost writes or dead letters.
@@ -152,6 +160,9 @@ TEST_CASE("JSON tells every story with the entries that it speaks of, and with -
   const nlohmann::json& variant = json["variants"].at(0);
   CHECK(variant["name"] == "every-delivery");
   CHECK(variant["ending"] == "drained");
+  CHECK(
+      variant["explanations"].at(0)["headline"].get<std::string>().starts_with("Job 4 was charged twice: "));
+  CHECK(variant["explanations"].at(0)["steps"].at(4) == "payments charged job 4 again");
   const nlohmann::json& story = variant["stories"].at(0);
   CHECK(story["kind"] == "duplicate");
   CHECK(story["job"] == 4);

@@ -51,8 +51,11 @@ TEST_CASE("a loss that decided only the order of what followed is told after the
   INFO(answer.out << answer.error);
   CHECK(
       says(answer.out, "Counterexample: lose the acknowledgment of job 3, delivery 1, on broker->payments"));
+  CHECK(says(answer.out, ". the acknowledgment of job 3 was lost"));
   CHECK(says(
-      answer.out,
+      ackboard_says({"search", "-", "--faults", "1", "--kinds", "lose", "--format", "json"},
+                    std::string(kTightLeases))
+          .out,
       "Job 3 was delivered 3 times: each time its lease expired while its handler was still running (3.001 s "
       "and 4.001 s). Meanwhile, the acknowledgment of job 3 was lost at 4.001 s."));
 }

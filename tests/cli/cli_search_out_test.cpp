@@ -177,6 +177,12 @@ TEST_CASE("each variant has its share of the budget, however long the first woul
   }
 }
 
+// The text of a search has only the short form of a cause.
+static std::string full_stories(std::vector<std::string> arguments, const std::string& input = {}) {
+  arguments.insert(arguments.end(), {"--format", "json"});
+  return ackboard_says(arguments, input).out;
+}
+
 TEST_CASE("a job that was overtaken is told with the one that overtook it") {
   const Answer answer = ackboard_says({"search", mini_board(), "--variant", "id-check", "--faults", "1",
                                        "--set", R"(goals={"order_kept": "yes"})", "--set", "faults=[]",
@@ -188,9 +194,8 @@ TEST_CASE("a job that was overtaken is told with the one that overtook it") {
 
 TEST_CASE("the job that decided a goal is told, with what befell it") {
   const auto report_on = [](const std::string& goal) {
-    return ackboard_says({"search", mini_board(), "--variant", "id-check", "--faults", "1", "--set",
-                          "goals={" + goal + "}"})
-        .out;
+    return full_stories(
+        {"search", mini_board(), "--variant", "id-check", "--faults", "1", "--set", "goals={" + goal + "}"});
   };
   CHECK(says(report_on(R"("redeliveries": "none")"),
              "Job 1 was delivered twice: its acknowledgment was lost with its connection at 0.151 s."));
@@ -206,11 +211,12 @@ TEST_CASE("the job that decided a goal is told, with what befell it") {
 
 TEST_CASE("where the file's faults hit too, the story is one that the further fault brought about") {
   const std::string poison = source_path("scenarios/poison.json");
-  const Answer aside = ackboard_says(
-      {"search", poison, "--set", "search={}", "--with-faults", "--variant", "set-aside", "--faults", "1"});
+  const std::vector<std::string> asked{"search",    poison,      "--set",    "search={}", "--with-faults",
+                                       "--variant", "set-aside", "--faults", "1"};
+  const Answer aside = ackboard_says(asked);
   INFO(aside.out);
   CHECK(says(aside.out, "Dead-lettered is 2, expected exactly 1."));
-  CHECK(says(aside.out,
+  CHECK(says(full_stories(asked),
              "Job 2 was dead-lettered at 6.195 s after its third delivery attempt: the broker crashed at "
              "0.0005 s before "
              "its confirm had come, the producer published it again at 1.0065 s, and each time payments "
@@ -231,20 +237,24 @@ TEST_CASE("a variant without goals is left out and named, where others have some
 }
 
 TEST_CASE("a second copy is what makes more effects than jobs") {
-  const Answer first = ackboard_says({"search", source_path("scenarios/crash-windows.json"), "--with-faults",
-                                      "--variant", "ack-first", "--faults", "1"});
+  const std::vector<std::string> asked{"search",
+                                       source_path("scenarios/crash-windows.json"),
+                                       "--with-faults",
+                                       "--variant",
+                                       "ack-first",
+                                       "--faults",
+                                       "1"};
+  const Answer first = ackboard_says(asked);
   INFO(first.out);
   CHECK(says(first.out, "Effects is 6, expected at most 5."));
-  CHECK(says(first.out,
+  CHECK(says(full_stories(asked),
              "Job 3 was charged at 2.158 s and again at 2.308 s: the broker crashed at 1.001 s "
              "before its confirm had come, the producer published it again at 2.007 s"));
 }
 
 TEST_CASE("several deliveries that came back for different reasons are told one from another") {
   const std::string file = source_path("scenarios/incidents/lease-below-the-run-time.json");
-  const Answer answer = ackboard_says({"search", file, "--variant", "key", "--faults", "1"});
-  INFO(answer.out);
-  CHECK(says(answer.out,
+  CHECK(says(full_stories({"search", file, "--variant", "key", "--faults", "1"}),
              "the first time its lease expired at 30 s while its handler was still running, the second time "
              "payments crashed at 30 s before step `begin`, so its lease expired at 60 s, and the third "
              "time its lease expired at 90 s while its handler was still running"));
@@ -266,7 +276,8 @@ TEST_CASE("a run that never finishes is told as one that goes on, and without a 
   CHECK(says(bounded.out, "Settled is no, expected yes."));
   CHECK(says(bounded.out,
              "Deliveries (goal: at most 9); the search stopped before the final value was known."));
-  CHECK(says(bounded.out, "(0.101 s, 0.252 s and so on)"));
+  CHECK(says(bounded.out, "again and again"));
+  CHECK(says(full_stories({"search", "-", "--budget", "0 s"}, endless), "(0.101 s, 0.252 s and so on)"));
   const Answer open = ackboard_says({"search", "-", "--faults", "1", "--kinds", "lose"}, endless);
   CHECK(contains(open.error, "at the start of a run that never finishes"));
   CHECK(says(open.out, "Job 1 was delivered again and again: "));

@@ -47,7 +47,8 @@ TEST_CASE("a report is written also when a goal is missed") {
   CHECK(answer.status == 1);
   const std::string junit = file_text(folder.file("a.xml"));
   CHECK(contains(junit, "tests=\"6\" failures=\"1\" errors=\"0\""));
-  CHECK(contains(junit, "Duplicates 1 (goal: none).&#10;Cause: Job 4 was charged at 0.601 s and again"));
+  CHECK(contains(junit, "Duplicates 1 (goal: none).&#10;Cause: Job 4 was charged twice: "));
+  CHECK(contains(junit, "&#10;  5. payments charged job 4 again&#10;In full: Job 4 was charged at 0.601 s"));
   CHECK(contains(junit, "Seed: 1"));
   CHECK(contains(junit, "Reproduce: ackboard run " + mini_board() + " --variant every-delivery --seed 1"));
   const nlohmann::json json = json_of_file(folder.file("a.json"));
@@ -117,7 +118,8 @@ TEST_CASE("markdown has the table, the cause and the command, and nothing of a n
   const std::string text = file_text(report);
   CHECK(contains(text, "## ❌ Ackboard FAIL: Duplicates 1 (goal: none) in "));
   CHECK(contains(text, "| Duplicates | none | ❌ **1** fail | 0 pass |"));
-  CHECK(contains(text, "Job 4 was charged at 0.601 s and again"));
+  CHECK(contains(text, "the first charge.\n  1. broker delivered job 4 to payments\n"));
+  CHECK(contains(text, ": (5) Damage: charged job 4 again"));
   CHECK(contains(text, "```\nackboard run "));
   ackboard_says({"run", "-", "--report", "markdown=" + report}, hostile_board());
   const std::string hostile = file_text(report);

@@ -12,6 +12,8 @@ const kOfferTitles = {
   'closest': 'No full repair: the closest design',
 };
 
+let passingVariant = '';  // the label of another variant that should pass a search
+
 /** @param {string} id */
 export const byId = id => /** @type {HTMLElement & {value: string}} */ (document.getElementById(id));
 
@@ -89,10 +91,11 @@ export function showProblems(problems, goTo) {
     problem.line ? element('button', {onclick: () => goTo(problem)}, `Line ${problem.line}`) : '', ' ', problemText(problem))));
 }
 
-/** @param {Record<string, any> & {variants: {name: string, label: string}[]}} run */
+/** @param {Record<string, any> & {variants: {name: string, label: string, must_pass: boolean}[]}} run */
 export function showRun(run) {
   byId('variant').replaceChildren(...run.variants.map(({name, label}) => new Option(label === name ? name : `${label} (${name})`, name)));
   byId('variant').value = run.variant;
+  passingVariant = run.variants.find(each => each.must_pass && each.name !== run.variant)?.label ?? '';
   byId('variants').hidden = run.variants.length < 2;
   byId('board').innerHTML = run.board_html;
   byId('table').innerHTML = run.table_html;
@@ -136,7 +139,8 @@ export function showFix({offers, obstacles, report}, apply) {
     ...paragraphs(obstacles),
     ...offers.flatMap(offer => [element('h2', {}, kOfferTitles[offer.kind]), ...paragraphs(offer.reasons), diffElement(offer.diff),
                                 element('button', {className: 'primary', onclick: () => apply(offer.text)}, 'Apply')]),
-    element('details', {open: offers.length === 0}, element('summary', {}, 'Full report, with code and cost'), element('pre', {}, report)));
+    offers.length || !passingVariant ? '' : element('p', {}, `Compare it with the variant “${passingVariant}”, which this file expects to pass.`),
+    element('details', {}, element('summary', {}, 'Full report, with code and cost'), element('pre', {}, report)));
   panel.hidden = false;
   if (document.activeElement === byId('results')) panel.querySelector('button')?.focus({preventScroll: true});
   panel.scrollIntoView({block: 'nearest'});
