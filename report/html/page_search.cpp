@@ -7,10 +7,10 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
-#include "io/values/goal_text.hpp"
 #include "report/ci/failure_diagrams.hpp"
 #include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
+#include "report/text/search_text.hpp"
 #include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
@@ -35,17 +35,6 @@ std::string search_verdict_html(const std::string& verdict, const std::string& t
          "</span>: " + html_text(text) + "</p>";
 }
 
-// A search can have other goals than a run, and a margin means nothing without them.
-std::string searched_goals_text(const std::vector<Goal>& goals) {
-  std::string text;
-  for (const Goal& goal : goals) {
-    if (goal.is_implied || goal.is_any()) continue;
-    text += (text.empty() ? " The search has these goals: " : "; ") + std::string(goal.measure->label) + " " +
-            goal_phrase(goal);
-  }
-  return text.empty() ? text : text + ".";
-}
-
 std::string passed_search_html(const VariantSearch& judged, const Assumptions& assumed) {
   const SearchResult& result = judged.result;
   std::string tried =
@@ -53,8 +42,9 @@ std::string passed_search_html(const VariantSearch& judged, const Assumptions& a
       (result.depths.size() > 2 ? all_tried_text(result) : schedules_text(result.depths.back().schedules, 1));
   if (result.timings.safe > 0) tried += ", nor by " + tried_timings_text(result);
   const auto length = [](std::optional<Duration> duration) { return exact_text(duration.value_or(0s)); };
-  return search_verdict_html("pass", tried + "." + searched_goals_text(judged.stated->goals)) +
-         search_list(coverage_sentences(judged, *judged.stated)) +
+  // A search can have other goals than a run, and a margin means nothing without them.
+  tried += ". The search has these goals: " + checked_goals_text(judged.stated->goals);
+  return search_verdict_html("pass", tried) + search_list(coverage_sentences(judged, *judged.stated)) +
          search_list(margin_sentences(judged.margins)) + "<p class=\"note\">The search covered " +
          coverage_words(judged, judged.stated->board) + " It assumed outages of up to " +
          length(assumed.outage) + ", pauses of up to " + length(assumed.pause) + ", client retries within " +

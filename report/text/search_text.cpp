@@ -230,13 +230,7 @@ std::string variants_sentence(const ScenarioSearch& search) {
 
 std::string goals_checked_text(const VariantSearch& search, const Style& style) {
   if (!search.broken.empty() || has_open_values(*search.variant)) return {};
-  std::vector<std::string> goals;
-  for (const Goal& goal : search.variant->goals) {
-    if (!goal.is_implied || goal.measure->counted == "entities" ||
-        goal.measure->told_by == ToldBy::wrong_outcome)
-      goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
-  }
-  std::string text = listed(goals) + ".";
+  std::string text = checked_goals_text(search.variant->goals);
   for (const Goal& goal : search.variant->goals) {
     if (goal.is_implied && goal.measure->name == "applied")
       text += " Every job must also be a" + std::string(goal.measure->label.substr(1)) + ".";
@@ -245,6 +239,16 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
 }
 
 }  // namespace
+
+std::string checked_goals_text(const std::vector<Goal>& all) {
+  std::vector<std::string> goals;
+  for (const Goal& goal : all) {
+    if (!goal.is_implied || goal.measure->counted == "entities" ||
+        goal.measure->told_by == ToldBy::wrong_outcome)
+      goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
+  }
+  return listed(goals) + ".";
+}
 
 std::string search_text(const ScenarioSearch& search, const Style& style) {
   const bool is_single = search.variants.size() == 1;

@@ -12,4 +12,7 @@ namespace ackboard {
 // The verdict, then for each variant its counterexamples, fix and failing faults, then the limits.
 std::string search_text(const ScenarioSearch& search, const Style& style);
 
+// "Duplicates (none) and Lost writes (none)."
+std::string checked_goals_text(const std::vector<Goal>& all);
+
 }  // namespace ackboard

@@ -39,8 +39,8 @@ TEST_CASE("a page lists the margins of a variant that passes its search", "[page
 TEST_CASE("a page states the goals of its search, which can differ from those of its table", "[page]") {
   const std::string section = search_section(
       page_of(InboxScenario{.file = R"("search": {"goals": {"completion_time": "< 75 d"}},)"}));
-  CHECK(contains(section, "The search has these goals: Duplicates none; "));
-  CHECK(contains(section, "Completion time under 75 d."));
+  CHECK(contains(section, "The search has these goals: Duplicates (none)"));
+  CHECK(contains(section, "Completion time (under 75 d)"));
 }
 
 TEST_CASE("a page names the fault that breaks a variant whose run passes", "[page]") {

@@ -111,7 +111,7 @@ export class Checker {
   async #search(draft, prefix) {
     const singles = await this.#searchWithCount(draft, 1, prefix + 'Trying every single fault…');
     if (singles.outcome === 'fail') return singles;
-    const soFar = singles.outcome === 'pass' ? 'No single fault breaks it. ' : '';
+    const soFar = singles.outcome === 'pass' ? 'The single faults that were tried pass. ' : '';
     return this.#searchWithCount(draft, kMostFaults, `${prefix}${soFar}Trying pairs of faults…`);
   }
 

@@ -49,6 +49,7 @@ export class Menu {
   /** @param {Record<string, string>} texts */
   addTemplates(texts) {
     for (const name of new Set([...kTitles.keys(), ...Object.keys(texts)])) {
+      if (!(name in texts)) continue;
       this.templates.set(name, {text: forEditor(texts[name]), variant: ''});
       byId('template').append(new Option(kTitles.get(name) ?? name, name));
     }
