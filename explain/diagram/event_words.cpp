@@ -23,6 +23,16 @@ EntryId verdict_on_write(const Chronicle& chronicle, EntryId id) {
   return id;
 }
 
+// Whether the delivery spent more than half of its lease between its arrival and the start of its handler.
+bool has_waited_in_buffer(const Chronicle& chronicle, const DeliveryTrack& delivery, EntryId lease_end) {
+  if (!delivery.has(What::received) || !delivery.has(What::attempt_started)) return false;
+  const Time arrived = chronicle[delivery[What::received]].at, end = chronicle[lease_end].at;
+  const bool was_stopped = delivery.has(What::attempt_stopped) && delivery[What::attempt_stopped] < lease_end;
+  const bool had_ended = delivery.has(What::attempt_ended) && delivery[What::attempt_ended] < lease_end;
+  return !was_stopped && !had_ended && arrived < end &&
+         (chronicle[delivery[What::attempt_started]].at - arrived) * 2 > end - arrived;
+}
+
 }  // namespace
 
 std::string expired_claim_words(const Chronicle& chronicle, EntryId expired) {
@@ -164,6 +174,8 @@ std::string EventWords::of_message(const Subject& subject) const {
     case What::marked:
       return say("{1} held back the <ack> of {2} until the end of its batch", {actor, job});
     case What::lease_ended:
+      if (has_waited_in_buffer(chronicle_, *delivery, id))
+        return say("the <lease> of {1} expired after a long wait in the consumer's buffer", {job});
       return say(is_running_at(*delivery, id)
                      ? later("the <lease> of {1} expired while its handler was still running")
                      : later("the <lease> of {1} expired"),
@@ -203,6 +215,9 @@ std::string EventWords::of_guard(const Subject& subject) const {
     case What::key_not_found:
       return say("{1} found no record of {2}", {actor, job});
     case What::key_forgotten:
+      if (const Duration kept = chronicle_.part_of(id).key_lifetime; kept != kEndless)
+        return say("{1} had forgotten the key of {2}, which it keeps for {3}",
+                   {actor, job, exact_text(kept)});
       return say("{1} forgot the key of {2}", {actor, job});
     case What::suppressed:
       return say("{1} skipped {2} as a duplicate", {actor, job});
@@ -236,6 +251,10 @@ std::string EventWords::of_trouble(const Subject& subject) const {
   if (entry.what == What::failed) return say("{1} failed on {2}", {actor, job});
   if (entry.what == What::crashed) {
     const JobId handled = chronicle_[entry.cause].job;
+    if (const std::size_t next = step_after_crash(entry);
+        handled != kNoJob && next < part.handler_steps && part.steps[next].role != StepRole::tests)
+      return say("{1} crashed before {2} of {3}",
+                 {actor, step_name_of(chronicle_.board(), handled, part.steps[next]), job_text(handled)});
     const bool names_job = handled != kNoJob && part.role == Role::consumer;
     return names_job ? say("{1} crashed while handling {2}", {actor, job_text(handled)})
                      : say("{1} crashed", {actor});

@@ -1,5 +1,6 @@
 #include "explain/diagram/headline.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include "explain/diagram/event_words.hpp"
@@ -54,7 +55,7 @@ class Headline {
         if (!trigger_.empty()) reason_.clear();
         break;
     }
-    if (harm_.empty()) return first_words(cause_.sentence.substr(0, cause_.sentence.find_first_of(":")));
+    if (harm_.empty()) return first_words(cause_.sentence.substr(0, cause_.sentence.find(": ")));
     return capitalized(longest_that_fits());
   }
 
@@ -86,6 +87,10 @@ class Headline {
     if (id == kNoEntry) return {};
     const std::string& part = chronicle_.part_of(id).name;
     if (entry.what == claim_events().expired) return expired_claim_words(chronicle_, id);
+    const std::span<const EntryId> own = chronicle_.entries_of(track_.job);
+    if (entry.what == What::crashed && cause_.harm.kind != StoryHarm::Kind::other && !own.empty() &&
+        id < own.front())
+      return say("{1} was down", {part});
     if (entry.what == What::selected) return say("{1} published it again", {part});
     const bool is_own = entry.job == track_.job || entry.job == kNoJob;
     std::string words;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <cstdint>
 #include <initializer_list>
 #include <map>
 
@@ -24,6 +25,14 @@ inline bool is_running_at(const DeliveryTrack& delivery, EntryId id) {
   const EntryId end = std::max(delivery[What::attempt_stopped], delivery[What::attempt_ended]);
   return delivery.has(What::attempt_started) && delivery[What::attempt_started] < id &&
          (end == kNoEntry || end > id);
+}
+
+// The place in Part::steps of the step that a crash between two steps kept from running. SIZE_MAX for any
+// other event.
+inline std::size_t step_after_crash(const Entry& entry) {
+  const bool is_between_steps = entry.what == What::crashed && entry.detail != kCrashedByTime &&
+                                (entry.detail & kCrashedAfterEvent) == 0;
+  return is_between_steps ? entry.detail / 2U : SIZE_MAX;  // see crashed_at_step()
 }
 
 class JobTracks {

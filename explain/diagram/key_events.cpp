@@ -1,5 +1,6 @@
 #include "explain/diagram/key_events.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -97,13 +98,15 @@ class KeyEventChooser {
     if (is_about_end_ || harm_.kind == StoryHarm::Kind::dead_letter) offer_job();
     if (harm_.kind == StoryHarm::Kind::end_state || harm_.kind == StoryHarm::Kind::dead_letter)
       find_missing();
+    result_.has_ending = result_.missing.any() || (is_about_end_ && !harm_.words.empty());
     if (!is_about_end_) offer(decided_, EventRank::essential);
     for (const EntryId id : {rival_, result_.undo}) offer(id, EventRank::essential);
     for (const EntryId id : injected) offer(id, EventRank::essential);
     const EntryId trigger = find_trigger();
     offer(trigger, EventRank::essential);
     offer_circumstances();
-    offer_beginning();
+    offer_beginning(trigger);
+    if (result_.undo != kNoEntry) drop_acknowledgments();
     take_best();
     mark_rows();
     for (const KeyEvent& event : result_.shown) {
@@ -130,11 +133,16 @@ class KeyEventChooser {
 
   // How a job ended depends on all its writes and faults, whichever of them the story mentions.
   void offer_job() {
-    offer_each(chronicle_.entries_of(job_), [](What what) {
+    std::span<const EntryId> entries = chronicle_.entries_of(job_);
+    if (!is_about_end_)
+      entries = {entries.begin(), std::upper_bound(entries.begin(), entries.end(), decided_)};
+    if (harm_.kind == StoryHarm::Kind::other)
+      offer_each(entries, [](What what) { return what == What::sent; });
+    offer_each(entries, [](What what) {
       return is_write_event(what) || is_fault_event(what) ||
              event_kind(what).category == EventCategory::damage;
     });
-    if (!has_cause_) offer_each(chronicle_.entries_of(job_));
+    if (!has_cause_) offer_each(entries);
   }
 
   void find_missing() {
@@ -210,7 +218,7 @@ class KeyEventChooser {
   }
 
   // Offers how the job came to the first handler that the steps show.
-  void offer_beginning() {
+  void offer_beginning(EntryId trigger) {
     const JobTrack& track = tracks_.of(job_);
     if (track.publishes.empty() || (harm_.kind == StoryHarm::Kind::overwrite && rival_ != kNoEntry)) return;
     const DeliveryTrack* first = nullptr;
@@ -220,9 +228,16 @@ class KeyEventChooser {
     if (first == nullptr) return offer(track.publishes.front().published, EventRank::context);
     const EntryId published = track.publishes[track.message(first->message).publish].published;
     const bool has_copy = rival_ != kNoEntry && chronicle_[rival_].message != chronicle_[decided_].message;
-    if (has_copy || harm_.kind == StoryHarm::Kind::other)
+    if (has_copy || (harm_.kind == StoryHarm::Kind::other && trigger == kNoEntry))
       offer(main_event_of(tracks_, published), EventRank::context);
     if (first->has(What::received)) offer((*first)[What::sent], EventRank::context);
+  }
+
+  // They explain nothing once an undo has done the damage.
+  void drop_acknowledgments() {
+    std::erase_if(ranks_, [this](const auto& each) {
+      return chronicle_[each.first].what == What::acknowledged && each.second != EventRank::essential;
+    });
   }
 
   [[nodiscard]] bool guards_missing(EntryId skipped) const {
@@ -318,7 +333,7 @@ class KeyEventChooser {
     for (const EntryId id : distinct_events()) {
       const std::size_t room = ranks_.at(id) == EventRank::context ? kMostSequenceSteps : kMostSequenceRows;
       taken.insert(id);
-      if (rows_of(taken).size() + std::size_t{result_.missing.any()} > room) taken.erase(id);
+      if (rows_of(taken).size() + std::size_t{result_.has_ending} > room) taken.erase(id);
     }
     result_.shown = rows_of(taken);
   }
@@ -337,7 +352,7 @@ class KeyEventChooser {
   }
 
   void mark_rows() {
-    bool has_damage = result_.missing.any();
+    bool has_damage = result_.has_ending;
     for (KeyEvent& event : result_.shown) {
       const Entry& entry = chronicle_[event.entry];
       const bool is_damage = is_about_end_ ? event_kind(entry.what).category == EventCategory::damage ||

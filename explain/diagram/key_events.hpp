@@ -21,10 +21,11 @@ struct KeyEvents {
   std::vector<KeyEvent> shown;  // in the order of time
   KeyEvent trigger{};           // the one that set the failure off, if any did
   EntryId undo = kNoEntry;      // removed an effect that the job lacks in the end
-  EffectSet missing{};          // the sequence ends with a row that names these effects
+  EffectSet missing{};          // the effects that the job lacks in the end
+  bool has_ending = false;      // no event is the damage, so a last row states it
 };
 
-// Leaves room for the row of the missing effects within kMostSequenceRows.
+// Leaves room for the ending within kMostSequenceRows.
 KeyEvents key_events_of(const JobTracks& tracks, const Cause& cause, std::span<const EntryId> injected,
                         JobId job);
 

@@ -1,5 +1,8 @@
 #include "explain/diagram/lanes.hpp"
 
+#include <algorithm>
+#include <map>
+
 #include "explain/playback/ranks.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/road.hpp"

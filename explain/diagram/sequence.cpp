@@ -34,8 +34,7 @@ StepSource source_of(const JobTracks& tracks, EntryId id, const Actor& actor) {
   const BoardStep* step = tracks.step_of(id);
   const Part* part = step == nullptr ? &chronicle.board().parts[index(actor.part)]
                                      : &chronicle.part_of((*tracks.delivery_of(id))[What::attempt_started]);
-  if (const std::size_t at = (entry.detail - 1U) / 2; entry.what == What::crashed && at < part->steps.size())
-    step = &part->steps[at];  // see crashed_at_step()
+  if (const std::size_t next = step_after_crash(entry); next < part->steps.size()) step = &part->steps[next];
   if (step == nullptr) return {part->drafted};
   return {part->drafted, step - part->steps.data() < part->handler_steps ? "handler" : "on_giving_up",
           step->stated};
@@ -44,8 +43,8 @@ StepSource source_of(const JobTracks& tracks, EntryId id, const Actor& actor) {
 // Each row starts as a step of its own. Neighbors are then joined until few enough are left.
 class SequenceBuilder {
  public:
-  SequenceBuilder(const JobTracks& tracks, const KeyEvents& events, JobId job, bool is_timed)
-      : tracks_(tracks), chronicle_(tracks.chronicle()), events_(events), job_(job), is_timed_(is_timed) {}
+  SequenceBuilder(const JobTracks& tracks, const KeyEvents& events, JobId job, const StoryHarm& harm)
+      : tracks_(tracks), chronicle_(tracks.chronicle()), events_(events), job_(job), harm_(harm) {}
 
   Sequence build() && {
     std::vector<EventRoute> routes;
@@ -58,12 +57,12 @@ class SequenceBuilder {
       if (routes.size() > 1)
         least_pause_ = std::max(least_pause_, (entry.at - chronicle_[(&event)[-1].entry].at) / 8);
     }
-    if (events_.missing.any() && !routes.empty()) routes.push_back(route_of_missing(routes.back()));
+    if (events_.has_ending && !routes.empty()) routes.push_back(route_of_missing(routes.back()));
     const SequenceLanes lanes(chronicle_, routes);
     const EventWords words(tracks_, lanes, names_jobs);
     for (std::size_t at = 0; at < events_.shown.size(); ++at)
       add_event(events_.shown[at], routes[at], lanes, printable(words.of(events_.shown[at], routes[at])));
-    if (routes.size() > events_.shown.size()) add_missing(lanes.of(routes.back().to));
+    if (routes.size() > events_.shown.size()) add_ending(lanes.of(routes.back().to));
     while (pieces_.size() > kMostSequenceSteps) join_closest();
     return finish(lanes);
   }
@@ -107,15 +106,19 @@ class SequenceBuilder {
                        event.mark != RowMark::none});
   }
 
-  // A missing effect is not an event, so it gets a row of its own.
-  void add_missing(std::size_t lane) {
+  [[nodiscard]] std::string ending_words() const {
+    if (events_.missing.none()) return harm_.words;
     const std::vector<Effect>& effects = chronicle_.board().effects_of(job_);
     const std::string names = effect_list(chronicle_.board(), job_, events_.missing);
-    const std::string text = printable(names.empty() ? say("{1} has no effect", {job_text(job_)})
-                                       : effects.size() == 1 && !effects.front().is_charge() &&
-                                               effects.front().name == EffectWords{}.noun
-                                           ? say("{1} has no effect", {job_text(job_)})
-                                           : say("{1} lacks {2}", {job_text(job_), names}));
+    const bool is_unnamed =
+        names.empty() || (effects.size() == 1 && effects.front().name == EffectWords{}.noun);
+    return is_unnamed ? say("{1} has no effect", {job_text(job_)})
+                      : say("{1} lacks {2}", {job_text(job_), names});
+  }
+
+  // A missing effect or a message that stays in its queue is not an event, so it gets a row of its own.
+  void add_ending(std::size_t lane) {
+    const std::string text = printable(ending_words());
     const SequenceRow last = rows_.back();
     rows_.push_back({SequenceRow::Kind::note, last.at, last.entry, job_, lane, lane, with_curly_quotes(text),
                      RowMark::damage});
@@ -176,8 +179,9 @@ class SequenceBuilder {
   const Chronicle& chronicle_;
   const KeyEvents& events_;
   JobId job_;
-  bool is_timed_;                                   // the steps say how long each pause was
-  Duration least_pause_ = std::chrono::seconds(1);  // or an eighth of the longest
+  const StoryHarm& harm_;
+  bool is_timed_ = harm_.kind == StoryHarm::Kind::other;  // the steps say how long each pause was
+  Duration least_pause_ = std::chrono::seconds(1);        // or an eighth of the longest
   std::vector<SequenceRow> rows_;
   std::vector<Piece> pieces_;
 };
@@ -197,7 +201,7 @@ Sequence sequence_of(const Chronicle& chronicle, const Cause& cause, std::span<c
   }
   const JobTracks tracks(chronicle);
   const KeyEvents events = key_events_of(tracks, cause, injected, job);
-  Sequence sequence = SequenceBuilder(tracks, events, job, cause.harm.kind == StoryHarm::Kind::other).build();
+  Sequence sequence = SequenceBuilder(tracks, events, job, cause.harm).build();
   sequence.cause = cause.sentence;
   if (!cause.sentence.empty()) sequence.headline = printable(headline_of(tracks, cause, events, job));
   return sequence;

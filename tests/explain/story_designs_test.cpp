@@ -312,7 +312,7 @@ TEST_CASE("a provider's event can come early, twice or never") {
                      R"({"board": {"endpoint": {"handler": [{"step": "effect", "name": "paid", "does": )"
                      R"("set", "requires": "order", "if_missing": "requeue"}, "ack"]}, "hooks": {"product": )"
                      R"("github-webhooks", "dead_letter_queue": true}}})")) ==
-        "Job 1 was dead-lettered at 0.152 s after its only delivery attempt: endpoint required `order` at "
+        "Job 1 was given up at 0.152 s after its only delivery attempt: endpoint required `order` at "
         "0.1515 s before it was committed, so hooks got a 5xx at 0.152 s, though it had been charged at "
         "0.151 s; in the end it was charged and applied (`order`), but lacks `paid`.");
   CHECK(
