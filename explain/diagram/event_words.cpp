@@ -259,6 +259,11 @@ std::string EventWords::of_trouble(const Subject& subject) const {
     return names_job ? say("{1} crashed while handling {2}", {actor, job_text(handled)})
                      : say("{1} crashed", {actor});
   }
+  if (const DeliveryTrack* const delivery = tracks_.delivery_of(id);
+      entry.what == What::slowed && part.role != Role::consumer && part.role != Role::broker &&
+      delivery != nullptr)
+    return for_job(subject, say("{1} was slow to respond to {2}",
+                                {actor, lanes_.name_of({consumer_of(chronicle_, *delivery), delivery})}));
   if (entry.what == What::threw && step != nullptr)
     return for_job(subject, say("{1} raised an error at {2}",
                                 {actor, step_name_of(chronicle_.board(), entry.job, *step)}));

@@ -46,7 +46,10 @@ TextBlock::TextBlock(std::string_view text, int most_width) {
     int used = 0, used_by_words = 0;
     while (end < text.size()) {
       const Character next = first_character(text.substr(end));
-      if (next.code == ' ' || (end > 0 && (text[end - 1] == '_' || text[end - 1] == '-'))) {
+      // A number stays with the word before it, as in "job 4".
+      const bool precedes_number = end + 1 < text.size() && text[end + 1] >= '0' && text[end + 1] <= '9';
+      if ((next.code == ' ' && !precedes_number) ||
+          (end > 0 && (text[end - 1] == '_' || text[end - 1] == '-'))) {
         word_end = end;
         used_by_words = used;
       }
