@@ -93,7 +93,9 @@ std::string EventWords::of_write(const Subject& subject, const std::vector<Entry
   const auto& [id, entry, actor, job] = subject;
   const Board& board = chronicle_.board();
   const Effect& effect = board.effects_of(entry.job)[entry.detail];
-  const bool is_undo = entry.what == What::undone || entry.what == What::undone_again;
+  const bool is_undo = tracks_.is_undo(id);
+  if (is_undo && entry.what == What::unchanged)
+    return for_job(subject, say("{1} found no `{2}` to undo", {actor, effect.name}));
   if (chronicle_[entry.cause].what == What::waived ||
       chronicle_[verdict_on_write(chronicle_, id)].what == What::kept_newer)
     return for_job(subject, say("{1} left `{2}` as it was", {actor, effect.name}));

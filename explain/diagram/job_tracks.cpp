@@ -14,6 +14,20 @@ bool JobTracks::is_published_again(EntryId published) const {
   return publish_before(chronicle_, track, place) != place;
 }
 
+// A `set` changes nothing if its effect stands, and its undo changes nothing otherwise.
+bool JobTracks::is_undo(EntryId write) const {
+  const Entry& entry = chronicle_[write];
+  if (entry.what != What::unchanged) return entry.what == What::undone || entry.what == What::undone_again;
+  int standing = 0;
+  for (const EntryId id : chronicle_.entries_of(entry.job)) {
+    const Entry& each = chronicle_[id];
+    if (id > write || each.detail != entry.detail) continue;
+    standing +=
+        int{each.what == What::applied || each.what == What::applied_again} - int{each.what == What::undone};
+  }
+  return standing == 0;
+}
+
 const BoardStep* JobTracks::step_of(EntryId id) const {
   const Entry& entry = chronicle_[id];
   const DeliveryTrack* const delivery = delivery_of(id);
@@ -27,7 +41,7 @@ const BoardStep* JobTracks::step_of(EntryId id) const {
   };
   // A write in a transaction is traced at the commit.
   if (is_write_event(entry.what)) {
-    const bool undoes = entry.what == What::undone || entry.what == What::undone_again;
+    const bool undoes = is_undo(id);
     return first_with([&](const BoardStep& step) {
       return has_effect(step.role) && step.effect == entry.detail && step.undoes == undoes;
     });

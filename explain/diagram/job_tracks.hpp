@@ -69,6 +69,8 @@ class JobTracks {
   // Whether the job was published to the same broker before this `published`.
   [[nodiscard]] bool is_published_again(EntryId published) const;
 
+  [[nodiscard]] bool is_undo(EntryId write) const;
+
   // The step of the event's handler that caused it. Null if the trace does not show one.
   [[nodiscard]] const BoardStep* step_of(EntryId id) const;
 

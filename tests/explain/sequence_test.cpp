@@ -222,6 +222,21 @@ TEST_CASE("two deliveries of one job that overwrite each other are told apart", 
   CHECK(sequence.cause.starts_with("Delivery 2 of job 1 set `status`"));
 }
 
+TEST_CASE("an undo that finds nothing is not told as a second effect", "[sequence]") {
+  const std::vector<Variant> variants = variants_of(R"({"version": 1, "name": "refund", "board": {
+    "shop": {"kind": "producer", "jobs": 1}, "queue": {"kind": "broker"}, "bank": {"kind": "payment_provider"},
+    "worker": {"kind": "worker", "on_failure": "ack", "handler": ["call", "ack"],
+               "on_giving_up": [{"step": "call", "undoes": "charge", "does": "set"}]}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "faults": [{"kind": "fail", "part": "worker", "step": "call", "job": 1}], "goals": {"lost_writes": "none"}})");
+  std::string steps;
+  for (const SequenceStep& step : explained(variants.at(0), "lost_writes").steps) steps += step.text + "\n";
+  INFO(steps);
+  CHECK(steps.find("worker found no `charge` to undo") != std::string::npos);
+  CHECK(steps.find("charged") == std::string::npos);
+}
+
 TEST_CASE("a step leads to the line of the scenario that acts in it", "[sequence]") {
   const std::string file = "scenarios/designs/wallet.json";
   const std::string text = read_whole_file(ACKBOARD_SOURCE_DIR "/" + file).value_or("");
