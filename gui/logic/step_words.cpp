@@ -60,7 +60,9 @@ StepLine call_line(const Node& step) {
 StepLine undo_line(const Node& step) {
   const std::string what = member_text(step, "undoes"), key = step_key(step);
   const std::string title = what == "charge" ? say("refund") : say("undo");
-  return line_with(later("compensation"), what == "charge" ? say("pay $20 back") : with_words(what),
+  const bool is_checked = member_text(step, "does") == "set";  // it does nothing without a charge
+  const std::string refund = is_checked ? say("pay back if the charge exists") : say("pay $20 back");
+  return line_with(later("compensation"), what == "charge" ? refund : with_words(what),
                    key.empty() || key == "none" ? title : title + " + " + key_words(key));
 }
 

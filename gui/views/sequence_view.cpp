@@ -76,7 +76,6 @@ EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable) {
 }
 
 void draw_sequence(Player& player, std::size_t board, const Sequence& sequence) {
-  draw_explanation(player.ui, sequence);
   if (const EntryId clicked = draw_sequence(player.ui, sequence, true); clicked != kNoEntry)
     player.session.cursor().go_to_position(board, player.session.board(board).playback.position_of(clicked));
 }

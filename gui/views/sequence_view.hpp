@@ -17,7 +17,7 @@ void draw_explanation(Ui& ui, const Sequence& sequence);
 // Draws the diagram across the current window. If its rows are clickable, it returns the event of the row
 // that was clicked, and otherwise kNoEntry.
 EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable);
-// Draws the explanation and its diagram. A click on a row pauses that board's run at the row's event.
+// A click on a row pauses that board's run at the row's event.
 void draw_sequence(Player& player, std::size_t board, const Sequence& sequence);
 
 void draw_part_icon(const Ui& ui, std::string_view kind, ImVec2 center, float side, ImU32 colour);

@@ -133,7 +133,7 @@ std::string side_note(const Seen& seen, const Board& board) {
   if (is_back) return say("gets it back");
   if (seen.customer.standing.is_undone()) return say("refunded");
   if (seen.customer.standing.is_declined()) return say("declined");
-  if (seen.customer.set_aside) return has_sender(board) ? say("not delivered") : say("dead letter");
+  if (seen.customer.set_aside) return has_sender(board) ? say("logged as failed") : say("dead letter");
   if (seen.customer.overwrote) return say("stale write");
   if (seen.customer.kept_newer) return say("skipped");
   if (seen.customer.told_failed) return say("told “failed”");

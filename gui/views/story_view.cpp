@@ -31,10 +31,13 @@ const char* sign_of(const Story& story) {
   return "◆";
 }
 
-void draw_one(Player& player, std::size_t board, const Story& story, bool can_be_chosen) {
+void draw_full_story(Player& player, const Story& story) {
   text(colour_of(story, player.ui.theme), player.ui.fonts.body, sign_of(story));
   ImGui::SameLine();
   wrapped(player.ui.theme.text, player.ui.fonts.body, story.sentence);
+}
+
+void draw_story_buttons(Player& player, std::size_t board, const Story& story, bool can_be_chosen) {
   ImGui::PushID(&story);
   if (can_be_chosen && button(player.ui, "Show job", ButtonLook::plain, nullptr,
                               "story of job " + std::to_string(job_number(story.job)))) {
@@ -63,10 +66,12 @@ std::string missed_words(const ExplainedMiss& missed) {
 }
 
 void draw_missed(Player& player, std::size_t board) {
-  const Ui& ui = player.ui;
+  Ui& ui = player.ui;
   for (const ExplainedMiss& missed : player.session.board(board).missed) {
     for (const Sequence& failure : player.failures(board)) {
-      if (failure.cause == missed.cause) draw_sequence(player, board, failure);
+      if (failure.cause != missed.cause) continue;
+      draw_explanation(ui, failure);
+      draw_sequence(player, board, failure);
     }
     text(ui.theme.bad, ui.fonts.body, "✗");
     ImGui::SameLine();
@@ -79,8 +84,14 @@ void draw_stories_of(Player& player, std::size_t board) {
   const BoardRun& run = player.session.board(board);
   if (player.session.boards() > 1) heading(player.ui, run.playback.variant().label);
   const std::size_t shown = std::min(run.stories.size(), kMostListed);
-  if (shown > 0) draw_sequence(player, board, player.diagram(board, run.stories.front().job));
-  for (std::size_t at = 0; at < shown; ++at) draw_one(player, board, run.stories[at], true);
+  for (std::size_t at = 0; at < shown; ++at) {
+    const Story& story = run.stories[at];
+    at == 0 ? draw_explanation(player.ui, player.diagram(board, story.job)) : draw_full_story(player, story);
+    draw_story_buttons(player, board, story, true);
+    if (at > 0) continue;
+    draw_sequence(player, board, player.diagram(board, story.job));
+    draw_full_story(player, story);
+  }
   if (shown < run.stories.size())
     text(player.ui.theme.faint, player.ui.fonts.body, say("and {1} more", {run.stories.size() - shown}));
   draw_missed(player, board);
@@ -119,12 +130,16 @@ void draw_story(Player& player) {
       selection.job = kNoJob;
     ImGui::SameLine();
     heading(player.ui, say("Job {1}", {job_number(selection.job)}));
-    if (selection.job != kNoJob)
-      draw_sequence(player, selection.board, player.diagram(selection.board, selection.job));
+    if (selection.job != kNoJob) {
+      const Sequence& diagram = player.diagram(selection.board, selection.job);
+      draw_explanation(player.ui, diagram);
+      draw_sequence(player, selection.board, diagram);
+    }
     bool told = false;
     for (const Story& story : run.stories) {
       if (story.job != selection.job) continue;
-      draw_one(player, selection.board, story, false);
+      draw_full_story(player, story);
+      draw_story_buttons(player, selection.board, story, false);
       told = true;
     }
     if (!told) wrapped(player.ui.theme.faint, player.ui.fonts.body, "Nothing went wrong with this job.");

@@ -111,6 +111,7 @@ TEST_CASE("each compensation is spelled out, and the stars say what they leave o
   CHECK(shows("if the charge exists"));
   driver.run_to_verdict();
   photograph(driver, "stars");
+  CHECK(driver.player.levels.stars().count() == kStars);
   CHECK(shows("Survives any one lost message or crash"));
   if (is_phone) driver.click("more");
   CHECK(shows("The worker never retries"));
@@ -124,8 +125,11 @@ TEST_CASE("a debrief starts with its headline and steps, and calls a webhook's f
   for (const char* level : {"24", "25", "26", "27"}) {
     play_untouched(driver, level);
     const Sequence& first = driver.player.stage.why().at(0).diagram;
-    CHECK(shows(first.headline));
-    CHECK(shows("1. " + first.steps.at(0).text));
+    std::string headline = first.headline;
+    std::erase(headline, '`');  // the player does not draw these
+    CHECK(shows(headline));
+    // Level 26 violates five goals, which leaves the steps to the diagram.
+    if (std::string(level) != "26") CHECK(shows("1. " + first.steps.at(0).text));
   }
   CHECK_FALSE(shows("dead-letter"));
   CHECK(shows("unpaid and not logged as failed: 0"));

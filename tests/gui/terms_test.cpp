@@ -8,6 +8,7 @@
 #include "gui/views/screen_text.hpp"
 #include "io/document/patch.hpp"
 #include "io/values/value_parts.hpp"
+#include "io/values/value_text.hpp"
 #include "tests/gui/driver.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/dice.hpp"
@@ -61,7 +62,11 @@ void check_cards(Driver& driver) {
   }
   for (const Knob& knob : knobs_of(level, driver.player.session)) {
     check_shows(screen, knob.name());
-    check_shows(screen, knob.means());
+    if (tiles_of(*knob.rule) == 1) check_shows(screen, knob.means());
+    for (std::size_t at = 0; at < knob.values.size() && tiles_of(*knob.rule) > 1; ++at) {
+      const Node steps = value_node(*knob.rule->spec, knob.values[at]);
+      for (const Node& step : steps.items) check_shows(screen, step_line(step).does);
+    }
   }
 }
 
