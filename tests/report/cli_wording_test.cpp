@@ -49,8 +49,8 @@ TEST_CASE("explanations use the terms of the product and keep the user's names")
   for (const std::string command : {"run", "explain"}) {
     const Answer answer = ackboard_says({command, "-"}, product_board("sqs-standard"));
     INFO(answer.out << answer.error);
-    CHECK(says(answer.out, ": lease crashed at "));
-    CHECK(says(answer.out, "so its visibility timeout expired at "));
+    CHECK(says(answer.out, "it was redelivered after lease crashed"));
+    CHECK(says(answer.out, "after 30 s, the visibility timeout of job 1 expired"));
     CHECK(says(answer.out, "send the delete request after the commit"));
   }
 }
