@@ -62,7 +62,7 @@ const Sequence& Player::diagram(std::size_t board, JobId job) {
   const BoardRun& run = session.board(board);
   Cause cause;
   for (const Story& story : run.stories) {
-    if (story.job == job) cause = {story.sentence, story.entries, story.entry};
+    if (story.job == job) cause = cause_of(story);
   }
   kept.of_job = sequence_of(run.playback.recording(), cause, job);
   return kept.of_job;

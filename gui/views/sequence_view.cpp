@@ -35,14 +35,18 @@ void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float sc
       list.AddRectFilled(first, last, ui.theme.panel);
       return signs.panel(first, last, faded(colour, 0.14F), colour, 5);
     default:
-      const float size =
-          shape.kind == FigureShape::Kind::small_text ? 12 : 14;  // ImGui's sizes are line heights
-      signs.centred(first, size * scale / ui.scale, colour, shape.text,
+      constexpr float kSize = 14;  // ImGui's sizes are line heights
+      signs.centred(first, kSize * scale / ui.scale, colour, shape.text,
                     shape.kind == FigureShape::Kind::bold_text);
   }
 }
 
 }  // namespace
+
+void draw_explanation(Ui& ui, const Sequence& sequence) {
+  if (!sequence.headline.empty()) wrapped(ui.theme.text, ui.fonts.bold, sequence.headline);
+  for (const std::string& step : numbered_steps(sequence)) wrapped(ui.theme.text, ui.fonts.body, step);
+}
 
 EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable) {
   const float width = ImGui::GetContentRegionAvail().x;

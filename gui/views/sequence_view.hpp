@@ -11,6 +11,9 @@ namespace ackboard {
 
 class Player;
 
+// Draws the headline and the numbered steps.
+void draw_explanation(Ui& ui, const Sequence& sequence);
+
 // Draws the diagram across the current window. If its rows are clickable, it returns the event of the row
 // that was clicked, and otherwise kNoEntry.
 EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable);

@@ -10,6 +10,7 @@
 #include "report/ci/failure_diagrams.hpp"
 #include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
+#include "report/text/search_text.hpp"
 #include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
@@ -36,12 +37,14 @@ std::string search_verdict_html(const std::string& verdict, const std::string& t
 
 std::string passed_search_html(const VariantSearch& judged, const Assumptions& assumed) {
   const SearchResult& result = judged.result;
-  std::string tried = "no goal is violated by " + (result.depths.size() > 2
-                                                       ? tried_schedules_text(result)
-                                                       : schedules_text(result.depths.back().schedules, 1));
+  std::string tried =
+      "no goal is violated by " +
+      (result.depths.size() > 2 ? all_tried_text(result) : schedules_text(result.depths.back().schedules, 1));
   if (result.timings.safe > 0) tried += ", nor by " + tried_timings_text(result);
   const auto length = [](std::optional<Duration> duration) { return exact_text(duration.value_or(0s)); };
-  return search_verdict_html("pass", tried + ".") + search_list(coverage_sentences(judged, *judged.stated)) +
+  // A search can have other goals than a run, and a margin means nothing without them.
+  tried += ". The search has these goals: " + checked_goals_text(judged.stated->goals);
+  return search_verdict_html("pass", tried) + search_list(coverage_sentences(judged, *judged.stated)) +
          search_list(margin_sentences(judged.margins)) + "<p class=\"note\">The search covered " +
          coverage_words(judged, judged.stated->board) + " It assumed outages of up to " +
          length(assumed.outage) + ", pauses of up to " + length(assumed.pause) + ", client retries within " +
@@ -53,17 +56,18 @@ std::string counterexample_html(const BrokenGoal& broken, const Sequence& diagra
   const Board& board = broken.variant->board;
   std::string text = missed_words(broken, board, whole);
   if (!broken.scope.is_file()) text = "with " + scope_words(broken.scope, board) + ", " + text;
-  std::string html = search_verdict_html("fail", text) + search_list(broken.faults);
-  if (!diagram.rows.empty()) return html + sequence_html(diagram);
-  for (const std::string& cause : broken.causes) html += "<p>" + sentence_html(printable(cause)) + "</p>";
-  return html;
+  return search_verdict_html("fail", text) + search_list(broken.faults) + sequence_html(diagram);
 }
 
 // All violated goals but the first are folded.
 std::string failed_search_html(const VariantSearch& searched, const ScenarioSearch& whole) {
   std::string html;
+  std::vector<Sequence> drawn;
   for (const BrokenGoal& broken : searched.broken) {
-    const std::string one = counterexample_html(broken, diagram_of(broken, whole.options.seed), whole);
+    const std::size_t before = drawn.size();
+    add_distinct(drawn, diagram_of(broken));
+    const std::string one =
+        counterexample_html(broken, drawn.size() > before ? drawn.back() : Sequence{}, whole);
     html += html.empty() ? one
                          : "<details><summary>Also violated: " + html_text(goal_words(broken)) +
                                "</summary>" + one + "</details>";

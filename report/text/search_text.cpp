@@ -134,11 +134,11 @@ std::string counterexamples_text(const VariantSearch& search, const ScenarioSear
     };
     if (&*std::find_if(search.broken.begin(), search.broken.end(), is_alike) != &first) continue;
     text += "\n";
-    std::vector<std::string> causes;
+    std::vector<Sequence> causes;
     for (const BrokenGoal& broken : search.broken) {
       if (!is_alike(broken)) continue;
       text += violated_goal_text(broken, search, style);
-      for (const std::string& cause : broken.causes) add_once(causes, cause);
+      add_distinct(causes, broken.explanation);
     }
     if (first.faults.empty())
       text += paragraph("Counterexample: ", "the run without " + no_more_faults(whole), style.columns);
@@ -147,7 +147,7 @@ std::string counterexamples_text(const VariantSearch& search, const ScenarioSear
                         style.columns);
     if (first.scope != search.scope)
       text += paragraph("          with: ", scope_words(first.scope, first.variant->board), style.columns);
-    for (const std::string& cause : causes) text += paragraph("  ", printable(cause), style.columns);
+    for (const Sequence& cause : causes) text += cause_text(cause, style);
   }
   return text;
 }
@@ -230,13 +230,7 @@ std::string variants_sentence(const ScenarioSearch& search) {
 
 std::string goals_checked_text(const VariantSearch& search, const Style& style) {
   if (!search.broken.empty() || has_open_values(*search.variant)) return {};
-  std::vector<std::string> goals;
-  for (const Goal& goal : search.variant->goals) {
-    if (!goal.is_implied || goal.measure->counted == "entities" ||
-        goal.measure->told_by == ToldBy::wrong_outcome)
-      goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
-  }
-  std::string text = listed(goals) + ".";
+  std::string text = checked_goals_text(search.variant->goals);
   for (const Goal& goal : search.variant->goals) {
     if (goal.is_implied && goal.measure->name == "applied")
       text += " Every job must also be a" + std::string(goal.measure->label.substr(1)) + ".";
@@ -245,6 +239,16 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
 }
 
 }  // namespace
+
+std::string checked_goals_text(const std::vector<Goal>& all) {
+  std::vector<std::string> goals;
+  for (const Goal& goal : all) {
+    if (!goal.is_implied || goal.measure->counted == "entities" ||
+        goal.measure->told_by == ToldBy::wrong_outcome)
+      goals.push_back(std::string(goal.measure->label) + " (" + goal_phrase(goal) + ")");
+  }
+  return listed(goals) + ".";
+}
 
 std::string search_text(const ScenarioSearch& search, const Style& style) {
   const bool is_single = search.variants.size() == 1;

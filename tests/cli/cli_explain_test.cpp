@@ -16,9 +16,17 @@ TEST_CASE("explain tells what went wrong in each variant, or that nothing did") 
   CHECK(answer.error.empty());
   CHECK(answer.out.starts_with(
       R"(Variant every-delivery ("Every delivery runs the effect"): 1 duplicate and 1 violated goal.
+Goal violated: Duplicates is 1, expected none.
+Cause: Job 4 was charged twice: it was redelivered after its acknowledgment was lost, and nothing
+       remembered the first charge.
+  1. broker delivered job 4 to payments
+  2. payments charged job 4
+  3. the acknowledgment of job 4 was lost
+  4. broker redelivered job 4 to payments
+  5. payments charged job 4 again
+In full:
   Job 4 was charged at 0.601 s and again at 0.758 s: its acknowledgment was lost with its connection
   at 0.601 s, the broker delivered it again at 0.608 s, and nothing remembered the first charge.
-Goal violated: Duplicates is 1, expected none.
 Fix: )"));
   CHECK(answer.out.ends_with(R"(
 Variant id-check ("Key checked before the effect"): no duplicates, lost writes or dead letters.
@@ -47,12 +55,13 @@ TEST_CASE("explain tells why a goal was missed that no story is about, goals of 
       "and before step `effect` (0.152 s, 1.159 s, ... and 59.565 s).";
   const Answer answer = ackboard_says(asked);
   INFO(answer.out);
-  CHECK(says(answer.out,
-             "Goal violated: Applied is 1, expected exactly 4. Goal violated: Dead-lettered is 0, expected "
-             "exactly 1. "
-             "Goal violated: Drain time is never, expected under 5 s. Goal violated: Settled is no, expected "
-             "yes. Cause: " +
-                 cause));
+  CHECK(says(
+      answer.out,
+      "Goal violated: Applied is 1, expected exactly 4. Goal violated: Dead-lettered is 0, expected "
+      "exactly 1. "
+      "Goal violated: Drain time is never, expected under 5 s. Goal violated: Settled is no, expected "
+      "yes. Cause: Job 2 is still held by the broker, and has no effect: payments crashed 60 times. 1. "));
+  CHECK(says(answer.out, "In full: At the end, the broker still holds 4 messages. " + cause));
   std::vector<std::string> as_json = asked;
   as_json.insert(as_json.end(), {"--format", "json"});
   const auto missed = nlohmann::json::parse(ackboard_says(as_json).out)["variants"][0]["missed"];
@@ -82,6 +91,9 @@ TEST_CASE("with --job explain tells the whole story of a job, with its connectio
   const Answer answer = ackboard_says({"explain", mini_board(), "--variant", "every-delivery", "--job", "4"});
   CHECK(answer.status == 0);
   CHECK(contains(answer.out, R"(every-delivery ("Every delivery runs the effect"), job 4: 1 duplicate.
+Cause: Job 4 was charged twice: )"));
+  CHECK(contains(answer.out, R"(
+In full:
   0.0000 s  users     published it
   0.0005 s  broker    stored it
 )"));
@@ -148,6 +160,9 @@ TEST_CASE("JSON tells every story with the entries that it speaks of, and with -
   const nlohmann::json& variant = json["variants"].at(0);
   CHECK(variant["name"] == "every-delivery");
   CHECK(variant["ending"] == "drained");
+  CHECK(
+      variant["explanations"].at(0)["headline"].get<std::string>().starts_with("Job 4 was charged twice: "));
+  CHECK(variant["explanations"].at(0)["steps"].at(4) == "payments charged job 4 again");
   const nlohmann::json& story = variant["stories"].at(0);
   CHECK(story["kind"] == "duplicate");
   CHECK(story["job"] == 4);

@@ -3,7 +3,7 @@
 //   node --test tests/web/playground_test.mjs        after ./dev web --build
 import assert from 'node:assert/strict';
 import {spawnSync} from 'node:child_process';
-import {mkdtempSync, readFileSync, rmSync} from 'node:fs';
+import {mkdtempSync, readdirSync, readFileSync, rmSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {basename, join} from 'node:path';
 import {after, before, test} from 'node:test';
@@ -81,10 +81,15 @@ for (const width of [360, 1280]) {
       await page.locator('#editor').getByText('"record"', {exact: true}).first().click({position: {x: 1, y: 5}});
       for (let left = '"record", '.length; left > 0; --left) await page.keyboard.press('Delete');
       assert.equal(await outcome(page), 'fail');
-      assert.match(await page.locator('#search [role=img]').getAttribute('aria-label'), /Fault: .*delivery 2.*postgres: Damage: /);
+      assert.match(await page.locator('#search [role=img]').getAttribute('aria-label'), /Fault: .*redelivered job 1.*postgres: Damage: /);
       assert.equal(await page.locator('#board text.damage:visible').count() > 0, true);
       const report = JSON.parse(command(await downloaded(page), 'search', '-', '--faults', '1', '--format', 'json').stdout);
-      assert.equal(await page.locator('#search figcaption').textContent(), report.variants[0].breaks[0].causes[0].replaceAll('`', ''));
+      const {explanation, causes} = report.variants[0].breaks[0], plain = text => text.replaceAll('`', '');
+      assert.equal(await page.locator('#search figcaption').textContent(), plain(explanation.headline));
+      assert.deepEqual(await page.locator('#search figure li').allTextContents(), explanation.steps.map(plain));
+      assert.equal(await page.locator('#search figure details p').textContent(), plain(causes[0]));
+      await page.locator('#search figure li').last().click();
+      assert.match(await page.locator('#editor .step-line').textContent(), /"name": "ledger"/);
 
       await press(page, 'Fix');
       await page.locator('ins', {hasText: '"record"'}).waitFor();
@@ -92,6 +97,7 @@ for (const width of [360, 1280]) {
       await press(page, 'Apply');
       assert.equal(await outcome(page), 'pass');
       assert.ok(await isWithin(page, '#editor .changed', '#editor'));
+      assert.match(await page.locator('#covered').textContent(), /^Faults tried: .*crash/);
       const fixed = await downloaded(page);
       assert.equal(command(fixed, 'search', '-', '--faults', '1').status, 0);
 
@@ -167,6 +173,7 @@ test('the keyboard reaches Fix and Apply, and undoes the fix', () => playground(
 test('a cancelled search is no pass, and the next edit is checked', () =>
   playground(fragment(design(kSafe).replace('"jobs": 2', '"jobs": 100000')), {}, async page => {
     await page.getByText('Trying every single fault').waitFor();
+    await page.locator('#count', {hasText: /\d/}).waitFor();
     await press(page, 'Cancel');
     assert.equal(await outcome(page), 'inconclusive');
     await replaceText(page, design());
@@ -214,6 +221,21 @@ test('pairs are searched although the run fails, and both crashes are drawn in o
     }
   });
 });
+
+test('the values that the selected variant replaces are dimmed', () =>
+  playground(fragment(design({}, {variants: {today: {}, safe: {board: {worker: kSafe}}}})) + '&variant=safe', {}, async page => {
+    assert.notEqual(await outcome(page), 'error');
+    assert.equal((await page.locator('#editor .overridden').allTextContents()).join('').replace(/\s/g, ''), '"handler":["effect","ack"]');
+    await page.locator('#variant').selectOption('today');
+    await page.locator('#editor .overridden').first().waitFor({state: 'detached'});
+  }));
+
+test('each template has a title', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  const options = await page.locator('#template option').evaluateAll(all => all.slice(1).map(({value, text}) => [value, text]));
+  assert.deepEqual(options.map(([name]) => name + '.json').sort(), readdirSync(join(root, 'scenarios/designs')).sort());
+  for (const [name, title] of options) assert.notEqual(title, name);
+}));
 
 test('undo after a reload keeps the draft', () => playground(fragment('{'), {}, async page => {
   await outcome(page);
@@ -264,23 +286,24 @@ test('text from a link stays text, and a damaged link is reported', () =>
     await page.getByText('The link is damaged').waitFor();
   }));
 
-test('the page opens its scenario in the playground, which needs less than 1 MB', () =>
+test('the page opens its demo's failing variant in the playground, which needs less than 1 MB', () =>
   visit(browser, `${server.address}/site/`, {}, async (page, context) => {
     assert.ok(await page.locator('.diagram svg:visible').count() > 0);
     const files = new Set(['playground-worker.js', 'playground-engine.js']);
     context.on('request', request => files.add(basename(new URL(request.url()).pathname)));
-    await page.getByRole('link', {name: 'Open this scenario'}).click();
-    await page.locator('#table td').first().waitFor();
+    await page.getByRole('link', {name: 'Open the demo’s 10 payments'}).click();
+    assert.equal(await outcome(page), 'fail');
+    assert.equal(await page.locator('#variant').inputValue(), 'every-delivery');
     const bytes = [...files].filter(name => /^(playground|scenario)/.test(name))
       .reduce((sum, name) => sum + gzipSync(readFileSync(join(site, name))).length, 0);
     assert.ok(files.has('playground-engine.wasm') && bytes < 1_000_000, `${bytes} bytes`);
-    assert.equal(await downloaded(page), readFileSync(join(root, 'scenarios/idempotent-consumer.json'), 'utf8'));
+    assert.equal(await downloaded(page), readFileSync(join(root, 'scenarios/mini-board.json'), 'utf8'));
   }));
 
 test('the comment and the HTML report draw a counterexample, and names stay text', () => {
   command(design({}, {}, kMarkup), 'search', '-', '--faults', '1', '--report', `markdown=${folder}/comment.md`, '--report', `html=${folder}/index.html`);
   const [, diagram] = readFileSync(join(folder, 'comment.md'), 'utf8').match(/^```mermaid\n([^]*?)\n```$/m);
-  assert.match(diagram, /^sequenceDiagram\n[^]*--xp\d: Fault: [^]*Note over p\d: Damage: /);
+  assert.match(diagram, /^sequenceDiagram\n[^]*--xp\d: \(\d\) Fault: [^]*Note over p\d: \(\d\) Damage: /);
   assert.doesNotMatch(diagram.replace(/#\d+;/g, ''), /[<%`;]/);
   return visit(browser, `${server.address}/folder/`, {}, async page => {
     assert.equal(await page.locator('.diagram text:visible', {hasText: 'Damage:'}).count(), 1);

@@ -4,9 +4,10 @@ import {defaultKeymap, history, historyKeymap, isolateHistory} from '@codemirror
 import {StreamLanguage, bracketMatching, syntaxHighlighting} from '@codemirror/language';
 import {json} from '@codemirror/legacy-modes/mode/javascript';
 import {lintKeymap, setDiagnostics} from '@codemirror/lint';
-import {StateField, Transaction} from '@codemirror/state';
+import {StateEffect, StateField, Transaction} from '@codemirror/state';
 import {Decoration, EditorView, highlightSpecialChars, hoverTooltip, keymap, lineNumbers} from '@codemirror/view';
 import {classHighlighter, tags} from '@lezer/highlight';
+import {dimming, dimValues, hangingIndent} from './lines.js';
 import {choicesAt} from './schema.js';
 
 /** @typedef {{line: number | null, column: number | null, path: string, message: string, nearest?: string | null}} Problem */
@@ -61,6 +62,20 @@ const fixHighlight = StateField.define({
   provide: field => EditorView.decorations.from(field),
 });
 
+/** @type {import('@codemirror/state').StateEffectType<number>} */
+const showStepLine = StateEffect.define();
+
+// Highlights the line of one step of an explanation, until the next edit.
+const stepHighlight = StateField.define({
+  create: () => Decoration.none,
+  update(marks, transaction) {
+    const line = transaction.effects.find(effect => effect.is(showStepLine))?.value;
+    if (line === undefined) return transaction.docChanged ? Decoration.none : marks;
+    return Decoration.set(line > 0 ? Decoration.line({class: 'step-line'}).range(transaction.newDoc.line(line).from) : []);
+  },
+  provide: field => EditorView.decorations.from(field),
+});
+
 /** @param {Problem} problem */
 export const problemText = ({path, message, nearest}) => `${path && path + ': '}${message}${nearest ? ` (did you mean "${nearest}"?)` : ''}`;
 
@@ -76,6 +91,7 @@ export class Editor {
       lineNumbers(), history(), highlightSpecialChars(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
       StreamLanguage.define({...json, tokenTable: {property: tags.propertyName}}),  // unlike CodeMirror's JSON grammar, this mode accepts comments
       syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions, fixHighlight,
+      hangingIndent, dimming, stepHighlight,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON'}),
       EditorView.updateListener.of(update => update.docChanged && onChange()),
@@ -110,6 +126,19 @@ export class Editor {
     this.#view.dispatch(setDiagnostics(this.#view.state, marks));
   }
 
+  /** Line 0 removes the highlight. @param {number} line @param {boolean} scrolls */
+  highlight(line, scrolls) {
+    const {doc} = this.#view.state, shown = line <= doc.lines ? line : 0;
+    this.#view.dispatch({effects: showStepLine.of(shown)});
+    if (!scrolls || shown === 0) return;
+    // Only the editor scrolls. On a phone, the page would otherwise move the step out of view.
+    const pane = this.#view.scrollDOM, {top, bottom} = this.#view.lineBlockAt(doc.line(shown).from);
+    if (top < pane.scrollTop || bottom > pane.scrollTop + pane.clientHeight) pane.scrollTop = top - pane.clientHeight / 3;
+  }
+
+  /** Dims the members whose names start at these places. @param {{line: number, column: number}[]} places */
+  dim(places) { dimValues(this.#view, places.map(place => this.#rangeOf(place).from)); }
+
   /** @param {Problem} problem */
   goTo(problem) {
     const {from, to} = this.#rangeOf(problem);
@@ -117,7 +146,7 @@ export class Editor {
     this.#view.focus();
   }
 
-  /** Returns the token at the problem's place. Columns count characters, not UTF-16 units. @param {Problem} problem */
+  /** Returns the token at the problem's place. Columns count characters, not UTF-16 units. @param {Pick<Problem, 'line' | 'column'>} problem */
   #rangeOf(problem) {
     const {doc} = this.#view.state;
     const line = doc.line(Math.min(problem.line ?? 1, doc.lines));

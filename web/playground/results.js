@@ -12,6 +12,8 @@ const kOfferTitles = {
   'closest': 'No full repair: the closest design',
 };
 
+let passingVariant = '';  // the label of another variant that should pass a search
+
 /** @param {string} id */
 export const byId = id => /** @type {HTMLElement & {value: string}} */ (document.getElementById(id));
 
@@ -29,6 +31,7 @@ export function element(tag, properties, ...children) {
 export function showStatus(state, text, ...buttons) {
   byId('status').dataset.state = state;
   byId('verdict').textContent = text;
+  byId('count').textContent = '';
   if (state === 'error') byId('results').scrollTop = 0;
   for (const button of byId('status').querySelectorAll('button')) {
     const isShown = buttons.includes(button.id);
@@ -45,25 +48,35 @@ function setOutdated(isOutdated) {
   byId('outdated').hidden = !isOutdated || findings.hidden;
 }
 
-/** @param {Element | null} figure */
-const damageIn = figure => [...figure?.querySelectorAll('rect.damage') ?? []].map(mark => mark.getBoundingClientRect()).find(box => box.height > 0);
+/** Scrolls only the result pane, so the editor never moves while the user types. @param {'run' | 'search'} section */
+export function scrollToDamage(section) {
+  const figure = byId(section).querySelector('figure')?.getBoundingClientRect(), pane = byId('results');
+  if (!figure) return;
+  // The whole explanation comes into view, unless that would hide its first sentence.
+  const below = figure.bottom - pane.getBoundingClientRect().bottom, above = figure.top - byId('status').getBoundingClientRect().bottom;
+  if (below > 0) pane.scrollTop += Math.min(below + kScrollMargin, above - kScrollMargin);
+}
 
-/** Scrolls each figure that is wider than the pane sideways to its damage. */
-function panToDamage() {
-  for (const frame of byId('findings').querySelectorAll('.diagram > div')) {
-    const damage = damageIn(frame);
-    if (damage) frame.scrollLeft += damage.right + kScrollMargin - frame.getBoundingClientRect().right;
+/** Makes each step that has a line in the scenario a button. @param {HTMLElement} section */
+function enableSteps(section) {
+  for (const step of section.querySelectorAll('li[data-line]')) {
+    step.setAttribute('role', 'button');
+    step.setAttribute('tabindex', '0');
+    step.setAttribute('title', `Line ${step.getAttribute('data-line')}`);
   }
 }
 
-/** Scrolls only the result pane, so the editor never moves while the user types. @param {'run' | 'search'} section */
-export function scrollToDamage(section) {
-  const figure = byId(section).querySelector('figure'), pane = byId('results');
-  const damage = damageIn(figure), bottom = pane.getBoundingClientRect().bottom;
-  if (!figure || !damage || damage.bottom <= bottom) return;
-  // The cause beneath the diagram comes into view too, unless that would hide the damage.
-  const top = byId('status').getBoundingClientRect().bottom;
-  pane.scrollTop += Math.min(figure.getBoundingClientRect().bottom + kScrollMargin - bottom, damage.top - kScrollMargin - top);
+/**
+ * Reports the line of the step that the user points at, focuses or chooses. Only a choice may scroll the editor.
+ * @param {(line: number, isChosen: boolean) => void} show gets 0 for no line
+ */
+export function watchSteps(show) {
+  const lineOf = (/** @type {EventTarget | null} */ target) => Number(target instanceof Element && target.closest('li[data-line]')?.getAttribute('data-line')) || 0;
+  const findings = byId('findings');
+  findings.addEventListener('mouseover', ({target}) => show(lineOf(target) || lineOf(document.activeElement), false));
+  findings.addEventListener('mouseleave', () => show(lineOf(document.activeElement), false));
+  findings.addEventListener('focusin', ({target}) => show(lineOf(target), true));
+  findings.addEventListener('click', ({target}) => show(lineOf(target), true));
 }
 
 /** Labels and disables the results of an earlier text, and withdraws its fix. */
@@ -78,10 +91,11 @@ export function showProblems(problems, goTo) {
     problem.line ? element('button', {onclick: () => goTo(problem)}, `Line ${problem.line}`) : '', ' ', problemText(problem))));
 }
 
-/** @param {Record<string, any> & {variants: {name: string, label: string}[]}} run */
+/** @param {Record<string, any> & {variants: {name: string, label: string, must_pass: boolean}[]}} run */
 export function showRun(run) {
   byId('variant').replaceChildren(...run.variants.map(({name, label}) => new Option(label === name ? name : `${label} (${name})`, name)));
   byId('variant').value = run.variant;
+  passingVariant = run.variants.find(each => each.must_pass && each.name !== run.variant)?.label ?? '';
   byId('variants').hidden = run.variants.length < 2;
   byId('board').innerHTML = run.board_html;
   byId('table').innerHTML = run.table_html;
@@ -94,14 +108,20 @@ export function showRun(run) {
   setOutdated(false);
   byId('results').scrollTop = 0;
   byId('findings').hidden = false;
-  panToDamage();
+  enableSteps(byId('run'));
 }
 
 /** @param {Record<string, string>} search */
 export function showSearch(search) {
   byId('search').innerHTML = search.html;
   if (byId('run-failure').hidden) byId('board').innerHTML = search.board_html;
-  panToDamage();
+  if (search.outcome === 'pass') byId('search').firstElementChild?.after(element('p', {id: 'covered'}, search.covered));
+  const stepsIn = (/** @type {Element} */ figure) => figure.querySelector('ol')?.textContent ?? figure.textContent;
+  const shown = [...byId('run').querySelectorAll('figure')].map(stepsIn);
+  for (const figure of byId('search').querySelectorAll('figure')) {
+    if (shown.includes(stepsIn(figure))) figure.replaceWith(element('p', {}, 'The steps are the same as above.'));
+  }
+  enableSteps(byId('search'));
 }
 
 /** @param {string} diff */
@@ -119,7 +139,8 @@ export function showFix({offers, obstacles, report}, apply) {
     ...paragraphs(obstacles),
     ...offers.flatMap(offer => [element('h2', {}, kOfferTitles[offer.kind]), ...paragraphs(offer.reasons), diffElement(offer.diff),
                                 element('button', {className: 'primary', onclick: () => apply(offer.text)}, 'Apply')]),
-    element('details', {open: offers.length === 0}, element('summary', {}, 'Full report, with code and cost'), element('pre', {}, report)));
+    offers.length || !passingVariant ? '' : element('p', {}, `Compare it with the variant “${passingVariant}”, which this file expects to pass.`),
+    element('details', {}, element('summary', {}, 'Full report, with code and cost'), element('pre', {}, report)));
   panel.hidden = false;
   if (document.activeElement === byId('results')) panel.querySelector('button')?.focus({preventScroll: true});
   panel.scrollIntoView({block: 'nearest'});

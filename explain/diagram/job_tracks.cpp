@@ -1,0 +1,64 @@
+#include "explain/diagram/job_tracks.hpp"
+
+#include "explain/story/road.hpp"
+#include "explain/story/trouble.hpp"
+
+namespace ackboard {
+
+bool JobTracks::is_published_again(EntryId published) const {
+  const JobTrack& track = of(chronicle_[published].job);
+  const auto found =
+      std::partition_point(track.publishes.begin(), track.publishes.end(),
+                           [&](const PublishTrack& each) { return each.published < published; });
+  const auto place = static_cast<std::size_t>(found - track.publishes.begin());
+  return publish_before(chronicle_, track, place) != place;
+}
+
+// A `set` changes nothing if its effect stands, and its undo changes nothing otherwise.
+bool JobTracks::is_undo(EntryId write) const {
+  const Entry& entry = chronicle_[write];
+  if (entry.what != What::unchanged) return entry.what == What::undone || entry.what == What::undone_again;
+  int standing = 0;
+  for (const EntryId id : chronicle_.entries_of(entry.job)) {
+    const Entry& each = chronicle_[id];
+    if (id > write || each.detail != entry.detail) continue;
+    standing +=
+        int{each.what == What::applied || each.what == What::applied_again} - int{each.what == What::undone};
+  }
+  return standing == 0;
+}
+
+const BoardStep* JobTracks::step_of(EntryId id) const {
+  const Entry& entry = chronicle_[id];
+  const DeliveryTrack* const delivery = delivery_of(id);
+  if (delivery == nullptr || !delivery->has(What::attempt_started) ||
+      id < (*delivery)[What::attempt_started] || chronicle_.part_of(id).role == Role::broker)
+    return nullptr;
+  const Part& consumer = chronicle_.part_of((*delivery)[What::attempt_started]);
+  const auto first_with = [&](auto fits) -> const BoardStep* {
+    const auto found = std::find_if(consumer.steps.begin(), consumer.steps.end(), fits);
+    return found == consumer.steps.end() ? nullptr : &*found;
+  };
+  // A write in a transaction is traced at the commit.
+  if (is_write_event(entry.what)) {
+    const bool undoes = is_undo(id);
+    return first_with([&](const BoardStep& step) {
+      return has_effect(step.role) && step.effect == entry.detail && step.undoes == undoes;
+    });
+  }
+  if (is_any_event(entry.what, {What::acknowledged, What::marked, What::acknowledgment_lost}))
+    return first_with([](const BoardStep& step) { return step.role == StepRole::acknowledges; });
+  if (entry.what == What::condition_met || entry.what == What::step_skipped)
+    return &consumer.steps[consumer.steps[condition_place(entry.detail)].condition.guards];
+  // These events follow the one that finished their step.
+  EntryId before = entry.cause;
+  if (is_any_event(entry.what, {What::answer_lost, What::error_answered})) {
+    while (is_write_event(chronicle_[before].what)) before = chronicle_[before].cause;
+    if (event_kind(chronicle_[before].what).ends_step) before = chronicle_[before].cause;
+  }
+  if (delivery_of(before) != delivery) return nullptr;
+  const std::size_t step = step_in_progress(chronicle_, before, consumer);
+  return step < consumer.steps.size() ? &consumer.steps[step] : nullptr;
+}
+
+}  // namespace ackboard
