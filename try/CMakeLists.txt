@@ -4,7 +4,9 @@ ackboard_library(try LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::header
 ackboard_embed(ackboard_try own_worker_files model/steps_worker.py)
 ackboard_embed(ackboard_try source_files sources/*/*.py sources/*/*.cjs)
 ackboard_embed(ackboard_try provider_files services/provider/stripe_objects.json
-               services/provider/redirect/stripe_to_mock.cjs services/provider/redirect/sitecustomize.py)
+               services/provider/redirect/stripe_to_mock.cjs services/provider/redirect/stripe_client.py)
+ackboard_embed(ackboard_try preload_files process/sitecustomize.py)
+ackboard_embed(ackboard_try client_files services/mock/clients/*_clients.*)
 
 # Each folder is one translation unit, so that a change to one source or service compiles only that one.
 target_precompile_headers(ackboard_try PRIVATE <utility> <boost/asio.hpp> <boost/algorithm/string.hpp>

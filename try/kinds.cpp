@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "try/core/judge/account.hpp"
+#include "try/services/mock/mocked_host.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -13,7 +14,11 @@ const SourceKind& source_of(const TrialOptions& options) {
   for (const SourceKind* const source : Sources::all()) {
     if (!options.setting(source->selector.name).empty()) selected = source;
   }
-  return *selected;
+  if (!mocks_other_api(options)) return *selected;
+  static std::map<const SourceKind*, SourceKind> with_api_words;
+  SourceKind& copy = with_api_words.try_emplace(selected, *selected).first->second;
+  copy.calls_api = true;
+  return copy;
 }
 
 std::string payload_of(const TrialOptions& options, JobId id) {
@@ -39,6 +44,7 @@ Party party_at(MomentKind point) {
 
 const Participant& participant_of(Party party, const SourceKind& source) {
   if (party == Party::source) return source.sender;
+  if (source.calls_api && party == party_at(MomentKind::requested)) return Provider::kApi;
   return *Services::all().at(static_cast<std::size_t>(party) -
                              static_cast<std::size_t>(Party::first_service));
 }

@@ -203,11 +203,12 @@ struct TrialAnswer : Ending {
   std::vector<std::string> unseen_effects;    // changed without an observed write: "--effects", "credit"
   std::vector<std::string> unchanged_states;  // those of them that did not change at all
   std::vector<std::string> other_servers;     // the consumer connected to them without a proxy
-  bool has_keys = true;                       // the provider tells a repeat by its key
-  bool auto_ack = false;                      // it settles nothing: the broker forgets what it sends
-  bool repeats_mails = false;                 // after a fault where no consumer could avoid it
-  bool changes_keys = false;                  // a redelivered payment got another idempotency key
-  bool asks_again = false;                    // a call that was cut off is repeated without a new delivery
+  std::set<std::string> repeatable_operations;  // declared at-least-once
+  bool has_keys = true;                         // the provider tells a repeat by its key
+  bool auto_ack = false;                        // it settles nothing: the broker forgets what it sends
+  bool repeats_mails = false;                   // after a fault where no consumer could avoid it
+  bool changes_keys = false;                    // a redelivered payment got another idempotency key
+  bool asks_again = false;                      // a call that was cut off is repeated without a new delivery
 };
 
 struct History;

@@ -30,21 +30,26 @@ bool has_other_operations(const TrialAnswer& answer) {
          !std::ranges::all_of(operations, is_payment_operation);
 }
 
+std::string operation_noun(const TrialAnswer& answer) {
+  if (answer.source->calls_api) return "API call";
+  return has_other_operations(answer) ? "operation at the provider" : "charge";
+}
+
 // "a duplicate charge or a lost message", for all failed runs in `rows`.
 std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& rows) {
-  const bool is_charge = !has_other_operations(answer);
-  const std::array<std::pair<Harm, std::string_view>, 12> phrases{{
-      {Harm::duplicate_charge, is_charge ? "a duplicate charge" : "a duplicate operation at the provider"},
+  const std::string noun = operation_noun(answer);
+  const std::array<std::pair<Harm, std::string>, 12> phrases{{
+      {Harm::duplicate_charge, "a duplicate " + noun},
       {Harm::duplicate_effect, "a duplicate effect"},
-      {Harm::missing_charge, is_charge ? "a missing charge" : "a missing operation at the provider"},
+      {Harm::missing_charge, "a missing " + noun},
       {Harm::missing_effect, "a missing effect"},
       {Harm::missing_message, "a lost message"},
-      {Harm::reversed_charge, "a reversed charge"},
+      {Harm::reversed_charge, answer.source->calls_api ? "a reversed API call" : "a reversed charge"},
       {Harm::never_accepted, "endless redelivery"},
       {Harm::wrong_state, "a wrong final state"},
       {Harm::duplicate_mail, "a duplicate mail"},
       {Harm::missing_mail, "a lost mail"},
-      {Harm::wrong_charge, is_charge ? "a wrong charge" : "a wrong operation at the provider"},
+      {Harm::wrong_charge, "a wrong " + noun},
       {Harm::unpaid_effect, "an effect of a declined payment"},
   }};
   std::vector<std::string> words;
@@ -144,14 +149,20 @@ std::string verdict_line(const TrialAnswer& answer) {
     return "FAIL: " + failure_summary(answer, *row) + ".";
   if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
   std::vector<std::string> counted_effects;
-  if (answer.counts_charges)
-    counted_effects.emplace_back(has_other_operations(answer) ? "operation at the provider" : "charge");
+  const bool may_all_repeat =
+      !answer.repeatable_operations.empty() && std::ranges::all_of(answer.sights, [&](const Sight& each) {
+        return each.kind != MomentKind::requested || answer.repeatable_operations.contains(each.operation);
+      });
+  if (answer.counts_charges && !may_all_repeat) counted_effects.push_back(operation_noun(answer));
   if (answer.counts_rows) counted_effects.emplace_back("counted effect");
   if (answer.compares_stores && !answer.counts_rows) counted_effects.emplace_back("change in a store");
   std::string harms =
       counted_effects.empty() ? "" : "no duplicate or missing " + alternatives(counted_effects);
   if (std::ranges::count(answer.sights, MomentKind::mailed, &Sight::kind) > 0 || answer.repeats_mails)
     harms += harms.empty() ? "no lost mail" : ", and no lost mail";
+  if (may_all_repeat) harms += (harms.empty() ? "no lost " : ", and no lost ") + operation_noun(answer);
+  if (!may_all_repeat && !answer.repeatable_operations.empty())
+    harms += ", apart from the repeats that you allow";
   std::string tried = counted(answer.rows.size(), "single fault") +
                       (answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair"));
   if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";

@@ -31,6 +31,7 @@
 #include "try/model/settings_file.hpp"
 #include "try/model/simulated.hpp"
 #include "try/model/trial_board.hpp"
+#include "try/services/mock/mocked_host.hpp"
 #include "try/shorthands.hpp"
 #include "try/sources/unsupported.hpp"
 #include "try/trial.hpp"
@@ -420,6 +421,13 @@ CommandAction declare_try(CLI::App& app) {
         throw CLI::ValidationError(flag, in_quotes(masked_argument(text)) + " is not " + type);
       options->add_pair(name, text);
     };
+    const auto add_host = [options, name, flag](const std::string& text) {
+      const std::string host = text.substr(0, text.find('=')), error = trial::mock_host_error(host);
+      if (!error.empty()) throw CLI::ValidationError(flag, error);
+      options->add_pair(name, host == text ? text + "=" : text);
+    };
+    if (spec.form == trial::OptionSpec::Form::hosts)
+      add_repeatable(flag.c_str(), type.c_str(), help, add_host);
     if (spec.form == trial::OptionSpec::Form::text) add(flag, options->settings[name], type, help);
     if (spec.form == trial::OptionSpec::Form::pairs)
       add_repeatable(flag.c_str(), type.c_str(), help, add_pair);

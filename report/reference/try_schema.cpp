@@ -13,6 +13,11 @@ Json try_schema() {
         option.value_name == "JSON" ? object_or_text : words_schema(option.schema_description);
     if (option.form == trial::OptionSpec::Form::flag)
       members[option.name] = {{"description", option.schema_description}, {"type", "boolean"}};
+    if (option.form == trial::OptionSpec::Form::hosts)
+      members[option.name] = {{"description", option.schema_description},
+                              {"type", {"object", "array", "string"}},
+                              {"items", {{"type", "string"}}},
+                              {"additionalProperties", {{"type", {"boolean", "string", "object"}}}}};
     if (option.form == trial::OptionSpec::Form::pairs)
       members[option.name] = {{"description", option.schema_description},
                               {"type", "object"},

@@ -58,7 +58,9 @@ std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
     if (option.scope == trial::OptionSpec::Scope::secret || options.setting(option.name).empty()) continue;
     if (option.form == trial::OptionSpec::Form::flag) words += " " + flag;
     if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
-    for (const auto& [name, value] : options.pairs(option.name)) given.emplace_back(flag, name + "=" + value);
+    for (const auto& [name, value] : options.pairs(option.name))
+      given.emplace_back(
+          flag, value.empty() && option.form == trial::OptionSpec::Form::hosts ? name : name + "=" + value);
   }
   for (const auto& [name, value] : options.environment) {
     const bool is_placeholder = value.starts_with('{') && value.ends_with('}') &&

@@ -58,7 +58,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, s
                                                 unattributed_requests, longest_step, work_after_ack,
                                                 longest_lease, longest_retry, shared_queue,
                                                 filled_retry_queue, has_proxy, watches_sqlite, unseen_effects,
-                                                other_servers, gaps)
+                                                other_servers, repeatable_operations, gaps)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs)
 

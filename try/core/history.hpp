@@ -178,13 +178,14 @@ struct Traits {
   FurtherFaults further;
   bool sees_commits = false, shares_transactions = false, auto_ack = false, rows_come_late = false;
   bool has_proxy = false, watches_sqlite = false;
-  std::set<std::string> unseen_effects;    // no observed write changed them
-  std::set<std::string> unchanged_states;  // those of them that kept the value which --setup gave them
-  std::set<std::string> sqlite_files;      // that the consumer wrote
-  std::string privileged_program;          // such as sudo, which cannot work while SQLite is watched
-  std::set<std::string> other_servers;     // the consumer connected to these addresses without a proxy
-  bool replica_fails = false;              // a second process cannot run beside the first
-  bool charges_name_jobs = true;           // otherwise a charge belongs to the job that was delivered last
+  std::set<std::string> unseen_effects;         // no observed write changed them
+  std::set<std::string> unchanged_states;       // those of them that kept the value which --setup gave them
+  std::set<std::string> sqlite_files;           // that the consumer wrote
+  std::string privileged_program;               // such as sudo, which cannot work while SQLite is watched
+  std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
+  std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
+  bool replica_fails = false;                   // a second process cannot run beside the first
+  bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
   bool looks_up_work = false;        // a query that named no job returned one, as the poll of a relay does
   bool has_dead_letters = false;     // its queue keeps rejected messages

@@ -21,7 +21,8 @@ struct OptionSpec {
   // Only a portable option is saved in a scenario. A secret is also left out of replay commands.
   enum class Scope : std::uint8_t { portable, local, secret };
   // `pairs` is a repeatable NAME=VALUE, and an object in a scenario. A flag that is set has the text "true".
-  enum class Form : std::uint8_t { text, pairs, flag };
+  // `hosts` is like `pairs`, but each name is a host and needs no value.
+  enum class Form : std::uint8_t { text, pairs, flag, hosts };
   std::string_view name, value_name, help, schema_description;
   Scope scope = Scope::portable;
   Form form = Form::text;
@@ -82,6 +83,7 @@ struct SourceKind {
   std::string_view before_duplicate{};  // follows "Ackboard pauses the first copy here"
   std::string_view retry_window =
       "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
+  bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
 };
 
 struct ServiceKind : Participant {

@@ -20,15 +20,36 @@ Diagnosis diagnosis_of_changed_key(const Symptom& seen) {
   if (seen.makes(Move::shift_clock) && seen.text_of(Clue::changed_key) == "date")
     return {cause + " It contains the date.", "Keep the current date out of keys and requests."};
   if (seen.makes(Move::fail) && seen.ends_at(MomentKind::charged))
-    return {cause,
-            "Keep the key after a 5xx from the provider, as after a timeout: the card may have been charged "
-            "anyway."};
+    return {cause, "Keep the key after a 5xx from the provider, as after a timeout: " +
+                       std::string(seen.answer.source->calls_api ? "the request may have been executed"
+                                                                 : "the card may have been charged") +
+                       " anyway."};
   return {cause,
           "Send the same key every time. Build it only from values that every message and every attempt for "
           "the payment share."};
 }
 
+// `operation` starts with a host of --mock.
+Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& operation) {
+  const std::string cause = "The request to " + operation + " is sent again.";
+  if (seen.answer.repeatable_operations.contains(operation))
+    return seen.has_second_event()
+               ? keyed_by_event()
+               : Diagnosis{"A redelivery repeats the request to " + operation +
+                               ", although the payment was finished.",
+                           "Record that the request was sent, and do not send it again on a redelivery."};
+  if (seen.shows(Clue::changed_key) && !seen.shows(Clue::foreign_key)) return diagnosis_of_changed_key(seen);
+  return {
+      cause,
+      "If that API has idempotency keys, send one that is derived from the payment ID. Otherwise look for "
+      "the result of an earlier request first, under a lock. If a repeat after a crash is acceptable, "
+      "record each request that was sent, and declare the API at-least-once: --mock '" +
+          operation.substr(0, operation.find('/')) + R"(={"effect": "at least once"}'.)"};
+}
+
 Diagnosis diagnosis_of_duplicate_request(const Symptom& seen) {
+  if (is_api_operation(seen.text_of(Clue::other_api)))
+    return diagnosis_of_duplicate_call(seen, seen.text_of(Clue::other_api));
   const std::string cause = "The provider cannot recognize a repeated request.";
   if (!seen.answer.has_keys || seen.shows(Clue::same_key))
     return {cause,

@@ -65,7 +65,7 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.has(FaultAction::busy))
     return {
         "The payment is given up when its redelivery gets an error, here a 409.",
-        "Retry again, with the same key. A 409 means neither that the charge succeeded nor that it failed."};
+        "Retry again, with the same key. A 409 means neither that the request succeeded nor that it failed."};
   if (seen.row.faults.size() > 1 && seen.row.was_redelivered)
     return {"The payment is given up at its second error.",
             "Keep retrying, with a delay, for as long as the error may pass."};

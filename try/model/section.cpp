@@ -8,6 +8,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/kinds.hpp"
+#include "try/services/mock/response_file.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -47,6 +48,8 @@ class SectionReader {
       std::string& value = options_.settings[member.name];
       if (text.form == OptionSpec::Form::pairs) {
         read_pairs(member, path);
+      } else if (text.form == OptionSpec::Form::hosts) {
+        read_hosts(member, path);
       } else if (text.form == OptionSpec::Form::flag) {
         if (expect(member.value, Node::Kind::boolean, path) && member.value.boolean) value = "true";
       } else if (text.value_name == "JSON" && member.value.kind == Node::Kind::object) {
@@ -122,6 +125,34 @@ class SectionReader {
     }
   }
 
+  // An object by host, or what the command line takes: one HOST[=FILE] or an array of them.
+  void read_hosts(const Member& option, const std::string& path) {
+    const auto given = options_.pairs(option.name);
+    const auto add_host = [&](ackboard::Place place, const std::string& text) {
+      const std::string host = text.substr(0, text.find('=')), error = mock_host_error(host);
+      if (!error.empty()) return add(place, path, error);
+      if (std::ranges::none_of(given, [&](const auto& each) { return each.first == host; }))
+        options_.add_pair(option.name, host == text ? text + "=" : text);
+    };
+    if (option.value.kind == Node::Kind::string) return add_host(option.value.place, option.value.text);
+    for (const Node& item : option.value.items) {
+      if (expect(item, Node::Kind::string, path)) add_host(item.place, item.text);
+    }
+    if (option.value.kind == Node::Kind::array || !expect(option.value, Node::Kind::object, path)) return;
+    for (const auto& [host, place, value] : option.value.members) {
+      if (value.kind == Node::Kind::boolean) {
+        if (value.boolean) add_host(place, host);
+      } else if (value.kind == Node::Kind::object) {
+        MockedHost unused;
+        for (Problem& problem : read_responses(value, unused))
+          add(problem.place, path, std::move(problem.message), std::move(problem.nearest));
+        add_host(place, host + "=" + json_of(value).dump());
+      } else if (expect(value, Node::Kind::string, path)) {
+        add_host(place, host + "=" + value.text);
+      }
+    }
+  }
+
   // Of the board, so that a reader knows what the consumer stands for.
   void read_part(const Node& value, const std::string& path) {
     if (!expect(value, Node::Kind::string, path)) return;
@@ -178,9 +209,13 @@ Json section_of(const TrialOptions& options, const std::string& part, OptionSpec
     if (value.empty() || member.scope > widest) continue;
     section[member.name] = member.value_name == "JSON" ? stored_json_option(member.name, value) : Json(value);
     if (member.form == OptionSpec::Form::flag) section[member.name] = true;
-    if (member.form != OptionSpec::Form::pairs) continue;
+    const bool has_hosts = member.form == OptionSpec::Form::hosts;
+    if (member.form != OptionSpec::Form::pairs && !has_hosts) continue;
     Json& pairs = section[member.name] = Json::object();
-    for (const auto& [name, text] : options.pairs(member.name)) pairs[name] = text;
+    for (const auto& [name, text] : options.pairs(member.name))
+      pairs[name] = !has_hosts     ? Json(text)
+                    : text.empty() ? Json(true)
+                                   : stored_json_option(member.name, text);
   }
   if (options.jobs != TrialOptions{}.jobs) section["jobs"] = options.jobs;
   if (options.replicas != 0) section["replicas"] = options.replicas;

@@ -19,6 +19,7 @@ bool Connection::has_hung_up() {
   char next = 0;
   if (!socket.is_open()) return true;
   const ssize_t got = recv(socket.native_handle(), &next, 1, MSG_PEEK | MSG_DONTWAIT);
+  if (got > 0 && has_tls) return true;  // a client that waits for a response sends only TLS's last message
   return got == 0 || (got < 0 && errno != EAGAIN);
 }
 

@@ -24,6 +24,8 @@ struct Consumer {
   bool is_stopping = false;                 // it has received SIGTERM
   bool is_paused = false;                   // new jobs must go to another process
   std::map<std::string, std::string> variables;
+  // What goes before the user's value of a list such as PYTHONPATH. Each ends with the list's separator.
+  std::map<std::string, std::string> prefixes;
   std::map<std::string, std::string> placeholders{{"{queue_port}", "0"}};  // for --env
   std::function<void()> before_exec;                                       // see Launch
   std::list<tcp::acceptor> acceptors;
@@ -46,6 +48,7 @@ struct Connection {
   tcp::socket socket;
   // A consumer that waits for a working server is not idle. One that waits for a lock there is.
   bool is_logging_in = false;
+  bool has_tls = false;                 // to a mocked host
   pid_t server_process = 0;             // if it is on this machine, and serves only this connection
   const ServiceError* error = nullptr;  // set by the injector: the service must fail the current request
 };

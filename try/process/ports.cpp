@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "io/text/quoted_text.hpp"
+#include "try/core/url.hpp"
 #include "try/process/external.hpp"
 #include "try/process/processes.hpp"
 
@@ -29,10 +30,71 @@ ConsumerPointer owner_of(const tcp::socket& socket, const std::vector<ConsumerPo
                        [&](const ConsumerPointer& each) { return has_connection(from, to, each->group); });
 }
 
+// The port of a URL or of HOST:PORT, or 0.
+int port_in(const std::string& address) {
+  constexpr std::array<std::pair<std::string_view, int>, 6> kDefaults{{{"postgres", 5432},
+                                                                       {"mysql", 3306},
+                                                                       {"mariadb", 3306},
+                                                                       {"redis", 6379},
+                                                                       {"amqp", 5672},
+                                                                       {"kafka", 9092}}};
+  const Url url(address.find("://") == address.npos ? "://" + address : address);
+  const auto* const known =
+      std::ranges::find_if(kDefaults, [&](const auto& each) { return url.scheme.starts_with(each.first); });
+  return url.port.value_or(known == kDefaults.end() ? 0 : known->second);
+}
+
 }  // namespace
 
 Ports::Ports(const TrialContext& context) : TrialContext(context) {
+  if (!options.setting("isolate").empty()) isolate();
   for (const auto& [name, port] : options.pairs("listen")) open(name, port);
+  if (!network_) return;
+  std::vector<std::pair<std::string, std::string>> servers = options.pairs("proxy");
+  servers.emplace_back("database", options.setting("database"));
+  servers.emplace_back("queue", options.setting("broker") + options.setting("emulator"));
+  for (const auto& [name, address] : servers) add_usual_port(name, port_in(address));
+}
+
+void Ports::isolate() {
+  if (!(options.setting("start") + options.setting("address")).empty())
+    return loop.refuse(
+        "--isolate cannot confine a consumer of --start or --address. Give its container an internal network "
+        "instead");
+  const std::string error = network_.emplace().error();
+  if (error.empty()) return;
+  network_.reset();
+  loop.refuse("--isolate cannot work here, because " + error);
+}
+
+void Ports::confine(Consumer& consumer) const {
+  if (!network_) return;
+  consumer.before_exec = [inside = network(), next = std::move(consumer.before_exec)] {
+    inside->enter();
+    if (next) next();
+  };
+}
+
+tcp::acceptor Ports::acceptor_at(const tcp::endpoint& endpoint) const {
+  tcp::acceptor acceptor(loop.io());
+  if (const ErrorCode error = open_inside(acceptor, endpoint)) throw boost::system::system_error(error);
+  acceptor.set_option(tcp::acceptor::reuse_address(true));
+  acceptor.bind(endpoint);
+  acceptor.listen();
+  return acceptor;
+}
+
+void Ports::add_usual_port(const std::string& name, int number) {
+  if (number <= 0 || number > 65535 || number == Url(options.setting("webhook")).port) return;
+  FixedPort& usual = usual_[name];
+  for (const char* const address : {"127.0.0.1", "::1"}) {
+    try {
+      const tcp::endpoint endpoint(asio::ip::make_address(address), static_cast<std::uint16_t>(number));
+      loop.spawn(accept_shared(&usual.acceptors.emplace_back(acceptor_at(endpoint)), &usual));
+    } catch (const boost::system::system_error&) {
+      continue;  // --listen has taken the port, or there is no IPv6
+    }
+  }
 }
 
 void Ports::open(const std::string& name, const std::string& port) {
@@ -45,7 +107,7 @@ void Ports::open(const std::string& name, const std::string& port) {
   for (const tcp::endpoint& endpoint : {tcp::endpoint(listen_address(options), fixed.number),
                                         tcp::endpoint(asio::ip::address_v6::loopback(), fixed.number)}) {
     try {
-      tcp::acceptor& acceptor = fixed.acceptors.emplace_back(loop.io(), endpoint);
+      tcp::acceptor& acceptor = fixed.acceptors.emplace_back(acceptor_at(endpoint));
       loop.spawn(accept_shared(&acceptor, &fixed));
     } catch (const boost::system::system_error& error) {
       if (error.code() == asio::error::address_in_use) {
@@ -60,6 +122,10 @@ void Ports::open(const std::string& name, const std::string& port) {
 
 std::uint16_t Ports::listen(const std::string& name, const ConsumerPointer& consumer, Serve serve) {
   const bool is_new = names_.insert(name).second;
+  if (const auto usual = usual_.find(name); usual != usual_.end()) {
+    if (is_new) usual->second.serve = serve;
+    usual->second.consumers.push_back(consumer);
+  }
   if (const auto found = fixed_.find(name); found != fixed_.end()) {
     FixedPort& fixed = found->second;
     if (std::ranges::count(fixed.consumers, consumer) > 0)
@@ -68,7 +134,7 @@ std::uint16_t Ports::listen(const std::string& name, const ConsumerPointer& cons
     fixed.consumers.push_back(consumer);
     return fixed.number;
   }
-  auto& acceptor = consumer->acceptors.emplace_back(loop.io(), tcp::endpoint(listen_address(options), 0));
+  auto& acceptor = consumer->acceptors.emplace_back(acceptor_at({listen_address(options), 0}));
   loop.spawn(accept_all(acceptor, consumer, loop, std::move(serve)));
   return acceptor.local_endpoint().port();
 }
@@ -86,7 +152,10 @@ bool Ports::is_open_for(const Consumer& consumer, std::uint16_t port) const {
     ErrorCode closed;
     return acceptor.local_endpoint(closed).port() == port;
   };
-  return std::ranges::any_of(consumer.acceptors, has_port) ||
+  const auto is_usual = [&](const auto& each) {
+    return std::ranges::any_of(each.second.acceptors, has_port);
+  };
+  return std::ranges::any_of(consumer.acceptors, has_port) || std::ranges::any_of(usual_, is_usual) ||
          std::ranges::any_of(fixed_, [port](const auto& each) { return each.second.number == port; });
 }
 

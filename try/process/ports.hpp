@@ -1,9 +1,11 @@
 // The loopback ports at which a consumer reaches Ackboard. Each process gets ports of its own, so that every
-// connection has a known owner. All processes share a port that --listen fixes.
+// connection has a known owner. All processes share a port that --listen fixes. With --isolate, the ports are
+// in the private network.
 #pragma once
 
 #include "try/core/drive/recorder.hpp"
 #include "try/process/consumer.hpp"
+#include "try/process/private_network.hpp"
 
 namespace ackboard::trial {
 
@@ -21,18 +23,43 @@ class Ports : private TrialContext {
   void check_names();
   [[nodiscard]] bool is_open_for(const Consumer& consumer, std::uint16_t port) const;
 
+  // Returns nullptr without --isolate.
+  [[nodiscard]] const PrivateNetwork* network() const { return network_ ? &*network_ : nullptr; }
+  // Makes a consumer that is about to start enter the private network, if there is one.
+  void confine(Consumer& consumer) const;
+  // In the private network, a service also has the port that its real server has outside.
+  void add_usual_port(const std::string& name, int number);
+
+  // Opens a socket or an acceptor in the consumer's network.
+  template <class Socket, class Endpoint>
+  ErrorCode open_inside(Socket& socket, const Endpoint& endpoint) const {
+    const auto protocol = endpoint.protocol();
+    ErrorCode error;
+    if (!network_) {
+      socket.open(protocol, error);
+      return error;
+    }
+    const int descriptor = network_->new_socket(protocol.family(), protocol.type());
+    if (descriptor < 0) return {errno, boost::system::system_category()};
+    socket.assign(protocol, descriptor, error);
+    return error;
+  }
+
  private:
   struct FixedPort {
-    std::uint16_t number = 0;
+    std::uint16_t number = 0;  // of --listen
     std::list<tcp::acceptor> acceptors;
     std::vector<ConsumerPointer> consumers;  // the oldest first
     Serve serve;
   };
 
+  void isolate();
   void open(const std::string& name, const std::string& port);
+  [[nodiscard]] tcp::acceptor acceptor_at(const tcp::endpoint& endpoint) const;  // throws if it cannot listen
   Task<> accept_shared(tcp::acceptor* acceptor, FixedPort* port);
 
-  std::map<std::string, FixedPort> fixed_;
+  std::optional<PrivateNetwork> network_;
+  std::map<std::string, FixedPort> fixed_, usual_;
   std::set<std::string> names_;  // of the services in use
 };
 

@@ -302,12 +302,14 @@ std::vector<pid_t> members_of(pid_t group) {
 
 // As descriptors name it: "socket:[INODE]". /proc/net/tcp has "NUMBER: ADDRESS:PORT ADDRESS:PORT", in
 // hexadecimal, and the inode in its tenth column.
-std::string socket_between(std::uint16_t port, std::uint16_t peer_port) {
+std::string socket_between(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
+  const std::string own = "/proc/" + std::to_string(group) + "/net/";  // the group may have a private network
+  const std::string tables = access((own + "tcp").c_str(), R_OK) == 0 ? own : "/proc/net/";
   const auto port_of = [](const std::string& place) {
     return std::strtol(place.c_str() + place.find(':') + 1, nullptr, 16);
   };
-  for (const char* const table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
-    std::ifstream file(table);
+  for (const char* const table : {"tcp", "tcp6"}) {
+    std::ifstream file(tables + table);
     for (std::string line; std::getline(file, line);) {
       std::istringstream words(line);
       std::array<std::string, 10> columns;
@@ -362,7 +364,7 @@ std::vector<pid_t> main_processes(pid_t group) {
 pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
   std::vector<pid_t> holders = members_of(group);
   if (holders.size() == 1) return holders.front();
-  const std::string socket = socket_between(port, peer_port);
+  const std::string socket = socket_between(port, peer_port, group);
   std::erase_if(holders, [&](pid_t each) { return !has_open(each, socket); });
   for (const pid_t holder : holders) {
     const pid_t parent = process_line("/proc/" + std::to_string(holder)).parent;
@@ -372,7 +374,7 @@ pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
 }
 
 bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
-  const std::string socket = socket_between(port, peer_port);
+  const std::string socket = socket_between(port, peer_port, group);
   return !socket.empty() &&
          std::ranges::any_of(members_of(group), [&](pid_t each) { return has_open(each, socket); });
 }

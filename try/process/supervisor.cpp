@@ -11,6 +11,7 @@
 #include "try/core/limits.hpp"
 #include "try/process/external.hpp"
 #include "try/process/own_broker.hpp"
+#include "try/process/preloads.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/shorthands.hpp"
 
@@ -67,6 +68,7 @@ ConsumerPointer Supervisor::start(Run& run) {
     for (const auto& [placeholder, address] : consumer->placeholders)
       boost::replace_all(value, placeholder, address);
   }
+  apply_prefixes(*consumer);
   Launch command = program_;
   std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
   command.environment.insert(command.environment.end(), variables.begin(), variables.end());

@@ -54,6 +54,7 @@ class Runner {
     TrialAnswer answer = check_history(options_, judged);
     add_untested(options_, judged, answer);
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
+    if (answer.end == TrialEnd::guest_failed && history_.finished.empty()) add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     hide_secrets(options_, answer);
     if (record != nullptr) *record = judged;
@@ -68,6 +69,7 @@ class Runner {
     for (const auto& service : services_) service->attach(consumer);
     if (consumer->run->is_next_day) shift_clock(consumer->variables, guard_.folder());
     ports_.check_names();
+    ports_.confine(*consumer);
   }
 
   void abort(TrialEnd end) {
@@ -142,6 +144,15 @@ class Runner {
            hints +
            (has_job ? kWhatToTry
                     : " If it reads its port or an address from another variable, set that with --env.");
+  }
+
+  // What the services saw comes before the general advice.
+  void add_obstacles(std::string& error) const {
+    std::string obstacles;
+    for (const auto& service : services_) obstacles += service->obstacles();
+    if (!obstacles.empty() && !error.ends_with('.')) error += '.';
+    error.insert(std::min({error.size(), error.find(kWhatToTry), error.find(" For any other store")}),
+                 obstacles);
   }
 
   void reject_consumer(const std::string& error) {

@@ -91,7 +91,8 @@ std::string nothing_to_compare(const History& history) {
   std::set<std::string> changed;
   for (const RowChange& row : history.fault_free().stores.rows) changed.insert(row.place.name);
   std::string text =
-      "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, published no message, and "
+      "there is nothing to count: your consumer sent no write to PAYMENTS_URL or to a host of --mock, "
+      "published no message, and "
       "changed no "
       "business data in SQLite or behind --database or a --proxy for Redis.";
   if (!changed.empty())

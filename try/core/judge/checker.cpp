@@ -141,6 +141,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
                                  history.traits.unchanged_states.end());
   answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
   answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
+  answer.repeatable_operations = history.traits.repeatable_operations;
   answer.auto_ack = history.traits.auto_ack;
   answer.splits_transactions = history.traits.splits_transactions;
   answer.is_watch_refused = history.traits.is_watch_refused;

@@ -52,8 +52,11 @@ std::vector<std::string> compared_phrases(const TrialOptions& options, const His
       for (const auto& term : terms) names.insert(term.first);
     }
     operations.push_back(with_details(operation, {names.begin(), names.end()}));
+    if (history.traits.repeatable_operations.contains(operation)) operations.back() += " at least once";
   }
-  if (!operations.empty()) phrases.push_back("at the provider: " + boost::join(operations, ", "));
+  if (!operations.empty())
+    phrases.push_back((source_of(options).calls_api ? "API calls: " : "at the provider: ") +
+                      boost::join(operations, ", "));
   std::map<std::string, NameSet> by_store;
   for (const auto* const places : {&state.own, &state.shared}) {
     for (const auto& [place, expected] : *places) {

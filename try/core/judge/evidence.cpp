@@ -142,7 +142,8 @@ class EvidenceFinder {
       return id != job_.id && std::ranges::count(run_.jobs, id, &Job::id) > 0;
     };
     if (find_id(first.key + " " + second.key, is_other)) row_.clues[Clue::foreign_key];
-    if (!is_payment_operation(first.text) && first.terms.size() == first.terms.count(kPathTerm))
+    if (is_api_operation(first.text) ||
+        (!is_payment_operation(first.text) && first.terms.size() == first.terms.count(kPathTerm)))
       row_.clues[Clue::other_api] = first.text;
   }
 

@@ -39,16 +39,6 @@ std::string payments_text(const std::vector<std::uint32_t>& numbers) {
   return text;
 }
 
-// No consumer can send a mail and record that in one step, so a fault in between repeats the mail. A
-// duplicate is a failure only if the consumer had finished the job before it received the job again.
-bool repeats_finished_job(const History& history, const Run& run) {
-  if (!run.is_serial() || run.faults.size() != 1) return false;
-  const auto [action, moment] = run.faults.front();
-  return action == FaultAction::second_event || action == FaultAction::republish ||
-         action == FaultAction::batch ||
-         (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
-}
-
 Finding finding_for(const Effect& effect, std::uint32_t count, const Run& run, const Job& job) {
   const Harm harm = count > 1 ? Harm::duplicate_effect : Harm::missing_effect;
   switch (effect.kind) {
@@ -260,6 +250,14 @@ void mark_inconclusive(TrialRow& row, Doubt doubt, std::string found) {
 
 }  // namespace
 
+bool repeats_finished_job(const History& history, const Run& run) {
+  if (!run.is_serial() || run.faults.size() != 1) return false;
+  const auto [action, moment] = run.faults.front();
+  return action == FaultAction::second_event || action == FaultAction::republish ||
+         action == FaultAction::batch ||
+         (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
+}
+
 std::string times_text(std::uint32_t count) {
   return count == 1 ? "once" : count == 2 ? "twice" : std::to_string(count) + " times";
 }
@@ -270,7 +268,7 @@ std::string state_text(const std::string& name, const Job& job) {
 
 std::string charge_verb(const History& history, const std::string& operation) {
   const bool is_only = history.baseline.operations.size() == 1 && is_payment_operation(operation) &&
-                       !has_word(operation, " transfer payout ");
+                       !is_api_operation(operation) && !has_word(operation, " transfer payout ");
   return is_only ? "charged" : "sent to " + operation;
 }
 

@@ -14,6 +14,10 @@ void judge_open_questions(const TrialOptions& options, const History& history, c
                           const Differences& differences, TrialRow& row);
 
 std::string times_text(std::uint32_t count);
+// No consumer can send a mail and record that in one step, so a fault in between repeats the mail. A
+// duplicate is a failure only if the consumer had finished the job before it received the job again.
+bool repeats_finished_job(const History& history, const Run& run);
+
 // "charged", or "sent to /v1/transfers".
 std::string charge_verb(const History& history, const std::string& operation);
 std::string state_text(const std::string& name, const Job& job);

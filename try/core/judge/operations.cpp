@@ -4,6 +4,7 @@
 
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/expected_state.hpp"
+#include "try/core/judge/findings.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -46,6 +47,16 @@ Executions only_in(const Executions& these, const Executions& others) {
   Executions rest;
   std::set_difference(these.begin(), these.end(), others.begin(), others.end(), std::back_inserter(rest));
   return rest;
+}
+
+// Keeps each execution at most as often as it is expected, and an unexpected one once.
+Executions without_repeats(const Executions& actual, const Executions& expected) {
+  Executions kept;
+  for (const Values& terms : actual) {
+    if (std::ranges::count(kept, terms) < std::max<std::ptrdiff_t>(1, std::ranges::count(expected, terms)))
+      kept.push_back(terms);
+  }
+  return kept;
 }
 
 OperationDifference wrong_terms(const Executions& actual, const Executions& expected) {
@@ -97,7 +108,7 @@ std::vector<std::string> operations_of(const Run& fault_free, const CompareRule&
           !fault_free.jobs.back().charges.contains(operation) && !is_payment_operation(operation);
       // "not *" is about the stores.
       const bool is_excluded = std::ranges::any_of(rule.entries(), [&](const CompareRule::Entry& entry) {
-        return !entry.is_compared && entry.pattern.starts_with('/') && entry.matches(operation);
+        return !entry.is_compared && entry.pattern.find('/') != std::string::npos && entry.matches(operation);
       });
       if (!is_cached && !is_excluded && std::ranges::count(operations, operation) == 0)
         operations.push_back(operation);
@@ -127,8 +138,10 @@ std::optional<OperationDifference> compare_operation(const History& history, con
                                                      const std::string& operation) {
   if (job.account == 0 && job.charges == history.fault_free().jobs.front().charges) return std::nullopt;
   const Run& run = history.runs[job.run];
-  const Executions expected = expected_terms(history, operation),
-                   actual = compared_executions(history, {&job}, operation);
+  const Executions expected = expected_terms(history, operation);
+  Executions actual = compared_executions(history, {&job}, operation);
+  if (history.traits.repeatable_operations.contains(operation) && !repeats_finished_job(history, run))
+    actual = without_repeats(actual, expected);
   if (job.account != 0) {
     if (is_account_operation(operation)) return std::nullopt;
     // A request that names only the customer may have been counted for the wrong payment.
@@ -160,6 +173,8 @@ bool reverses_charge(const std::string& operation) {
 }
 
 bool is_payment_operation(const std::string& operation) {
+  if (const std::size_t path = operation.find('/'); path != 0 && path != operation.npos)  // after a host
+    return !words_in(operation.substr(path)).empty() && is_payment_operation(operation.substr(path));
   return words_in(operation).empty() || names_asset(operation) ||
          has_word(operation,
                   " charge pay payment transfer refund capture order invoice invoiceitem checkout "

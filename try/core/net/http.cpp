@@ -1,5 +1,6 @@
 #include "try/core/net/http.hpp"
 
+#include <boost/asio/ssl.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 
@@ -41,16 +42,11 @@ void refuse_if_over_limit(tcp::socket& socket, const ErrorCode& fault, std::stri
   }
 }
 
-}  // namespace
+tcp::socket& socket_under(tcp::socket& socket) { return socket; }
+tcp::socket& socket_under(TlsStream& stream) { return stream.next_layer(); }
 
-std::string HttpRequest::field(std::string_view name) const {
-  for (const auto& [each, value] : fields) {
-    if (boost::beast::iequals({each.data(), each.size()}, {name.data(), name.size()})) return value;
-  }
-  return "";
-}
-
-Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& rest) {
+template <class Stream>
+Task<std::optional<HttpRequest>> read_request_from(Stream& socket, HttpRest& rest) {
   http::request_parser<http::string_body> parser;
   set_http_limits(parser);
   auto buffer = asio::dynamic_buffer(rest, kLargestHttpBuffer);
@@ -62,7 +58,7 @@ Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& res
   }
   if (!fault) co_await http::async_read(socket, buffer, parser, asio::redirect_error(kAwait, fault));
   auto& message = parser.get();
-  refuse_if_over_limit(socket, fault, message.body());
+  refuse_if_over_limit(socket_under(socket), fault, message.body());
   if (fault) co_return std::nullopt;
   HttpRequest request;
   request.method = std::string(message.method_string());
@@ -75,7 +71,8 @@ Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& res
   co_return request;
 }
 
-Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep_alive) {
+template <class Stream>
+Task<bool> write_answer_to(Stream& socket, const HttpAnswer& answer, bool keep_alive) {
   http::response<http::string_body> message(static_cast<http::status>(answer.status), kVersion, answer.body);
   message.set(http::field::content_type, "application/json");
   for (const auto& [name, value] : answer.fields) message.set(name, value);
@@ -84,6 +81,31 @@ Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep
   boost::system::error_code fault;
   co_await http::async_write(socket, message, asio::redirect_error(kAwait, fault));
   co_return !fault;
+}
+
+}  // namespace
+
+std::string HttpRequest::field(std::string_view name) const {
+  for (const auto& [each, value] : fields) {
+    if (boost::beast::iequals({each.data(), each.size()}, {name.data(), name.size()})) return value;
+  }
+  return "";
+}
+
+Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& rest) {
+  return read_request_from(socket, rest);
+}
+
+Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep_alive) {
+  return write_answer_to(socket, answer, keep_alive);
+}
+
+Task<std::optional<HttpRequest>> read_request(TlsStream& stream, HttpRest& rest) {
+  return read_request_from(stream, rest);
+}
+
+Task<bool> write_answer(TlsStream& stream, const HttpAnswer& answer, bool keep_alive) {
+  return write_answer_to(stream, answer, keep_alive);
 }
 
 Task<bool> write_request(tcp::socket& socket, const HttpRequest& request) {

@@ -9,7 +9,14 @@
 
 #include "try/core/net/loop.hpp"
 
+namespace boost::asio::ssl {
+template <class Stream>
+class stream;
+}
+
 namespace ackboard::trial {
+
+using TlsStream = asio::ssl::stream<tcp::socket&>;
 
 struct HttpRequest {
   std::string method, target, body;
@@ -32,6 +39,8 @@ using HttpRest = std::string;
 // Nothing: the other side has gone, or sends no HTTP. Both readers throw LimitExceeded.
 Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& rest);
 Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep_alive);
+Task<std::optional<HttpRequest>> read_request(TlsStream& stream, HttpRest& rest);
+Task<bool> write_answer(TlsStream& stream, const HttpAnswer& answer, bool keep_alive);
 
 // An event to the guest, and its answer.
 Task<bool> write_request(tcp::socket& socket, const HttpRequest& request);

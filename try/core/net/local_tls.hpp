@@ -1,4 +1,5 @@
-// A self-signed certificate for this machine, so that a service can serve a client that insists on TLS.
+// A temporary certificate authority, so that a service can serve a client that insists on TLS. A process has
+// one authority, whose key stays in memory.
 #pragma once
 
 // clang-format off
@@ -9,8 +10,14 @@
 
 namespace ackboard::trial {
 
-// Writes the certificate to `file` for clients that verify it. All contexts of a process share one key, which
-// stays in memory. Throws if it cannot.
+// Returns a context with a certificate for this machine, and writes the authority's certificate to `file` for
+// clients that verify it. Throws if it cannot.
 asio::ssl::context make_local_tls(const std::string& file);
+
+// Gives one connection a certificate for a DNS name instead. Returns false if it cannot.
+bool use_certificate_for(SSL* connection, const std::string& host);
+
+// The authority's certificate in the DER format.
+std::string authority_certificate();
 
 }  // namespace ackboard::trial

@@ -90,6 +90,7 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
     gaps.emplace_back("a redelivery on the next day");
   const auto runs = finished_runs(choices.history);
   if (!choices.history.baseline.operations.empty() && choices.options.setting("skip").empty() &&
+      !choices.source.calls_api &&
       std::ranges::none_of(runs, [](const Run& run) { return run.target_role == JobRole::declined; }))
     gaps.emplace_back(
         "a declined card (that needs a request to a path such as /charges, /payments or /capture)");

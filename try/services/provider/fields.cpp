@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <sstream>
 
 #include "try/core/limits.hpp"
 
@@ -95,6 +96,12 @@ const Fields& field_at(const Fields& object, const std::string& name) {
   static const Fields none;
   const auto found = object.find(name);
   return found == object.end() ? none : *found;
+}
+
+Fields field_along(Fields value, const std::string& path) {
+  std::istringstream names(path);
+  for (std::string name; std::getline(names, name, '.');) value = Fields(field_at(value, name));
+  return value;
 }
 
 std::string plain_text(const Fields& value) {

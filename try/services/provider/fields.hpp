@@ -14,6 +14,8 @@ Fields request_fields(const std::string& text);
 
 // Null if `object` is no object or lacks the member.
 const Fields& field_at(const Fields& object, const std::string& name);
+// The same for a path such as "metadata.order".
+Fields field_along(Fields value, const std::string& path);
 // A string without its quotes, nothing for null, and JSON for any other value.
 std::string plain_text(const Fields& value);
 std::string text_at(const Fields& object, const std::string& name);

@@ -1,15 +1,17 @@
 #include "try/services/provider/provider.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
-#include <sstream>
 
 #include "try/core/judge/account.hpp"
 #include "try/core/net/http.hpp"
+#include "try/process/preloads.hpp"
+#include "try/services/mock/api_objects.hpp"
+#include "try/services/mock/gateway.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/provider/provider_book.hpp"
 #include "try/services/provider/provider_errors.hpp"
-#include "try/services/provider/sdk_redirect.hpp"
+#include "try/services/provider/provider_files.hpp"
 #include "try/services/provider/terms.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
@@ -30,44 +32,32 @@ constexpr std::array kProviderPoints{
                    "The provider sends its response for {}", "response for {}", true, kGatewayErrors,
                    "after the provider charged {}"}};
 
-ProviderAnswer response_for(const ServiceError& error) {
-  Fields details{{"type", error.type}};
-  if (!error.code.empty()) details["code"] = error.code;
-  return provider_error(error.status, std::string(error.message), details);
-}
+constexpr std::array kApiPoints{
+    InjectionPoint{MomentKind::looked_up, PointFaults::none, "at the lookup",
+                   "when it looked up {} at the API", "Your consumer looks up {} at the API", "look up {}",
+                   false, kApiLookupErrors},
+    InjectionPoint{MomentKind::requested, PointFaults::kill_child, "before the API call",
+                   "after it sent the API call for {} but before the API executed it",
+                   "Your consumer calls the API for {}", "call for {}", false, kApiCallErrors,
+                   "when it called the API for {}"},
+    InjectionPoint{MomentKind::charged, PointFaults::kill_child, "after the API call",
+                   "after the API executed the call for {} but before the response arrived",
+                   "The API sends its response for {}", "response for {}", true, kApiGatewayErrors,
+                   "after the API executed the call for {}"}};
 
-// A request for an OAuth token moves no money, so it is neither an effect nor an injection point.
-constexpr const char* kAccessToken =
-    R"({"access_token":"ackboard","token":"ackboard","expires_at":"2100-01-01T00:00:00Z","token_type":"Bearer","expires_in":32400})";
+ProviderAnswer response_for(const ServiceError& error) {
+  Fields details = Fields::object();
+  if (!error.type.empty()) details["type"] = error.type;
+  if (!error.code.empty()) details["code"] = error.code;
+  return provider_error(error.status, error.message.empty() ? "Try again later." : std::string(error.message),
+                        details);
+}
 
 std::string charge_detail(const Sight& request) {
-  return (request.operation.ends_with("/charges") ? "" : ", at " + request.operation) +
+  return (request.operation.ends_with("/charges") && !is_api_operation(request.operation)
+              ? ""
+              : ", at " + request.operation) +
          (request.key.empty() ? ", without an idempotency key" : ", with the idempotency key " + request.key);
-}
-
-// Clients of these APIs show what they expect, so the option --provider is not needed for them.
-Product product_expected_by(const HttpRequest& request) {
-  if (request.field("User-Agent").starts_with("Stripe/") || !request.field("Stripe-Version").empty() ||
-      request.field("Authorization").starts_with("Bearer sk_test_"))
-    return request.target.starts_with("/v1/") ? Product::stripe : Product::any;
-  return request.target.starts_with("/v2/checkout/orders") ? Product::paypal : Product::any;
-}
-
-std::string key_in(const HttpRequest& request, Product product, const std::string& field) {
-  if (!field.empty()) {
-    Fields value = request_fields(request.body);
-    std::istringstream names(field);
-    for (std::string name; std::getline(names, name, '.');) value = Fields(field_at(value, name));
-    // A charge and its capture can have the same reference.
-    return value.is_null() ? ""
-                           : plain_text(value) + " at " +
-                                 operation_of(request.target.substr(0, request.target.find('?')));
-  }
-  if (product != Product::any) return request.field(kKeyHeaders.at(static_cast<std::size_t>(product)));
-  for (const std::string_view header : kKeyHeaders) {
-    if (std::string key = request.field(header); !key.empty()) return key;
-  }
-  return "";
 }
 
 ProviderRules rules_of(const TrialOptions& options) {
@@ -105,7 +95,11 @@ class MockProvider : public Service, private ServiceContext {
     for (const std::string& error : {live_key_error(options), objects_error(options)}) {
       if (!error.empty()) loop.refuse(error);
     }
-    if (product_ == Product::stripe && loop.is_ok()) redirect_.emplace(options, loop, folder);
+    // A container need not see the trial's files, so --provider alone does not change its TLS settings.
+    MockedHosts hosts = mocked_hosts_of(options, options.setting("start").empty() ? product_ : Product::any);
+    if (!hosts.error.empty()) loop.refuse(hosts.error);
+    if (loop.is_ok() && (!hosts.all.empty() || ports.network() != nullptr))
+      gateway_.emplace(context, std::move(hosts), outside_, std::bind_front(&MockProvider::respond, this));
   }
 
   void attach(const ConsumerPointer& consumer) override {
@@ -113,14 +107,23 @@ class MockProvider : public Service, private ServiceContext {
         ports.listen("provider", consumer, [this](const auto& each) { return serve(each); });
     consumer->variables["PAYMENTS_URL"] = consumer->placeholders["{provider}"] =
         "http://127.0.0.1:" + std::to_string(port);
-    if (redirect_) redirect_->add_variables(consumer->variables);
+    if (gateway_) gateway_->attach(consumer);
+    if (product_ != Product::stripe) return;
+    // These also redirect an SDK that was given another address than Stripe's.
+    add_preload(*consumer, folder, "stripe_to_mock.cjs", provider_file("stripe_to_mock"));
+    add_preload(*consumer, folder, "stripe_client.py", provider_file("stripe_client"));
+    consumer->variables["STRIPE_SECRET_KEY"] = consumer->variables["STRIPE_API_KEY"] = "sk_test_ackboard";
   }
 
   [[nodiscard]] std::string hint() const override {
     if (!last_error_.empty()) return last_error_;
-    if (has_requests_ || redirect_ || source_of(options).has_queue) return "";
-    return " If your consumer uses Stripe's Node or Python SDK, add --provider stripe.";
+    if (has_requests_ || gateway_ || product_ == Product::stripe || source_of(options).has_queue) return "";
+    return " If your consumer uses Stripe's SDK, add --provider stripe. For another HTTPS API, add --mock "
+           "HOST.";
   }
+
+  [[nodiscard]] std::string obstacles() const override { return outside_.obstacles(); }
+  [[nodiscard]] std::string baseline_error() const override { return outside_.bypass_error(); }
 
  private:
   Task<> serve(ConnectionPointer connection) {
@@ -128,14 +131,9 @@ class MockProvider : public Service, private ServiceContext {
     for (;;) {
       const std::optional<HttpRequest> request = co_await read_request(connection->socket, rest);
       if (!request || connection->consumer->is_dead) break;
-      has_requests_ = true;
-      const std::optional<ProviderAnswer> answer = co_await respond(*request, connection);
-      if (!answer) break;
-      HttpAnswer response{answer->status, answer->body};
-      if (answer->is_replay) response.fields.emplace_back("Idempotent-Replayed", "true");
-      // Otherwise the SDK's own retry would hide the error from the consumer's code, as an outage does not.
-      if (answer->status == 503) response.fields.emplace_back("Stripe-Should-Retry", "false");
-      const bool is_written = co_await write_answer(connection->socket, response, request->keep_alive);
+      const std::optional<HttpAnswer> response = co_await respond(own_address_, *request, connection);
+      if (!response) break;
+      const bool is_written = co_await write_answer(connection->socket, *response, request->keep_alive);
       if (!is_written || !request->keep_alive) break;
     }
     connection->close();
@@ -181,87 +179,110 @@ class MockProvider : public Service, private ServiceContext {
   }
 
   // The IDs of the payment and of the objects that were created for it become placeholders.
-  Values terms_for(const Job& job, const ProviderRequest& request) {
-    Values terms = terms_of(request);
-    for (auto& term : terms) {
-      term.second =
-          with_ids_named(with_ids_named(term.second, job.id), job.account == 0 ? job.id : job.account);
+  Values terms_for(const Job& job, const ApiCall& call) {
+    return call.terms([&](const std::string& given) {
+      std::string text =
+          with_ids_named(with_ids_named(given, job.id), job.account == 0 ? job.id : job.account);
       for (const auto& object : owners_[job.run]) {
-        if (created_.contains(object.first)) boost::replace_all(term.second, object.first, "{new}");
+        if (created_.contains(object.first)) boost::replace_all(text, object.first, "{new}");
       }
-    }
-    return terms;
+      return text;
+    });
   }
 
-  std::size_t log_write(Job& job, const ProviderRequest& request) {
-    return log_request(
-        recorder.run_of(job), job,
-        {Request::Kind::provider, operation_of(request.path), request.key, terms_for(job, request)});
+  std::size_t log_write(Job& job, const ApiCall& call) {
+    return log_request(recorder.run_of(job), job,
+                       {Request::Kind::provider, call.operation, call.request.key, terms_for(job, call)});
   }
 
-  void record(Run& run, Job* job, const ProviderRequest& request, const ProviderAnswer& answer) {
+  void trace_answer(Run& run, const ApiCall& call, const ProviderAnswer& answer) {
     const Party provider = party_at(MomentKind::charged);
-    const Crossing here{provider, provider, ""};
-    if (!answer.note.empty()) recorder.trace(run, answer.note, StoryLine::Kind::note, here);
-    if (answer.status != 200 && run.is_baseline())
-      last_error_ = " Its request " + request.method + " " + request.path + " failed. " + answer.note +
+    std::string note = answer.note;
+    if (!call.host.is_provider())
+      note = answer.status >= 400 ? "The API responds to " + call.route_name() + " with status " +
+                                        std::to_string(answer.status) + "."
+             : answer.is_replay ? "The API recognizes the idempotency key and does nothing."
+                                : "";
+    if (!note.empty()) recorder.trace(run, note, StoryLine::Kind::note, {provider, provider, ""});
+    if (answer.status >= 400 && run.is_baseline() && call.host.is_provider())
+      last_error_ = " Its request " + call.request.method + " " + call.request.path + " failed. " + note +
                     (answer.status == 404 ? " Add it with --objects." : "");
-    run.reused_key = run.reused_key || answer.is_key_reused;
-    if (job == nullptr || !answer.is_new) return;
-    if (operation_of("/" + answer.id) == "/*") owners_[run.index][answer.id] = job;
-    if (request.path.find(answer.id) == std::string::npos) created_.insert(answer.id);
-    const std::string operation = operation_of(request.path);
-    Values terms = terms_for(*job, request);
-    carry_terms(terms, terms_of_objects_[answer.id]);
-    std::vector<Values>& executions = job->charges[operation];
-    executions.push_back(std::move(terms));
-    if (executions.size() > std::max(1U, count_of(history.fault_free().jobs.front().charges, operation)))
-      recorder.trace(run, "Payment " + std::to_string(job->number) + " is charged again.",
-                     StoryLine::Kind::trouble, here);
   }
 
-  // Stripe's /v1/tokens creates an object.
-  bool is_other_login(const HttpRequest& http, const std::string& path) {
-    return is_login(path) && path != "/v1/tokens" &&
-           recorder.job_named_in(http.target + "\n" + http.body) == nullptr &&
-           !request_fields(http.body).contains("amount");
+  void record_effect(Job& job, const ApiCall& call, const ProviderAnswer& answer) {
+    Run& run = recorder.run_of(job);
+    if (operation_of("/" + answer.id) == "/*") owners_[run.index][answer.id] = &job;
+    if (call.request.path.find(answer.id) == std::string::npos) created_.insert(answer.id);
+    if (!call.writes()) return;
+    Values terms = terms_for(job, call);
+    carry_terms(terms, terms_of_objects_[answer.id]);
+    std::vector<Values>& executions = job.charges[call.operation];
+    if (call.effect == ApiEffect::idempotent && std::ranges::count(executions, terms) > 0) return;
+    if (call.effect == ApiEffect::at_least_once) traits.repeatable_operations.insert(call.operation);
+    executions.push_back(std::move(terms));
+    if (executions.size() <=
+        std::max(1U, count_of(history.fault_free().jobs.front().charges, call.operation)))
+      return;
+    const Party provider = party_at(MomentKind::charged);
+    recorder.trace(
+        run,
+        "Payment " + std::to_string(job.number) +
+            (call.host.is_provider() ? " is charged again." : " is sent to " + call.operation + " again."),
+        StoryLine::Kind::trouble, {provider, provider, ""});
+  }
+
+  ProviderBook& book_for(const Run& run, const ApiCall& call) {
+    if (call.host.is_provider()) return books_.try_emplace({run.index, ""}, empty_book_).first->second;
+    const ProviderRules rules{.compares_requests = call.host.key_field.empty()};
+    return books_.try_emplace({run.index, call.operation}, rules).first->second;
+  }
+
+  ProviderAnswer execute(Run& run, Job* job, const ApiCall& call) {
+    ProviderBook& book = book_for(run, call);
+    // A consumer may fetch a price before it has any job.
+    const Job& subject = job != nullptr ? *job : run.current() != nullptr ? *run.current() : run.jobs.front();
+    const bool is_made_up =
+        !call.host.is_provider() || call.logs_in || (call.route != nullptr && call.route->has_response());
+    const auto make_up = [&] {
+      return api_objects_[{run.index, call.host.name}].execute(call, subject.id,
+                                                               std::to_string(++last_api_id_));
+    };
+    if (!is_made_up) introduce(subject, book);
+    ProviderAnswer answer = !is_made_up     ? book.answer(call.request)
+                            : call.writes() ? book.answer(call.request, make_up)
+                                            : make_up();
+    trace_answer(run, call, answer);
+    outside_.add_call(call, answer);
+    run.reused_key = run.reused_key || answer.is_key_reused;
+    if (job != nullptr && answer.is_new) record_effect(*job, call, answer);
+    const ProviderRequest& request = call.request;
+    if (request.product == Product::paypal && request.method == "POST" && answer.is_new && !is_made_up)
+      answer.status = 201;
+    if (request.product == Product::stripe && !request.key.empty() && !options.provider.replays_errors)
+      traits.gaps.insert(
+          R"(a 500 that Stripe stores and replays for the same key (use a scenario whose provider has "product": "stripe"))");
+    return answer;
   }
 
   // Returns nothing if a fault has ended the connection.
-  Task<std::optional<ProviderAnswer>> respond(const HttpRequest& http, ConnectionPointer connection) {
-    const std::string path = http.target.substr(0, http.target.find('?'));
-    if (path.ends_with("/oauth2/token") || path == "/connect/token" || is_other_login(http, path))
-      co_return ProviderAnswer{200, kAccessToken};
-    const Product product = product_ == Product::any ? product_expected_by(http) : product_;
-    const ProviderRequest request{http.method,
-                                  path,
-                                  http.body,
-                                  key_in(http, product, options.setting("key")),
-                                  http.target.substr(std::min(http.target.size(), path.size() + 1)),
-                                  product};
-    const bool writes = !request.is_lookup();
-    Job* const job = job_of(http, writes, *connection->consumer->run);
-    const Sight sight{writes ? MomentKind::requested : MomentKind::looked_up, operation_of(request.path),
-                      job == nullptr ? "" : with_ids_named(request.key, job->id)};
+  Task<std::optional<ProviderAnswer>> answer_with_faults(const ApiCall& call, Job* job,
+                                                         ConnectionPointer connection) {
+    const bool writes = call.writes();
+    const Sight sight{writes ? MomentKind::requested : MomentKind::looked_up, call.operation,
+                      job == nullptr ? "" : with_ids_named(call.request.key, job->id)};
     const std::string detail = writes ? charge_detail(sight) : "";
-    const std::size_t logged = job != nullptr && writes ? log_write(*job, request) : 0;
+    const std::size_t logged = job != nullptr && writes ? log_write(*job, call) : 0;
     const bool may_arrive = co_await injector.at(sight.kind, job, connection, &sight, detail);
     if (!may_arrive) co_return std::nullopt;
     // A relay may send a payment of an earlier run, whose book knows its key.
     Run& run = job != nullptr ? recorder.run_of(*job) : *connection->consumer->run;
-    ProviderBook& book = books_.try_emplace(run.index, empty_book_).first->second;
     if (job != nullptr && writes && connection->error != nullptr)
       job->requests.at(logged).error = std::to_string(connection->error->status);
-    if (const ServiceError* const error = std::exchange(connection->error, {}))
-      co_return error->kind == ErrorKind::unavailable ? book.fail(request) : response_for(*error);
-    // A consumer may fetch a price before it has any job.
-    introduce(job != nullptr ? *job : run.current() != nullptr ? *run.current() : run.jobs.front(), book);
-    ProviderAnswer answer = book.answer(request);
-    record(run, job, request, answer);
-    if (product == Product::paypal && request.method == "POST" && answer.is_new) answer.status = 201;
-    if (product == Product::stripe && writes && !request.key.empty() && !options.provider.replays_errors)
-      traits.gaps.insert(
-          R"(a 500 that Stripe stores and replays for the same key (use a scenario whose provider has "product": "stripe"))");
+    if (const ServiceError* const error = std::exchange(connection->error, {})) {
+      const bool may_be_stored = error->kind == ErrorKind::unavailable && call.host.is_provider();
+      co_return may_be_stored ? book_for(run, call).fail(call.request) : response_for(*error);
+    }
+    const ProviderAnswer answer = execute(run, job, call);
     if (job == nullptr || !writes) co_return answer;
     job->requests.at(logged).took_effect = answer.is_new;
     if (answer.status >= 400) job->requests.at(logged).error = std::to_string(answer.status);
@@ -271,13 +292,36 @@ class MockProvider : public Service, private ServiceContext {
     co_return error != nullptr ? response_for(*error) : answer;
   }
 
+  Task<std::optional<HttpAnswer>> respond(const MockedHost& host, const HttpRequest& http,
+                                          ConnectionPointer connection) {
+    has_requests_ = true;
+    const ApiCall call(host, http, product_, options.setting("key"),
+                       recorder.job_named_in(http.target + "\n" + http.body) != nullptr);
+    // A login may be cached, so it is no injection point.
+    Job* const job =
+        call.logs_in && !call.writes() ? nullptr : job_of(http, call.writes(), *connection->consumer->run);
+    const std::optional<ProviderAnswer> answer = co_await answer_with_faults(call, job, connection);
+    if (!answer) co_return std::nullopt;
+    const bool has_body = http.method != "HEAD" && answer->status != 204 && answer->status != 304;
+    HttpAnswer response{answer->status, has_body ? answer->body : "", answer->headers};
+    if (answer->is_replay) response.fields.emplace_back("Idempotent-Replayed", "true");
+    // Otherwise the SDK's own retry would hide the error from the consumer's code, as an outage does not.
+    if (answer->status == 503) response.fields.emplace_back("Stripe-Should-Retry", "false");
+    co_return response;
+  }
+
   Product product_ = options.provider.product;
-  std::optional<SdkRedirect> redirect_;
+  const MockedHost own_address_{};  // $PAYMENTS_URL
+  OutsideLog outside_{*this};
+  std::optional<Gateway> gateway_;
   // Object IDs start at random, and have one digit fewer than job IDs.
   ProviderBook empty_book_{rules_of(options), 10'000'000 + JobIds().take() % 80'000'000};
-  std::map<std::size_t, ProviderBook> books_;  // by run, so that no run sees the keys of another
-  std::map<std::size_t, std::map<std::string, Job*>> owners_;  // by run and object ID
-  std::set<std::string> created_;                              // the IDs that the provider has made up
+  std::uint32_t last_api_id_ = 10'000'000 + JobIds().take() % 80'000'000;
+  // By run, so that no run sees the keys of another. Each operation of another API has keys of its own.
+  std::map<std::pair<std::size_t, std::string>, ProviderBook> books_;
+  std::map<std::pair<std::size_t, std::string>, ApiObjects> api_objects_;  // by run and host
+  std::map<std::size_t, std::map<std::string, Job*>> owners_;              // by run and object ID
+  std::set<std::string> created_;  // the IDs that the provider has made up
   std::map<std::string, Values> terms_of_objects_;
   std::set<JobId> introduced_;
   std::optional<Events> events_;
@@ -292,5 +336,6 @@ std::unique_ptr<Service> make_provider(const ServiceContext& context) {
 }  // namespace
 
 const ServiceKind Provider::kKind{{"payment provider", "the provider", kProviderPoints}, make_provider};
+const Participant Provider::kApi{"mocked API", "the API", kApiPoints};
 
 }  // namespace ackboard::trial

@@ -37,14 +37,15 @@ std::string operation_of(std::string_view path) {
   return operation;
 }
 
-ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
+ProviderAnswer ProviderBook::answer(const ProviderRequest& request, std::function<ProviderAnswer()> execute) {
   const Fields parameters = parameters_of(request);
-  if (request.is_lookup()) return objects.execute(request, parameters);
+  if (!execute) execute = [&] { return objects.execute(request, parameters); };
+  if (request.is_lookup()) return execute();
   if (rules_.requires_key && request.key.empty())
     return provider_error(400, "An idempotency key is required.");
-  if (!rules_.knows_keys || request.key.empty()) return objects.execute(request, parameters);
+  if (!rules_.knows_keys || request.key.empty()) return execute();
   const bool is_stripe = request.product == Product::stripe;
-  if (is_stripe && request.method == "DELETE") return objects.execute(request, parameters);
+  if (is_stripe && request.method == "DELETE") return execute();
   const std::size_t longest_key = request.product == Product::paypal ? 108 : 255;
   if (request.key.size() > longest_key)
     return provider_error(
@@ -55,18 +56,18 @@ ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
     answer.is_new = false;
     answer.is_replay = true;
     answer.note = std::string("The provider recognizes the idempotency key and ") +
-                  (answer.status == 200 ? "does not charge again." : "replays its error.");
+                  (answer.status < 400 ? "does not charge again." : "replays its error.");
     if (first->second.request == fingerprint || !rules_.compares_requests) return answer;
     answer = provider_error(is_stripe ? 400 : 422, "This idempotency key was used for a different request.",
                             {{"type", "idempotency_error"}});
     answer.is_key_reused = true;
     return answer;
   }
-  ProviderAnswer answer = objects.execute(request, parameters);
+  ProviderAnswer answer = execute();
   // Stripe stores every result, unless a parameter was invalid.
   const bool is_invalid =
       answer.status != 200 && answer.body.find(R"("code":"parameter_)") != std::string::npos;
-  if (answer.status == 200 || (is_stripe && !is_invalid)) by_key_[request.key] = {fingerprint, answer};
+  if (answer.status < 400 || (is_stripe && !is_invalid)) by_key_[request.key] = {fingerprint, answer};
   return answer;
 }
 

@@ -13,7 +13,8 @@ class ProviderBook {
   explicit ProviderBook(ProviderRules rules = {}, std::uint32_t last_id = 1000)
       : objects(last_id), rules_(rules) {}
 
-  ProviderAnswer answer(const ProviderRequest& request);
+  // `execute` replaces the book's own objects. It is not called for a request whose key is known.
+  ProviderAnswer answer(const ProviderRequest& request, std::function<ProviderAnswer()> execute = {});
   // Charges nothing and returns 503. With `replays_errors`, a retry with the same key gets that error again.
   ProviderAnswer fail(const ProviderRequest& request);
 

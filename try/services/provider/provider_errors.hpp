@@ -51,4 +51,21 @@ inline constexpr std::array kGatewayErrors{
                  .type = "api_error",
                  .message = "No response came in time."}};
 
+// The same errors for a host of --mock, which may have nothing to do with cards.
+template <std::size_t size>
+constexpr std::array<ServiceError, size> with_traces(std::array<ServiceError, size> errors,
+                                                     const std::array<std::string_view, size>& traces) {
+  for (std::size_t i = 0; i < size; ++i) errors.at(i).trace = traces.at(i);
+  return errors;
+}
+
+inline constexpr std::string_view kApiUnavailable = "The API returns an error (503) and does nothing.",
+                                  kApiRateLimit = "The API responds that it gets too many requests (429).";
+inline constexpr std::array kApiLookupErrors = with_traces(kLookupErrors, {kApiUnavailable, kApiRateLimit});
+inline constexpr std::array kApiCallErrors = with_traces(
+    kChargeErrors, {kApiUnavailable, "The API responds that the first request is still in progress (409).",
+                    kApiRateLimit, "The API declines the payment (402)."});
+inline constexpr std::array kApiGatewayErrors =
+    with_traces(kGatewayErrors, {"A gateway replaces the API's response with an error (504)."});
+
 }  // namespace ackboard::trial

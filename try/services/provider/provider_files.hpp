@@ -8,7 +8,7 @@
 
 namespace ackboard {
 
-// stripe_objects.json, redirect/stripe_to_mock.cjs and redirect/sitecustomize.py.
+// stripe_objects.json, redirect/stripe_to_mock.cjs and redirect/stripe_client.py.
 std::span<const EmbeddedFile> provider_files();
 
 inline std::string_view provider_file(std::string_view name_without_extension) {

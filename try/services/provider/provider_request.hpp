@@ -24,6 +24,7 @@ struct ProviderAnswer {
   std::string id{};     // of the object that it created or changed
   bool is_replay = false, is_key_reused = false;
   std::string note{};  // a sentence for the trace
+  std::vector<std::pair<std::string, std::string>> headers{};
 };
 
 // An error in Stripe's format. `details` has further members, such as "code" and "param".

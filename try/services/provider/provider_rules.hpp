@@ -28,6 +28,9 @@ struct ProviderRules {
 // A request's path without its IDs: "/v1/charges/*/capture" for "/v1/charges/ch_12/capture".
 std::string operation_of(std::string_view path);
 
+// An operation at a host of --mock starts with that host, and one at the provider with its path.
+inline bool is_api_operation(std::string_view operation) { return !operation.empty() && operation[0] != '/'; }
+
 // Whether the operation only creates a payment intent that another one confirms. An extra one moves no money.
 bool is_preparation(const std::string& operation, const std::vector<std::string>& operations);
 

@@ -83,7 +83,7 @@ class WebhookSender : public Source, private SourceContext {
     if (url.port && traits.further.has_replica)
       loop.refuse("two replicas cannot share a port: use --webhook " + path_ +
                   " and make your consumer listen on $PORT");
-    if (url.port && is_in_use(loop.io(), fixed_port_))
+    if (url.port && ports.network() == nullptr && is_in_use(loop.io(), fixed_port_))
       loop.refuse("port " + std::to_string(fixed_port_) +
                   " is already in use. Stop the process that uses it; Ackboard starts your consumer itself");
   }
@@ -192,8 +192,8 @@ class WebhookSender : public Source, private SourceContext {
       for (const asio::ip::address& host : hosts_) {
         const tcp::endpoint endpoint(host, consumer->port);
         auto connection = std::make_shared<Connection>(loop, consumer);
-        ErrorCode error;
-        co_await connection->socket.async_connect(endpoint, asio::redirect_error(kAwait, error));
+        ErrorCode error = ports.open_inside(connection->socket, endpoint);
+        if (!error) co_await connection->socket.async_connect(endpoint, asio::redirect_error(kAwait, error));
         if (error) continue;
         // A container's published port accepts connections, and closes them, before the endpoint listens.
         if (consumer->is_external() && consumer->last_job == nullptr) {

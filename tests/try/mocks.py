@@ -1,0 +1,237 @@
+#!/usr/bin/python3
+"""Tests --mock and --isolate through the command: mocks.py ACKBOARD [CLASS[.TEST]...]
+
+The consumers name outside hosts, so the script first moves into a network that has only a loopback interface.
+"""
+import json
+import os
+import shutil
+import socketserver
+import subprocess
+import sys
+import tempfile
+import threading
+import unittest
+from pathlib import Path
+
+SKIPPED = 77
+if "ACKBOARD_TEST_NETWORK" not in os.environ:
+    UNSHARE = ["unshare", "--map-root-user", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
+    if not shutil.which("unshare") or subprocess.run([*UNSHARE, "true"], capture_output=True).returncode:
+        print("skipped: this system forbids network namespaces")
+        sys.exit(SKIPPED)
+    variables = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
+    os.execvpe("unshare", [*UNSHARE, sys.executable, *sys.argv], {**variables, "ACKBOARD_TEST_NETWORK": "1"})
+
+ACKBOARD = Path(sys.argv.pop(1)).resolve()
+GUESTS = Path(__file__).resolve().parent / "guests"
+CLIENTS = GUESTS / "clients"
+HOST = "api.example.test"
+MOCK = "--mock", HOST
+COMMENTS = HOST + "/repos/shop/issues/*/comments"
+KILL = "kill after the API call"
+PASS, FAIL, ERROR, INCONCLUSIVE = range(4)
+
+
+def needs(command):
+    return unittest.skipIf(subprocess.run(command, shell=True, capture_output=True).returncode, f"needs: {command}")
+
+
+def mock(**responses):
+    return "--mock", f"{HOST}={json.dumps(responses)}"
+
+
+def caller(*words):
+    return "--", sys.executable, GUESTS / "api_caller.py", *words
+
+
+class Trials(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+
+    def ackboard(self, status, *words, before=()):
+        done = subprocess.run([*before, ACKBOARD, *words], cwd=self.folder, capture_output=True, text=True, timeout=600,
+                              env={**os.environ, "COLUMNS": "1000"})
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        return " ".join((done.stdout + done.stderr).split())
+
+    def trial(self, status, fault, *words, says=(), before=()):
+        """Runs one fault on job 1, or a whole trial. The output must contain each text in `says`."""
+        selection = ["--fault", fault + " of job 1"] if fault else []
+        output = self.ackboard(status, "try", "--webhook", "/w", "--jobs", "1", "--watch", "0s", *selection, *words,
+                               before=before)
+        for text in says:
+            self.assertIn(text, output)
+        return output
+
+
+class Effects(Trials):
+    def test_a_repeated_comment_fails_and_is_no_charge(self):
+        output = self.trial(FAIL, KILL, *MOCK, *caller("plain"),
+                            says=["a duplicate API call", f"sent to {COMMENTS} twice", "at least once", "not isolated"])
+        self.assertNotRegex(output, "(?i)charge|card")
+
+    def test_a_key_counts_unless_the_api_has_none(self):
+        self.trial(PASS, KILL, *MOCK, *caller("keyed"), says=["assumed", "the header Idempotency-Key"])
+        self.trial(FAIL, KILL, *mock(idempotency_keys=False), *caller("keyed"))
+        self.trial(FAIL, KILL, *mock(key_header="X-Request-Id"), *caller("keyed"))
+
+    def test_a_lookup_finds_the_earlier_write(self):
+        self.trial(PASS, KILL, *MOCK, *caller("looks_first"))
+
+    def test_texts_tell_requests_to_one_path_apart(self):
+        self.trial(PASS, "kill after the 2nd API call", *MOCK, *caller("two_messages"))
+        self.trial(FAIL, "fail before the 2nd API call", *MOCK, *caller("loses_second_message"), says=["shipped"])
+
+    def test_a_put_may_be_repeated_with_the_same_values(self):
+        self.trial(PASS, KILL, *MOCK, *caller("sets_status"))
+        wallets = mock(**{"GET /wallets/*": {"body": {"balance": 5}}})
+        self.trial(FAIL, KILL, *wallets, *caller("adds_to_balance"), says=["balance 25"])
+
+    def test_at_least_once_allows_only_the_repeat_that_nobody_can_avoid(self):
+        like_mail = mock(effect="at least once")
+        self.trial(PASS, KILL, *like_mail, *caller("records_afterwards"), says=["no lost API call"])
+        self.trial(FAIL, "kill before the answer", *like_mail, *caller("plain"), says=["the payment was finished"])
+        self.trial(FAIL, "fail before the API call", *like_mail, *caller("swallows_errors"), says=["never sent"])
+
+    def test_a_cached_login_is_no_effect(self):
+        self.trial(PASS, KILL, *MOCK, *caller("caches_login"))
+        self.trial(PASS, "kill after the charge", "--env", "AT_PROVIDER=1", *caller("caches_login"))
+
+
+class Files(Trials):
+    RESPONSES = """\ufeff{\r\n  // as an editor on Windows saves it
+      "GET /users/*": {"body": {"id": "{path.2}", "name": "user of {id}", "price": 250}},
+      "POST /audit": {"status": 204, "effect": "none"},
+      "POST /payouts": [{"contains": "nobody", "status": 400},
+                        {"status": 201, "body": {"payout": {"id": "po_{new}", "amount": "{request.amount}"}}}]}"""
+
+    def test_responses_come_from_the_file_and_options_are_saved(self):
+        (self.folder / "api.json").write_text(self.RESPONSES)
+        quiet = "--mock", '*.example.test={"effect": "none"}'
+        self.trial(PASS, KILL, "--mock", f"{HOST}=api.json", "--mock", "b.test", *quiet, "--isolate", "--save", "t.json",
+                   *caller("reads_plan"))
+        saved = json.loads((self.folder / "t.json").read_text())["try"]
+        self.assertEqual(saved["mock"], {HOST: "api.json", "b.test": True, "*.example.test": {"effect": "none"}})
+        self.assertIs(saved["isolate"], True)
+        report = self.ackboard(PASS, "try", "t.json", "--fault", KILL + " of job 1", "--report", "json=-")
+        self.assertIn(f"API calls: {HOST}/payouts (amount, to)", report)
+        self.assertNotIn("/audit", report)
+
+    def test_errors_have_a_place_and_the_nearest_name(self):
+        (self.folder / "api.json").write_text('{"efect": "none",\n "GET /a": {"stats": 200}, "/b": {"status": 99}}')
+        self.trial(ERROR, "", "--mock", f"{HOST}=api.json", "--", "true",
+                   says=["api.json, line 1, column 2", '"effect"?', "line 2, column 13", '"status"?', "200 to 599"])
+        self.trial(ERROR, "", "--mock", f"{HOST}=none.json", "--", "true", says=["cannot read the file none.json"])
+        self.trial(ERROR, "", "--mock", f"https://{HOST}/v1", "--", "true", says=["only the host"])
+        self.trial(ERROR, "", "--mock", "127.0.0.1", "--", "true", says=["--proxy"])
+        self.trial(ERROR, "", *MOCK, *MOCK, "--", "true", says=["twice"])
+        (self.folder / "t.json").write_text('{"try": {"webhook": "/w", "mock": {"a.test": {"effect": "at most once"}}}}')
+        self.assertIn("t.json:1:57", self.ackboard(ERROR, "check", "t.json"))
+
+
+class FirstRun(Trials):
+    def test_a_host_that_is_not_mocked_is_named(self):
+        for network in (), ["--isolate"]:
+            self.trial(ERROR, "", "--mock", "b.test", *network, *caller("swallows_errors"), says=[f"add --mock {HOST}"])
+            self.trial(INCONCLUSIVE, KILL, *MOCK, *network, *caller("also_reports"),
+                       says=["telemetry.example.test, which is not mocked"])
+
+    def test_a_rejected_certificate_is_named(self):
+        self.trial(ERROR, "", *MOCK, *caller("pins_certificate"), says=[f"rejected Ackboard's certificate for {HOST}"])
+
+    def test_a_request_without_a_response_is_named(self):
+        self.trial(ERROR, "", *MOCK, *caller("reads_plan"),
+                   says=["Its response was: <HTTPError 404", '"GET /users/*" (404)', f"--mock {HOST}=FILE"])
+
+
+class Echo(socketserver.BaseRequestHandler):
+    def handle(self):
+        self.request.sendall(self.request.recv(100))
+
+
+class Isolation(Trials):
+    def test_only_the_servers_of_the_trial_are_reachable(self):
+        server = socketserver.ThreadingTCPServer(("127.0.0.1", 0), Echo)
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        threading.Thread(target=server.serve_forever).start()
+        port = server.server_address[1]
+        consumer = "--env", f"SERVER_PORT={port}", *caller("uses_own_server")
+        self.trial(PASS, KILL, *MOCK, *consumer)
+        self.trial(ERROR, KILL, *MOCK, "--isolate", *consumer, says=["ConnectionRefusedError", "--proxy"])
+        output = self.trial(PASS, KILL, *MOCK, "--isolate", "--proxy", f"echo=127.0.0.1:{port}", *consumer)
+        self.assertNotIn("not isolated", output)
+
+    def test_it_needs_no_privileges(self):
+        as_user = "unshare", "--map-user=1000", "--map-group=1000"
+        self.trial(PASS, KILL, *mock(effect="at least once"), "--isolate", *caller("records_afterwards"),
+                   says=["SQLite commits"], before=as_user)
+
+    def test_it_stops_where_namespaces_are_forbidden(self):
+        forbid = "unshare", "-r", "sh", "-c", 'echo 0 >/proc/sys/user/max_user_namespaces && exec "$@"', "sh"
+        if subprocess.run([*forbid, "true"], capture_output=True).returncode:
+            self.skipTest("cannot set the limit of a namespace")
+        self.trial(ERROR, "", "--isolate", "--", "touch", "started", before=forbid,
+                   says=["--isolate cannot work here", "user.max_user_namespaces"])
+        self.assertFalse((self.folder / "started").exists())
+
+    def test_a_container_cannot_be_isolated(self):
+        self.trial(ERROR, "", "--isolate", "--start", "true {name}", "--signal", "true {name} {signal}",
+                   says=["--isolate cannot confine"])
+
+
+class Clients(Trials):
+    """Each client charges at Stripe's own address, and must reach the mock provider."""
+
+    def check(self, *client, needs_isolation=False):
+        stripe = "--provider", "stripe", "--env", "API=https://api.stripe.com"
+        consumer = caller("runs_client", *client)
+        self.trial(PASS, "kill after the charge", *stripe, "--isolate", "--env", "KEY=1", *consumer)
+        if not needs_isolation:
+            self.trial(FAIL, "kill after the charge", *stripe, *consumer, says=["payment 1 charged twice"])
+
+    def test_python(self):
+        self.check(sys.executable, CLIENTS / "post.py")
+
+    @needs("node --version")
+    def test_node(self):
+        self.check("node", CLIENTS / "post.cjs", "fetch")
+        self.check("node", CLIENTS / "post.cjs", "https")
+
+    @needs("ruby --version")
+    def test_ruby(self):
+        self.check("ruby", CLIENTS / "post.rb", "plain")
+        self.check("ruby", CLIENTS / "post.rb", "sdk")
+
+    @needs("php -r 'curl_init();'")
+    def test_php(self):
+        self.check("php", CLIENTS / "post.php", "curl")
+        self.check("php", CLIENTS / "post.php", "stream", needs_isolation=True)
+
+    @needs("go version")
+    def test_go(self):
+        subprocess.run(["go", "build", "-o", self.folder / "post", CLIENTS / "post.go"], check=True,
+                       env={**os.environ, "GOCACHE": str(self.folder / "cache")})
+        self.check(self.folder / "post", "default")
+        self.check(self.folder / "post", "own", needs_isolation=True)
+
+
+class WholeTrials(Trials):
+    def test_a_keyed_call_passes(self):
+        output = self.trial(PASS, "", *MOCK, "--isolate", *caller("keyed"), says=["no duplicate or missing API call"])
+        self.assertNotRegex(output, "(?i)charge|card")
+
+    def test_a_plain_call_fails(self):
+        self.assertNotRegex(self.trial(FAIL, "", *MOCK, "--isolate", *caller("plain")), "(?i)charge|card")
+
+    def test_a_recorded_call_passes_at_least_once(self):
+        self.trial(PASS, "", *mock(effect="at least once"), "--isolate", *caller("records_afterwards"))
+
+    def test_a_cached_login_passes(self):
+        self.trial(PASS, "", *MOCK, *caller("caches_login"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,36 @@
+// What a request to a mock means: its operation, its kind of effect, its idempotency key and its terms.
+#pragma once
+
+#include "try/core/facts.hpp"
+#include "try/core/net/http.hpp"
+#include "try/services/mock/mocked_host.hpp"
+#include "try/services/provider/provider_request.hpp"
+
+namespace ackboard::trial {
+
+struct ApiCall {
+  // `product` and `key_field` are the trial's settings for the provider. `names_job` says whether the target
+  // or the body has a payment's ID.
+  ApiCall(const MockedHost& to, const HttpRequest& http, Product product, const std::string& key_field,
+          bool names_job);
+
+  [[nodiscard]] bool writes() const { return effect != ApiEffect::none; }
+  // "GET /users/*", as a response file would name it.
+  [[nodiscard]] std::string route_name() const { return request.method + " " + operation_of(request.path); }
+  // `normalized` replaces the IDs in a text with placeholders.
+  [[nodiscard]] Values terms(const std::function<std::string(const std::string&)>& normalized) const;
+
+  const MockedHost& host;
+  ProviderRequest request;
+  const MockRoute* route = nullptr;
+  bool logs_in = false;
+  ApiEffect effect = ApiEffect::none;
+  // "/v1/charges" at the provider. Elsewhere "slack.com/api/chat.postMessage" or "example.com/users/* (PUT)".
+  std::string operation;
+  std::string guessed_key;  // "the header Idempotency-Key", if no setting names the place of the key
+
+ private:
+  void find_key(const HttpRequest& http, const std::string& key_field);
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,12 @@
+// The DNS server of the private network. It forwards nothing.
+#pragma once
+
+#include "try/process/ports.hpp"
+
+namespace ackboard::trial {
+
+// Starts the server, and makes it the consumer's only one. A name gets 127.0.0.1 if `is_served` accepts it.
+void start_name_server(Loop& loop, Ports& ports, const std::string& folder,
+                       std::function<bool(const std::string&)> is_served);
+
+}  // namespace ackboard::trial

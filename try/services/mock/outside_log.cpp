@@ -1,0 +1,122 @@
+#include "try/services/mock/outside_log.hpp"
+
+#include "io/text/quoted_text.hpp"
+#include "try/core/net/address.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::size_t kMostLogged = 8;  // hosts, or routes of one host
+constexpr const char* kTrustAdvice =
+    "Make that client trust the file $SSL_CERT_FILE, and turn off certificate pinning for the trial.";
+
+std::string unconfigured_text(const std::string& host, const std::map<std::string, int>& routes) {
+  std::vector<std::string> names;
+  names.reserve(routes.size());
+  for (const auto& [route, status] : routes)
+    names.push_back('"' + route + '"' + (status == 200 ? "" : " (" + std::to_string(status) + ")"));
+  return "Ackboard made up the response of " + host + " to " + listed(names) +
+         ". If your consumer reads it, put the real one in a file: --mock " + host + "=FILE.";
+}
+
+std::string mock_flags(const std::set<std::string>& hosts) {
+  std::string flags;
+  for (const std::string& host : hosts) flags += " --mock " + host;
+  return flags;
+}
+
+}  // namespace
+
+OutsideLog::OutsideLog(const TrialContext& context) : TrialContext(context) {
+  if (!options.setting("mock").empty() && options.setting("isolate").empty())
+    traits.notes.insert(
+        "This trial was not isolated, so a client that ignores proxies can reach the real API. Add --isolate "
+        "to prevent that.");
+}
+
+// --provider stripe alone makes no claim about other hosts.
+bool OutsideLog::is_asked_for() const {
+  return !(options.setting("mock") + options.setting("isolate")).empty();
+}
+
+void OutsideLog::add_refused_host(const std::string& host) {
+  if (!is_host_name(host) || (refused_.size() == kMostLogged && !refused_.contains(host))) return;
+  refused_.insert(host);
+  traits.gaps.insert("requests to " + host + ", which Ackboard refused (add --mock " + host + ")");
+  const Run& run = history.runs.back();
+  const bool has_job =
+      std::ranges::any_of(run.jobs, [](const Job& job) { return job.seen.contains(MomentKind::delivered); });
+  // A launcher may look for updates at each start, and a restart comes in the middle of a run.
+  if (!has_job) refused_at_start_.insert(host);
+  if (has_job && is_asked_for() && (run.is_baseline() || !refused_at_start_.contains(host)))
+    traits.doubts["your consumer tried to reach " + host + ", which is not mocked"] =
+        "Add --mock " + host +
+        ", so that Ackboard can judge those requests. If they are no effect, such as " +
+        "telemetry, add --mock '" + host + R"(={"effect": "none"}'.)";
+}
+
+void OutsideLog::add_distrust(const std::string& host, bool has_alert) {
+  std::set<std::string>& hosts = has_alert ? distrusted_ : abandoned_;
+  if (hosts.size() < kMostLogged) hosts.insert(host);
+  if (has_alert) traits.doubts["your consumer rejected Ackboard's certificate for " + host] = kTrustAdvice;
+}
+
+void OutsideLog::add_call(const ApiCall& call, const ProviderAnswer& answer) {
+  const std::string& host = call.host.name;
+  called_.insert(host);
+  if (call.host.is_provider()) return;
+  if (!call.guessed_key.empty())
+    traits.notes.insert("Ackboard assumed that " + host + " deduplicates requests by " + call.guessed_key +
+                        R"(. If it does not, set "idempotency_keys": false in its response file.)");
+  if (answer.is_key_reused && history.runs.back().is_baseline())
+    last_error_ = " Its request " + call.route_name() + " to " + host +
+                  " got status 422, because its idempotency key was used for a different request.";
+  const bool is_configured = call.route != nullptr && (call.route->has_response() || call.route->effect);
+  if (is_configured || call.host.effect == ApiEffect::none || answer.is_key_reused) return;
+  std::map<std::string, int>& routes = unconfigured_[host];
+  if (routes.size() < kMostLogged) routes.emplace(call.route_name(), answer.status);
+  traits.notes.erase(notes_[host]);
+  traits.notes.insert(notes_[host] = unconfigured_text(host, routes));
+}
+
+std::vector<std::string> OutsideLog::direct_connections() const {
+  std::vector<std::string> servers;
+  for (const std::string& server : traits.other_servers) {
+    if (server.ends_with(":443") && !is_loopback(server.substr(0, server.rfind(':'))))
+      servers.push_back(server);
+  }
+  return servers;
+}
+
+std::string OutsideLog::bypass_error() const {
+  const std::vector<std::string> servers = direct_connections();
+  if (servers.empty() || options.setting("mock").empty() || !options.setting("isolate").empty() ||
+      !options.allowed_hosts.empty())
+    return "";
+  return "your consumer ignored the proxy and connected to " + listed(servers) +
+         ", which may be the real API. Add --isolate, so that such a client reaches the mock.";
+}
+
+std::string OutsideLog::obstacles() const {
+  const bool is_isolated = !options.setting("isolate").empty();
+  std::string text;
+  if (!refused_.empty())
+    text += " It tried to reach " + listed({refused_.begin(), refused_.end()}) +
+            ", which Ackboard refused. For an HTTP API, add" + mock_flags(refused_) + ".";
+  std::set<std::string> untrusted = distrusted_;
+  std::ranges::set_difference(abandoned_, called_, std::inserter(untrusted, untrusted.end()));
+  if (!untrusted.empty())
+    text += " It rejected Ackboard's certificate for " + listed({untrusted.begin(), untrusted.end()}) + ". " +
+            kTrustAdvice;
+  for (const auto& note : notes_) text += " " + note.second;
+  if (is_isolated && !traits.other_servers.empty())
+    text +=
+        " It tried to connect to " + listed({traits.other_servers.begin(), traits.other_servers.end()}) +
+        ", which is not in the private network. For a test server, add --database or --proxy NAME=HOST:PORT.";
+  const bool is_unused = text.empty() && called_.empty() && !options.setting("mock").empty();
+  if (!is_isolated && bypass_error().empty() && (is_unused || !direct_connections().empty()))
+    text += " If its HTTP client ignores proxies, add --isolate, so that its requests reach the mock.";
+  return text + last_error_;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,33 @@
+// What the consumer tried to reach besides the trial's own servers, and what the user should do about it.
+#pragma once
+
+#include "try/core/drive/recorder.hpp"
+#include "try/services/mock/api_call.hpp"
+
+namespace ackboard::trial {
+
+class OutsideLog : private TrialContext {
+ public:
+  explicit OutsideLog(const TrialContext& context);
+
+  void add_refused_host(const std::string& host);
+  // Without an alert, the client closed a TLS connection before its first request, which may be harmless.
+  void add_distrust(const std::string& host, bool has_alert);
+  void add_call(const ApiCall& call, const ProviderAnswer& answer);
+
+  // Sentences for a first run that failed. Each starts with a space.
+  [[nodiscard]] std::string obstacles() const;
+  // Not empty if the consumer went around the proxy, perhaps to the real API.
+  [[nodiscard]] std::string bypass_error() const;
+
+ private:
+  [[nodiscard]] bool is_asked_for() const;
+  [[nodiscard]] std::vector<std::string> direct_connections() const;
+
+  std::set<std::string> refused_, refused_at_start_, distrusted_, abandoned_, called_;
+  std::map<std::string, std::map<std::string, int>> unconfigured_;  // by host and route, the status
+  std::map<std::string, std::string> notes_;                        // by host, on those routes
+  std::string last_error_;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,13 @@
+// The reader of a mocked host's response file. docs/try-mocks.md describes the format.
+#pragma once
+
+#include "io/document/document.hpp"
+#include "try/services/mock/mocked_host.hpp"
+
+namespace ackboard::trial {
+
+// `given` is a file's name, or a JSON object. Returns the errors with their places, or an empty string.
+std::string read_responses(const std::string& given, MockedHost& host);
+std::vector<Problem> read_responses(const Node& document, MockedHost& host);
+
+}  // namespace ackboard::trial
