@@ -51,5 +51,8 @@ def run_hidden_sitecustomize() -> None:
         spec.loader.exec_module(module_from_spec(spec))
 
 
-load_preloads()
-run_hidden_sitecustomize()
+# The hidden file may run this one in turn.
+if not hasattr(sys, "ackboard_has_preloads"):
+    setattr(sys, "ackboard_has_preloads", True)
+    load_preloads()
+    run_hidden_sitecustomize()

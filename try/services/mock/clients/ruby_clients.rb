@@ -27,7 +27,7 @@ module AckboardClients
       context = rest.first
       store = context&.cert_store
       store = context.cert_store = OpenSSL::X509::Store.new if context && !store && !context.frozen?
-      store&.add_file(ENV["ACKBOARD_AUTHORITY"]) if ENV["ACKBOARD_AUTHORITY"]
+      store.add_file(ENV["ACKBOARD_AUTHORITY"]) if store && !store.frozen? && ENV["ACKBOARD_AUTHORITY"]
       super
     end
   end
