@@ -110,8 +110,8 @@ class Files(Trials):
     def test_responses_come_from_the_file_and_options_are_saved(self):
         (self.folder / "api.json").write_text(self.RESPONSES)
         quiet = "--mock", '*.example.test={"effect": "none"}'
-        self.trial(PASS, KILL, "--mock", f"{HOST}=api.json", "--mock", "b.test", *quiet, "--isolate", "--save", "t.json",
-                   *caller("reads_plan"))
+        self.trial(PASS, KILL, "--mock", f"{HOST}=api.json", "--mock", "b.test", *quiet, "--isolate",
+                   "--save", "t.json", *caller("reads_plan"))
         saved = json.loads((self.folder / "t.json").read_text())["try"]
         self.assertEqual(saved["mock"], {HOST: "api.json", "b.test": True, "*.example.test": {"effect": "none"}})
         self.assertIs(saved["isolate"], True)
@@ -127,7 +127,7 @@ class Files(Trials):
         self.trial(ERROR, "", "--mock", f"https://{HOST}/v1", "--", "true", says=["only the host"])
         self.trial(ERROR, "", "--mock", "127.0.0.1", "--", "true", says=["--proxy"])
         self.trial(ERROR, "", *MOCK, *MOCK, "--", "true", says=["twice"])
-        (self.folder / "t.json").write_text('{"try": {"webhook": "/w", "mock": {"a.test": {"effect": "at most once"}}}}')
+        (self.folder / "t.json").write_text('{"try": {"webhook": "/w", "mock": {"a.test": {"effect": "twice"}}}}')
         self.assertIn("t.json:1:57", self.ackboard(ERROR, "check", "t.json"))
 
 
