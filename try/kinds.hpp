@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "try/process/external_options.hpp"
-#include "try/services/postgres/postgres.hpp"
 #include "try/services/provider/provider.hpp"
 #include "try/services/proxy/tcp_proxy.hpp"
 #include "try/services/smtp/smtp.hpp"
+#include "try/services/sql/database.hpp"
 #include "try/services/sqlite/sqlite.hpp"
 #include "try/sources/enqueue/enqueue.hpp"
 #include "try/sources/kafka/kafka.hpp"
@@ -28,7 +28,7 @@ struct KindList {
 
 using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda>;
 // Append only: the position numbers a diagram's participant.
-using Services = KindList<Provider, Postgres, TcpProxy, Sqlite, Smtp>;
+using Services = KindList<Provider, Database, TcpProxy, Sqlite, Smtp>;
 
 inline constexpr std::array kCommonOptions{
     OptionSpec{"secret", "TEXT", "Sign events with this secret (default: $WEBHOOK_SECRET)",

@@ -1,13 +1,11 @@
 #include "try/shorthands.hpp"
 
 #include <algorithm>
-#include <sstream>
 
-#include "io/files/whole_file.hpp"
-#include "io/text/shell_words.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
+#include "try/services/sql/database_kind.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sql_or_shell.hpp"
@@ -15,33 +13,14 @@
 namespace ackboard::trial {
 namespace {
 
-// psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
-std::string url_for_psql(const std::string& given) {
-  std::istringstream parts(given.substr(std::min(given.size(), given.find("://"))));
-  std::string url;
-  std::getline(parts, url, '?');
-  char separator = '?';
-  for (std::string each; std::getline(parts, each, '&');) {
-    if (each.starts_with("options=") || each.starts_with("user=") || each.starts_with("password="))
-      (url += std::exchange(separator, '&')) += each;
-  }
-  return "postgres" + url;
-}
-
 std::string plain_sql_error(const TrialOptions& options) {
   std::vector<EffectCommand> commands = effect_commands(options);
-  for (const char* const option : {"setup", "unfinished"})
+  for (const char* const option : {"setup", "migrate", "unfinished"})
     commands.push_back({option, "", options.setting(option)});
   for (const EffectCommand& command : commands) {
-    if (!is_plain_sql(command.script)) continue;
-    if (options.setting("database").empty())
-      return command.title() +
-             " is SQL, which needs --database postgres://... For another database, give a shell command that "
-             "runs its client";
-    if (std::ranges::none_of(program_folders(),
-                             [](const std::string& each) { return is_there(each + "/psql"); }))
-      return command.title() +
-             " is SQL, which needs psql. Install it (on Debian: apt-get install postgresql-client)";
+    if (!is_plain_sql(command.script) && !is_list_of_sql_files(command.script)) continue;
+    if (const std::string error = sql_client_error(options); !error.empty())
+      return command.title() + " is SQL, which needs " + error;
   }
   return "";
 }
@@ -79,9 +58,12 @@ std::string expand_shorthands(TrialOptions& options) {
 }
 
 std::string as_shell_command(const std::string& script, const TrialOptions& options) {
-  if (!is_plain_sql(script)) return script;
-  const std::string server = url_for_psql(options.setting("database"));
-  return "exec psql -XAtqw -d " + ackboard::shell_word(server) + " -c " + ackboard::shell_word(script);
+  const Url url(options.setting("database"));
+  const DatabaseKind* const database = database_kind_of(url);
+  if (database == nullptr) return script;
+  if (is_list_of_sql_files(script))
+    return "for file in " + script + "; do " + database->file_command(url) + " || exit; done";
+  return is_plain_sql(script) ? database->statement_command(url, script) : script;
 }
 
 }  // namespace ackboard::trial

@@ -9,7 +9,8 @@ namespace ackboard::trial {
 // Call this once, before run_trial(). Returns an error.
 std::string expand_shorthands(TrialOptions& options);
 
-// Returns a psql command if `script` is SQL, and otherwise `script` itself.
+// Returns a command for the database's client if `script` is SQL or names .sql files, and otherwise `script`
+// itself.
 std::string as_shell_command(const std::string& script, const TrialOptions& options);
 
 }  // namespace ackboard::trial

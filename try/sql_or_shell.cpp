@@ -4,6 +4,7 @@
 #include <cctype>
 #include <sstream>
 #include <string>
+#include <utility>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/spelling.hpp"
@@ -19,7 +20,8 @@ constexpr std::string_view kSqlWithoutFlags = " truncate set ";
 constexpr std::string_view kSqlUnlessInstalled =
     " alter analyze checkpoint cluster comment commit copy deallocate declare discard drop execute explain "
     "grant "
-    "lock merge notify prepare refresh reindex reset revoke rollback show start table vacuum values ";
+    "lock merge notify prepare refresh reindex rename replace reset revoke rollback show start table vacuum "
+    "values ";
 
 // Whether the first command has an argument such as -s, +e or --size.
 bool has_shell_flag(std::string_view script) {
@@ -49,6 +51,24 @@ bool is_plain_sql(std::string_view script) {
   };
   return is_in(kAlwaysSql) || (is_in(kSqlWithoutFlags) && !has_shell_flag(script)) ||
          (is_in(kSqlUnlessInstalled) && !is_installed_program(first));
+}
+
+bool is_list_of_sql_files(std::string_view script) {
+  if (script.find_first_of(";|&<>\n") != std::string_view::npos) return false;
+  std::size_t files = 0;
+  std::string word;
+  char quote = 0;
+  for (const char each : std::string(script) + " ") {
+    if (each == quote || (quote == 0 && (each == '"' || each == '\''))) {
+      quote = quote == 0 ? each : '\0';
+    } else if (quote != 0 || each != ' ') {
+      word += each;
+    } else if (!word.empty()) {
+      if (!lower_case(std::exchange(word, {})).ends_with(".sql")) return false;
+      ++files;
+    }
+  }
+  return files > 0 && quote == 0;
 }
 
 }  // namespace ackboard::trial

@@ -6,5 +6,7 @@
 namespace ackboard::trial {
 
 bool is_plain_sql(std::string_view script);
+// "schema.sql seeds/*.sql", with a shell's patterns and quotes.
+bool is_list_of_sql_files(std::string_view script);
 
 }  // namespace ackboard::trial

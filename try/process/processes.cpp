@@ -234,6 +234,13 @@ std::vector<std::string> program_folders() {
   return folders;
 }
 
+std::string program_path(const std::string& name) {
+  for (const std::string& folder : program_folders()) {
+    if (std::string path = folder + "/" + name; access(path.c_str(), X_OK) == 0) return path;
+  }
+  return "";
+}
+
 namespace {
 
 bool is_shim(const std::string& program) {

@@ -65,6 +65,8 @@ struct Launched {
 Launched launch(const Launch& what, const ProcessGuard& guard);
 
 std::vector<std::string> program_folders();  // of PATH
+// The first program of this name in PATH. Empty if there is none.
+std::string program_path(const std::string& name);
 
 // A shim of pyenv, rbenv or asdf decides at each start anew which version it stands for, which takes longer
 // than the program itself. What it has become in this process, to be started directly from then on. Nothing

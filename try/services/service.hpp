@@ -21,6 +21,8 @@ class Service {
   virtual void attach(const ConsumerPointer& consumer) = 0;
   // Sentences that may explain why the consumer failed without a fault.
   [[nodiscard]] virtual std::string hint() const { return ""; }
+  // Sentences about data that the consumer looked for in vain, which may explain why it did nothing.
+  [[nodiscard]] virtual std::string data_hint() const { return ""; }
   // Whether the consumer connected to some server directly, and never to this proxy.
   [[nodiscard]] virtual bool is_bypassed() const { return false; }
   // Why a successful fault-free run is of no use, such as a consumer that bypassed the proxy.

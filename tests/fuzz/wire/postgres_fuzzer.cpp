@@ -10,7 +10,8 @@ namespace {
 void check_sql(const std::string& sql) {
   commits_in_block(sql);
   on_next_day(sql);
-  without_values(sql);
+  statement_summary(sql);
+  statement_name(sql);
   for (const std::size_t offset : writes_after_commit(sql))
     require_property(offset < sql.size(), "a statement starts within its query");
 }

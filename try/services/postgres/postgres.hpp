@@ -1,16 +1,15 @@
-// A proxy in front of PostgreSQL. It shows each commit, because a crash between two breaks many consumers.
+// PostgreSQL as a product for --database.
 #pragma once
 
-#include "try/core/kind.hpp"
+#include "try/services/sql/database_kind.hpp"
 
 namespace ackboard::trial {
 
-struct Postgres {
-  static constexpr std::array kOptions{OptionSpec{
-      "database", "postgres://...", "Proxy this PostgreSQL test database and inject faults at its commits",
-      "The URL of a PostgreSQL test database. Ackboard proxies it to inject faults at commits.",
-      OptionSpec::Scope::local}};
-  static const ServiceKind kKind;
-};
+// The database of `--database temporary`.
+inline constexpr const char* kTemporaryName = "ackboard_test";
+
+extern const DatabaseKind kPostgres;
+
+std::unique_ptr<Service> make_postgres_proxy(const ServiceContext& context);
 
 }  // namespace ackboard::trial

@@ -1,0 +1,41 @@
+// The messages that the PostgreSQL proxy writes or changes. This does no I/O.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace ackboard::trial {
+
+std::uint32_t read_int32(std::string_view bytes);
+
+struct PostgresMessage {
+  char type = 0;  // the startup message has none
+  std::string bytes;
+
+  [[nodiscard]] std::string_view body() const { return std::string_view(bytes).substr(type == 0 ? 4 : 5); }
+};
+
+// The body consists of zero-terminated strings.
+PostgresMessage message_with(char type, std::initializer_list<std::string_view> texts);
+// A Query or Parse message, with the database's clock one day ahead.
+PostgresMessage with_shifted_clock(const PostgresMessage& message);
+
+// A transaction fails only if the server sees an error. So the proxy sends an invalid query, and replaces the
+// resulting error with one that any query can meet. After a failed Parse, the server skips all until Sync.
+class ErrorRewriter {
+ public:
+  static PostgresMessage failing_query(const PostgresMessage& query);
+  // The server runs the statements in `before`, because the error is no syntax error.
+  static PostgresMessage failing_after(const std::string& before);
+  // Aborts an open transaction unnoticed, so that its COMMIT becomes a rollback.
+  std::string failing_commit(const PostgresMessage& commit, bool was_idle);
+
+  std::string rewrite(const PostgresMessage& response);
+
+ private:
+  enum class Awaited : std::uint8_t { nothing, last_error, error, readiness, rollback };
+  Awaited awaited_ = Awaited::nothing;  // the server's next message about a commit that must fail
+};
+
+}  // namespace ackboard::trial

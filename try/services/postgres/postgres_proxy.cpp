@@ -1,0 +1,261 @@
+// PostgreSQL's side of the SQL proxy. Source: the PostgreSQL manual, "Frontend/Backend Protocol".
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "try/core/limits.hpp"
+#include "try/core/net/address.hpp"
+#include "try/core/net/local_tls.hpp"
+#include "try/process/processes.hpp"
+#include "try/services/postgres/database_session.hpp"
+#include "try/services/postgres/postgres.hpp"
+#include "try/services/postgres/postgres_messages.hpp"
+#include "try/services/postgres/postgres_snapshot.hpp"
+#include "try/services/postgres/result_rows.hpp"
+#include "try/services/sql/sql_proxy.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::uint32_t kWantsTls = 80877103, kWantsEncryption = 80877104;
+
+template <class Stream>
+Task<std::optional<PostgresMessage>> read_message(Stream& socket, bool has_type) {
+  const std::size_t head = has_type ? 5 : 4;
+  PostgresMessage message;
+  message.bytes.resize(head);
+  ErrorCode error;
+  co_await asio::async_read(socket, asio::buffer(message.bytes), asio::redirect_error(kAwait, error));
+  if (has_type) message.type = message.bytes.front();
+  const std::uint32_t size = read_int32(std::string_view(message.bytes).substr(head - 4));
+  if (error || size < 4) co_return std::nullopt;
+  check_limit("a PostgreSQL message", size, limits::kMessage);
+  message.bytes.resize(head + size - 4);
+  const asio::mutable_buffer rest = asio::buffer(message.bytes) + head;
+  co_await asio::async_read(socket, rest, asio::redirect_error(kAwait, error));
+  if (error) co_return std::nullopt;
+  co_return message;
+}
+
+// Whether the query returns a row that ends with this word. Ask before the client sees its session.
+Task<bool> server_says(tcp::socket& server, const char* sql, const char* word) {
+  const std::string query = message_with('Q', {sql}).bytes;
+  co_await write_bytes(server, query);
+  for (bool has_word = false;;) {
+    const std::optional<PostgresMessage> row = co_await read_message(server, true);
+    if (!row || row->type == 'Z') co_return has_word;
+    has_word = has_word || (row->type == 'D' && row->bytes.ends_with(word));
+  }
+}
+
+void follow_login(const PostgresMessage& response, Connection& client) {
+  if (response.type == 'Z') client.is_logging_in = false;
+  if (response.type != 'K') return;
+  const auto backend = static_cast<pid_t>(read_int32(response.body()));
+  if (process_name(backend) == "postgres") client.server_process = backend;
+}
+
+struct PostgresLink : SqlLink {
+  using SqlLink::SqlLink;
+
+  [[nodiscard]] const SqlSession& transaction() const override { return session; }
+
+  Task<std::optional<PostgresMessage>> read(bool has_type) {
+    return tls ? read_message(*tls, has_type) : read_message(client->socket, has_type);
+  }
+
+  Task<> write(std::string bytes) {
+    ErrorCode closed;
+    if (tls) co_await asio::async_write(*tls, asio::buffer(bytes), asio::redirect_error(kAwait, closed));
+    if (!tls) co_await write_bytes(client->socket, bytes);
+  }
+
+  std::optional<asio::ssl::stream<tcp::socket&>> tls;  // it ends at the proxy
+  int awaited_readiness = 0;                           // the messages ReadyForQuery that the server owes
+  DatabaseSession session;
+  ErrorRewriter errors;
+};
+using PostgresLinkPointer = std::shared_ptr<PostgresLink>;
+
+class PostgresProxy : public SqlProxy {
+ public:
+  using SqlProxy::SqlProxy;
+
+  void attach(const ConsumerPointer& consumer) override {
+    SqlProxy::attach(consumer);
+    consumer->variables["PGSSLROOTCERT"] = consumer->variables["NODE_EXTRA_CA_CERTS"] = certificate_;
+  }
+
+  [[nodiscard]] std::string hint() const override {
+    if (!distrusts_certificate_) return "";
+    return " It rejected the TLS certificate of Ackboard's database proxy. Make it trust the file "
+           "$PGSSLROOTCERT, or turn off verification for the trial.";
+  }
+
+  Task<> read_store(Snapshot& snapshot) override { return reader_.read(snapshot); }
+
+ protected:
+  SqlLinkPointer make_link(ConnectionPointer client) override {
+    return std::make_shared<PostgresLink>(std::move(client), loop);
+  }
+
+  [[nodiscard]] std::string goodbye() const override { return message_with('X', {}).bytes; }
+
+  Task<> read_client(SqlLinkPointer any) override {
+    const auto link = std::static_pointer_cast<PostgresLink>(any);
+    bool is_open = co_await start_session(link);
+    while (is_open) {
+      std::optional<PostgresMessage> message = co_await link->read(true);
+      if (!message || link->client->consumer->is_dead) co_return;
+      is_open = co_await forward_request(link, std::move(*message));
+    }
+  }
+
+  // Holds back each completion until the injector has seen the commit that it may confirm. After a Flush
+  // without a Sync, as cursors and pipelines send it, nothing follows the completion, so it passes at once.
+  Task<> read_server(SqlLinkPointer any) override {
+    const auto link = std::static_pointer_cast<PostgresLink>(any);
+    std::string held;
+    for (bool is_new = true;;) {
+      const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
+      if (!message) break;
+      if (message->type == 'Z' && std::exchange(is_new, false)) co_await inspect_server(link);
+      follow_login(*message, *link->client);
+      const std::string response = link->errors.rewrite(*message);
+      if (response.starts_with('E')) note_error(*link, error_message(response.substr(5, 4'000)));
+      held += response;
+      note_response(*link, *message);
+      if (link->session.tells_of_commit(message->type, message->body())) {
+        const SqlPassage passage = co_await pass_commit(MomentKind::committed, link);
+        if (!passage.is_open) held.clear();
+      }
+      if (message->type == 'C' && link->awaited_readiness > 0) continue;
+      if (message->type == 'Z' && link->awaited_readiness > 0) --link->awaited_readiness;
+      if (message->type == 'Z') note_end_of_response(*link);
+      if (!link->client->consumer->is_dead && !held.empty()) co_await link->write(held);
+      held.clear();
+    }
+  }
+
+ private:
+  static Task<bool> refuse_connection(PostgresLinkPointer link) {
+    const std::string refusal =
+        message_with('E', {"SFATAL", "VFATAL", "C53300", "Msorry, too many clients already", ""}).bytes;
+    co_await link->write(refusal);
+    co_return false;
+  }
+
+  Task<bool> start_tls(PostgresLinkPointer link) {
+    co_await link->write("S");
+    ErrorCode error;
+    link->tls.emplace(link->client->socket, tls_);
+    co_await link->tls->async_handshake(asio::ssl::stream_base::server, asio::redirect_error(kAwait, error));
+    distrusts_certificate_ = distrusts_certificate_ || error.failed();
+    co_return !error;
+  }
+
+  // Agrees to TLS, then forwards the startup message. Returns false if the client hangs up or is refused.
+  Task<bool> start_session(PostgresLinkPointer link) {
+    char first = 0;
+    ErrorCode closed;
+    co_await link->client->socket.async_receive(asio::buffer(&first, 1), tcp::socket::message_peek,
+                                                asio::redirect_error(kAwait, closed));
+    if (first == '\x16')
+      loop.refuse(
+          "your consumer starts TLS directly, which the database proxy does not support: remove "
+          "sslnegotiation=direct");
+    for (;;) {
+      const std::optional<PostgresMessage> start = co_await link->read(false);
+      distrusts_certificate_ = distrusts_certificate_ || (link->tls && !start);
+      if (!start) co_return false;
+      is_used_ = true;
+      const std::uint32_t code = read_int32(start->body());
+      if (code == kWantsTls && !link->tls) {
+        const bool is_started = co_await start_tls(link);
+        if (!is_started) co_return false;
+      } else if (code == kWantsTls || code == kWantsEncryption) {
+        co_await link->write("N");
+      } else {
+        co_return co_await log_in(link, start->bytes);
+      }
+    }
+  }
+
+  Task<bool> log_in(PostgresLinkPointer link, std::string startup) {
+    // After a refusal over TLS, libpq tries again at once without it. A full server refuses both.
+    const bool is_fallback =
+        !link->tls && std::exchange(refused_over_tls_, {}).lock() == link->client->consumer;
+    if (is_fallback) co_return co_await refuse_connection(link);
+    const bool is_refused = co_await refuses_login(link);
+    if (is_refused && link->tls) refused_over_tls_ = link->client->consumer;
+    if (is_refused) co_return co_await refuse_connection(link);
+    co_await write_bytes(link->server, startup);
+    co_return true;
+  }
+
+  // The server, the database, the user or the URL can set the isolation level silently.
+  Task<> inspect_server(PostgresLinkPointer link) {
+    constexpr const char* kIsolation = "show default_transaction_isolation";
+    constexpr const char* kProcedures =
+        R"(select 'commits' from pg_proc where prokind = 'p' and prosrc ~* '\mcommit\M')";
+    bool is_serializable = false, can_commit = false;
+    if (link->run().is_baseline())
+      is_serializable = co_await server_says(link->server, kIsolation, "serializable");
+    traits.further.commits_fail = traits.further.commits_fail || is_serializable;
+    if (calls_procedure_) can_commit = co_await server_says(link->server, kProcedures, "commits");
+    if (can_commit) doubt_commits();
+  }
+
+  Task<bool> forward_request(PostgresLinkPointer link, PostgresMessage message) {
+    const std::string sql = link->session.sql_of(message.type, message.body());
+    const std::string values = message.bytes + (message.type == 'B' ? binary_ids_in(message.bytes) : "");
+    const SqlPassage statement = co_await pass_statement(link, sql, values);
+    if (!statement.is_open) co_return false;
+    if (statement.fails_at)
+      message = *statement.fails_at == 0 ? ErrorRewriter::failing_query(message)
+                                         : ErrorRewriter::failing_after(sql.substr(0, *statement.fails_at));
+    if (link->run().is_next_day && (message.type == 'Q' || message.type == 'P'))
+      message = with_shifted_clock(message);
+    const bool was_idle = link->session.is_idle();
+    if (link->session.asks_for_commit(message.type, message.body())) {
+      const SqlPassage commit = co_await pass_commit(MomentKind::committing, link);
+      if (!commit.is_open) co_return false;
+      if (commit.fails_at) message.bytes = link->errors.failing_commit(message, was_idle);
+    }
+    if (message.type == 'Q' || message.type == 'S') ++link->awaited_readiness;
+    co_return co_await write_bytes(link->server, message.bytes);
+  }
+
+  void note_response(PostgresLink& link, const PostgresMessage& message) {
+    if (message.type == 'N' && boost::contains(message.bytes, "C25001")) note_second_begin(link.run());
+    if (message.type == 'N' && boost::contains(message.bytes, "C25P01")) note_stray_commit(link.run());
+    // In a pipeline, the completion may belong to an earlier query than the last one.
+    if (message.type == 'C' && link.awaited_readiness <= 1 &&
+        (message.body().starts_with("SELECT 0") || message.body().starts_with("UPDATE 0")))
+      note_empty_result(link);
+    if (message.type != 'D') return;
+    Job* const found = note_row(link, message.bytes + binary_ids_in(message.bytes));
+    if (found != nullptr && !options.setting("enqueue").empty()) learn_queue_id(*found, message.bytes);
+  }
+
+  // A queue in the database hands out a job with a UUID of its own, and names only that when it completes the
+  // job.
+  void learn_queue_id(Job& job, std::string_view row) {
+    constexpr std::string_view kLengthOfUuid("\0\0\0\x24", 4);
+    const std::size_t column = row.find(kLengthOfUuid, 5);
+    const std::string_view id = column == row.npos ? "" : row.substr(column + 4, 0x24);
+    if (std::ranges::count(id, '-') == 4) queue_ids_[std::string(id)] = &job;
+  }
+
+  PostgresReader reader_{loop, url_};
+  std::string certificate_ = folder + "/localhost.pem";
+  asio::ssl::context tls_ = make_local_tls(certificate_);
+  std::weak_ptr<Consumer> refused_over_tls_;
+  bool distrusts_certificate_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Service> make_postgres_proxy(const ServiceContext& context) {
+  return std::make_unique<PostgresProxy>(context);
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,22 @@
+// The queries of the fault-free run that found no row or failed. They explain many first runs that go wrong.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace ackboard::trial {
+
+class MissingData {
+ public:
+  void add_empty_result(const std::string& sql, bool names_job);
+  void add_error(const std::string& message) { error_ = message; }
+
+  // Sentences that each start with a space. Empty if there is nothing to report.
+  [[nodiscard]] std::string hint() const;
+
+ private:
+  std::vector<std::string> naming_, others_;  // the latest ones, by whether they name a payment
+  std::string error_;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,222 @@
+#include "try/services/sql/sql_proxy.hpp"
+
+#include <boost/algorithm/string.hpp>
+
+#include "try/core/net/address.hpp"
+#include "try/services/request_log.hpp"
+
+namespace ackboard::trial {
+
+SqlProxy::SqlProxy(const ServiceContext& context)
+    : ServiceContext(context), url_(checked_database_url(options, loop)) {
+  traits.sees_commits = true;
+}
+
+void SqlProxy::attach(const ConsumerPointer& consumer) {
+  Url proxied = url_;
+  proxied.host = "127.0.0.1";
+  const int port = ports.listen("database", consumer, [this](const auto& each) { return serve(each); });
+  proxied.port = port;
+  for (const auto& [name, value] : database_variables(proxied)) consumer->variables[name] = value;
+  consumer->placeholders["{database}"] = database_url_text(proxied);
+  consumer->placeholders["{database_port}"] = std::to_string(port);
+}
+
+std::string SqlProxy::baseline_error() const {
+  if (is_used_) return "";
+  return "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "
+         "its commits. Make it read DATABASE_URL, pass the port in another variable with --env "
+         "NAME={database_port}, give its port with --listen database=PORT, or remove --database.";
+}
+
+Task<> SqlProxy::serve(ConnectionPointer client) {
+  const SqlLinkPointer link = make_link(client);
+  client->is_logging_in = true;
+  while (ending_sessions_ > 0) co_await loop.changed();  // a dead consumer's transaction rolls back first
+  const auto port = static_cast<std::uint16_t>(url_.port.value_or(0));
+  ErrorCode error = co_await connect_to(link->server, url_.host, port);
+  if (error && link->run().is_baseline())
+    loop.refuse("cannot connect to the database at " + url_.host + ":" + std::to_string(port) + ": " +
+                error.message());
+  if (!error) {
+    loop.spawn(serve_responses(link));
+    co_await read_client(link);
+  }
+  client->close();
+  if (link->has_ended) co_return;
+  ++ending_sessions_;
+  const std::string last_message = goodbye();
+  co_await write_bytes(link->server, last_message);
+  const Elapsed end = loop.now() + Timeouts::kClose;
+  while (!link->has_ended && loop.now() < end) co_await loop.changed(end - loop.now());
+  link->server.close(error);
+  --ending_sessions_;
+  loop.notify();
+}
+
+Task<> SqlProxy::serve_responses(SqlLinkPointer link) {
+  co_await read_server(link);
+  link->has_ended = true;
+  link->client->close();
+  loop.notify();
+}
+
+// Pools and relays connect at any time, so a connection becomes an event only with its first query for the
+// job. A fault at that event, however, must hit at the login.
+Task<bool> SqlProxy::refuses_login(SqlLinkPointer link) {
+  Job* const job = link->opened_for;
+  if (job == nullptr) co_return false;
+  const Moment next{MomentKind::connecting, job->number, count_of(job->seen, MomentKind::connecting) + 1};
+  if (recorder.run_of(*job).is_duplicating || !recorder.run_of(*job).hits_at(next)) co_return false;
+  co_await injector.at(MomentKind::connecting, job, link->client);
+  co_return true;
+}
+
+Job* SqlProxy::job_in(const std::string& text) {
+  if (Job* const named = recorder.job_named_in(text)) return named;
+  const auto known =
+      std::ranges::find_if(queue_ids_, [&](const auto& each) { return boost::contains(text, each.first); });
+  return known == queue_ids_.end() ? nullptr : known->second;
+}
+
+// A write that names no job, as with a hashed ID, belongs to the job in progress unless it is routine.
+Job* SqlProxy::job_of_query(const SqlLink& link, const std::string& sql) {
+  if (link.job != nullptr) return link.job;
+  Job* const current = link.run().current();
+  const bool is_routine = routine_queries_.contains(sql) || early_writes_.contains(sql);
+  return current != nullptr && current->is_in_progress() && !is_routine ? current : nullptr;
+}
+
+// A commit that names no job belongs to the current one. A relay's routine poll belongs to none, because it
+// would create injection points that never recur.
+Job* SqlProxy::job_of_commit(const SqlLink& link) {
+  if (link.job != nullptr) return link.job;
+  Job* const current = link.run().current();
+  const std::string& last_write = link.transaction().last_write();
+  if (link.transaction().has_changed_rows()) {
+    // A write that recurs before the first job is a heartbeat, or the maintenance of a job queue.
+    if (current == nullptr && link.run().is_baseline()) early_writes_.insert(last_write);
+    return early_writes_.count(last_write) > 1 ? nullptr : current;
+  }
+  const bool is_in_progress = current != nullptr && current->is_in_progress();
+  if (!is_in_progress && link.run().is_baseline()) routine_queries_.insert(last_write);
+  return is_in_progress && !routine_queries_.contains(last_write) ? current : nullptr;
+}
+
+// Records what the trial cannot test about a query, and transactions that miss their writes.
+void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& query) {
+  const bool uses_rows = query.reads || query.writes || query.writes_unseen;
+  if (uses_rows) traits.last_query_at = loop.now();
+  traits.further.commits_fail = traits.further.commits_fail || boost::icontains(sql, "serializable");
+  if (query.commits && link.empty_since.value_or(lone_writes_) != lone_writes_)
+    traits.splits_transactions = true;
+  if (query.begins) link.empty_since = lone_writes_;
+  if (query.commits || uses_rows) link.empty_since.reset();
+  if (query.writes && !query.begins && link.transaction().commits_next_write()) ++lone_writes_;
+  if (link.job == nullptr || !link.transaction().is_idle()) return;
+  calls_procedure_ = calls_procedure_ || boost::istarts_with(boost::trim_left_copy(sql), "call ");
+  if (commits_in_block(sql)) doubt_commits();
+}
+
+Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, std::string values) {
+  Job* const named = job_in(values + " " + sql);
+  if (named != nullptr) link->job = named;
+  const Query query = read_query(sql);
+  note_query(*link, sql, query);
+  if (!sql.empty()) {
+    const Job* const current = link->run().current();
+    const bool is_for_job = named != nullptr || (current != nullptr && current->is_in_progress());
+    link->last_sql = link->run().is_baseline() && is_for_job && (query.reads || query.writes) ? sql : "";
+    link->last_sql_names_job = named != nullptr;
+  }
+  // A read that names no job may come from a relay, at any time.
+  const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
+  SqlPassage passage;
+  if (is_event) passage = co_await pass_query(link, sql);
+  co_return passage;
+}
+
+// Each transaction in the query's text is an injection point.
+Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
+  Job* const job = job_of_query(*link, sql);
+  const bool is_opened_for_job = std::exchange(link->opened_for, nullptr) == job;
+  if (is_opened_for_job) co_await injector.at(MomentKind::connecting, job, link->client);
+  std::vector<std::size_t> starts = writes_after_commit(sql, link->transaction().commits_each_statement());
+  if (job != nullptr && !starts.empty())
+    traits.gaps.insert("races between the transactions of one query string");
+  starts.insert(starts.begin(), 0);
+  const Sight sight{MomentKind::queried, without_values(sql)};
+  const std::string detail = ": " + statement_summary(sql);
+  if (job != nullptr) {
+    const Query query = read_query(sql);
+    Request request{query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read, sql};
+    request.is_in_transaction = query.begins || !link->transaction().commits_next_write();
+    link->last_query = {job, log_request(recorder.run_of(*job), *job, std::move(request))};
+  }
+  SqlPassage passage;
+  for (const std::size_t start : starts) {
+    passage.is_open = co_await injector.at(MomentKind::queried, job, link->client, &sight, detail);
+    if (passage.is_open && std::exchange(link->client->error, {}) != nullptr) passage.fails_at = start;
+    if (!passage.is_open || passage.fails_at) break;
+  }
+  co_return passage;
+}
+
+Task<SqlPassage> SqlProxy::pass_commit(MomentKind point, SqlLinkPointer link) {
+  const std::vector<std::string>& writes = link->transaction().writes();
+  const bool asks = point == MomentKind::committing;
+  const std::string detail = asks && !writes.empty() ? ": " + boost::join(writes, ", ") : "";
+  SqlPassage passage;
+  passage.is_open = co_await injector.at(point, job_of_commit(*link), link->client, nullptr, detail);
+  if (asks && std::exchange(link->client->error, {}) != nullptr) passage.fails_at = 0;
+  co_return passage;
+}
+
+Job* SqlProxy::note_row(SqlLink& link, const std::string& values) {
+  Job* const found = recorder.job_named_in(values);
+  if (found == nullptr) return nullptr;
+  const bool is_of_run = found->run == link.run().index, has_queue = !options.setting("enqueue").empty();
+  if (link.job == nullptr && is_of_run && has_queue) ++found->attempts;  // this is the queue's delivery
+  if (link.job == nullptr && (found == link.run().current() || !found->missed.empty())) {
+    link.job = found;  // a relay has looked it up
+    traits.looks_up_work = traits.looks_up_work || !has_queue;
+  }
+  return is_of_run ? found : nullptr;
+}
+
+void SqlProxy::note_empty_result(const SqlLink& link) {
+  if (!link.last_sql.empty()) missing_.add_empty_result(link.last_sql, link.last_sql_names_job);
+}
+
+void SqlProxy::note_error(const SqlLink& link, const std::string& message) {
+  constexpr std::size_t kLongestHint = 300;
+  const auto [job, index] = link.last_query;
+  if (job != nullptr) job->requests.at(index).error = message;
+  if (link.run().is_baseline())
+    missing_.add_error(message.size() > kLongestHint ? message.substr(0, kLongestHint) + "..." : message);
+}
+
+void SqlProxy::note_end_of_response(SqlLink& link) {
+  link.last_query = {};
+  if (link.transaction().is_idle()) link.job = nullptr;
+}
+
+// Unless the library always sends two BEGINs, two handlers share the connection, and each one commits or
+// rolls back the other's work.
+void SqlProxy::note_second_begin(const Run& run) {
+  always_begins_twice_ = always_begins_twice_ || run.is_baseline();
+  if (!always_begins_twice_ && (run.is_duplicating || run.has_race() || (!run.is_serial() && run.hits == 0)))
+    traits.shares_transactions = true;
+}
+
+void SqlProxy::note_stray_commit(const Run& run) {
+  if (!run.is_serial() && run.hits == 0) traits.splits_transactions = true;
+}
+
+void SqlProxy::doubt_commits() {
+  traits.doubts["a procedure or DO block can commit where Ackboard cannot inject a fault"] =
+      "Run it between BEGIN and COMMIT, where it cannot commit by itself, or send each transaction from "
+      "your code.";
+}
+
+}  // namespace ackboard::trial

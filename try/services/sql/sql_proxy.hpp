@@ -1,0 +1,96 @@
+// What the proxies of all SQL databases share: the job of each query and commit, the injection points, and
+// the hints. A derived class reads one wire protocol, reports what it sees, and encodes the injected errors.
+#pragma once
+
+#include "try/services/service.hpp"
+#include "try/services/sql/database_kind.hpp"
+#include "try/services/sql/missing_data.hpp"
+#include "try/services/sql/sql_session.hpp"
+
+namespace ackboard::trial {
+
+// One connection of the consumer, and the proxy's connection to the server for it.
+struct SqlLink {
+  SqlLink(ConnectionPointer accepted, Loop& loop) : client(std::move(accepted)), server(loop.io()) {}
+  virtual ~SqlLink() = default;
+
+  [[nodiscard]] virtual const SqlSession& transaction() const = 0;
+  [[nodiscard]] Run& run() const { return *client->consumer->run; }
+
+  ConnectionPointer client;
+  tcp::socket server;
+  bool has_ended = false;                   // the server has closed its side
+  std::optional<std::size_t> empty_since;   // the count of lone writes at a BEGIN that no query followed
+  std::pair<Job*, std::size_t> last_query;  // its place in Job::requests, until it has its response
+  std::string last_sql;                     // in the fault-free run, if it was sent during a job
+  bool last_sql_names_job = false;
+  Job* job = nullptr;                            // whose ID this transaction named last
+  Job* opened_for = client->consumer->last_job;  // a guess, until the first query confirms it
+};
+using SqlLinkPointer = std::shared_ptr<SqlLink>;
+
+// What the proxy must do with a statement or a commit.
+struct SqlPassage {
+  bool is_open = true;  // otherwise it must forward nothing more
+  std::optional<std::size_t>
+      fails_at{};  // it must return an error, after running the text before this offset
+};
+
+class SqlProxy : public Service, protected ServiceContext {
+ public:
+  explicit SqlProxy(const ServiceContext& context);
+
+  void attach(const ConsumerPointer& consumer) override;
+  [[nodiscard]] std::string data_hint() const override { return missing_.hint(); }
+  [[nodiscard]] std::string baseline_error() const override;
+  [[nodiscard]] bool is_bypassed() const override { return !is_used_ && !traits.other_servers.empty(); }
+
+ protected:
+  virtual SqlLinkPointer make_link(ConnectionPointer client) = 0;
+  // Each forwards one direction until its sender hangs up.
+  virtual Task<> read_client(SqlLinkPointer link) = 0;
+  virtual Task<> read_server(SqlLinkPointer link) = 0;
+  // The message that ends a session.
+  [[nodiscard]] virtual std::string goodbye() const = 0;
+
+  // Call this at a login. Returns true if the proxy must refuse it.
+  Task<bool> refuses_login(SqlLinkPointer link);
+  // Call this before the session sees the message. `sql` is empty unless the message runs a statement, and
+  // `values` is any other text of the message that may name a job.
+  Task<SqlPassage> pass_statement(SqlLinkPointer link, std::string sql, std::string values);
+  // `point` is `committing` or `committed`.
+  Task<SqlPassage> pass_commit(MomentKind point, SqlLinkPointer link);
+
+  // These report the server's response. The first returns the job of this run that a row names, if any.
+  Job* note_row(SqlLink& link, const std::string& values);
+  void note_empty_result(const SqlLink& link);
+  void note_error(const SqlLink& link, const std::string& message);
+  static void note_end_of_response(SqlLink& link);
+
+  // Call this for a BEGIN inside a transaction, and for a COMMIT outside of one.
+  void note_second_begin(const Run& run);
+  void note_stray_commit(const Run& run);
+  void doubt_commits();
+
+  Url url_;
+  std::map<std::string, Job*> queue_ids_;  // the IDs that a queue in the database has given to jobs
+  bool is_used_ = false, calls_procedure_ = false;
+
+ private:
+  Task<> serve(ConnectionPointer client);
+  Task<> serve_responses(SqlLinkPointer link);
+  Task<SqlPassage> pass_query(SqlLinkPointer link, std::string sql);
+  Job* job_in(const std::string& text);
+  Job* job_of_query(const SqlLink& link, const std::string& sql);
+  Job* job_of_commit(const SqlLink& link);
+  void note_query(SqlLink& link, const std::string& sql, const Query& query);
+
+  MissingData missing_;
+  std::set<std::string> routine_queries_;  // sent while the consumer had no job
+  std::multiset<std::string> early_writes_;
+  std::size_t lone_writes_ = 0;  // outside a transaction
+  int ending_sessions_ = 0;
+  bool always_begins_twice_ = false;
+};
+
+}  // namespace ackboard::trial

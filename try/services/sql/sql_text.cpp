@@ -1,0 +1,180 @@
+#include "try/services/sql/sql_text.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string.hpp>
+#include <cctype>
+
+#include "try/core/limits.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Keywords and functions that write nothing. A name that is missing here only makes a trial longer.
+constexpr std::string_view kOnlyReads =
+    " select from join on using where and or not in exists any all some as by over filter values when then "
+    "else "
+    "distinct union lateral materialized limit offset row array cast varchar numeric count sum min max avg "
+    "coalesce nullif greatest least now lower upper length md5 hashtext extract date_trunc version "
+    "current_schema current_setting set_config to_regclass if ifnull concat replace database schema "
+    "last_insert_id row_count "
+    "found_rows convert_tz utc_timestamp unix_timestamp get_lock release_lock ";
+
+bool is_of_word(char character) {
+  const auto code = static_cast<unsigned char>(character);
+  return std::isalnum(code) != 0 || character == '_' || code > 127;
+}
+
+bool is_write_word(const std::string& word) {
+  return is_among(word, " insert update delete merge copy replace ");
+}
+
+bool hides_write(const SqlTokens& statement) {
+  if (is_among(statement.front(), " call do execute ")) return true;
+  if (!is_among(statement.front(), " select with ")) return false;
+  const auto is_hidden = [](const std::string& one, const std::string& next) {
+    const bool is_name = is_of_word(one.front()) || one.front() == '"';
+    if (next == "(") return is_name && !one.starts_with("pg_") && !is_among(one, kOnlyReads);
+    return (one == "(" || one == ")") && is_write_word(next) && next != "replace";
+  };
+  return std::adjacent_find(statement.begin(), statement.end(), is_hidden) != statement.end();
+}
+
+bool is_sql_name(const std::string& token) {
+  return token.front() == '"' ||
+         (is_of_word(token.front()) && std::isdigit(static_cast<unsigned char>(token.front())) == 0);
+}
+
+}  // namespace
+
+bool is_among(const std::string& word, std::string_view words) {
+  return words.find(" " + word + " ") != std::string_view::npos;
+}
+
+std::size_t sql_token_size(std::string_view sql) {
+  const auto word_end = [&](std::size_t at) {
+    while (at < sql.size() && is_of_word(sql[at])) ++at;
+    return at;
+  };
+  const auto behind = [&](std::string_view end, std::size_t from) {
+    const std::size_t at = sql.find(end, from);
+    return at == std::string_view::npos ? sql.size() : at + end.size();
+  };
+  if (sql.starts_with("--")) return behind("\n", 2);
+  if (sql.starts_with("/*")) return behind("*/", 2);
+  if (sql.front() == '\'' || sql.front() == '"') return behind(sql.substr(0, 1), 1);
+  const std::size_t tag = word_end(1) + 1;  // $body$ ... $body$
+  if (sql.front() == '$' && tag <= sql.size() && sql[tag - 1] == '$') return behind(sql.substr(0, tag), tag);
+  return std::max<std::size_t>(word_end(0), 1);
+}
+
+std::vector<SqlTokens> statements_of(std::string_view sql) {
+  std::vector<SqlTokens> statements(1);
+  for (std::size_t tokens = 1; !sql.empty(); ++tokens) {
+    check_limit("an SQL query", tokens, limits::kSqlTokens);
+    std::string token(sql.substr(0, sql_token_size(sql)));
+    sql.remove_prefix(token.size());
+    for (char& each : token) each = static_cast<char>(std::tolower(static_cast<unsigned char>(each)));
+    const bool is_space = std::isspace(static_cast<unsigned char>(token.front())) != 0;
+    if (token == ";") {
+      statements.emplace_back();
+    } else if (!is_space && !token.starts_with("--") && !token.starts_with("/*")) {
+      statements.back().push_back(std::move(token));
+    }
+  }
+  std::erase(statements, SqlTokens());
+  return statements;
+}
+
+Query read_query(std::string_view sql) {
+  Query query;
+  for (const SqlTokens& statement : statements_of(sql)) {
+    query.begins = query.begins || is_among(statement.front(), " begin start ");
+    query.commits = query.commits || is_among(statement.front(), " commit end ");
+    query.reads = query.reads || is_among(statement.front(), " select with ");
+    query.writes = query.writes || is_write_word(statement.front());
+    query.writes_unseen = query.writes_unseen || hides_write(statement);
+  }
+  return query;
+}
+
+std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement) {
+  std::vector<std::size_t> offsets;
+  bool has_written = false, has_committed = false, has_begun = false;
+  for (std::size_t start = 0, end = 0; start < sql.size(); start = ++end) {
+    while (end < sql.size() && sql[end] != ';') end += sql_token_size(sql.substr(end));
+    const Query statement = read_query(sql.substr(start, end - start));
+    const bool writes = statement.writes || statement.writes_unseen;
+    if (writes && has_committed) offsets.push_back(start);
+    has_written = has_written || writes;
+    has_begun = statement.begins || (has_begun && !statement.commits);
+    has_committed =
+        writes ? commits_each_statement && !has_begun : has_committed || (has_written && statement.commits);
+  }
+  return offsets;
+}
+
+std::string without_values(std::string_view sql) {
+  constexpr std::size_t kLongest = 400;
+  std::string text;
+  while (!sql.empty() && text.size() < kLongest) {
+    const std::string_view token = sql.substr(0, sql_token_size(sql));
+    sql.remove_prefix(token.size());
+    const auto first = static_cast<unsigned char>(token.front());
+    if (std::isspace(first) != 0 || token.starts_with("--") || token.starts_with("/*")) {
+      if (!text.empty() && !text.ends_with(' ')) text += ' ';
+    } else if (first == '\'' || first == '$' || std::isdigit(first) != 0) {
+      if (!text.ends_with('?')) text += '?';
+    } else {
+      text += token.substr(0, kLongest);
+    }
+  }
+  return boost::trim_right_copy(text) + (sql.empty() ? "" : " ...");
+}
+
+bool commits_in_block(std::string_view sql) {
+  return std::ranges::any_of(statements_of(sql), [](const SqlTokens& statement) {
+    return statement.front() == "do" &&
+           boost::contains(boost::erase_all_copy(boost::join(statement, ""), " "), "commit;");
+  });
+}
+
+std::string statement_summary(std::string_view sql) {
+  constexpr std::size_t kLongestList = 40;
+  std::size_t list = 0;
+  int depth = 0;
+  for (std::size_t at = 0, size = 0; at < sql.size(); at += size) {
+    size = sql_token_size(sql.substr(at));
+    const std::string_view token = sql.substr(at, size);
+    depth += token == "(" ? 1 : token == ")" ? -1 : 0;
+    if (depth == 0 && list == 0 && boost::iequals(token, "select")) list = at + size;
+    if (depth != 0 || list == 0 || !boost::iequals(token, "from")) continue;
+    if (at - list <= kLongestList) break;
+    return without_values(std::string(sql.substr(0, list)).append(" ... ").append(sql.substr(at)));
+  }
+  return without_values(sql);
+}
+
+std::string statement_name(std::string_view sql) {
+  const std::vector<SqlTokens> statements = statements_of(sql);
+  for (const SqlTokens& words : statements) {
+    const auto write = std::ranges::find_if(words, is_write_word);
+    const bool writes = write == words.begin() || (words.front() == "with" && write != words.end());
+    if (!writes && !is_among(words.front(), " select with call ")) continue;
+    auto word = writes ? write : words.begin();
+    std::string name = *word == "with" ? "select" : *word;
+    if (const auto from = std::ranges::find(words, "from"); name == "select" && from != words.end()) {
+      word = from;
+    } else {
+      ++word;
+    }
+    for (; word != words.end() && is_among(*word, " into from only ignore low_priority "); ++word)
+      name += " " + *word;
+    while (words.end() - word > 2 && word[1] == ".") word += 2;
+    if (word != words.end() && is_sql_name(*word))
+      name += " " + boost::erase_all_copy(word->substr(0, 64), "\"");
+    return name;
+  }
+  return statements.empty() || !is_sql_name(statements[0][0]) ? "" : statements[0][0].substr(0, 64);
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,37 @@
+// Reads SQL with standard quoting, as far as a proxy needs to. This does no I/O.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace ackboard::trial {
+
+// What a text of SQL does. It may have several statements.
+struct Query {
+  bool begins = false, commits = false, reads = false;
+  bool writes = false;         // the server will report how many rows changed
+  bool writes_unseen = false;  // it may write in a function, a procedure or a WITH, which is not reported
+};
+Query read_query(std::string_view sql);
+// The offsets of the statements that write after an earlier write in the same text was committed.
+std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement = false);
+// Whether a DO block commits by itself.
+bool commits_in_block(std::string_view sql);
+
+// The text with a question mark for each string and number, without comments, and on one line.
+std::string without_values(std::string_view sql);
+// Like without_values(), but a long list of selected columns becomes "...".
+std::string statement_summary(std::string_view sql);
+// The verb and the table: "insert into orders".
+std::string statement_name(std::string_view sql);
+
+// The size of the word, comment, quotation or sign at the start of a text that is not empty.
+std::size_t sql_token_size(std::string_view sql);
+// The tokens of each statement in lower case, without spaces and comments. No statement is empty.
+using SqlTokens = std::vector<std::string>;
+std::vector<SqlTokens> statements_of(std::string_view sql);
+// `words` has a space before and after each word.
+bool is_among(const std::string& word, std::string_view words);
+
+}  // namespace ackboard::trial
