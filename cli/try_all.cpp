@@ -14,6 +14,7 @@
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"
 #include "try/process/own_broker.hpp"
+#include "try/services/sql/prepared_database.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -189,6 +190,12 @@ ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialO
   if (!given_files.empty.empty())
     return report_bad_input("there is no scenario in the folder " + in_quotes(given_files.empty.front()), "",
                             Format::text, console);
+  const trial::PreparedDatabase database(options);
+  if (interrupted()) return ExitStatus::interrupted;
+  if (!database.ending().trouble.empty())
+    return report_bad_input(database.ending().trouble, "", Format::text, console);
+  options = database.options();
+  options.settings["migrate"].clear();
   const RowsOfTrials rows{options.setting("database")};
   std::optional<trial::OwnBroker> broker;
   if (options.settings["broker"].empty()) {

@@ -3,6 +3,7 @@ ackboard_library(try LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::header
                  OPTIMIZE $<$<CONFIG:Release>:-Og>)
 ackboard_embed(ackboard_try own_worker_files model/steps_worker.py)
 ackboard_embed(ackboard_try source_files sources/*/*.py sources/*/*.cjs)
+ackboard_embed(ackboard_try location_files locations/preloads/*.py locations/preloads/*.cjs)
 ackboard_embed(ackboard_try provider_files services/provider/stripe_objects.json
                services/provider/redirect/stripe_to_mock.cjs services/provider/redirect/sitecustomize.py)
 

@@ -19,6 +19,7 @@
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
 #include "try/core/workload.hpp"
+#include "try/locations/code_place.hpp"
 #include "try/services/provider/provider_rules.hpp"
 
 namespace ackboard::trial {
@@ -36,6 +37,9 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
+  bool locates = false;  // after the verdict, failures run again to find their lines in the consumer's code
+  // Variables for the shell commands of options, such as the address of a temporary database.
+  std::vector<std::pair<std::string, std::string>> command_environment;
   // Receives the first failure of each cause as soon as it is confirmed.
   std::function<void(const std::string&)> on_failure = [](const std::string&) {};
   bool watches_sqlite = true, adds_second_job = true;
@@ -126,8 +130,11 @@ struct StoryLine {
   std::chrono::microseconds at{0};  // since the schedule began
   std::string text;                 // a sentence
   Kind kind = Kind::note;
-  Crossing crossing{};  // of a crossing; else its `from` is where it happens
-  bool arrives = true;  // of a crossing
+  Crossing crossing{};             // of a crossing; else its `from` is where it happens
+  bool arrives = true;             // of a crossing
+  std::optional<Moment> moment{};  // the event of a crossing
+  std::string request{};           // its SQL, Redis command or path, without values
+  CodeLocation location{};         // where the consumer sent it
 };
 
 enum class Clue : std::uint8_t;  // see try/core/judge/evidence.hpp
@@ -151,6 +158,7 @@ struct TrialRow {
   std::vector<std::string> evidence{};  // the differing facts and the requests behind them, one on each line
   std::map<Clue, std::string> clues{};  // each with the table, key or request that shows it
   std::vector<std::string> unclear{};   // the tables and columns whose differences may be bookkeeping
+  std::vector<CodePlace> places{};  // the requests behind the wrong effect, then those that the faults hit
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
 };

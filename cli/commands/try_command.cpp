@@ -7,7 +7,6 @@
 #include <optional>
 #include <ostream>
 #include <set>
-#include <stdexcept>
 
 #include "cli/commands/command.hpp"
 #include "cli/file_conflicts.hpp"
@@ -22,6 +21,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
 #include "report/ci/ci_reports.hpp"
+#include "report/trial/try_page.hpp"
 #include "report/trial/try_report.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/core/judge/effects.hpp"
@@ -237,6 +237,7 @@ void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answe
 }
 
 std::string trial_report_text(const TrialReport& report, ReportKind kind) {
+  const char* const workspace = std::getenv("GITHUB_WORKSPACE");
   switch (kind) {
     case ReportKind::json:
       return json_of_trial(report);
@@ -245,13 +246,13 @@ std::string trial_report_text(const TrialReport& report, ReportKind kind) {
     case ReportKind::markdown:
       return markdown_of_trial(report);
     case ReportKind::github:
-      return github_report(findings_of(report));
+      return github_of_trial(report, workspace == nullptr ? "" : workspace);
     case ReportKind::csv:
       return csv_of_trial(report);
     case ReportKind::html:
       break;
   }
-  throw std::logic_error("a trial has no page");
+  return html_of_trial(report.answer);
 }
 
 ExitStatus try_all(const TryArguments& arguments, Console& console) {
@@ -363,22 +364,23 @@ ExitStatus try_guest(const TryArguments& arguments, Console& plain) {
   }
   const InterruptWatch watch(kTrialStopTime);
   options.interrupted = [] { return interrupted(); };
+  options.locates = true;
   trial::TrialAnswer answer = run_with_progress(options, console);
   compare_with_board(answer, board, options);
   return report_trial(arguments, {answer, board, options, status_of(answer), place_of_guest(options, board)},
                       masked, plain.out);
 }
 
-// "junit=faults.xml". Pages show boards, so there is none of a trial.
+// "junit=faults.xml".
 ReportTarget read_trial_report(const std::string& text) {
   const std::size_t equals = std::min(text.find('='), text.size());
   for (const ReportFormat& format : report_formats()) {
     const bool is_asked = format.name == text.substr(0, equals) && equals + 1 < text.size();
-    if (is_asked && format.kind == FileKind::report) return {&format, text.substr(equals + 1)};
+    if (is_asked) return {&format, text.substr(equals + 1)};
   }
   throw CLI::ValidationError(
       "--report",
-      in_quotes(text) + " is not FORMAT=FILE; the formats are json, junit, markdown, github and csv");
+      in_quotes(text) + " is not FORMAT=FILE; the formats are json, junit, markdown, github, csv and html");
 }
 
 // For an error that quotes an argument before all options are known.
@@ -465,7 +467,7 @@ CommandAction declare_try(CLI::App& app) {
   add("--write-board", arguments->board_file, "FILE",
       "Save a scenario with the handler inferred from your consumer");
   add_repeatable(
-      "--report", "json|junit|markdown|github|csv=FILE",
+      "--report", "json|junit|markdown|github|csv|html=FILE",
       "Also write the results to a file (repeatable); - is standard output",
       [arguments](const std::string& text) { arguments->reports.push_back(read_trial_report(text)); });
   options->watch = trial::Timeouts::kWatch;

@@ -10,14 +10,9 @@
 namespace ackboard {
 namespace {
 
-std::string_view party_name(trial::Party party, const trial::SourceKind& source) {
-  if (party == trial::Party::consumer) return "your consumer";
-  return party == trial::Party::second ? "second process" : trial::participant_of(party, source).title;
-}
-
 std::string party_id(trial::Party party) { return "p" + std::to_string(static_cast<int>(party)); }
 
-std::string line_text(const trial::StoryLine& line) {
+std::string mermaid_line(const trial::StoryLine& line) {
   const std::string from = party_id(line.crossing.from);
   if (line.kind != trial::StoryLine::Kind::crossing)
     return "Note over " + from + ": " + diagram_text(line.text);
@@ -27,13 +22,19 @@ std::string line_text(const trial::StoryLine& line) {
 
 }  // namespace
 
+std::string_view party_name(trial::Party party, const trial::SourceKind& source) {
+  if (party == trial::Party::consumer) return "your consumer";
+  return party == trial::Party::second ? "second process" : trial::participant_of(party, source).title;
+}
+
 std::string trial_diagram(const trial::TrialRow& row, const trial::SourceKind& source) {
   std::string text = "sequenceDiagram\n";
   std::set<trial::Party> parties;
   for (const trial::StoryLine& line : row.story) parties.insert({line.crossing.from, line.crossing.to});
   for (const trial::Party party : parties)
     text += "  participant " + party_id(party) + " as " + std::string(party_name(party, source)) + "\n";
-  for (const trial::StoryLine& line : with_short_output(row.story, 1)) text += "  " + line_text(line) + "\n";
+  for (const trial::StoryLine& line : with_short_output(row.story, 1))
+    text += "  " + mermaid_line(line) + "\n";
   return text;
 }
 

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 #include <utility>
 
 #include "io/json/json.hpp"
 #include "io/text/shell_words.hpp"
 #include "report/ci/ci_reports.hpp"
+#include "report/trial/try_places.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/core/secrets.hpp"
 #include "try/core/timeouts.hpp"
@@ -26,13 +28,16 @@ Json row_json(const trial::TrialRow& row) {
   Json json = {{"fault", row.name}, {"outcome", outcome_name(row.outcome)}, {"found", row.found}};
   json["on_the_board"] = row.simulated ? Json(outcome_name(*row.simulated)) : Json();
   if (!row.evidence.empty()) json["evidence"] = row.evidence;
+  if (!row.places.empty()) json["places"] = places_json(row);
   return json;
 }
 
 Json story_json(const trial::TrialRow& row) {
   Json story = Json::array();
-  for (const trial::StoryLine& line : row.story)
+  for (const trial::StoryLine& line : row.story) {
     story.push_back({{"at_s", static_cast<double>(line.at.count()) / 1e6}, {"text", line.text}});
+    add_place_members(story.back(), line.request, line.location);
+  }
   return story;
 }
 
@@ -95,6 +100,7 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
     for (const std::string& fix : cause.fixes) check.fix += (check.fix.empty() ? "" : " ") + fix;
   }
   for (const std::string& line : row.evidence) check.cause += " " + line + ".";
+  for (const std::string& line : place_lines(row)) check.cause += " " + line + ".";
   check.cause = printable(check.cause);
   check.fix = printable(check.fix);
   if (check.name == row.name) check.replay = replay_of(report, row);
@@ -182,6 +188,31 @@ Findings findings_of(const TrialReport& report) {
   return findings;
 }
 
+// An annotation takes its path from its file, so each check gets a file of its own. The first file only
+// carries the limits. GitHub shows ten annotations, so those with a line of code come next.
+std::string github_of_trial(const TrialReport& report, const std::string& workspace) {
+  Findings findings = findings_of(report);
+  std::vector<Check> checks = std::exchange(findings.files.at(0).subjects.at(0).checks, {});
+  const FileFindings blank = findings.files[0];
+  findings.files[0].subjects[0].checks.push_back(
+      {.name = "", .limits = checks.empty() ? "" : checks[0].limits});
+  const std::vector<const trial::TrialRow*> runs = trial::runs_of(report.answer);
+  for (std::size_t i = 0; i < checks.size(); ++i) {
+    FileFindings file = blank;
+    if (const trial::CodeLine* const line = i < runs.size() ? main_line(*runs[i]) : nullptr) {
+      const std::string path = std::filesystem::absolute(line->file);
+      const bool is_in_workspace = !workspace.empty() && path.starts_with(workspace + "/");
+      file.file = is_in_workspace ? path.substr(workspace.size() + 1) : line->file;
+      checks[i].place.line = line->line;
+    }
+    file.subjects[0].checks = {checks[i]};
+    findings.files.push_back(std::move(file));
+  }
+  std::stable_partition(findings.files.begin() + 1, findings.files.end(),
+                        [](const FileFindings& each) { return each.subjects[0].checks[0].place.line > 0; });
+  return github_report(findings);
+}
+
 std::string json_of_trial(const TrialReport& report) {
   const trial::TrialAnswer& answer = report.answer;
   Json json = {{"schema_version", kSchemaVersion},
@@ -201,7 +232,8 @@ std::string json_of_trial(const TrialReport& report) {
     json["causes"].push_back({{"cause", cause.text},
                               {"fixes", cause.fixes},
                               {"faults", faults},
-                              {"evidence", cause.runs.front()->evidence}});
+                              {"evidence", cause.runs.front()->evidence},
+                              {"places", places_json(*cause.runs.front())}});
   }
   json["compared"] = answer.compared;
   json["ignored"] = answer.ignored;
@@ -225,6 +257,7 @@ std::string markdown_of_trial(const TrialReport& report) {
   };
   for (const trial::Cause& cause : trial::causes_of(answer))
     text += run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" +
+            markdown_list("Where", place_lines(*cause.runs.front())) +
             markdown_list("Evidence", cause.runs.front()->evidence) + markdown_list("Fix", cause.fixes);
   if (trial::first_failure(answer) == nullptr) {
     if (const trial::TrialRow* const row = trial::decisive_run(answer))

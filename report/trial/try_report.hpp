@@ -25,6 +25,8 @@ ExitStatus status_of(const trial::TrialAnswer& answer);
 // The consumer is the only subject, and each run is a check.
 Findings findings_of(const TrialReport& report);
 
+// Paths in annotations are relative to `workspace`, the root of the repository, if that is known.
+std::string github_of_trial(const TrialReport& report, const std::string& workspace);
 std::string json_of_trial(const TrialReport& report);
 std::string markdown_of_trial(const TrialReport& report);
 std::string csv_of_trial(const TrialReport& report);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "io/text/unit_text.hpp"
+#include "report/trial/try_places.hpp"
 #include "try/core/faults.hpp"
 #include "try/verdict.hpp"
 
@@ -101,8 +102,10 @@ std::vector<TableLine> notable_lines(const TrialAnswer& answer) {
   std::vector<TableLine> lines;
   if (answer.rows.size() < 2) return lines;
   for (const TrialRow& row : answer.rows) {
+    const std::string& request =
+        row.request.empty() && !row.places.empty() ? row.places.back().name : row.request;
     const std::string name = row.name.substr(0, row.name.rfind(" of job ")) +
-                             (row.request.empty() ? "" : " (" + printable(row.request) + ")");
+                             (request.empty() ? "" : " (" + printable(request) + ")");
     auto line =
         std::find_if(lines.begin(), lines.end(), [&](const TableLine& each) { return each.name == name; });
     if (line == lines.end()) line = lines.insert(line, {name, {}});
@@ -260,7 +263,7 @@ std::string run_text(const TrialAnswer& answer, const TrialRow& row, const std::
                      const Style& style) {
   const std::string name = trial::run_name(answer, row);
   std::string text = label + ": " + name + "\n" + paragraphs("  ", {run_explanation(answer, row)}, style) +
-                     paragraphs("    - ", row.evidence, style);
+                     paragraphs("    - ", row.evidence, style) + paragraphs("  ", place_lines(row), style);
   if (!answer.is_one_fault && name == row.name) text += "  Trace it: add --fault \"" + name + "\"\n";
   return text;
 }
@@ -363,7 +366,8 @@ std::string trial_story(const trial::TrialRow& row, const Style& style) {
                     : line.kind == Kind::fault  ? Ink::yellow
                     : line.kind == Kind::output ? Ink::faint
                                                 : Ink::plain;
-    text += inked(style, ink, paragraph(seconds_text(line.at), printable(line.text), style.columns));
+    const std::string where = line.location.empty() ? "" : " [" + line_text(line.location.front()) + "]";
+    text += inked(style, ink, paragraph(seconds_text(line.at), printable(line.text + where), style.columns));
   }
   return text;
 }

@@ -40,6 +40,9 @@ std::string trial_story(const trial::TrialRow& row, const Style& style);
 // A story with so many lines of what the guest wrote in one go at most: the last, for there is the cause.
 std::vector<trial::StoryLine> with_short_output(const std::vector<trial::StoryLine>& story, std::size_t most);
 
+// The name of a lane in a diagram.
+std::string_view party_name(trial::Party party, const trial::SourceKind& source);
+
 // The same as a sequence diagram, for markdown.
 std::string trial_diagram(const trial::TrialRow& row, const trial::SourceKind& source);
 

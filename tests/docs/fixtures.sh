@@ -75,7 +75,8 @@ redis_endpoint() {
 
 # The endpoint fails unless the order exists.
 orders_endpoint() {
-  psql "$DB" -c 'create table orders (id text, status text)'
+  echo 'create table orders (id text, status text)' >schema.sql
+  [[ -z ${DB-} ]] || psql "$DB" -f schema.sql
   endpoint_that_runs "psql \$DATABASE_URL -c \"select 1 / count(*) from orders where id = '\${order}'\""
 }
 

@@ -65,6 +65,7 @@ CASES = [
     trial(r"--proxy redis=\S+ --enqueue", "redis 6379; job_queue bullmq redis://127.0.0.1:6379"),
     trial(r"--database \S+ --enqueue", f"job_queue pg-boss {DATABASE}"),
     trial(r"^DB=|--unfinished ", f"DB={DATABASE}; table_queue"),
+    trial(r"--database temporary", "orders_endpoint"),
     trial(r"--setup ", f"DB={DATABASE}; orders_endpoint"),
     trial(r"--listen redis=", "redis 16379; redis_endpoint 6379"),
     trial(r"--effect credit=", "redis 6379; redis_endpoint process.env.REDIS_PORT"),

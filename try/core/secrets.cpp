@@ -225,8 +225,13 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
     hide_evidence(row.request);
     std::ranges::for_each(row.evidence, hide_evidence);
     for (auto& clue : row.clues) hide_evidence(clue.second);
-    if (!answer.is_one_fault) return;  // no trace is shown
+    for (CodePlace& place : row.places) {
+      hide_evidence(place.request);
+      hide_evidence(place.name);
+    }
+    if (!answer.is_one_fault && row.outcome == Outcome::holds) return;  // no trace is shown
     for (StoryLine& line : row.story) {
+      hide_evidence(line.request);
       hide(line.text);
       hide(line.crossing.what);
     }

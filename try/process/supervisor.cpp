@@ -67,6 +67,7 @@ ConsumerPointer Supervisor::start(Run& run) {
     for (const auto& [placeholder, address] : consumer->placeholders)
       boost::replace_all(value, placeholder, address);
   }
+  before_launch(*consumer);
   Launch command = program_;
   std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
   command.environment.insert(command.environment.end(), variables.begin(), variables.end());
@@ -183,8 +184,10 @@ std::string Supervisor::last_output() const { return output_at_first_exit_.value
 Task<std::optional<std::string>> Supervisor::run_command(std::string option, std::string script,
                                                          bool may_fail, Millis limit) {
   const FilePointer output = temporary_file(), errors = temporary_file();
-  const Launch command{
-      {"/bin/sh", "-c", as_shell_command(script, options)}, {}, fileno(output.get()), fileno(errors.get())};
+  const Launch command{{"/bin/sh", "-c", as_shell_command(script, options)},
+                       options.command_environment,
+                       fileno(output.get()),
+                       fileno(errors.get())};
   const Launched launched = launch(command, guard_);
   const Elapsed end = loop.now() + limit;
   int status = -1;

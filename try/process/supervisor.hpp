@@ -55,6 +55,8 @@ class Supervisor : private TrialContext {
   Task<bool> end_totals(bool may_fail = false);
   [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
 
+  // May change the variables of a consumer that is about to start, after --env has been applied.
+  std::function<void(Consumer&)> before_launch = [](Consumer&) {};
   StoreWatch stores{*this};         // read together with the effects and the totals
   bool has_exited_cleanly = false;  // the last process that ended by itself had status 0
   std::size_t closed_runs = 0;      // this many runs keep the counts that they have

@@ -15,18 +15,25 @@ bool lets_event_arrive(FaultAction action) {
 
 }  // namespace
 
-void Injector::trace(Run& run, const Moment& moment, std::string_view detail, bool arrives) {
+void Injector::trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
+                     std::string_view detail, bool arrives) {
   if (moment.kind == MomentKind::settled) return;  // the trace already shows the acknowledgment
   std::string text = moment_sentence(moment, kind_);
   Crossing crossing = crossing_of(moment, kind_);
-  text.insert(text.size() - 1, detail);
-  crossing.what += detail;
+  const std::string operation = request == nullptr ? "" : request->operation;
+  const std::string shown = detail.empty() && !operation.empty() ? ": " + operation : std::string(detail);
+  text.insert(text.size() - 1, shown);
+  crossing.what += shown;
   if (run.is_duplicating) text.insert(0, "Second copy: ");
   if ((run.is_duplicating && (kind_.has_queue || run.has_two_processes)) ||
       (run.has_two_processes && run.has_race() && moment.job == 2))
     (crossing.from == Party::consumer ? crossing.from : crossing.to) = Party::second;
   recorder.trace(run, text, StoryLine::Kind::crossing, crossing);
-  run.story.back().arrives = arrives;
+  StoryLine& line = run.story.back();
+  line.arrives = arrives;
+  line.moment = moment;
+  line.request = shown.starts_with(": ") ? shown.substr(2) : operation;
+  on_event(line, connection);
 }
 
 Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request,
@@ -43,7 +50,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   supervisor_.trace_output(run);
   if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
     ++job->seen_of_copy[point];
-    trace(run, {point, job->number, 1}, detail, true);
+    trace(run, {point, job->number, 1}, *connection, request, detail, true);
     co_return true;
   }
   const Moment moment{point, job->number, ++job->seen[point]};
@@ -59,7 +66,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   job->sights.push_back(request != nullptr ? *request : Sight{point});
   const bool hits =
       &run == consumer.run && run.hits_at(moment);  // late work for an earlier run meets no fault
-  trace(run, moment, detail, !hits || lets_event_arrive(run.faults[run.hits].action));
+  trace(run, moment, *connection, request, detail, !hits || lets_event_arrive(run.faults[run.hits].action));
   loop.notify();
   if (run.is_baseline()) co_await probe_.at(point, *job);
   if (const ServiceError* const error = hits ? nullptr : spread_error(moment, *job)) {

@@ -27,8 +27,12 @@ class Injector : private TrialContext {
   [[nodiscard]] Elapsed last_hit_at() const { return last_hit_at_; }
   [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
 
+  // Receives the trace's line for each event, before any fault is applied.
+  std::function<void(StoryLine&, const Connection&)> on_event = [](StoryLine&, const Connection&) {};
+
  private:
-  void trace(Run& run, const Moment& moment, std::string_view detail, bool arrives);
+  void trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
+             std::string_view detail, bool arrives);
   Task<bool> at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection);
   Task<bool> at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection);
   Task<> kill_when_one_is_settled(Job& job, ConnectionPointer connection);

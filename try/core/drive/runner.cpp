@@ -6,9 +6,11 @@
 #include "try/core/limits.hpp"
 #include "try/core/secrets.hpp"
 #include "try/kinds.hpp"
+#include "try/locations/locator.hpp"
 #include "try/process/memory_watch.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/services/sql/prepared_database.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -55,6 +57,7 @@ class Runner {
     add_untested(options_, judged, answer);
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
+    locator_.add_places(answer);
     hide_secrets(options_, answer);
     if (record != nullptr) *record = judged;
     return answer;
@@ -119,8 +122,30 @@ class Runner {
       judged_ = history_;
       co_await driver_.finish_declined();
     }
+    if (loop_.is_ok()) co_await run_for_locations();
     co_await source_->finish();
     loop_.io().stop();
+  }
+
+  // The preloads change the consumer's timing, so these runs are never judged.
+  Task<> run_for_locations() {
+    const std::vector<FaultSchedule> schedules = locator_.schedules(judged_ ? *judged_ : history_);
+    if (schedules.empty()) co_return;
+    if (!judged_) judged_ = history_;
+    for (const FaultSchedule& schedule : schedules) {
+      if (!loop_.is_ok() || waiter_.is_over_budget()) break;
+      locator_.begin_run();
+      co_await run_schedule(schedule, false);
+      locator_.end_run();
+      if (loop_.is_ok() && schedule.target_role == JobRole::declined) co_await driver_.finish_declined();
+    }
+    co_await waiter_.retire_all();
+  }
+
+  [[nodiscard]] std::string data_hints() const {
+    std::string hints;
+    for (const auto& service : services_) hints += service->data_hint();
+    return hints;
   }
 
   // The consumer's response to the delivery that failed, and the options that may help.
@@ -139,13 +164,19 @@ class Runner {
     return (response.empty()
                 ? ""
                 : " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".")) +
-           hints +
+           hints + data_hints() +
            (has_job ? kWhatToTry
                     : " If it reads its port or an address from another variable, set that with --env.");
   }
 
   void reject_consumer(const std::string& error) {
     if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error, supervisor_.last_output());
+  }
+
+  void reject_wrong_baseline() {
+    const std::string error = baseline_error(history_);
+    const bool lacks_data = !error.empty() && history_.fault_free().jobs.front().charges.empty();
+    reject_consumer(lacks_data ? error + data_hints() : error);
   }
 
   Task<> run_baseline() {
@@ -164,7 +195,7 @@ class Runner {
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
     history_.baseline = baseline_of(options_, history_);
-    reject_consumer(baseline_error(history_));
+    reject_wrong_baseline();
     co_await probe_.finish();
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
     while (loop_.is_ok() && needs_fault_free_run(history_)) co_await repeat_baseline();
@@ -181,7 +212,7 @@ class Runner {
       reject_consumer("your consumer fails after a restart, even without a fault: " + run.trouble + ".");
     if (!loop_.is_ok()) co_return;
     history_.baseline = baseline_of(options_, history_);
-    reject_consumer(baseline_error(history_));
+    reject_wrong_baseline();
   }
 
   // A process from the run before may hold a lock. A failure then only makes the run repeat.
@@ -272,6 +303,7 @@ class Runner {
   Ports ports_{shared_};
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
+  Locator locator_{context_};
   std::unique_ptr<Source> source_;
   Driver driver_{context_, *source_, late_work_};
   std::optional<History> judged_;  // as it was before the cleanup
@@ -285,9 +317,11 @@ class Runner {
 
 TrialAnswer run_trial(const TrialOptions& options, History* record) {
   try {
+    const PreparedDatabase database(options);
+    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
     // A program such as sudo ends the first attempt. The second one does not watch SQLite.
     for (std::string privileged_program;;) {
-      Runner runner(options, privileged_program);
+      Runner runner(database.options(), privileged_program);
       const bool is_known = !runner.privileged_program().empty();
       TrialAnswer answer = runner.execute(record);
       if (is_known || runner.privileged_program().empty()) return answer;

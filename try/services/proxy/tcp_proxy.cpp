@@ -81,6 +81,32 @@ std::string request_name(std::string_view bytes) {
   return is_command ? word : "request";
 }
 
+// The key of a Redis command or the path of an HTTP request. A long word with a digit may be a token.
+std::string request_target(std::string_view bytes, const std::string& command, JobId id) {
+  constexpr std::size_t kShortestToken = 12, kLongestTarget = 120;
+  std::string target;
+  if (!command.empty()) {
+    const std::vector<std::string> words = resp_words(bytes);
+    const std::size_t key = command.starts_with("EVAL") || command.starts_with("FCALL") ? 3 : 1;
+    if (key < words.size() && (key == 1 || words[2] != "0")) target = words[key];
+  } else if (is_http_request(bytes)) {
+    const std::string_view rest = bytes.substr(bytes.find(' ') + 1);
+    target = rest.substr(0, rest.find_first_of(" ?"));
+  }
+  std::string shown, word;
+  for (const char each : with_ids_named(target, id) + " ") {
+    if (std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '-' || each == '_') {
+      word += each;
+      continue;
+    }
+    const bool is_token = word.size() >= kShortestToken && word.find_first_of("0123456789") != word.npos;
+    (shown += is_token ? "*" : word) += each;
+    word.clear();
+  }
+  if (shown.size() > kLongestTarget) return valid_utf8(shown.substr(0, kLongestTarget)) + "... ";
+  return target.empty() ? "" : valid_utf8(shown);
+}
+
 struct ProxiedServer {
   std::string name;
   Url url;  // its scheme is empty if the user gave HOST:PORT
@@ -94,6 +120,7 @@ struct ProxyLink {
   struct Request {
     Job* job = nullptr;  // nullptr if the request is no injection point
     Sight sight{MomentKind::called};
+    std::string shown{};       // in a trace: "SET lock:{id} to redis"
     std::string probed_key{};  // set if the proxy itself asks for this key's lifetime
   };
 
@@ -250,7 +277,7 @@ class AnyProxy : public Service, private ServiceContext {
 
   Task<bool> pass(MomentKind point, ProxyLink::Request request, ConnectionPointer client) {
     request.sight.kind = point;
-    const std::string detail = ": " + request.sight.operation;
+    const std::string detail = ": " + request.shown;
     co_return co_await injector.at(point, request.job, client, &request.sight, detail);
   }
 
@@ -285,8 +312,12 @@ class AnyProxy : public Service, private ServiceContext {
     traits.uses_redis = traits.uses_redis || link->is_redis;
 
     ProxyLink::Request request;
-    request.sight.operation = (link->is_redis ? command : request_name(bytes)) + " to " + link->target.name;
+    const std::string name = link->is_redis ? command : request_name(bytes);
+    request.sight.operation = name + " to " + link->target.name;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
+    if (request.job != nullptr)
+      request.shown =
+          name + " " + request_target(bytes, command, request.job->id) + "to " + link->target.name;
     record_request(*link, request, bytes, command);
     if (link->is_http) co_await pass(MomentKind::http_requested, request, link->client);
     if (std::exchange(link->client->error, {})) {

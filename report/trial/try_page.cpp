@@ -1,0 +1,164 @@
+#include "report/trial/try_page.hpp"
+
+#include <algorithm>
+
+#include "io/files/embedded.hpp"
+#include "io/text/quoted_text.hpp"
+#include "report/html/figure_html.hpp"
+#include "report/html/html.hpp"
+#include "report/trial/try_places.hpp"
+#include "report/trial/try_text.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::string_view kTrialStyle = R"(
+:root{--bg:#fff;--panel:#f5f6f8;--ink:#15181d;--soft:#5b626e;--line:#d9dde3}
+@media screen and (prefers-color-scheme:dark){:root{--bg:#111418;--panel:#1a1e24;--ink:#eceef2;--soft:#a3abb8;--line:#323843}}
+body{margin:2rem auto;padding:0 1rem;max-width:56rem;background:var(--bg);color:var(--ink);font:1rem/1.5 system-ui,sans-serif;overflow-wrap:anywhere}
+h1{font-size:1.75rem;line-height:1.2}
+h2{margin-top:2.5rem;padding-top:1rem;border-top:1px solid var(--line);font-size:1.25rem}
+h3{margin-bottom:.4rem;font-size:1rem}
+table{width:100%;border-collapse:collapse}
+th,td{padding:.35rem .6rem;border:1px solid var(--line);text-align:left;vertical-align:top}
+th{width:36%;background:var(--panel);font-weight:500}
+td,pre{font:.875rem/1.5 ui-monospace,monospace}
+pre{overflow-x:auto}
+figure.diagram{max-width:none}
+)";
+
+// Everything that the consumer sent or stored passes through here.
+std::string element(const std::string& tag, const std::string& text) {
+  return "<" + tag + ">" + html_text(printable(text)) + "</" + tag + ">\n";
+}
+
+std::string list_html(const std::string& title, const std::vector<std::string>& items) {
+  if (items.empty()) return "";
+  std::string html = title + "<ul>\n";
+  for (const std::string& item : items) html += element("li", item);
+  return html + "</ul>\n";
+}
+
+// The start of each line, up to its colon, heads a row.
+std::string lines_table(const std::string& title, const std::vector<std::string>& lines) {
+  if (lines.empty()) return "";
+  std::string html = element("h3", title) + "<table>\n";
+  for (const std::string& line : lines) {
+    const std::size_t colon = std::min(line.size(), line.find(": "));
+    html += "<tr>" + element("th", line.substr(0, colon)) +
+            element("td", line.substr(std::min(line.size(), colon + 2))) + "</tr>\n";
+  }
+  return html + "</table>\n";
+}
+
+std::string_view icon_of(trial::Party party) {
+  if (party == trial::Party::source) return "broker";
+  if (party < trial::Party::first_service) return "worker";
+  if (party == trial::party_at(trial::MomentKind::charged)) return "payment_provider";
+  const bool is_database = party == trial::party_at(trial::MomentKind::committed) ||
+                           party == trial::party_at(trial::MomentKind::written);
+  return is_database ? "database" : "service";
+}
+
+SequenceRow diagram_row(const trial::StoryLine& line, const std::vector<trial::Party>& parties) {
+  using Kind = trial::StoryLine::Kind;
+  const auto lane = [&](trial::Party party) {
+    return static_cast<std::size_t>(std::ranges::find(parties, party) - parties.begin());
+  };
+  const bool is_arrow = line.kind == Kind::crossing;
+  SequenceRow row;
+  if (is_arrow)
+    row.kind = line.crossing.from < trial::Party::first_service ? SequenceRow::Kind::message
+                                                                : SequenceRow::Kind::response;
+  row.at = kStart + line.at;
+  row.from = lane(line.crossing.from);
+  row.to = is_arrow ? lane(line.crossing.to) : row.from;
+  row.text = printable((is_arrow ? line.crossing.what : line.text) +
+                       (line.location.empty() ? "" : " [" + line_text(line.location.front()) + "]"));
+  if (line.kind == Kind::fault) row.mark = RowMark::fault;
+  if (line.kind == Kind::trouble) row.mark = RowMark::damage;
+  row.is_lost = !line.arrives;
+  return row;
+}
+
+// Leaves out the payments that no fault hit and that ended well, and the middle of a long trace.
+std::vector<trial::StoryLine> lines_to_draw(const trial::TrialRow& row) {
+  std::vector<trial::StoryLine> lines = with_short_output(row.story, 1);
+  const bool has_rival = std::ranges::any_of(row.faults, [](const trial::TrialFault& each) {
+    return trial::is_race(each.action) || trial::is_extra(each.action) || trial::is_sigterm(each.action);
+  });
+  std::erase_if(lines, [&](const trial::StoryLine& line) {
+    if (!line.moment || has_rival || row.broken_jobs.empty()) return false;
+    const std::uint32_t job = line.moment->job;
+    return std::ranges::count(row.broken_jobs, job) == 0 &&
+           std::ranges::none_of(row.faults,
+                                [&](const trial::TrialFault& each) { return each.moment.job == job; });
+  });
+  return lines;
+}
+
+std::string trace_figure(const trial::TrialRow& row, const trial::SourceKind& source) {
+  constexpr std::size_t kFirstRows = 70, kLastRows = 20;
+  const std::vector<trial::StoryLine> lines = lines_to_draw(row);
+  if (std::ranges::count(lines, trial::StoryLine::Kind::crossing, &trial::StoryLine::kind) == 0) return "";
+  std::set<trial::Party> used;
+  for (const trial::StoryLine& line : lines) used.insert({line.crossing.from, line.crossing.to});
+  const std::vector<trial::Party> parties(used.begin(), used.end());
+  Sequence sequence;
+  sequence.cause = "Result: " + row.found + ".";
+  for (const trial::Party party : parties)
+    sequence.lanes.push_back({std::string(party_name(party, source)), "", icon_of(party)});
+  for (const trial::StoryLine& line : lines) sequence.rows.push_back(diagram_row(line, parties));
+  if (lines.size() > kFirstRows + kLastRows + 1) {
+    const auto gap = sequence.rows.erase(sequence.rows.begin() + kFirstRows, sequence.rows.end() - kLastRows);
+    sequence.rows.insert(gap,
+                         {.kind = SequenceRow::Kind::gap,
+                          .text = std::to_string(lines.size() - kFirstRows - kLastRows) + " more events"});
+  }
+  return element("h3", "What happened") + sequence_html(sequence);
+}
+
+std::string run_html(const trial::TrialAnswer& answer, const trial::TrialRow& row,
+                     const std::string& advice) {
+  return element("h2", trial::run_name(answer, row)) + element("p", run_explanation(answer, row)) + advice +
+         lines_table("Where", place_lines(row)) + lines_table("What differs", row.evidence) +
+         trace_figure(row, *answer.source);
+}
+
+std::string runs_html(const trial::TrialAnswer& answer) {
+  std::string html;
+  for (const trial::Cause& cause : trial::causes_of(answer))
+    html += run_html(answer, *cause.runs.front(),
+                     element("p", "Cause: " + cause.text) + list_html(element("h3", "Fix"), cause.fixes));
+  if (!html.empty()) return html;
+  const std::string advice = list_html(element("h3", "Fix"), trial::advice_for(answer));
+  if (const trial::TrialRow* const row = trial::decisive_run(answer)) return run_html(answer, *row, advice);
+  if (!answer.is_one_fault) return advice;
+  return advice + element("h2", told_row(answer).name) + trace_figure(told_row(answer), *answer.source);
+}
+
+}  // namespace
+
+std::string html_of_trial(const trial::TrialAnswer& answer) {
+  const bool has_run = answer.trouble.empty() || !answer.rows.empty();
+  const std::string title = has_run ? trial::verdict_line(answer) : "Ackboard could not test your consumer.";
+  const std::span<const EmbeddedFile> files = page_files();
+  std::string html =
+      "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"generator\" content=\"" +
+      html_text(kEngine) + "\">\n<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\n" +
+      element("title", title) + "<style>";
+  html.append(std::ranges::find(files, "figure", &EmbeddedFile::name)->text).append(kTrialStyle);
+  html += "</style>\n" + element("h1", title);
+  if (!answer.trouble.empty()) html += element("p", "Error: " + answer.trouble);
+  if (answer.rows.empty()) return html;
+  html += runs_html(answer);
+  if (const std::string details = trial_details(answer, {}); !details.empty())
+    html += element("h2", "All faults") + "<pre>" + html_text(details) + "</pre>\n";
+  return html + list_html(element("h2", "Notes"), answer.notes) +
+         list_html(element("h2", "Compared"), answer.compared) +
+         list_html(element("h2", "Ignored"), answer.ignored) +
+         list_html(element("h2", "Not tested"), untested(answer));
+}
+
+}  // namespace ackboard

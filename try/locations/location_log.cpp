@@ -1,0 +1,69 @@
+#include "try/locations/location_log.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string.hpp>
+#include <nlohmann/json.hpp>
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::size_t kLongestRecord = 16'000, kMostRecords = 256, kMostFrames = 6, kMostSockets = 1'000;
+
+bool is_pair(const nlohmann::json& value) {
+  return value.is_array() && value.size() == 2 && value[1].is_number_unsigned();
+}
+
+std::size_t shared_words(const std::vector<std::string>& words, const std::string& text) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      words, [&](const std::string& word) { return word.size() > 2 && boost::icontains(text, word); }));
+}
+
+}  // namespace
+
+void LocationLog::add(std::string_view bytes) {
+  for (std::size_t end = bytes.find('\n'); end != std::string_view::npos; end = bytes.find('\n')) {
+    add_line(std::exchange(partial_line_, {}).append(bytes.substr(0, end)));
+    bytes.remove_prefix(end + 1);
+  }
+  if (partial_line_.size() <= kLongestRecord) partial_line_ += bytes;
+}
+
+void LocationLog::add_line(std::string_view line) {
+  if (line.size() > kLongestRecord) return;
+  nlohmann::json json = nlohmann::json::parse(line, nullptr, false);
+  if (!json.is_object() || !is_pair(json["ports"]) || !json["ports"][0].is_number_unsigned() ||
+      !json["text"].is_string() || !json["stack"].is_array())
+    return;
+  Record record{json["text"].get<std::string>(), {}};
+  for (const nlohmann::json& frame : json["stack"]) {
+    if (!is_pair(frame) || !frame[0].is_string() || record.location.size() == kMostFrames) continue;
+    std::string file = frame[0].get<std::string>();
+    if (file.starts_with(working_folder_ + "/")) file.erase(0, working_folder_.size() + 1);
+    record.location.push_back({std::move(file), frame[1].get<std::uint32_t>()});
+  }
+  const SocketPorts ports{json["ports"][0].get<std::uint16_t>(), json["ports"][1].get<std::uint16_t>()};
+  if (ports == SocketPorts() && sqlite_.size() < 10 * kMostRecords) sqlite_.push_back(record);
+  if (sockets_.size() == kMostSockets && !sockets_.contains(ports)) return;
+  std::deque<Record>& unread = sockets_[ports].unread;
+  unread.push_back(std::move(record));
+  if (unread.size() > kMostRecords) unread.pop_front();
+}
+
+// A client that waits for each response sent the request last. In a pipeline, later records may exist
+// already, so the first one that shares the most words with the request wins.
+CodeLocation LocationLog::take(SocketPorts ports, std::string_view request) {
+  const auto found = sockets_.find(ports);
+  if (found == sockets_.end()) return {};
+  auto& [unread, last] = found->second;
+  if (unread.empty()) return last;
+  std::vector<std::string> words;
+  boost::split(words, std::string(request), !(boost::is_alnum() || boost::is_any_of("_")));
+  auto best = std::ranges::max_element(unread, {},
+                                       [&](const Record& each) { return shared_words(words, each.text); });
+  if (shared_words(words, best->text) == 0) best = unread.end() - 1;
+  last = best->location;
+  unread.erase(unread.begin(), best + 1);
+  return last;
+}
+
+}  // namespace ackboard::trial

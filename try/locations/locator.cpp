@@ -1,0 +1,137 @@
+#include "try/locations/locator.hpp"
+
+#include <filesystem>
+
+#include "io/files/embedded.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/services/sql/sql_text.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard {
+
+// The files in try/locations/preloads.
+std::span<const EmbeddedFile> location_files();
+
+namespace trial {
+namespace {
+
+bool runs_node_or_python(pid_t process) {
+  std::error_code unknown;
+  const std::string program =
+      std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe", unknown).filename();
+  return unknown || program.starts_with("node") || program.starts_with("python") ||
+         program.starts_with("uwsgi");
+}
+
+void prepend_to(Consumer& consumer, const char* name, const std::string& first, const char* separator) {
+  const char* const inherited = std::getenv(name);
+  std::string& value =
+      consumer.variables.try_emplace(name, inherited == nullptr ? "" : inherited).first->second;
+  value.insert(0, value.empty() ? first : first + separator);
+}
+
+}  // namespace
+
+Locator::Locator(const SourceContext& context) : SourceContext(context) {
+  if (!options.locates) return;
+  injector.on_event = [this](StoryLine& line, const Connection& connection) { locate(line, connection); };
+  supervisor.before_launch = [this](Consumer& consumer) { add_preloads(consumer); };
+}
+
+std::vector<FaultSchedule> Locator::schedules(const History& judged) const {
+  constexpr std::size_t kMostRuns = 3;
+  std::vector<FaultSchedule> schedules;
+  if (!has_preload_.value_or(false)) return schedules;
+  const TrialAnswer answer = check_history(options, judged);
+  for (const Cause& cause : causes_of(answer)) {
+    // A concurrent run has no trace, but a run without faults sends the same requests.
+    FaultSchedule schedule{workload_of(WorkloadKind::plain, options.jobs_per_run())};
+    for (const Run& run : finished_runs(judged)) {
+      if (run.is_serial() && run.faults == cause.runs.front()->faults)
+        schedule = static_cast<const FaultSchedule&>(run);
+    }
+    schedule.awaits_rows = false;
+    if (schedules.size() < kMostRuns) schedules.push_back(std::move(schedule));
+  }
+  return schedules;
+}
+
+void Locator::begin_run() {
+  std::filesystem::create_directory(preloads_);
+  for (const EmbeddedFile& script : location_files()) {
+    const std::string name(script.name);
+    std::ofstream(preloads_ + "/" + name + (name == "sitecustomize" ? ".py" : ".cjs")) << script.text;
+  }
+  std::ofstream(preloads_ + "/log").close();
+  file_ = std::ifstream(preloads_ + "/log", std::ios::binary);
+  log_.emplace(std::filesystem::current_path());
+  loop.spawn(end_when_silent(runs_.size()));
+}
+
+void Locator::end_run() {
+  read_log();
+  const Run& run = history.runs.back();
+  LocatedRun& located = runs_.emplace_back(LocatedRun{run.faults, run.story});
+  if (!log_) return;
+  for (const LocationLog::Record& statement : log_->sqlite_statements())
+    located.story.push_back({.text = "",
+                             .moment = Moment{MomentKind::queried},
+                             .request = statement_summary(statement.text),
+                             .location = statement.location});
+  log_.reset();
+}
+
+// The verdict is known, so this run need not wait for a lease or for missing work.
+Task<> Locator::end_when_silent(std::size_t located_runs) {
+  const std::size_t earlier_runs = history.runs.size();
+  Elapsed event_at = loop.now();
+  for (std::size_t events = 0; runs_.size() == located_runs;) {
+    Run& run = history.runs.back();
+    const ConsumerPointer consumer = supervisor.current();
+    const bool is_starting = !consumer || consumer->is_dead || consumer->last_job == nullptr;
+    if (std::exchange(events, run.progress()) != run.progress() || is_starting) event_at = loop.now();
+    if (run.index == earlier_runs && run.has_hit() && loop.since(event_at) > Timeouts::kIdleLimit) {
+      run.is_stuck = true;
+      loop.notify();
+    }
+    co_await loop.sleep(Timeouts::kPoll);
+  }
+}
+
+void Locator::add_preloads(Consumer& consumer) const {
+  if (!log_) return;
+  prepend_to(consumer, "NODE_OPTIONS", "--require \"" + preloads_ + "/locate.cjs\"", " ");
+  prepend_to(consumer, "PYTHONPATH", preloads_, ":");
+}
+
+void Locator::read_log() {
+  std::array<char, 4'096> bytes{};
+  for (file_.clear(); log_ && file_;) {
+    file_.read(bytes.data(), bytes.size());
+    log_->add({bytes.data(), static_cast<std::size_t>(file_.gcount())});
+  }
+}
+
+void Locator::locate(StoryLine& line, const Connection& connection) {
+  const MomentKind point = line.moment.value_or(Moment{}).kind;
+  const bool is_sqlite = point == MomentKind::writing || point == MomentKind::written;
+  if (!is_sqlite && (point_of(point, source_of(options)).is_inbound || point == MomentKind::connecting))
+    return;
+  if (!has_preload_)
+    has_preload_ = !connection.consumer->is_external() &&
+                   std::ranges::any_of(main_processes(connection.consumer->group), runs_node_or_python);
+  if (!log_) return;
+  read_log();
+  ErrorCode closed;
+  const SocketPorts sender{connection.socket.remote_endpoint(closed).port(),
+                           connection.socket.local_endpoint(closed).port()};
+  if (is_sqlite) {
+    line.location = log_->take({}, "");
+  } else if (sender.first != 0) {
+    // The request of a commit lists earlier statements, whose words would mislead the search.
+    line.location = log_->take(sender, point == MomentKind::committing ? "commit" : line.request);
+  }
+}
+
+}  // namespace trial
+}  // namespace ackboard

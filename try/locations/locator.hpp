@@ -1,0 +1,38 @@
+// Finds the lines of a Node or Python consumer behind its failures. After the verdict, the first failure of
+// each cause runs again with a preloaded script, which logs the call stack of each write to a socket.
+#pragma once
+
+#include <fstream>
+
+#include "try/locations/location_log.hpp"
+#include "try/locations/places.hpp"
+#include "try/sources/source.hpp"
+
+namespace ackboard::trial {
+
+class Locator : private SourceContext {
+ public:
+  explicit Locator(const SourceContext& context);
+
+  // The runs to repeat. There are none if nothing failed, or if no preload fits the consumer.
+  [[nodiscard]] std::vector<FaultSchedule> schedules(const History& judged) const;
+  // Call these around each of those runs, which must start a new process.
+  void begin_run();
+  void end_run();
+
+  void add_places(TrialAnswer& answer) const { trial::add_places(answer, runs_); }
+
+ private:
+  void add_preloads(Consumer& consumer) const;
+  void read_log();
+  void locate(StoryLine& line, const Connection& connection);
+  Task<> end_when_silent(std::size_t located_runs);
+
+  std::string preloads_ = folder + "/locations";
+  std::optional<bool> has_preload_;  // known after the first event that the consumer caused
+  std::optional<LocationLog> log_;   // during a run
+  std::ifstream file_;
+  std::vector<LocatedRun> runs_;
+};
+
+}  // namespace ackboard::trial

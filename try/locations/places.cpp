@@ -1,0 +1,195 @@
+#include "try/locations/places.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string.hpp>
+
+#include "try/core/judge/evidence.hpp"
+#include "try/services/sql/sql_text.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using StepKey = std::pair<MomentKind, std::string>;
+
+StepKey step_key(const StoryLine& line) { return {line.moment.value_or(Moment{}).kind, line.request}; }
+
+bool is_of_kind(const StoryLine& line, MomentKind kind) { return line.moment && line.moment->kind == kind; }
+
+// A line that sends different requests is a wrapper such as query(sql). Its caller says more.
+void skip_wrappers(std::vector<LocatedRun>& runs) {
+  std::map<std::pair<MomentKind, CodeLine>, std::set<std::string>> requests;
+  for (const LocatedRun& run : runs) {
+    for (const StoryLine& line : run.story) {
+      for (const CodeLine& frame : line.location)
+        requests[{step_key(line).first, frame}].insert(line.request);
+    }
+  }
+  std::set<CodeLine> wrappers;
+  for (const auto& [where, sent] : requests) {
+    if (sent.size() > 1) wrappers.insert(where.second);
+  }
+  for (LocatedRun& run : runs) {
+    for (StoryLine& line : run.story) {
+      CodeLocation& frames = line.location;
+      const auto own =
+          std::ranges::find_if(frames, [&](const CodeLine& each) { return !wrappers.contains(each); });
+      if (own != frames.end()) frames.erase(frames.begin(), own);
+    }
+  }
+}
+
+// The names that Clue::changed_place can stand for: "billing.orders.status" may end in a table or a column.
+std::vector<StorePlace> changed_tables(const TrialRow& row) {
+  const auto clue = row.clues.find(Clue::changed_place);
+  if (clue == row.clues.end()) return {};
+  return {{"", clue->second.substr(0, clue->second.rfind('.'))}, {"", clue->second}};
+}
+
+bool writes_table(const StoryLine& line, const StorePlace& table) {
+  if (is_of_kind(line, MomentKind::calling)) {
+    const bool reads =
+        is_among(line.request.substr(0, line.request.find(' ')), " GET HGET HGETALL EXISTS WATCH ");
+    return !reads && writes_to({Request::Kind::write, line.request}, table);
+  }
+  const Query query = read_query(line.request);
+  return is_of_kind(line, MomentKind::queried) && (query.writes || query.writes_unseen) &&
+         writes_to({Request::Kind::write, query.writes ? statement_name(line.request) : line.request}, table);
+}
+
+class PlaceFinder {
+ public:
+  explicit PlaceFinder(std::vector<LocatedRun> runs) : runs_(std::move(runs)) {
+    skip_wrappers(runs_);
+    for (const LocatedRun& run : runs_) {
+      for (const StoryLine& line : run.story) {
+        if (!line.location.empty()) steps_.push_back(&line);
+      }
+    }
+  }
+
+  void add_to(TrialRow& row) const {
+    if (row.outcome != Outcome::holds) locate_story(row);
+    if (is_break(row.outcome)) add_effects(row);
+    for (const TrialFault& fault : row.faults) {
+      if (!is_extra(fault.action)) add_fault(row, fault.moment);
+    }
+  }
+
+ private:
+  // A line takes the location of the same line in the repeated run, or else of the only code that sends its
+  // request. A run can go differently the second time, so the rest stay without one.
+  void locate_story(TrialRow& row) const {
+    std::multimap<std::string, const StoryLine*> repeated;
+    if (const auto run = std::ranges::find(runs_, row.faults, &LocatedRun::faults); run != runs_.end()) {
+      for (const StoryLine& line : run->story) repeated.emplace(line.text, &line);
+    }
+    for (StoryLine& line : row.story) {
+      const auto [same, end] = repeated.equal_range(line.text);
+      line.location = same != end ? same->second->location : only_sender_of(line);
+      if (same != end) repeated.erase(same);
+    }
+  }
+
+  [[nodiscard]] CodeLocation only_sender_of(const StoryLine& line) const {
+    CodeLocation only;
+    for (const StoryLine* const step : steps_) {
+      if (line.request.empty() || step_key(*step) != step_key(line)) continue;
+      if (!only.empty() && only.front() != step->location.front()) return {};
+      if (only.empty()) only = step->location;
+    }
+    return only;
+  }
+
+  // The run's own requests come first. One that it never sent is known from another payment or run.
+  void add_effect(TrialRow& row, CodePlace::Role role,
+                  const std::function<bool(const StoryLine&)>& fits) const {
+    constexpr std::size_t kMostEffects = 3;
+    const std::size_t before = row.places.size();
+    const auto add = [&](const StoryLine& line) {
+      const auto is_same = [&](const CodePlace& each) {
+        return each.location.front() == line.location.front();
+      };
+      if (!line.location.empty() && row.places.size() < kMostEffects && fits(line) &&
+          std::ranges::none_of(row.places, is_same))
+        row.places.push_back({role, line.request, "", line.location});
+    };
+    std::ranges::for_each(row.story, add);
+    if (row.places.size() > before) return;
+    for (const StoryLine* const step : steps_) add(*step);
+  }
+
+  void add_effects(TrialRow& row) const {
+    using Role = CodePlace::Role;
+    const auto role_of = [&](Harm repeated, Harm missing) {
+      return row.harms.contains(repeated)  ? Role::repeated
+             : row.harms.contains(missing) ? Role::missing
+                                           : Role::wrong;
+    };
+    const auto has_any = [&](std::initializer_list<Harm> harms) {
+      return std::ranges::any_of(harms, [&](Harm each) { return row.harms.contains(each); });
+    };
+    if (has_any({Harm::duplicate_charge, Harm::missing_charge, Harm::wrong_charge, Harm::reversed_charge}))
+      add_effect(row, role_of(Harm::duplicate_charge, Harm::missing_charge),
+                 [&](const StoryLine& line) { return is_harmed_operation(row, line); });
+    for (const StorePlace& table : changed_tables(row)) {
+      if (has_any({Harm::duplicate_effect, Harm::missing_effect, Harm::wrong_state, Harm::unpaid_effect}))
+        add_effect(row, role_of(Harm::duplicate_effect, Harm::missing_effect),
+                   [&](const StoryLine& line) { return writes_table(line, table); });
+    }
+    if (has_any({Harm::duplicate_mail, Harm::missing_mail}))
+      add_effect(row, role_of(Harm::duplicate_mail, Harm::missing_mail),
+                 [](const StoryLine& line) { return is_of_kind(line, MomentKind::mailing); });
+    if (has_any({Harm::missing_message}))
+      add_effect(row, Role::missing,
+                 [](const StoryLine& line) { return is_of_kind(line, MomentKind::published); });
+  }
+
+  // The result names the operation, unless the consumer has only one.
+  [[nodiscard]] bool is_harmed_operation(const TrialRow& row, const StoryLine& line) const {
+    const auto is_named = [&](const StoryLine* step) {
+      const std::string found = row.found + " ";
+      return is_of_kind(*step, MomentKind::requested) &&
+             (boost::contains(found, step->request + " ") || boost::contains(found, step->request + ","));
+    };
+    return is_of_kind(line, MomentKind::requested) &&
+           (is_named(&line) || std::ranges::none_of(steps_, is_named));
+  }
+
+  // A fault at a response belongs to the request that the response answers.
+  static void add_fault(TrialRow& row, const Moment& moment) {
+    const auto hit =
+        std::ranges::find_if(row.story, [&](const StoryLine& line) { return line.moment == moment; });
+    if (hit == row.story.end() || moment.kind == MomentKind::delivered) return;
+    auto sent = hit;
+    const auto is_its_request = [&](const StoryLine& line) {
+      return line.moment && line.moment->job == moment.job && line.crossing.to == hit->crossing.from &&
+             (hit->request.empty() || line.request == hit->request);
+    };
+    if (hit->crossing.from >= Party::first_service && hit->location.empty()) {
+      while (sent != row.story.begin() && !is_its_request(*sent)) --sent;
+      if (!is_its_request(*sent)) return;
+    }
+    CodePlace place{CodePlace::Role::fault, sent->request, "", sent->location};
+    if (is_of_kind(*sent, MomentKind::queried)) place.name = statement_name(place.request);
+    if (is_of_kind(*sent, MomentKind::committing) && !place.request.empty()) {
+      const std::size_t comma = place.request.find(',');
+      place.name = place.request.substr(0, comma) + (comma == std::string::npos ? "" : ", ...");
+      place.request.insert(0, "the commit of ");
+    }
+    if (!place.request.empty() || !place.location.empty()) row.places.push_back(std::move(place));
+  }
+
+  std::vector<LocatedRun> runs_;
+  std::vector<const StoryLine*> steps_;  // the lines of `runs_` that have a location
+};
+
+}  // namespace
+
+void add_places(TrialAnswer& answer, std::vector<LocatedRun> runs) {
+  const PlaceFinder finder(std::move(runs));
+  for (TrialRow& row : answer.rows) finder.add_to(row);
+  for (TrialRow& row : answer.pairs) finder.add_to(row);
+  if (answer.crowd) finder.add_to(*answer.crowd);
+}
+
+}  // namespace ackboard::trial

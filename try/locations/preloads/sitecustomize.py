@@ -1,0 +1,208 @@
+"""Loaded by `ackboard try` in a run that is not judged. Logs which lines of the consumer send each request."""
+from __future__ import annotations
+
+import asyncio
+import contextvars
+import functools
+import json
+import os
+import socket
+import ssl
+import sys
+import sysconfig
+from importlib.machinery import ModuleSpec, PathFinder
+from importlib.util import module_from_spec
+from types import FrameType, ModuleType
+from typing import Any, Callable, List, Tuple
+
+Stack = List[Tuple[str, int]]
+Describe = Callable[..., Tuple[Any, Any]]
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+LOG = os.open(os.path.join(HERE, "log"), os.O_WRONLY | os.O_APPEND)
+LIBRARIES = (os.path.dirname(HERE) + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
+# The code that started one of these loops did not cause the requests within it.
+LOOPS = {"serve_forever", "run_forever", "_run_once", "start_consuming", "execute_from_command_line", "main"}
+MOST_FRAMES = 6
+SQLITE = -1  # stands for a file descriptor
+
+task_origin: contextvars.ContextVar[Stack] = contextvars.ContextVar("task_origin", default=[])
+
+
+def user_stack() -> Stack:
+    stack: Stack = []
+    frame: FrameType | None = sys._getframe(1)
+    while frame is not None and len(stack) < MOST_FRAMES:
+        file = frame.f_code.co_filename
+        if file.startswith(LIBRARIES) or "/site-packages/" in file or "/dist-packages/" in file:
+            if frame.f_code.co_name in LOOPS:
+                break
+        elif file.endswith(".py"):
+            stack.append((os.path.abspath(file), frame.f_lineno))
+        frame = frame.f_back
+    return stack or task_origin.get()
+
+
+def ports_of(descriptor: int) -> list[int]:
+    if descriptor == SQLITE:
+        return [0, 0]
+    # A default timeout makes the descriptor of each new socket object nonblocking.
+    was_blocking = os.get_blocking(descriptor)
+    borrowed: Any = socket.SocketType(fileno=descriptor)
+    try:
+        return [borrowed.getsockname()[1], borrowed.getpeername()[1]]
+    finally:
+        borrowed.detach()
+        os.set_blocking(descriptor, was_blocking)
+
+
+def logging_call(method: Callable[..., Any], describe: Describe) -> Callable[..., Any]:
+    """`describe` takes the method's arguments, and returns the descriptor and the data that is sent."""
+
+    @functools.wraps(method)
+    def log_and_call(*values: Any, **named: Any) -> Any:
+        try:
+            descriptor, data = describe(*values)
+            text = bytes(data[:400]).decode("latin-1") if isinstance(data, (bytes, bytearray, memoryview)) else data
+            record = {"ports": ports_of(descriptor), "text": text[:2000], "stack": user_stack()}
+            os.write(LOG, (json.dumps(record) + "\n").encode())
+        except Exception:  # A missing location must not disturb the consumer.
+            pass
+        return method(*values, **named)
+
+    return log_and_call
+
+
+def log_methods(owner: Any, names: str, describe: Describe) -> None:
+    for name in names.split():
+        if hasattr(owner, name):
+            setattr(owner, name, logging_call(getattr(owner, name), describe))
+
+
+def statement(values: tuple[Any, ...]) -> Any:
+    return values[0] if values and isinstance(values[0], (str, bytes)) else ""
+
+
+@functools.lru_cache(maxsize=None)
+def logging_cursor(base: type, descriptor_of: Callable[[Any], int]) -> type:
+    cursor = type(base.__name__, (base,), {})
+    log_methods(cursor, "execute executemany executescript callproc copy_expert",
+                lambda self, *rest: (descriptor_of(self.connection), statement(rest)))
+    return cursor
+
+
+def logging_connection(base: type, descriptor_of: Callable[[Any], int], cursor: Callable[..., Any]) -> type:
+    """The classes of a C extension cannot be changed, so its connections and cursors get subclasses."""
+    connection = type(base.__name__, (base,), {"cursor": cursor})
+    log_methods(connection, "execute executemany executescript",
+                lambda self, *rest: (descriptor_of(self), statement(rest)))
+    log_methods(connection, "commit __exit__", lambda self, *_: (descriptor_of(self), "commit"))
+    return connection
+
+
+def descriptor_of_client(connection: Any) -> int:
+    return int(connection.fileno())
+
+
+def descriptor_of_sqlite(_: Any) -> int:
+    return SQLITE
+
+
+def patch_psycopg2(module: Any) -> None:
+    connect = module._connect
+
+    def connect_with_log(dsn: str, connection_factory: Any = None, **named: Any) -> Any:
+        base = connection_factory or module.extensions.connection
+
+        def cursor(self: Any, name: Any = None, cursor_factory: Any = None, *rest: Any, **more: Any) -> Any:
+            wanted = cursor_factory or self.cursor_factory
+            if isinstance(wanted, type) or (wanted is None and connection_factory is None):
+                cursor_factory = logging_cursor(wanted or module.extensions.cursor, descriptor_of_client)
+            return base.cursor(self, name, *((cursor_factory,) if cursor_factory else ()), *rest, **more)
+
+        factory = logging_connection(base, descriptor_of_client, cursor) if isinstance(base, type) else base
+        return connect(dsn, connection_factory=factory, **named)
+
+    module._connect = connect_with_log
+
+
+def patch_sqlite(module: Any) -> None:
+    connect = module.connect
+
+    def connect_with_log(*values: Any, **named: Any) -> Any:
+        base = named.get("factory", module.Connection)
+
+        def cursor(self: Any, factory: Any = module.Cursor) -> Any:
+            return base.cursor(self, logging_cursor(factory, descriptor_of_sqlite) if isinstance(factory, type)
+                               else factory)
+
+        if isinstance(base, type) and len(values) < 6:
+            named["factory"] = logging_connection(base, descriptor_of_sqlite, cursor)
+        return connect(*values, **named)
+
+    module.connect = connect_with_log
+
+
+def patch_psycopg(module: Any) -> None:
+    for connection in (module.Connection, module.AsyncConnection):
+        log_methods(connection, "wait", lambda self, *_: (self.pgconn.socket, ""))
+
+
+def patch_mysqlclient(module: Any) -> None:
+    log_methods(module.Connection, "query commit", lambda self, *rest: (self.fileno(), statement(rest)))
+
+
+# These clients write to their sockets or files in C.
+PATCHES = {"psycopg2": patch_psycopg2, "psycopg": patch_psycopg, "sqlite3.dbapi2": patch_sqlite,
+           "MySQLdb.connections": patch_mysqlclient}
+
+
+class ImportWatcher:
+    """Patches a client when its module has been imported."""
+
+    def find_spec(self, name: str, path: Any, target: ModuleType | None = None) -> ModuleSpec | None:
+        spec = PathFinder.find_spec(name, path) if name in PATCHES else None
+        if spec is None or spec.loader is None:
+            return None
+        loader: Any = spec.loader
+        execute = loader.exec_module
+
+        def execute_and_patch(module: ModuleType) -> None:
+            execute(module)
+            try:
+                PATCHES[name](module)
+            except AttributeError:  # This version of the client has other names.
+                pass
+
+        loader.exec_module = execute_and_patch
+        return spec
+
+
+def remember_task_origins() -> None:
+    """A library may send a request from a task of its own, as it does for a timeout."""
+    loop_class: Any = asyncio.BaseEventLoop
+    create_task = loop_class.create_task
+
+    def create_task_with_origin(loop: asyncio.AbstractEventLoop, *values: Any, **named: Any) -> Any:
+        token = task_origin.set(user_stack() if loop.is_running() else [])
+        try:
+            return create_task(loop, *values, **named)
+        finally:
+            task_origin.reset(token)
+
+    loop_class.create_task = create_task_with_origin
+
+
+def run_hidden_sitecustomize() -> None:
+    sys.path[:] = [folder for folder in sys.path if os.path.abspath(folder) != HERE]
+    spec = PathFinder.find_spec("sitecustomize", sys.path)
+    if spec is not None and spec.loader is not None:
+        spec.loader.exec_module(module_from_spec(spec))
+
+
+for socket_class in (socket.socket, ssl.SSLSocket):
+    log_methods(socket_class, "send sendall", lambda self, data, *_: (self.fileno(), data))
+log_methods(socket.socket, "sendmsg", lambda self, *_: (self.fileno(), ""))
+remember_task_origins()
+sys.meta_path.insert(0, ImportWatcher())
+run_hidden_sitecustomize()

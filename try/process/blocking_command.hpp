@@ -1,0 +1,19 @@
+// Runs a program to its end, before the trial's event loop exists.
+#pragma once
+
+#include "try/process/processes.hpp"
+
+namespace ackboard::trial {
+
+struct CommandResult {
+  bool succeeded = false;
+  std::string output;  // the end of what it printed
+};
+
+// The program is killed as soon as `must_stop` returns true, or its output exceeds the limit for commands.
+CommandResult run_to_end(Launch what, const ProcessGuard& guard, const std::function<bool()>& must_stop);
+
+// The last lines of a file, at most 4,000 bytes.
+std::string end_of_file(const std::string& path);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,27 @@
+// Starts the server of `--database temporary` and runs --migrate, once for a trial.
+#pragma once
+
+#include "try/services/postgres/temporary_postgres.hpp"
+
+namespace ackboard::trial {
+
+class PreparedDatabase {
+ public:
+  explicit PreparedDatabase(TrialOptions given);
+
+  // The given options, with the URL of the temporary server in place of the word.
+  [[nodiscard]] const TrialOptions& options() const { return options_; }
+  [[nodiscard]] const Ending& ending() const { return ending_; }
+  // The result of a trial that could not begin.
+  [[nodiscard]] TrialAnswer failed_answer() const;
+
+ private:
+  void start_server(std::uint16_t port);
+  void migrate();
+
+  TrialOptions options_;
+  std::optional<TemporaryPostgres> server_;
+  Ending ending_;
+};
+
+}  // namespace ackboard::trial
