@@ -12,6 +12,8 @@ endfunction()
 
 ackboard_wire_fuzzer(amqp sources/rabbitmq/amqp_frames.cpp)
 ackboard_wire_fuzzer(kafka sources/kafka/kafka_wire.cpp sources/kafka/record_batch.cpp services/provider/fields.cpp)
+ackboard_wire_fuzzer(mysql services/mysql/mysql_wire.cpp services/mysql/mysql_response.cpp
+                     services/mysql/mysql_session.cpp services/sql/sql_text.cpp)
 ackboard_wire_fuzzer(postgres services/postgres/database_session.cpp services/postgres/result_rows.cpp
                      services/sql/sql_text.cpp)
 ackboard_wire_fuzzer(provider services/provider/fields.cpp services/provider/object_query.cpp core/job_ids.cpp)

@@ -5,6 +5,7 @@
 
 #include "io/text/nearest.hpp"
 #include "try/core/net/address.hpp"
+#include "try/services/mysql/mysql.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/service.hpp"
 #include "try/services/sql/database_kind.hpp"
@@ -12,7 +13,7 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array kDatabases{&kPostgres};
+constexpr std::array kDatabases{&kPostgres, &kMysql};
 
 constexpr std::array kConnectionErrors{
     ServiceError{.trace = "The database refuses the connection: too many clients."}};

@@ -77,7 +77,7 @@ std::vector<QueueLibrary> possible_libraries(const TrialOptions& options) {
     if (address.find("://") == std::string::npos && boost::icontains(name, "redis"))
       libraries.push_back(bullmq_at("redis://" + address));
   }
-  if (const std::string url = options.setting("database"); !url.empty()) {
+  if (const std::string url = options.setting("database"); url.starts_with("postgres")) {
     libraries.push_back(in_postgres(url, {"pg-boss", kListPgBoss, kExpirePgBoss}));
     libraries.push_back(in_postgres(url, {"BullMQ", kListBullMqInPostgres, kExpireBullMqInPostgres, true}));
   }

@@ -1,0 +1,141 @@
+#include "try/services/mysql/mysql_snapshot.hpp"
+
+#include <boost/algorithm/string/replace.hpp>
+
+#include "try/services/mysql/mysql_login.hpp"
+#include "try/services/sql/database_kind.hpp"
+
+namespace ackboard::trial::mysql {
+namespace {
+
+constexpr const char* kStoreName = "MySQL";
+constexpr const char* kIndexQuery =
+    "select table_name, index_name, column_name from information_schema.statistics "
+    "where table_schema = database() and non_unique = 0 and column_name is not null";
+
+std::string cell_at(const Row& row, std::size_t column) {
+  return column < row.size() ? row[column].value_or("") : "";
+}
+
+}  // namespace
+
+Task<std::string> StoreReader::next_packet() {
+  while (error_.empty() && packet_size(connection_.pending()) == 0) {
+    const bool has_more = co_await connection_.receive();
+    if (!has_more) error_ = "the server did not respond";
+  }
+  if (!error_.empty()) co_return std::string();
+  co_return std::string(connection_.take(packet_size(connection_.pending())));
+}
+
+Task<> StoreReader::log_in() {
+  Login login(url_, database_name(url_));
+  co_await connection_.open(url_.host, url_.port.value_or(0));
+  for (Response response(kChangeUser, Login::kCapabilities); !response.is_complete();) {
+    const std::string bytes = co_await next_packet();
+    if (!error_.empty()) co_return;
+    const std::string_view payload = std::string_view(bytes).substr(kHeaderSize);
+    const std::optional<Result> result = response.read(payload).result;
+    const std::optional<std::string> reply = result ? std::nullopt : login.reply_to(payload);
+    error_ = result ? result->error : login.error();
+    const std::string answer = reply ? packet(*reply, static_cast<std::uint8_t>(bytes[3] + 1)) : "";
+    if (error_.empty() && reply) co_await connection_.send(answer);
+  }
+  const RowHandler none;
+  co_await run("set session lock_wait_timeout = 1, time_zone = '+00:00'", none);
+  co_await run("set session transaction isolation level repeatable read", none);
+}
+
+Task<std::string> StoreReader::query(std::string sql, RowHandler on_row) {
+  const std::string request = packet(kQuery + sql);
+  if (error_.empty()) co_await connection_.send(request);
+  std::string error;
+  for (response_ = Response(kQuery, Login::kCapabilities); error_.empty() && !response_.is_complete();) {
+    // Most packets have arrived already, and a coroutine for each would double the time.
+    std::string bytes(connection_.take(packet_size(connection_.pending())));
+    if (bytes.empty()) bytes = co_await next_packet();
+    if (bytes.empty()) break;
+    const Response::Part part = response_.read(std::string_view(bytes).substr(kHeaderSize));
+    if (part.row && on_row) on_row(*part.row);
+    if (part.result) error = part.result->error;
+  }
+  co_return error;
+}
+
+Task<> StoreReader::run(std::string sql, RowHandler on_row) {
+  const std::string error = co_await query(sql, on_row);
+  if (error_.empty()) error_ = error;
+}
+
+Task<> StoreReader::read_catalog() {
+  std::map<std::string, KnownTable> tables;
+  const RowHandler on_table = [&](const Row& row) {
+    if (cell_at(row, 1) == "BASE TABLE" || cell_at(row, 1) == "SYSTEM VERSIONED") tables[cell_at(row, 0)];
+  };
+  co_await run("show full tables", on_table);
+  const auto name_of = [](const auto& table) { return table.first; };
+  if (std::ranges::equal(tables, tables_, {}, name_of, name_of)) co_return;
+  tables_ = tables;
+  const RowHandler on_index = [this](const Row& row) {
+    const auto table = tables_.find(cell_at(row, 0));
+    if (table == tables_.end()) return;
+    if (cell_at(row, 1) == "PRIMARY") table->second.info.key.push_back(cell_at(row, 2));
+    table->second.info.unique.insert(cell_at(row, 2));
+  };
+  co_await run(kIndexQuery, on_index);
+}
+
+// MySQL has no cheap and reliable sign that a table has changed, so each snapshot reads all rows.
+Task<> StoreReader::read_table(std::string name, KnownTable& table) {
+  Table contents{table.info, {}};
+  std::size_t bytes = 0;
+  const RowHandler on_row = [&](const Row& row) {
+    if (bytes > kMostSnapshotBytes) return;
+    std::string& packed = contents.rows.emplace_back();
+    for (std::size_t i = 0; i < std::min(row.size(), response_.columns().size()); ++i) {
+      if (const auto& value = row[i]) pack_column(packed, response_.columns()[i].name, *value);
+    }
+    bytes += packed.size();
+  };
+  const std::string sql = "select * from `" + boost::replace_all_copy(name, "`", "``") + "` limit " +
+                          std::to_string(kMostSnapshotRows + 1);
+  table.unread = co_await query(sql, on_row);
+  if (bytes_ + bytes > 2 * kMostSnapshotBytes) table.unread = "the tables have more than 32 MB together";
+  if (bytes > kMostSnapshotBytes || contents.rows.size() > kMostSnapshotRows) table.unread = kTooLarge;
+  if (!table.unread.empty()) co_return;
+  bytes_ += bytes;
+  const std::shared_ptr<const Table> sorted = sorted_table(std::move(contents));
+  if (!table.contents || table.contents->rows != sorted->rows) table.contents = sorted;
+}
+
+Task<> StoreReader::read_all() {
+  const RowHandler none;
+  error_.clear();
+  bytes_ = 0;
+  if (!connection_.is_open()) co_await log_in();
+  co_await read_catalog();
+  co_await run("start transaction with consistent snapshot, read only", none);
+  for (auto& each : tables_) {
+    if (each.second.unread != kTooLarge) co_await read_table(each.first, each.second);
+  }
+  co_await run("rollback", none);
+  if (error_.empty()) co_return;
+  connection_.close();
+  tables_.clear();
+}
+
+Task<> StoreReader::read(Snapshot& snapshot) {
+  const bool was_open = connection_.is_open();
+  co_await read_all();
+  if (was_open && !error_.empty()) co_await read_all();  // the server may have ended an idle session
+  if (!error_.empty()) snapshot.unread[{kStoreName, ""}] = error_;
+  for (const auto& [name, table] : tables_) {
+    if (table.unread.empty()) {
+      snapshot.tables[{kStoreName, name}] = table.contents;
+    } else {
+      snapshot.unread[{kStoreName, name}] = table.unread;
+    }
+  }
+}
+
+}  // namespace ackboard::trial::mysql
