@@ -157,7 +157,7 @@ TEST_CASE("a consumer that breaks under the preload keeps its verdict", "[real]"
   NEEDS("/usr/bin/python3 --version");
   TrialOptions options;
   options.command = {"/bin/sh", "-c",
-                     R"(case $PYTHONPATH in *locations*) exit 1;; esac; exec /usr/bin/python3 "$0")",
+                     R"(case $ACKBOARD_PYTHON_PRELOADS in *locate*) exit 1;; esac; exec /usr/bin/python3 "$0")",
                      example("webhook_naive.py")};
   options.settings = {{"webhook", "/webhook"}};
   options.jobs = 1;

@@ -4,6 +4,7 @@
 
 #include "io/files/embedded.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/process/preloads.hpp"
 #include "try/services/sql/sql_text.hpp"
 #include "try/verdict.hpp"
 
@@ -21,13 +22,6 @@ bool runs_node_or_python(pid_t process) {
       std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe", unknown).filename();
   return unknown || program.starts_with("node") || program.starts_with("python") ||
          program.starts_with("uwsgi");
-}
-
-void prepend_to(Consumer& consumer, const char* name, const std::string& first, const char* separator) {
-  const char* const inherited = std::getenv(name);
-  std::string& value =
-      consumer.variables.try_emplace(name, inherited == nullptr ? "" : inherited).first->second;
-  value.insert(0, value.empty() ? first : first + separator);
 }
 
 }  // namespace
@@ -57,13 +51,8 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) const {
 }
 
 void Locator::begin_run() {
-  std::filesystem::create_directory(preloads_);
-  for (const EmbeddedFile& script : location_files()) {
-    const std::string name(script.name);
-    std::ofstream(preloads_ + "/" + name + (name == "sitecustomize" ? ".py" : ".cjs")) << script.text;
-  }
-  std::ofstream(preloads_ + "/log").close();
-  file_ = std::ifstream(preloads_ + "/log", std::ios::binary);
+  const std::string path = write_trial_file(folder + "/locations.log", "");
+  file_ = std::ifstream(path, std::ios::binary | std::ios::ate);
   log_.emplace(std::filesystem::current_path());
   loop.spawn(end_when_silent(runs_.size()));
 }
@@ -100,8 +89,9 @@ Task<> Locator::end_when_silent(std::size_t located_runs) {
 
 void Locator::add_preloads(Consumer& consumer) const {
   if (!log_) return;
-  prepend_to(consumer, "NODE_OPTIONS", "--require \"" + preloads_ + "/locate.cjs\"", " ");
-  prepend_to(consumer, "PYTHONPATH", preloads_, ":");
+  // The files are in the order of their names.
+  add_preload(consumer, folder, "locate.cjs", location_files().front().text);
+  add_preload(consumer, folder, "locate.py", location_files().back().text);
 }
 
 void Locator::read_log() {

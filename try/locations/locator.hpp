@@ -28,7 +28,6 @@ class Locator : private SourceContext {
   void locate(StoryLine& line, const Connection& connection);
   Task<> end_when_silent(std::size_t located_runs);
 
-  std::string preloads_ = folder + "/locations";
   std::optional<bool> has_preload_;  // known after the first event that the consumer caused
   std::optional<LocationLog> log_;   // during a run
   std::ifstream file_;

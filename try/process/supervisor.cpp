@@ -11,6 +11,7 @@
 #include "try/core/limits.hpp"
 #include "try/process/external.hpp"
 #include "try/process/own_broker.hpp"
+#include "try/process/preloads.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/shorthands.hpp"
 
@@ -68,6 +69,7 @@ ConsumerPointer Supervisor::start(Run& run) {
       boost::replace_all(value, placeholder, address);
   }
   before_launch(*consumer);
+  apply_prefixes(*consumer);
   Launch command = program_;
   std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
   command.environment.insert(command.environment.end(), variables.begin(), variables.end());

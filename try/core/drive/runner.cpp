@@ -56,6 +56,7 @@ class Runner {
     TrialAnswer answer = check_history(options_, judged);
     add_untested(options_, judged, answer);
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
+    if (answer.end == TrialEnd::guest_failed && history_.finished.empty()) add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     locator_.add_places(answer);
     hide_secrets(options_, answer);
@@ -71,6 +72,7 @@ class Runner {
     for (const auto& service : services_) service->attach(consumer);
     if (consumer->run->is_next_day) shift_clock(consumer->variables, guard_.folder());
     ports_.check_names();
+    ports_.confine(*consumer);
   }
 
   void abort(TrialEnd end) {
@@ -142,12 +144,6 @@ class Runner {
     co_await waiter_.retire_all();
   }
 
-  [[nodiscard]] std::string data_hints() const {
-    std::string hints;
-    for (const auto& service : services_) hints += service->data_hint();
-    return hints;
-  }
-
   // The consumer's response to the delivery that failed, and the options that may help.
   [[nodiscard]] std::string baseline_hints(const Run& run) const {
     constexpr std::size_t kMostBytes = 300;
@@ -164,19 +160,22 @@ class Runner {
     return (response.empty()
                 ? ""
                 : " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".")) +
-           hints + data_hints() +
+           hints +
            (has_job ? kWhatToTry
                     : " If it reads its port or an address from another variable, set that with --env.");
   }
 
-  void reject_consumer(const std::string& error) {
-    if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error, supervisor_.last_output());
+  // What the services saw comes before the general advice.
+  void add_obstacles(std::string& error) const {
+    std::string obstacles;
+    for (const auto& service : services_) obstacles += service->obstacles();
+    if (!obstacles.empty() && !error.ends_with('.')) error += '.';
+    error.insert(std::min({error.size(), error.find(kWhatToTry), error.find(" For any other store")}),
+                 obstacles);
   }
 
-  void reject_wrong_baseline() {
-    const std::string error = baseline_error(history_);
-    const bool lacks_data = !error.empty() && history_.fault_free().jobs.front().charges.empty();
-    reject_consumer(lacks_data ? error + data_hints() : error);
+  void reject_consumer(const std::string& error) {
+    if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error, supervisor_.last_output());
   }
 
   Task<> run_baseline() {
@@ -195,7 +194,7 @@ class Runner {
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
     history_.baseline = baseline_of(options_, history_);
-    reject_wrong_baseline();
+    reject_consumer(baseline_error(history_));
     co_await probe_.finish();
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
     while (loop_.is_ok() && needs_fault_free_run(history_)) co_await repeat_baseline();
@@ -212,7 +211,7 @@ class Runner {
       reject_consumer("your consumer fails after a restart, even without a fault: " + run.trouble + ".");
     if (!loop_.is_ok()) co_return;
     history_.baseline = baseline_of(options_, history_);
-    reject_wrong_baseline();
+    reject_consumer(baseline_error(history_));
   }
 
   // A process from the run before may hold a lock. A failure then only makes the run repeat.

@@ -9,7 +9,7 @@ const { fileURLToPath } = require("node:url");
 
 /** @typedef {[file: string, line: number]} Frame */
 
-const LOG = fs.openSync(path.join(__dirname, "log"), "a");
+const LOG = fs.openSync(path.join(__dirname, "../locations.log"), "a");
 const TRIAL_FOLDER = path.dirname(__dirname) + path.sep;
 const MOST_FRAMES = 6;
 // The code that started a server did not cause the requests that arrive there.

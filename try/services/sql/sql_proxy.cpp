@@ -22,6 +22,13 @@ void SqlProxy::attach(const ConsumerPointer& consumer) {
   consumer->placeholders["{database_port}"] = std::to_string(port);
 }
 
+// A consumer that has charged and finished the payment had the data that it needs.
+std::string SqlProxy::obstacles() const {
+  if (history.runs.empty()) return "";
+  const Job& first = history.fault_free().jobs.front();
+  return first.is_settled && !first.charges.empty() ? "" : missing_.hint();
+}
+
 std::string SqlProxy::baseline_error() const {
   if (is_used_) return "";
   return "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "

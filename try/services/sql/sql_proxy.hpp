@@ -41,7 +41,7 @@ class SqlProxy : public Service, protected ServiceContext {
   explicit SqlProxy(const ServiceContext& context);
 
   void attach(const ConsumerPointer& consumer) override;
-  [[nodiscard]] std::string data_hint() const override { return missing_.hint(); }
+  [[nodiscard]] std::string obstacles() const override;
   [[nodiscard]] std::string baseline_error() const override;
   [[nodiscard]] bool is_bypassed() const override { return !is_used_ && !traits.other_servers.empty(); }
 

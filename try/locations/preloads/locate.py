@@ -1,26 +1,22 @@
 """Loaded by `ackboard try` in a run that is not judged. Logs which lines of the consumer send each request."""
 from __future__ import annotations
 
-import asyncio
+import _socket
 import contextvars
 import functools
 import json
 import os
-import socket
-import ssl
 import sys
 import sysconfig
-from importlib.machinery import ModuleSpec, PathFinder
-from importlib.util import module_from_spec
-from types import FrameType, ModuleType
+from types import FrameType
 from typing import Any, Callable, List, Tuple
 
 Stack = List[Tuple[str, int]]
 Describe = Callable[..., Tuple[Any, Any]]
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-LOG = os.open(os.path.join(HERE, "log"), os.O_WRONLY | os.O_APPEND)
-LIBRARIES = (os.path.dirname(HERE) + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
+TRIAL_FOLDER = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+LOG = os.open(os.path.join(TRIAL_FOLDER, "locations.log"), os.O_WRONLY | os.O_APPEND)
+LIBRARIES = (TRIAL_FOLDER + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
 # The code that started one of these loops did not cause the requests within it.
 LOOPS = {"serve_forever", "run_forever", "_run_once", "start_consuming", "execute_from_command_line", "main"}
 MOST_FRAMES = 6
@@ -48,7 +44,7 @@ def ports_of(descriptor: int) -> list[int]:
         return [0, 0]
     # A default timeout makes the descriptor of each new socket object nonblocking.
     was_blocking = os.get_blocking(descriptor)
-    borrowed: Any = socket.SocketType(fileno=descriptor)
+    borrowed: Any = _socket.socket(fileno=descriptor)
     try:
         return [borrowed.getsockname()[1], borrowed.getpeername()[1]]
     finally:
@@ -152,57 +148,27 @@ def patch_mysqlclient(module: Any) -> None:
     log_methods(module.Connection, "query commit", lambda self, *rest: (self.fileno(), statement(rest)))
 
 
-# These clients write to their sockets or files in C.
-PATCHES = {"psycopg2": patch_psycopg2, "psycopg": patch_psycopg, "sqlite3.dbapi2": patch_sqlite,
-           "MySQLdb.connections": patch_mysqlclient}
-
-
-class ImportWatcher:
-    """Patches a client when its module has been imported."""
-
-    def find_spec(self, name: str, path: Any, target: ModuleType | None = None) -> ModuleSpec | None:
-        spec = PathFinder.find_spec(name, path) if name in PATCHES else None
-        if spec is None or spec.loader is None:
-            return None
-        loader: Any = spec.loader
-        execute = loader.exec_module
-
-        def execute_and_patch(module: ModuleType) -> None:
-            execute(module)
-            try:
-                PATCHES[name](module)
-            except AttributeError:  # This version of the client has other names.
-                pass
-
-        loader.exec_module = execute_and_patch
-        return spec
-
-
-def remember_task_origins() -> None:
+def remember_task_origins(module: Any) -> None:
     """A library may send a request from a task of its own, as it does for a timeout."""
-    loop_class: Any = asyncio.BaseEventLoop
-    create_task = loop_class.create_task
+    create_task = module.BaseEventLoop.create_task
 
-    def create_task_with_origin(loop: asyncio.AbstractEventLoop, *values: Any, **named: Any) -> Any:
+    def create_task_with_origin(loop: Any, *values: Any, **named: Any) -> Any:
         token = task_origin.set(user_stack() if loop.is_running() else [])
         try:
             return create_task(loop, *values, **named)
         finally:
             task_origin.reset(token)
 
-    loop_class.create_task = create_task_with_origin
+    module.BaseEventLoop.create_task = create_task_with_origin
 
 
-def run_hidden_sitecustomize() -> None:
-    sys.path[:] = [folder for folder in sys.path if os.path.abspath(folder) != HERE]
-    spec = PathFinder.find_spec("sitecustomize", sys.path)
-    if spec is not None and spec.loader is not None:
-        spec.loader.exec_module(module_from_spec(spec))
-
-
-for socket_class in (socket.socket, ssl.SSLSocket):
+def patch_socket(module: Any) -> None:
+    socket_class = getattr(module, "SSLSocket", module.socket)
     log_methods(socket_class, "send sendall", lambda self, data, *_: (self.fileno(), data))
-log_methods(socket.socket, "sendmsg", lambda self, *_: (self.fileno(), ""))
-remember_task_origins()
-sys.meta_path.insert(0, ImportWatcher())
-run_hidden_sitecustomize()
+    log_methods(socket_class, "sendmsg", lambda self, *_: (self.fileno(), ""))
+
+
+# Database clients that write to their sockets or files in C need patches of their own.
+PATCHES = {("socket", "ssl"): patch_socket, ("asyncio.base_events",): remember_task_origins,
+           ("psycopg2",): patch_psycopg2, ("psycopg",): patch_psycopg, ("sqlite3.dbapi2",): patch_sqlite,
+           ("MySQLdb.connections",): patch_mysqlclient}
