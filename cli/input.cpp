@@ -43,7 +43,7 @@ void read_stream(std::istream& stream, Input& input) {
   if (stream.bad()) {
     input.fault = "reading failed";
   } else {
-    input.text = as_utf8(text);
+    input.text = std::move(text);
   }
 }
 
@@ -54,6 +54,12 @@ bool may_have_try_member(std::string_view text) { return text.find("\"try\"") !=
 std::string_view quotable_text(std::string_view text) { return may_have_try_member(text) ? "" : text; }
 
 Input read_input(const std::string& file, Console& console) {
+  Input input = read_bytes(file, console);
+  if (input.text) input.text = as_utf8(*input.text);
+  return input;
+}
+
+Input read_bytes(const std::string& file, Console& console) {
   if (file == "-") {
     Input input{"standard input", {}, {}};
     read_stream(console.in, input);

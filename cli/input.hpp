@@ -33,6 +33,8 @@ ExitStatus report_bad_input(const std::string& message, const std::string& neare
 
 // A file, or standard input for "-".
 Input read_input(const std::string& file, Console& console);
+// Like read_input(), without converting the text to UTF-8.
+Input read_bytes(const std::string& file, Console& console);
 
 // What was given, with the scenarios of each folder, and of the folders in it, in its place.
 struct GivenFiles {

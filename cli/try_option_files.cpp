@@ -5,11 +5,12 @@
 #include "cli/input.hpp"
 #include "try/core/limits.hpp"
 #include "try/kinds.hpp"
+#include "try/sources/message/body.hpp"
 
 namespace ackboard {
 namespace {
 
-// A body has a placeholder, and the other options are objects, so every valid text has a brace.
+// A text with a brace is JSON or a template, and no file name.
 std::optional<std::string> file_named_by(const std::string& value) {
   if (value.find('{') != std::string::npos) return std::nullopt;
   if (value.starts_with('@')) return value.substr(1);
@@ -18,11 +19,28 @@ std::optional<std::string> file_named_by(const std::string& value) {
   return std::nullopt;
 }
 
-std::string option_file_error(const Input& input) {
+// Replaces `value` with the file's text, and returns an error.
+std::string read_option_file(const std::string& file, bool may_be_binary, std::string& value,
+                             Console& console) {
+  const Input input = may_be_binary ? read_bytes(file, console) : read_input(file, console);
   if (!input.text) return "cannot read " + input.name + ": " + input.fault;
-  if (input.text->find_first_not_of(" \t\r\n") == std::string::npos) return input.name + " is empty";
-  if (input.text->find('\0') != std::string::npos || valid_utf8(*input.text) != *input.text)
-    return input.name + " is not text";
+  const bool is_small = input.text->size() <= trial::limits::kJsonOption.most * sizeof(char32_t);
+  value = may_be_binary && is_small ? trial::template_of_file(*input.text) : *input.text;
+  if (value.find_first_not_of(" \t\r\n") == std::string::npos) return input.name + " is empty";
+  return is_small && trial::is_binary(value) ? input.name + " is not text" : "";
+}
+
+// A property of --message can name a file too, such as a binary key.
+std::string read_message_files(trial::TrialOptions& options, Console& console) {
+  auto properties = options.pairs("message");
+  options.settings["message"].clear();
+  for (auto& [name, value] : properties) {
+    const std::string error =
+        value.starts_with('@') ? read_option_file(value.substr(1), true, value, console) : "";
+    if (!error.empty()) return ("--message " + name + ": ").append(error);
+    if (value.size() > trial::limits::kJsonOption.most) return "--message " + name + " is too large";
+    options.add_pair("message", (name + "=").append(value));
+  }
   return "";
 }
 
@@ -44,17 +62,16 @@ std::string read_option_files(trial::TrialOptions& options, trial::TrialOptions&
     const std::string name(spec.name), flag = "--" + name;
     std::string& value = options.settings[name];
     if (const std::optional<std::string> file = file_named_by(value)) {
-      const Input input = read_input(*file, console);
-      if (const std::string error = option_file_error(input); !error.empty())
+      const bool is_body = name == "payload" || name == "older";
+      if (const std::string error = read_option_file(*file, is_body, value, console); !error.empty())
         return (flag + ": ").append(error);
-      value = input.text.value_or("");
       std::error_code missing;
       if (file->starts_with("/dev/std") || !std::filesystem::is_regular_file(*file, missing))
         to_save.settings[name] = value;
     }
     if (std::string error = option_size_error(flag, value); !error.empty()) return error;
   }
-  return "";
+  return read_message_files(options, console);
 }
 
 }  // namespace ackboard

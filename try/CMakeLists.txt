@@ -1,6 +1,8 @@
 # g++ 12 miscompiles some coroutines, so the packages keep the optimization level that the tests run with.
 ackboard_library(try LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers SQLite::SQLite3
                  OPTIMIZE $<$<CONFIG:Release>:-Og>)
+target_link_libraries(ackboard_try PRIVATE ${ackboard_codecs})
+target_include_directories(ackboard_try SYSTEM PRIVATE ${ackboard_codec_headers})
 ackboard_embed(ackboard_try own_worker_files model/steps_worker.py)
 ackboard_embed(ackboard_try source_files sources/*/*.py sources/*/*.cjs)
 ackboard_embed(ackboard_try provider_files services/provider/stripe_objects.json

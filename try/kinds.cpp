@@ -13,7 +13,7 @@ const SourceKind& source_of(const TrialOptions& options) {
   for (const SourceKind* const source : Sources::all()) {
     if (!options.setting(source->selector.name).empty()) selected = source;
   }
-  return *selected;
+  return selected == &Lambda::kKind ? Lambda::kind_for_trigger(options) : *selected;
 }
 
 std::string payload_of(const TrialOptions& options, JobId id) {

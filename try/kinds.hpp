@@ -36,6 +36,16 @@ inline constexpr std::array kCommonOptions{
     OptionSpec{"payload", "JSON",
                "Event or message body, with {id}, {number}, {uuid} or {objectid} for the payment ID",
                "The event or message body, with {id}, {number} or {uuid} for the payment ID."},
+    OptionSpec{"id", "FIELD",
+               "The payment ID in a captured --payload: a path such as data.order.id, or its value",
+               "The payment ID in a captured payload, which then needs no placeholder: a path such as "
+               "data.order.id, or the ID itself. Commas separate several IDs."},
+    OptionSpec{
+        "message", "NAME=VALUE",
+        "Set a message's key, exchange, routing_key or another property (repeatable)",
+        "What surrounds the body: Kafka's key; RabbitMQ's exchange, routing_key and properties; or the "
+        "fields of a Lambda trigger.",
+        OptionSpec::Scope::portable, OptionSpec::Form::pairs},
     OptionSpec{"effects", "COMMAND",
                "SQL or shell command that prints each payment ID and how often it was processed",
                "A shell command that prints each payment ID and how often it was processed: `id count`."},

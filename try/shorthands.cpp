@@ -8,12 +8,20 @@
 #include "try/core/judge/effects.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
+#include "try/sources/lambda/captured_event.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
+#include "try/sources/message/body.hpp"
+#include "try/sources/message/captured.hpp"
+#include "try/sources/message/properties.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
+#include "try/sources/webhook/senders.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
+
+constexpr std::array<std::pair<const char*, const char*>, 3> kOptionsOfOneSource{
+    {{"function", "lambda"}, {"trigger", "lambda"}, {"topics", "kafka"}}};
 
 // psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
 std::string url_for_psql(const std::string& given) {
@@ -56,7 +64,7 @@ std::string expand_celery_task(TrialOptions& options) {
     std::string& body = options.settings[option];
     if (body.empty()) continue;
     const Fields arguments = Fields::parse(fill_template(body, 1), nullptr, false);
-    if (!arguments.is_structured() || fill_template(body, 1) == body)
+    if (!arguments.is_structured() || !has_id_placeholder(body))
       return "with --task, --" + option +
              R"( must be the task's arguments with a payment ID, such as ["{id}"] or {"order": {number}})";
     body = celery_task(task, body, arguments.is_array());
@@ -64,15 +72,29 @@ std::string expand_celery_task(TrialOptions& options) {
   return "";
 }
 
+// The sources that take --message check its names themselves.
+std::string message_error(const TrialOptions& options) {
+  if ((options.setting("queue") + options.setting("kafka") + options.setting("lambda")).empty()) {
+    if (std::string error = message_option_error(options, {}); !error.empty()) return error;
+  }
+  if (!has_binary_payload(options) || (options.setting("sqs") + options.setting("enqueue")).empty())
+    return "";
+  return "the payload is binary, but --sqs and --enqueue carry only text";
+}
+
 }  // namespace
 
 std::string expand_shorthands(TrialOptions& options) {
   for (const std::string& error :
-       {external_options_error(options), plain_sql_error(options), expand_celery_task(options)}) {
+       {external_options_error(options), plain_sql_error(options), expand_lambda_event(options),
+        expand_sender(options), expand_captured_ids(options), expand_celery_task(options),
+        missing_id_error(options), message_error(options)}) {
     if (!error.empty()) return error;
   }
-  if (!options.setting("function").empty() && options.setting("lambda").empty())
-    return "--function needs --lambda";
+  for (const auto& [option, source] : kOptionsOfOneSource) {
+    if (!options.setting(option).empty() && options.setting(source).empty())
+      return "--" + std::string(option) + " needs --" + source;
+  }
   if (options.setting("start").empty()) return choose_lambda_runtime(options);
   options.watches_sqlite = false;
   return "";

@@ -5,8 +5,8 @@
 
 namespace ackboard::trial {
 
-// Turns --task into a payload and --lambda into a command, and checks the options that depend on others.
-// Call this once, before run_trial(). Returns an error.
+// Turns --id, --task, --github and --shopify into a payload and --lambda into a command, and checks the
+// options that depend on others. Call this once, before run_trial(). Returns an error.
 std::string expand_shorthands(TrialOptions& options);
 
 // Returns a psql command if `script` is SQL, and otherwise `script` itself.

@@ -188,8 +188,6 @@ std::vector<std::string> faults_of(const TryArguments& arguments, const trial::T
   if (selected_sources(options).size() != 1)
     faults.emplace_back("specify how your consumer receives payments: give exactly one of " +
                         source_choices() + " or a scenario before --");
-  if (!options.setting("payload").empty() && trial::payload_of(options, 0) == options.setting("payload"))
-    faults.emplace_back("the payload has no payment ID: put {id}, {number} or {uuid} where the ID belongs");
   std::set<std::string> effects;
   for (const trial::EffectCommand& command : trial::effect_commands(options)) {
     if (command.script.find("{id}") != std::string::npos)

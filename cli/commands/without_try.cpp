@@ -21,7 +21,7 @@ CommandAction declare_missing_try(CLI::App& app) {
     return report_bad_input(
         "this build does not include `ackboard try`. Use a Linux package (with npm, do not omit optional "
         "dependencies), or build from source with "
-        "Boost.Asio, OpenSSL, SQLite and g++, which `./dev setup try` installs",
+        "Boost.Asio, OpenSSL, SQLite, compression libraries and g++, which `./dev setup try` installs",
         "", Format::text, console);
   };
 }

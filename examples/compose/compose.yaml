@@ -3,4 +3,6 @@
 services:
   worker:
     build: .
-    env_file: ${TRIAL_ENV:-/dev/null}
+    env_file:
+      - path: ${TRIAL_ENV:-/dev/null}
+        format: raw  # Compose 2.30 or later. Without it, Compose expands "$" and removes " #" in the values.

@@ -65,7 +65,7 @@ class Kafka(Trials):
                    "--env", f"LOCK_FILE={self.folder}/lock", *confluent("skips-if-locked"))
 
     def test_a_running_broker_serves_one_trial_after_another(self):
-        url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py", "other").stdout.readline().strip()
+        url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py").stdout.readline().strip()
         self.check(TWICE, "kill before the offset commit", "--broker", url, *confluent("no-key"))
         self.check(PASS, "kill after the offset commit", "--broker", url, *confluent("no-key"))
 
@@ -87,6 +87,8 @@ class KafkaClients(Trials):
         self.check(PASS, "fail before the charge", *confluent("retry-topic"))
         self.check(TWICE, "cut after the charge", *confluent("retry-topic", "no-key"))
         self.check(PASS, "kill before the charge", *confluent("two-members", "no-key"))
+        self.check((1, "payment 2 never charged"), "cross race before the charge",
+                   "--env", f"LOCK_FILE={self.folder}/lock", *confluent("two-members", "skips-if-locked"))
         self.check((1, "never charged"), "kill before the charge", *confluent("new-group"))
 
     def test_work_in_flight_is_lost_with_an_early_commit(self):
@@ -269,5 +271,10 @@ class Namespace(Trials):
         self.until_occupied(False)
 
 
-result = unittest.main(exit=False).result
-sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
+def main():
+    result = unittest.main(exit=False).result
+    sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
+
+
+if __name__ == "__main__":
+    main()

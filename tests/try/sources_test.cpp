@@ -177,6 +177,22 @@ TEST_CASE("a BullMQ worker is judged after its queue has redelivered", "[long][r
   CHECK(result_of(redis.trial("naive", "kill after the charge")).starts_with("the queue is not empty"));
 }
 
+TEST_CASE("the queue between an endpoint and its worker redelivers without its own timers", "[long][real]") {
+  NEEDS_NODE_PACKAGE("bullmq");
+  NEEDS("redis-server --version");
+  const Redis redis;
+  for (const std::string design : {"naive", "keyed"}) {
+    TrialOptions options =
+        one_fault("kill after the charge", {"node", "job_worker.js", "bullmq", "web"},
+                  {{"webhook", "/webhook"},
+                   {"payload", R"({"order_id": "{id}"})"},
+                   {"worker", "node " + guest_program("sdk/job_worker.js") + " bullmq " + design}});
+    options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
+    options.environment = {{"LOCK", "600000"}, {"STALLED_INTERVAL", "600000"}};
+    CHECK(result_of(options) == (design == "naive" ? kTwice : "holds"));
+  }
+}
+
 TEST_CASE("a pg-boss worker is judged after its queue has redelivered", "[long][real]") {
   NEEDS_NODE_PACKAGE("pg-boss");
   const OwnPostgres postgres;

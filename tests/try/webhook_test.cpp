@@ -114,7 +114,7 @@ TEST_CASE("HMAC placeholders match the test vectors of RFC 2202 and RFC 4231") {
   TrialOptions options;
   options.settings = {{"secret", "Jefe"}, {"headers", R"({"X": "{sha1_hex} {sha512_hex}"})"}};
   CHECK(EventHeaders(options)
-            .of({1, "", "what do ya want for nothing?", 0})
+            .of({1, "what do ya want for nothing?", 0})
             .back()
             .second.starts_with(
                 "effcdf6ae5eb2fa2d27416d5f184df9c259a7c79 164b7a7bfcf819e2e395fbe73b56e0a387bd64222e831fd6"));

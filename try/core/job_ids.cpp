@@ -2,12 +2,28 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
+#include <charconv>
 #include <random>
 
 namespace ackboard::trial {
 namespace {
 
 constexpr std::size_t kDigits = 9;
+
+// {0x0a} stands for the byte 0x0a, so that the template of a binary message is still text.
+std::string with_bytes_filled(std::string_view text) {
+  constexpr std::size_t kLength = std::string_view("{0x00}").size();
+  std::string bytes;
+  for (std::size_t at = text.find("{0x"); at != text.npos && at + kLength <= text.size();
+       at = text.find("{0x")) {
+    unsigned char byte = 0;
+    const char* const end = &text[at + kLength - 1];
+    const bool is_byte = *end == '}' && std::from_chars(end - 2, end, byte, 16).ptr == end;
+    bytes.append(text.substr(0, at)) += is_byte ? static_cast<char>(byte) : '{';
+    text.remove_prefix(at + (is_byte ? kLength : 1));
+  }
+  return bytes.append(text);
+}
 
 }  // namespace
 
@@ -24,7 +40,7 @@ std::string fill_template(std::string_view text, JobId id) {
   boost::replace_all(filled, "{number}", digits);
   boost::replace_all(filled, "{uuid}", "ac4b0a2d-0000-4000-8000-000" + digits);
   boost::replace_all(filled, "{objectid}", "ac4b0a2d0000000" + digits);
-  return filled;
+  return with_bytes_filled(filled);
 }
 
 std::string with_ids_named(std::string text, JobId id) {

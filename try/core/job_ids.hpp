@@ -26,7 +26,7 @@ class JobIds {
 // "try-123456789".
 std::string id_text(JobId id);
 
-// The template with {id}, {number}, {uuid} and {objectid} filled in.
+// The template with {id}, {number}, {uuid} and {objectid} filled in. {0x0a} stands for the byte 0x0a.
 std::string fill_template(std::string_view text, JobId id);
 
 // The other way round, for names that differ from job to job in its id alone.

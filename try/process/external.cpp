@@ -7,10 +7,12 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <filesystem>
 #include <fstream>
+#include <regex>
 #include <thread>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/shell_words.hpp"
+#include "try/process/command_line.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -40,6 +42,14 @@ bool run_control_script(const std::string& script, const ProcessGuard& guard) {
 
 void write_control_file(const std::string& path, const std::string& text) {
   if (!(std::ofstream(path) << text << std::flush)) throw std::runtime_error("cannot write " + path);
+}
+
+// `docker kill` reaches only a container's main process, which may be a shell. `docker pause` freezes all.
+std::string with_container_pause(const std::string& command, const std::string& signal) {
+  if (signal != "STOP" && signal != "CONT") return command;
+  const std::regex kill(
+      R"(\b((?:docker|podman|nerdctl)\b[^;&|]* )kill +(?:--signal|-s)[ =]+(?:SIG)?\{signal\})");
+  return std::regex_replace(command, kill, signal == "STOP" ? "$1pause" : "$1unpause");
 }
 
 }  // namespace
@@ -83,6 +93,8 @@ std::string external_options_error(const TrialOptions& options) {
       return "{env_file} cannot hold the line break in --env " + name +
              ". Export the variable, and pass it on in --start";
   }
+  if (!options.setting("worker").empty())
+    return "--worker cannot run beside --start: let that command start both";
   if (!options.command.empty()) return "give either --start or a command after --, not both";
   if (signal.find("{signal}") == std::string::npos)
     return "--start needs a --signal command with {signal}, such as \"docker kill --signal {signal} {name}\"";
@@ -99,10 +111,9 @@ void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& op
                            "-" + std::to_string(++count);
   const std::string& files = consumer.control_files = guard.folder() + "/" + name;
   const auto script = [&](const char* option, const std::string& signal) {
-    std::string text = options.setting(option);
+    std::string text = with_addresses(with_container_pause(options.setting(option), signal), consumer);
     boost::replace_all(text, "{name}", name);
     boost::replace_all(text, "{signal}", signal);
-    boost::replace_all(text, "{port}", std::to_string(consumer.port));
     return boost::replace_all_copy(text, "{env_file}", ackboard::shell_word(files + ".env"));
   };
   std::string lines;

@@ -1,4 +1,4 @@
-// The options for a consumer that is not a child process, such as one in a container.
+// The options for a consumer that is more than one child process: one with a worker, or one in a container.
 #pragma once
 
 #include "try/core/kind.hpp"
@@ -6,6 +6,9 @@
 namespace ackboard::trial {
 
 inline constexpr std::array kExternalOptions{
+    OptionSpec{"worker", "COMMAND", "Shell command of a background worker that runs beside your consumer",
+               "The shell command of a background worker. It gets your consumer's variables, and is killed "
+               "and restarted with it."},
     OptionSpec{"start", "COMMAND",
                "Shell command that runs your consumer as {name}, with the variables in {env_file}",
                "A shell command that runs your consumer elsewhere, such as in a container, and waits for its "

@@ -9,6 +9,7 @@
 
 #include "io/text/unit_text.hpp"
 #include "try/core/limits.hpp"
+#include "try/process/command_line.hpp"
 #include "try/process/external.hpp"
 #include "try/process/own_broker.hpp"
 #include "try/process/shifted_clock.hpp"
@@ -68,6 +69,7 @@ ConsumerPointer Supervisor::start(Run& run) {
       boost::replace_all(value, placeholder, address);
   }
   Launch command = program_;
+  command.command = command_line_of(command.command, *consumer, options);
   std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
   command.environment.insert(command.environment.end(), variables.begin(), variables.end());
   command.before_exec = std::exchange(consumer->before_exec, {});
@@ -115,6 +117,7 @@ void Supervisor::kill(Consumer& consumer) {
 void Supervisor::terminate(Consumer& consumer) {
   consumer.is_stopping = true;
   if (consumer.is_external()) return send_signal(consumer, SIGTERM);
+  if (!options.setting("worker").empty()) ::kill(consumer.group, kAwaitBothSignal);
   for (const pid_t process : main_processes(consumer.group)) ::kill(process, SIGTERM);
 }
 
@@ -149,7 +152,8 @@ Task<> Supervisor::watch_exits() {
           output_at_first_exit_ = output_->tail();
         consumer->run->trouble = consumer->is_external()
                                      ? "the --start command, which must wait for your consumer, exited"
-                                     : "the process exited";
+                                 : is_exit_of_worker(status, options) ? "the --worker command exited"
+                                                                      : "the process exited";
         recorder.trace(*consumer->run, "Your consumer exits, and Ackboard restarts it.");
       }
       kill(*consumer);

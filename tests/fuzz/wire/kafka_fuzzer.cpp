@@ -13,9 +13,11 @@ void check_framing(std::string_view bytes) {
 
 void check_batch(std::string_view bytes) {
   const kafka::Batch batch = kafka::first_batch(bytes);
-  if (batch.is_compressed || batch.records.empty()) return;
-  const std::string again = kafka::encode_batch(batch.records, Millis(0));
-  require_property(kafka::first_batch(again).records.back().value == batch.records.back().value,
+  const std::vector<kafka::Record> records = kafka::decode_records(batch.content, batch.count);
+  if (records.empty()) return;
+  const std::string again = kafka::encode_batch(records, Millis(0));
+  require_property(kafka::decode_records(kafka::first_batch(again).content, batch.count).back().value ==
+                       records.back().value,
                    "a record survives encoding");
 }
 

@@ -37,5 +37,6 @@ module.exports = {
   remembers: ({Records}) => chargeAll(Records.filter(record => !seen.has(record.body) && seen.add(record.body))),
   forgetsAwait: async ({Records}) => void setTimeout(chargeAll, 50, Records),
   returnsNoPromise: ({Records}) => void setTimeout(chargeAll, 50, Records),  // correct up to Node 22
+  api: {handler: ({Records}) => chargeAll(Records)},
   callsAws: () => fetch(process.env.AWS_ENDPOINT_URL),
 };

@@ -40,7 +40,10 @@ Fields with_other_id(Fields event, char mark) {
   const std::string member = event_id_member(event);
   if (member.empty()) return {};
   std::string id = text_at(event, member);
-  if (id == fill_template("{uuid}", kSampleJob) || id == fill_template("{objectid}", kSampleJob)) {
+  const auto has_form = [&](const char* form) {
+    return id.ends_with(fill_template(form, kSampleJob).substr(1));
+  };
+  if ((has_form("{uuid}") || has_form("{objectid}")) && id.find('_') == id.npos) {
     id.front() = mark;
   } else {
     id.insert(id.find('_') + 1, {mark, '_'});

@@ -52,7 +52,8 @@ std::string live_key_error(const TrialOptions& options) {
   for (const auto& [name, value] : variables) {
     if (has_live_key(value)) return error("the variable " + name, override_advice(name));
   }
-  if (std::ranges::any_of(options.command, has_live_key) || has_live_key(options.setting("start")))
+  if (std::ranges::any_of(options.command, has_live_key) ||
+      has_live_key(options.setting("start") + " " + options.setting("worker")))
     return error("the command", "Use a test key");
   // Libraries that load these files leave a variable alone if it is set already.
   for (const char* const file :

@@ -33,6 +33,15 @@ void Coordinator::elect_if_complete(Group& group) {
   loop_.notify();
 }
 
+// Assignors deal out partitions in the order of these IDs. So the first member of each process comes before
+// any second one, and two partitions reach two processes however many threads those have.
+std::string Coordinator::new_member_id(const Group& group, const ConsumerPointer& process) {
+  constexpr std::ptrdiff_t kFirstRank = 1000;  // all ranks have four digits
+  const std::ptrdiff_t rank =
+      std::ranges::count_if(group.members, [&](const auto& each) { return each.second.process == process; });
+  return "member-" + std::to_string(kFirstRank + rank) + "-" + std::to_string(++member_count_);
+}
+
 Task<Fields> Coordinator::join(Fields request, ConnectionPointer connection) {
   const ConsumerPointer process = connection->consumer;
   while (process->is_retired && !connection->has_hung_up()) co_await loop_.changed();
@@ -41,13 +50,15 @@ Task<Fields> Coordinator::join(Fields request, ConnectionPointer connection) {
   if (process->is_retired || (!id.empty() && !group.members.contains(id)))
     co_return object_with("error", kUnknownMember);
   if (id.empty()) id = text_at(request, "instance");
-  if (id.empty()) id = "member-" + std::to_string(++member_count_);
+  if (id.empty()) id = new_member_id(group, process);
   group.members[id] = GroupMember{process, request};
   group.is_rebalancing = true;
   // Like group.initial.rebalance.delay.ms, this saves two processes that start together a second rebalance.
   const Elapsed alone_until = loop_.now() + (process->run->has_two_processes ? Timeouts::kGrace : Millis(0));
   while (group_of(request).members.contains(id)) {
-    if (group.members.size() > 1 || loop_.now() >= alone_until) elect_if_complete(group);
+    const auto is_of_other_process = [&](const auto& each) { return each.second.process != process; };
+    if (std::ranges::any_of(group.members, is_of_other_process) || loop_.now() >= alone_until)
+      elect_if_complete(group);
     if (!group.members.at(id).is_joining) {
       Fields response = group.election;
       response["member"] = id;

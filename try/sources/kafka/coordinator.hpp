@@ -36,6 +36,7 @@ class Coordinator {
 
   Group& group_of(const Fields& request);
   void elect_if_complete(Group& group);
+  std::string new_member_id(const Group& group, const ConsumerPointer& process);
 
   Loop& loop_;
   std::map<std::string, Group> groups_;

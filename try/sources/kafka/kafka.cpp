@@ -7,6 +7,8 @@
 #include "try/core/judge/checker.hpp"
 #include "try/sources/kafka/kafka_proxy.hpp"
 #include "try/sources/kafka/record_batch.hpp"
+#include "try/sources/kafka/topics.hpp"
+#include "try/sources/message/properties.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -16,6 +18,11 @@ using kafka::LogEntry;
 constexpr Millis kCommitTimer{6'000};  // outlasts auto.commit.interval.ms, which is 5 s by default
 
 constexpr Millis kFirstProduce{2'000};  // librdkafka sends its first record for a topic after up to 1 s
+
+constexpr const char* kCommitHint =
+    "Your consumer needs a group.id, and must commit the offset that follows each record. If it commits "
+    "rarely, "
+    "shorten its interval for the trial.";
 
 constexpr std::array kProduceErrors{ServiceError{"Kafka returns an error that producers do not retry."}};
 
@@ -32,30 +39,20 @@ constexpr std::array kKafkaPoints{
     InjectionPoint{MomentKind::settled, PointFaults::kill, "after the offset commit",
                    "right after it committed the offset of {}"}};
 
-bool is_topic_name(const std::string& name) {
-  constexpr std::size_t kLongest = 249;
-  return name.size() <= kLongest && std::ranges::all_of(name, [](unsigned char each) {
-           return std::isalnum(each) != 0 || each == '.' || each == '_' || each == '-';
-         });
-}
-
 class KafkaSource : public Source, private SourceContext {
  public:
   explicit KafkaSource(const SourceContext& context)
       : SourceContext(context), broker_(context), proxy_(context, broker_) {
     traits.further.republishes = traits.further.commits_on_timer = true;
     traits.further.overtakes = traits.further.batches = traits.further.sends_unreadable = true;
-    if (!is_topic_name(proxy_.input.first))
-      loop.refuse(
-          "--kafka takes the name of one topic, such as payments. Give an address with --broker "
-          "kafka://HOST:PORT");
+    for (const std::string& error : {kafka::Topics(options).error, message_option_error(options, {"key"}),
+                                     headers_option_error(options)}) {
+      if (!error.empty()) loop.refuse(error);
+    }
     if (options.replicas == 1)
       loop.refuse(
           "--replicas 1 applies only to webhooks: Kafka can move a partition while its old owner is still "
           "working");
-    if (!options.setting("headers").empty())
-      headers_ = Fields::parse(options.setting("headers"), nullptr, false);
-    if (!headers_.is_object()) loop.refuse("--headers must be a JSON object of names and values");
   }
 
   Task<> start() override { return broker_.open(); }
@@ -108,12 +105,13 @@ class KafkaSource : public Source, private SourceContext {
 
   [[nodiscard]] std::string hint() const override {
     const Run& run = history.fault_free();
+    if (proxy_.has_listed_topics && run.jobs.front().attempts > 0 && run.jobs.front().messages.empty())
+      return "If it produces to another topic, create that topic with --topics NAME." +
+             (run.exits > 0 ? "" : " " + std::string(kCommitHint));
     if (run.exits > 0 || !proxy_.other_topic.empty()) return "";
     if (run.jobs.front().attempts == 0)
       return "Ackboard needs a client without TLS or SASL, with the classic group protocol.";
-    return "Your consumer needs a group.id, and must commit the offset that follows each record. If it "
-           "commits "
-           "rarely, shorten its interval for the trial.";
+    return kCommitHint;
   }
 
  private:
@@ -121,9 +119,10 @@ class KafkaSource : public Source, private SourceContext {
     std::vector<kafka::Record> records;
     for (const Message& message : messages) {
       const Job* const job = &run.job_of(message);
-      records.push_back({id_text(job->id), payload_of(options, *job, message.form)});
-      for (const auto& header : headers_.items())
-        records.back().headers[header.key()] = fill_template(plain_text(header.value()), job->id);
+      records.push_back({fill_template(key_, job->id), payload_of(options, *job, message.form)});
+      const Fields headers = headers_for(options, job->id);
+      for (const auto& header : headers.items())
+        records.back().headers[header.key()] = plain_text(header.value());
     }
     return kafka::encode_batch(
         records, std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch()));
@@ -168,6 +167,11 @@ class KafkaSource : public Source, private SourceContext {
       }
     }
     can_share_ = false;
+    if (started && !started->is_dead)
+      traits.notes.insert(
+          "The second process got no partition of its own. To test races between two processes, add "
+          "partitions, as in --topics " +
+          proxy_.input.first + ":8.");
     if (started) supervisor.kill(*started);
   }
 
@@ -183,6 +187,10 @@ class KafkaSource : public Source, private SourceContext {
       consumer = co_await supervisor.running(run);
     }
     if (consumer && consumer->is_subscribed) co_return;
+    // Java's client sends nothing when it finds that its protocol is not offered, but it names the setting.
+    if (const std::string output = supervisor.last_output();
+        run.exits > 0 && output.find("group.protocol=classic") != output.npos)
+      loop.fail(TrialEnd::bad_input, "set your consumer's group.protocol to classic for the trial", output);
     const std::string& other = proxy_.other_topic;
     mark_stuck(run, other.empty() ? "it never fetched from the broker at KAFKA_BOOTSTRAP_SERVERS"
                                   : "it reads the topic " + other + ", not " + proxy_.input.first +
@@ -308,7 +316,7 @@ class KafkaSource : public Source, private SourceContext {
   ConsumerPointer second_;  // in a race between two processes
   kafka::PartitionName second_partition_;
   bool can_share_ = true;
-  Fields headers_ = Fields::object();
+  const std::string key_ = message_property(options, "key").value_or("{id}");
 };
 
 }  // namespace

@@ -6,8 +6,12 @@
 namespace ackboard::trial {
 
 struct Kafka {
-  static constexpr std::array kOptions{OptionSpec{"kafka", "TOPIC", "Produce payments to this Kafka topic",
-                                                  "The Kafka topic that your consumer reads."}};
+  static constexpr std::array kOptions{
+      OptionSpec{"kafka", "TOPIC", "Produce payments to this Kafka topic",
+                 "The Kafka topic that your consumer reads."},
+      OptionSpec{"topics", "NAMES", "Create these Kafka topics first: \"receipts, payments:6\"",
+                 "Kafka topics to create before your consumer starts, separated by commas. A colon adds the "
+                 "number of partitions."}};
   static const SourceKind kKind;
 };
 

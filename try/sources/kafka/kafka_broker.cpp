@@ -1,10 +1,15 @@
 #include "try/sources/kafka/kafka_broker.hpp"
 
+#include <sys/stat.h>
 #include <sys/wait.h>
+
+#include <boost/algorithm/string/predicate.hpp>
+#include <fstream>
 
 #include "io/files/whole_file.hpp"
 #include "try/core/net/address.hpp"
 #include "try/sources/kafka/record_batch.hpp"
+#include "try/sources/kafka/topics.hpp"
 #include "try/sources/source_files.hpp"
 
 namespace ackboard::trial::kafka {
@@ -69,11 +74,14 @@ std::string Broker::title() const {
 Task<> Broker::start_mock() {
   first_offset_ = first_offset_of_mock();
   const ProcessGuard& guard = mock_guard_.emplace();
-  const std::string address = guard.folder() + "/address", errors = guard.folder() + "/errors";
+  const std::string address = mock_output_ = guard.folder() + "/address", errors = guard.folder() + "/errors";
+  mock_input_ = guard.folder() + "/topics";
+  if (mkfifo(mock_input_.c_str(), S_IRUSR | S_IWUSR) != 0)
+    throw std::runtime_error("cannot create " + mock_input_);
   const FilePointer out(std::fopen(address.c_str(), "w"), std::fclose),
       error(std::fopen(errors.c_str(), "w"), std::fclose);
   if (!out || !error) throw std::runtime_error("cannot write " + address);
-  const Launch command{{"python3", "-c", source_file("mock_cluster"), options.setting("kafka")},
+  const Launch command{{"python3", "-c", source_file("mock_cluster"), mock_input_},
                        {},
                        fileno(out.get()),
                        fileno(error.get())};
@@ -94,6 +102,51 @@ Task<> Broker::start_mock() {
       read_whole_file(errors).value_or(""));
 }
 
+// The mock cluster does not know the request CreateTopics.
+Task<> Broker::create_in_mock(std::string name, std::int64_t partitions) {
+  const auto is_created = [&] {
+    return boost::contains(read_whole_file(mock_output_).value_or(""), '\n' + name + '\n');
+  };
+  if (is_created()) co_return;
+  std::fstream pipe(mock_input_);
+  pipe << name << ' ' << partitions << '\n' << std::flush;
+  for (const Elapsed end = loop.now() + Timeouts::kResponse; !is_created() && loop.now() < end;)
+    co_await loop.sleep(Timeouts::kRetirePoll);
+}
+
+Task<std::int64_t> Broker::create_topic(std::string name, std::int64_t partitions) {
+  constexpr std::int64_t kInvalidTopic = 17, kInvalidPartitions = 37;
+  if (!is_topic_name(name)) co_return kInvalidTopic;
+  if (partitions < 1 || partitions > kMostPartitions) co_return kInvalidPartitions;
+  Fields request = object_with("timeout", Timeouts::kResponse.count());
+  request["topics"][0] = object_with("name", name);
+  request["topics"][0]["count"] = partitions;
+  request["topics"][0]["copies"] = 1;
+  Fields response;
+  if (mock_ > 0) {
+    co_await create_in_mock(name, partitions);
+  } else if (versions_.contains(ApiKey::create_topics)) {
+    response = co_await call(ApiKey::create_topics, request);
+  }
+  Fields cluster = co_await metadata(request);
+  const std::int64_t missing = number_at(cluster["topics"][0], "error"),
+                     refusal = number_at(response["topics"][0], "error");
+  co_return missing == 0 || refusal == 0 || refusal == kTopicExists ? missing : refusal;
+}
+
+Task<Fields> Broker::metadata(Fields request) {
+  const auto is_being_created = [](const Fields& topic) {
+    return number_at(topic, "error") == kUnknownTopic || number_at(topic, "error") == kNoLeader;
+  };
+  request["creates"] = 1;
+  for (const Elapsed end = loop.now() + Timeouts::kGrace;;) {
+    const Fields response = co_await call(ApiKey::metadata, request);
+    if (std::ranges::none_of(field_at(response, "topics"), is_being_created) || loop.now() > end)
+      co_return response;
+    co_await loop.sleep(Timeouts::kPoll);
+  }
+}
+
 Task<> Broker::negotiate() {
   const Fields nothing;
   const Fields response = co_await call(ApiKey::api_versions, nothing);
@@ -108,6 +161,14 @@ Task<> Broker::negotiate() {
 Task<> Broker::open() {
   if (options.setting("broker").empty()) co_await start_mock();
   if (loop.is_ok()) co_await negotiate();
+  const Topics topics(options);
+  for (const auto& topic : topics.partitions) {
+    std::int64_t error = 0;
+    if (loop.is_ok()) error = co_await create_topic(topic.first, topic.second);
+    if (error != 0)
+      loop.refuse(title() + " has no topic " + topic.first + " (Kafka error " + std::to_string(error) +
+                  "). Create it first");
+  }
   const PartitionName first(options.setting("kafka"), 0);
   const Fields latest;
   Fields request = object_with("creates", 1);

@@ -16,10 +16,14 @@ class Broker : private TrialContext {
   Broker(const Broker&) = delete;
   Broker& operator=(const Broker&) = delete;
 
-  // Returns when the topic of --kafka is ready, or fails the trial.
+  // Returns when the topics of --kafka and --topics are ready, or fails the trial.
   Task<> open();
   // Uses the newest version that both sides know. Returns null, and fails the trial, without a response.
   Task<Fields> call(ApiKey key, Fields request);
+  // Returns an error code. A topic that exists stays as it is, and is no error.
+  Task<std::int64_t> create_topic(std::string name, std::int64_t partitions);
+  // Creates missing topics if the broker allows it, and waits a little until they have leaders.
+  Task<Fields> metadata(Fields request);
   // Sends a Produce, Fetch or ListOffsets for one partition, and returns that partition's result.
   Task<Fields> call_partition(ApiKey key, PartitionName name, Fields partition);
 
@@ -27,6 +31,7 @@ class Broker : private TrialContext {
 
  private:
   Task<> start_mock();
+  Task<> create_in_mock(std::string name, std::int64_t partitions);
   Task<> negotiate();
   [[nodiscard]] std::string title() const;
 
@@ -34,7 +39,8 @@ class Broker : private TrialContext {
   std::map<ApiKey, int> versions_;
   std::optional<ProcessGuard> mock_guard_;
   pid_t mock_ = -1;
-  std::int64_t first_offset_ = 0;  // call_partition() adds it to the broker's own offsets
+  std::string mock_input_, mock_output_;  // paths
+  std::int64_t first_offset_ = 0;         // call_partition() adds it to the broker's own offsets
 };
 
 }  // namespace ackboard::trial::kafka

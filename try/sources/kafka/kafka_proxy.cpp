@@ -5,7 +5,9 @@
 
 #include "try/core/net/address.hpp"
 #include "try/process/external.hpp"
+#include "try/sources/kafka/compression.hpp"
 #include "try/sources/kafka/record_batch.hpp"
+#include "try/sources/kafka/topics.hpp"
 
 namespace ackboard::trial::kafka {
 namespace {
@@ -106,6 +108,7 @@ Task<Fields> Proxy::respond(ApiKey key, Fields request, ConnectionPointer connec
     case ApiKey::list_offsets:
       co_return co_await list_offsets(request, connection);
     case ApiKey::create_topics:
+      co_return co_await create_topics(request);
     case ApiKey::metadata:
       co_return co_await metadata(request, connection);
     case ApiKey::offset_commit:
@@ -136,8 +139,8 @@ Fields Proxy::own_address(const Connection& connection) const {
 
 // Creates missing topics. Without leader epochs, a client does not ask to validate its offsets.
 Task<Fields> Proxy::metadata(Fields request, ConnectionPointer connection) {
-  request["creates"] = 1;
-  Fields response = co_await broker_.call(ApiKey::metadata, request);
+  has_listed_topics = has_listed_topics || field_at(request, "topics").is_null();
+  Fields response = co_await broker_.metadata(request);
   if (response.is_null()) co_return response;
   response["brokers"].clear();
   response["brokers"].push_back(own_address(*connection));
@@ -146,14 +149,36 @@ Task<Fields> Proxy::metadata(Fields request, ConnectionPointer connection) {
   co_return response;
 }
 
+Task<Fields> Proxy::create_topics(Fields request) {
+  const bool only_validates = number_at(request, "validates") != 0;
+  for (Fields& topic : request["topics"]) {
+    const std::string name = text_at(topic, "name");
+    const std::int64_t placed = std::ssize(field_at(topic, "places")), count = number_at(topic, "count");
+    const std::int64_t partitions = count >= 0 ? count : placed > 0 ? placed : kUsualPartitions;
+    if (only_validates) continue;
+    const std::int64_t error = co_await broker_.create_topic(name, partitions);
+    topic["error"] = error;
+  }
+  co_return request;
+}
+
+// A lookup by time finds the first record that is not older, or none.
 Task<Fields> Proxy::list_offsets(Fields request, ConnectionPointer connection) {
-  constexpr int kLatest = -1;
+  constexpr int kLatest = -1, kNone = -1;
   RunLog& log = log_of(*connection->consumer->run);
   const std::vector<PartitionFields> wanted = partitions_in(request);
   for (const PartitionFields& each : wanted) {
     const Partition* const partition = co_await log.partition(each.name);
-    each.fields["offset"] = number_at(each.fields, "time") == kLatest ? partition->end : partition->start;
-    each.fields.erase("time");
+    const Millis time(number_at(each.fields, "time"));
+    const auto found = std::ranges::find_if(log.entries, [&](const LogEntry& entry) {
+      return entry.partition == partition && entry.unix_time >= time;
+    });
+    const bool is_found = time.count() >= 0 && found != log.entries.end();
+    each.fields["time"] = is_found ? found->unix_time.count() : kNone;
+    each.fields["offset"] = is_found                  ? found->offset
+                            : time.count() >= 0       ? kNone
+                            : time.count() == kLatest ? partition->end
+                                                      : partition->start;
   }
   co_return request;
 }
@@ -182,10 +207,14 @@ Task<std::vector<LogEntry*>> Proxy::fetch_partition(PartitionName name, Fields& 
   RunLog& log = log_of(*consumer->run);
   const Partition* const partition = co_await log.partition(name);
   if (name.first != input.first) other_topic = name.first;
-  if (name == input && !std::exchange(consumer->is_subscribed, true)) loop.notify();
   fields["start"] = partition->start;
   fields["end"] = fields["stable"] = partition->end;
   std::vector<LogEntry*> entries;
+  if (number_at(fields, "offset") > partition->end) {
+    fields["error"] = kOutOfRange;
+    co_return entries;
+  }
+  if (name == input && !std::exchange(consumer->is_subscribed, true)) loop.notify();
   for (LogEntry& entry : log.entries) {
     if (entry.partition != partition || consumer->is_retired) continue;
     if (entry.offset >= number_at(fields, "offset")) {
@@ -235,7 +264,9 @@ Task<Fields> Proxy::fetch(Fields request, ConnectionPointer connection) {
       const std::vector<LogEntry*> found = co_await fetch_partition(each.name, each.fields, consumer);
       entries.insert(entries.end(), found.begin(), found.end());
     }
-    if (!entries.empty() || loop.now() >= end || connection->socket.available(closed) > 0) break;
+    const bool has_error = std::ranges::any_of(
+        wanted, [](const PartitionFields& each) { return each.fields.contains("error"); });
+    if (!entries.empty() || has_error || loop.now() >= end || connection->socket.available(closed) > 0) break;
     co_await loop.changed();
   }
   std::erase_if(entries, [](const LogEntry* entry) { return entry->job == nullptr; });
@@ -291,14 +322,10 @@ Task<Fields> Proxy::commit(Fields request, ConnectionPointer connection) {
   co_return request;
 }
 
-std::vector<Job*> Proxy::jobs_in(const std::string& records, const Consumer& consumer) {
+std::vector<Job*> Proxy::jobs_in(const std::string& records) {
   const Batch batch = first_batch(records);
-  if (batch.is_compressed && consumer.last_job != nullptr)
-    loop.refuse(
-        "your consumer produces compressed records, in which Ackboard cannot find the payment. Set "
-        "compression.type to none for the trial");
   std::vector<Job*> jobs;
-  for (const Record& record : batch.records) {
+  for (const Record& record : decode_records(decompressed(batch.content, batch.codec), batch.count)) {
     std::string text = record.value + ' ' + record.key;
     for (const auto& header : record.headers) (text += ' ') += header.second;
     jobs.push_back(recorder.job_named_in(text));
@@ -313,7 +340,7 @@ Task<Fields> Proxy::produce(Fields request, ConnectionPointer connection) {
   const std::vector<PartitionFields> wanted = partitions_in(request);
   for (const PartitionFields& each : wanted) {
     const std::string records = text_at(each.fields, "records"), destination = "the topic " + each.name.first;
-    const std::vector<Job*> jobs = jobs_in(records, consumer);
+    const std::vector<Job*> jobs = jobs_in(records);
     const bool was_retired = consumer.is_retired;
     const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, connection);
     if (!may_pass || consumer.is_retired != was_retired) co_return Fields();

@@ -15,7 +15,8 @@ class Proxy : private SourceContext {
   RunLog& log_of(const Run& run) { return logs_.try_emplace(run.index, loop, broker_).first->second; }
 
   const PartitionName input{options.setting("kafka"), 0};
-  std::string other_topic;  // one that the consumer reads, but that --kafka does not name
+  std::string other_topic;         // one that the consumer reads, but that --kafka does not name
+  bool has_listed_topics = false;  // the consumer asked for all of them, so it may not name one that it needs
 
  private:
   // Returns false if the connection must end.
@@ -23,6 +24,7 @@ class Proxy : private SourceContext {
   // These return null if the connection must end.
   Task<Fields> respond(ApiKey key, Fields request, ConnectionPointer connection);
   Task<Fields> metadata(Fields request, ConnectionPointer connection);
+  Task<Fields> create_topics(Fields request);
   Task<Fields> list_offsets(Fields request, ConnectionPointer connection);
   Task<Fields> committed_offsets(Fields request, ConnectionPointer connection);
   Task<Fields> fetch(Fields request, ConnectionPointer connection);
@@ -31,7 +33,7 @@ class Proxy : private SourceContext {
 
   // Fills in the response for one partition, and returns the records in it.
   Task<std::vector<LogEntry*>> fetch_partition(PartitionName name, Fields& fields, ConsumerPointer consumer);
-  std::vector<Job*> jobs_in(const std::string& records, const Consumer& consumer);
+  std::vector<Job*> jobs_in(const std::string& records);
   [[nodiscard]] Fields own_address(const Connection& connection) const;
 
   Broker& broker_;

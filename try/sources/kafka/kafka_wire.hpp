@@ -26,8 +26,9 @@ enum class ApiKey : std::uint8_t {
   init_producer_id = 22,
 };
 
-inline constexpr int kUnknownTopic = 3, kIllegalGeneration = 22, kUnknownMember = 25, kRebalancing = 27,
-                     kTopicNotAuthorized = 29, kUnsupportedVersion = 35;
+inline constexpr int kOutOfRange = 1, kUnknownTopic = 3, kNoLeader = 5, kIllegalGeneration = 22,
+                     kUnknownMember = 25, kRebalancing = 27, kTopicNotAuthorized = 29,
+                     kUnsupportedVersion = 35, kTopicExists = 36;
 
 // A layout lists fields as NAME:TYPE, with @FIRST or @FIRST-LAST if only some versions have the field.
 //   1, 2, 4, 8  an integer of that many bytes; 0 if it is missing, or -1 with the suffix "?"

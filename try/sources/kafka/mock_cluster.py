@@ -1,5 +1,6 @@
-"""Runs librdkafka's mock cluster with the topic in argv[1], and prints its address.
+"""Runs librdkafka's mock cluster, and prints its address.
 
+For each line "NAME PARTITIONS" in the named pipe argv[1], if one is given, it creates a topic and prints its name.
 This is a script because a statically linked Ackboard cannot load a library.
 """
 import ctypes
@@ -30,6 +31,10 @@ library.rd_kafka_new.restype = library.rd_kafka_mock_cluster_new.restype = ctype
 library.rd_kafka_mock_cluster_bootstraps.restype = ctypes.c_char_p
 client = ctypes.c_void_p(library.rd_kafka_new(0, None, None, ctypes.c_size_t(0)))
 cluster = ctypes.c_void_p(library.rd_kafka_mock_cluster_new(client, 1))
-library.rd_kafka_mock_topic_create(cluster, sys.argv[1].encode(), 2, 1)  # a partition for each of two members
 print("kafka://" + library.rd_kafka_mock_cluster_bootstraps(cluster).decode(), flush=True)
+if sys.argv[1:]:
+    for line in open(os.open(sys.argv[1], os.O_RDWR)):  # a pipe with a writer never ends
+        topic, partitions = line.split()
+        library.rd_kafka_mock_topic_create(cluster, topic.encode(), int(partitions), 1)
+        print(topic, flush=True)
 signal.pause()

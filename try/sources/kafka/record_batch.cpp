@@ -13,6 +13,8 @@ constexpr std::string_view
     kBeforeChecked = "epoch:4? magic:1 crc:4",
     kChecked = "attributes:2 last_delta:4 time:8 last_time:8 producer:8? epoch:2? sequence:4? count:4";
 
+constexpr const char* kNullLength = "\x01";
+
 // Varints use zigzag encoding, which doubles a number that is not negative.
 std::string varint(std::size_t number) {
   std::string bytes;
@@ -58,7 +60,8 @@ std::string encode_batch(const std::vector<Record>& records, Millis unix_time) {
                                 {"last_time", unix_time.count()},
                                 {"count", records.size()}});
   for (std::size_t index = 0; const Record& record : records) {
-    std::string bytes = std::string(2, '\0') + varint(index++) + with_length(record.key) +
+    std::string bytes = std::string(2, '\0') + varint(index++) +
+                        (record.key.empty() ? kNullLength : with_length(record.key)) +
                         with_length(record.value) + varint(record.headers.size());
     for (const auto& [name, value] : record.headers) bytes += with_length(name) + with_length(value);
     checked += with_length(bytes);
@@ -78,14 +81,17 @@ Batch first_batch(std::string_view bytes) {
   const Fields header = decode(kChecked, 0, body);
   if (number_at(start, "offset") > kLargestOffset || number_at(start, "offset") < -kLargestOffset)
     throw Malformed();
-  auto values = static_cast<std::uint64_t>(std::max<std::int64_t>(number_at(header, "count"), 0));
+  return {bytes.substr(0, bytes.size() - rest.size()),
+          number_at(start, "offset") + number_at(header, "last_delta") + 1,
+          number_at(header, "attributes") & kCodecBits, number_at(header, "count"), body};
+}
+
+std::vector<Record> decode_records(std::string_view content, std::int64_t count) {
+  auto values = static_cast<std::uint64_t>(std::max<std::int64_t>(count, 0));
   check_limit("a Kafka record batch", values, limits::kValues);
-  Batch batch{bytes.substr(0, bytes.size() - rest.size()),
-              number_at(start, "offset") + number_at(header, "last_delta") + 1,
-              (number_at(header, "attributes") & kCodecBits) != 0};
-  for (std::int64_t left = number_at(header, "count"); left > 0; --left)
-    batch.records.push_back(batch.is_compressed ? Record{} : decode_record(take_text(body), values));
-  return batch;
+  std::vector<Record> records;
+  for (; count > 0; --count) records.push_back(decode_record(take_text(content), values));
+  return records;
 }
 
 // The checksum does not cover the batch's offset, and each record's offset is relative to it.

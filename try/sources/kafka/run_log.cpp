@@ -19,8 +19,9 @@ Task<Fields> RunLog::append(PartitionName name, std::string batch, std::vector<J
   const Fields result = co_await broker_.call_partition(ApiKey::produce, name, request);
   if (number_at(result, "error") != 0) co_return result;
   std::int64_t offset = number_at(result, "offset");
+  const Millis now = std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch());
   for (Job* const job : jobs) {
-    entries.push_back(LogEntry{target, offset++, job, is_from_consumer});
+    entries.push_back(LogEntry{target, offset++, job, is_from_consumer, now});
     if (job != nullptr) update(*job);
   }
   target->end = std::max(target->end, offset);

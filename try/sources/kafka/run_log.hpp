@@ -19,6 +19,7 @@ struct LogEntry {
   std::int64_t offset = 0;
   Job* job = nullptr;
   bool is_from_consumer = false;
+  Millis unix_time{0};                      // when it was produced
   ConsumerPointer released_to{}, holder{};  // the process that may fetch it, and the last one that did
   Elapsed due{0};                           // it is not delivered again before this time
 

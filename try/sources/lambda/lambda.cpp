@@ -1,13 +1,17 @@
-// The event source mapping: it forms batches, and redelivers what an invocation did not finish.
+// The trigger: it forms batches, and retries what an invocation did not finish.
 #include "try/sources/lambda/lambda.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 
+#include "try/core/judge/account.hpp"
+#include "try/services/provider/events.hpp"
 #include "try/sources/lambda/runtime_api.hpp"
 #include "try/sources/source_files.hpp"
 #include "try/sources/sqs/sqs_proxy.hpp"
+#include "try/sources/webhook/senders.hpp"
+#include "try/sources/webhook/webhook.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -20,22 +24,29 @@ constexpr std::array kLambdaPoints{
     kSqsEntryPoint,
     kAwsRequestPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::kill, "before the acknowledgment",
-                   "after it finished {} but before Lambda deleted the message",
+                   "after it finished {} but before Lambda recorded the success",
                    "Your handler returns success for {}", "{} succeeded"},
     InjectionPoint{MomentKind::settled, PointFaults::kill, "after the acknowledgment",
                    "right after it returned success for {}"}};
+
+// Lambda waits this long before the first retry of an asynchronous invocation, and twice as long before the
+// second.
+constexpr Millis kAsynchronousRetry{60'000};
 
 class LambdaSource : public Source, private SourceContext {
  public:
   explicit LambdaSource(const SourceContext& context) : SourceContext(context), api_(context) {
     traits.further.republishes = traits.further.overtakes = true;
-    traits.further.sends_rivals = traits.further.renames_duplicates = traits.further.sends_unreadable = true;
+    traits.further.sends_rivals = true;
+    traits.further.renames_duplicates = api_.trigger.retrier != Retrier::caller;
+    traits.further.sends_unreadable = api_.trigger.retrier == Retrier::queue;
+    if (api_.trigger.retrier == Retrier::caller) second_event_ = events_of(options).second;
+    traits.further.sends_second_event = !second_event_.empty();
+    add_sender_notes(options, traits.notes);
     traits.further.batches = api_.function.batch_size > 1;
     // An environment has one invocation at a time, and a deployment lets it finish.
     traits.further.races_within = traits.further.gets_sigterm = false;
-    if (!options.setting("headers").empty() &&
-        !Fields::parse(options.setting("headers"), nullptr, false).is_object())
-      loop.refuse("--headers must be a JSON object of names and values");
+    if (const std::string error = trigger_error(options); !error.empty()) loop.refuse(error);
     if (!api_.function.error.empty()) loop.refuse(api_.function.error);
     if (!options.setting("emulator").empty()) aws_.emplace(context, emulator_.emplace(context));
     for (const std::filesystem::path name : {"python_runtime.py", "node_runtime.cjs"}) {
@@ -51,6 +62,7 @@ class LambdaSource : public Source, private SourceContext {
     add_aws_variables(*consumer, ports.listen("aws", consumer, serve_aws), aws_region(options));
     consumer->placeholders["{queue_port}"] = port;
     auto& variables = consumer->variables;
+    add_secret_variables(options, variables);
     variables["AWS_LAMBDA_RUNTIME_API"] = "127.0.0.1:" + port;
     variables["_HANDLER"] = options.setting("lambda");
     variables["AWS_LAMBDA_FUNCTION_NAME"] = variables["AWS_LAMBDA_LOG_STREAM_NAME"] = "ackboard";
@@ -97,8 +109,9 @@ class LambdaSource : public Source, private SourceContext {
     if (!is_ready) co_return;
     // No invocation outlives a lease that lasts as long as the function's timeout.
     const Millis longest_pause = Millis(std::chrono::seconds(api_.function.timeout_seconds)) / 2;
+    const LambdaBatch copy(1, copy_for(job));
     for (const Elapsed since = loop.now(); loop.is_ok();) {
-      co_await invoke_copy(run, job, second);
+      co_await invoke_copy(run, copy, second);
       if (job.is_settled || second->is_dead || api_.is_busy(second) || !waiter.holds_for_lease(since, true) ||
           loop.since(since) + Timeouts::kSlowAttempt > longest_pause)
         break;
@@ -116,15 +129,29 @@ class LambdaSource : public Source, private SourceContext {
   }
 
   [[nodiscard]] std::string hint() const override {
+    if (api_.last_status == 404 || api_.last_status == 405) return "Set the route with --message path=/PATH.";
+    if (api_.last_status / 100 == 4)
+      return "This status often means a wrong signature: set --secret to the one that your code expects.";
+    if (api_.last_status == 502)
+      return "A REST API needs a response with a statusCode and a string as its body. For an HTTP API or a "
+             "function URL, use --trigger http-api.";
     return history.fault_free().trouble.starts_with("the handler timed out")
                ? "Allow more time with --function Timeout=SECONDS."
                : "";
   }
 
  private:
+  // The duplicate of an asynchronous event is an invocation with its own request ID and its own retries.
+  LambdaMessage* copy_for(const Job& job) {
+    LambdaMessage& first = *std::ranges::find(messages_, &job, &LambdaMessage::job);
+    if (api_.trigger.retrier != Retrier::lambda) return &first;
+    messages_.push_back({first.job, first.form, first.id, first.body, random_uuid(), first.sent_at});
+    return queue_.emplace_back(&messages_.back());
+  }
+
   // Returns when the invocation has ended or is blocked.
-  Task<> invoke_copy(Run& run, Job& job, ConsumerPointer second) {
-    const LambdaBatch batch(1, &*std::ranges::find(messages_, &job, &LambdaMessage::job));
+  Task<> invoke_copy(Run& run, LambdaBatch batch, ConsumerPointer second) {
+    const Job& job = *batch.front()->job;
     const std::uint32_t attempts = job.attempts;
     loop.spawn(api_.invoke(second, batch));
     while (job.attempts == attempts && !second->is_dead && loop.is_ok())
@@ -151,8 +178,14 @@ class LambdaSource : public Source, private SourceContext {
     Job& job = run.job_of(message);
     constexpr std::size_t kRandomPart = 24;
     job.is_settled = false;
-    messages_.push_back({&job, random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id),
-                         payload_of(options, job, message.form)});
+    const std::string body =
+        message.form == Form::second_event
+            ? with_account(fill_template(second_event_, job.id), job, options.setting("account"))
+            : payload_of(options, job, message.form);
+    const Millis now = std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch());
+    messages_.push_back({&job, message.form,
+                         random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id), body,
+                         random_uuid(), now});
     queue_.push_back(&messages_.back());
   }
 
@@ -183,10 +216,31 @@ class LambdaSource : public Source, private SourceContext {
     }
   }
 
+  // Ackboard retries at once, where Lambda waits for minutes. So that a lease can expire, a failure without a
+  // fault counts only once Lambda's own retry would be due.
+  void count_failure(Run& run, LambdaMessage& message, bool has_met_fault) {
+    const bool is_due = loop.since(message.failed_at) >= message.failures * kAsynchronousRetry;
+    if (!has_met_fault && !is_due && message.job->can_succeed()) return;
+    message.failed_at = loop.now();
+    if (++message.failures <= api_.function.retries) return;
+    recorder.trace(run, "No retry is left, so Lambda discards the event.");
+    message.is_deleted = message.job->is_settled = true;
+    message.job->settled_at = loop.now();
+  }
+
+  void give_up(Run& run) {
+    run.is_stuck = true;
+    if (!run.is_baseline() &&
+        std::chrono::seconds(api_.function.timeout_seconds) >= std::max(Timeouts::kLease, options.wait))
+      traits.notes.insert(
+          "A lease that lasts as long as the function's Timeout outlasts Ackboard's wait. Lower it for the "
+          "trial, as in --function Timeout=5, or set --wait above it.");
+  }
+
   Task<> drain(Run& run, bool is_batch) {
     constexpr std::uint32_t kQuickReceives = 3, kMostReceives = 6;
     while (!queue_.empty() && loop.is_ok() && !run.is_stuck) {
-      const LambdaMessage& first = *queue_.front();
+      LambdaMessage& first = *queue_.front();
       if (first.receives >= kQuickReceives && !run.has_hopeless_job())
         co_await loop.sleep(Timeouts::kSlowAttempt);
       const ConsumerPointer environment = co_await ready_environment(run);
@@ -194,12 +248,15 @@ class LambdaSource : public Source, private SourceContext {
       LambdaBatch batch = queue_;
       batch.resize(
           is_batch || fills_batch(run) ? std::min<std::size_t>(batch.size(), api_.function.batch_size) : 1);
+      const std::size_t hits = run.hits;
       co_await api_.invoke(environment, batch);
       while (run.is_duplicating || api_.is_busy(spare_)) co_await loop.changed(Timeouts::kFastPoll);
+      if (api_.trigger.retrier == Retrier::lambda && !first.is_deleted && !run.is_baseline())
+        count_failure(run, first, run.hits > hits);
       std::erase_if(queue_, [](const LambdaMessage* each) { return each->is_deleted; });
       if (!first.is_deleted &&
           (run.is_baseline() || (first.receives > kMostReceives && !waiter.may_wait_for_lease(*first.job))))
-        run.is_stuck = true;
+        give_up(run);
       if (first.is_deleted || run.is_stuck) waiter.learn_lease(*first.job);
       if (first.is_deleted && run.is_serial()) co_await waiter.until_processed(*batch.back()->job);
     }
@@ -211,9 +268,32 @@ class LambdaSource : public Source, private SourceContext {
   std::deque<LambdaMessage> messages_;  // of all runs
   LambdaBatch queue_;
   ConsumerPointer spare_;
+  std::string second_event_;  // a template, if the caller of API Gateway has one
 };
 
+SourceKind kind_with(Retrier retrier) {
+  SourceKind kind = Lambda::kKind;
+  kind.advice_on_loss = "Await all the work before the handler returns.";
+  if (retrier == Retrier::lambda) {
+    kind.not_tested = "throttling, the maximum event age, and your on-failure destination";
+    kind.advice_on_error = "Throw after an error. Lambda ignores the result of an asynchronous invocation.";
+    kind.retry_window = "Lambda keeps an asynchronous event for up to 6 hours.";
+  } else {
+    kind.not_tested = "a caller that does not retry, and API Gateway's own timeout";
+    kind.advice_on_error = "Throw after an error, or return a 5xx, so that the caller retries.";
+    kind.retry_window = Webhook::kKind.retry_window;
+  }
+  return kind;
+}
+
 }  // namespace
+
+const SourceKind& Lambda::kind_for_trigger(const TrialOptions& options) {
+  static const SourceKind asynchronous = kind_with(Retrier::lambda),
+                          behind_gateway = kind_with(Retrier::caller);
+  const Retrier retrier = trigger_of(options).retrier;
+  return retrier == Retrier::queue ? kKind : retrier == Retrier::lambda ? asynchronous : behind_gateway;
+}
 
 const SourceKind Lambda::kKind{
     .sender = {"Lambda", "AWS", kLambdaPoints},

@@ -7,15 +7,18 @@
 #include <filesystem>
 
 #include "io/files/whole_file.hpp"
-#include "try/services/provider/fields.hpp"
+#include "try/sources/lambda/trigger.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// The interpreter for the module's file, or nothing if there is no such file.
-std::string interpreter_for(std::string module) {
+// The interpreter for the handler's file, or nothing if there is no such file. For Node, the module ends at
+// the first dot of the file name, and the rest may be a nested export.
+std::string interpreter_for(const std::string& handler) {
+  const std::string stem = handler.substr(0, handler.find('.', handler.rfind('/') + 1));
+  std::string module = handler.substr(0, handler.rfind('.'));
   for (const char* const ending : {".js", ".mjs", ".cjs"}) {
-    if (is_there(module + ending)) return "node";
+    if (is_there(stem + ending) || is_there(module + ending)) return "node";
   }
   std::ranges::replace(module, '.', '/');
   return is_there(module + ".py") || is_there(module + "/__init__.py") ? "python3" : "";
@@ -50,8 +53,18 @@ std::string runtime_mismatch(const TrialOptions& options, const std::string& lan
 }  // namespace
 
 LambdaFunction::LambdaFunction(const TrialOptions& options) {
+  const Trigger& trigger = trigger_of(options);
+  if (trigger.retrier != Retrier::queue) batch_size = 1;
+  reports_failures = trigger.retrier == Retrier::queue;
   for (const auto& [name, value] : options.pairs("function")) {
-    if (name == "Runtime") {
+    const bool is_of_queue = name == "BatchSize" || name == "ReportBatchItemFailures";
+    if ((is_of_queue && trigger.retrier != Retrier::queue) ||
+        (name == "MaximumRetryAttempts" && trigger.retrier != Retrier::lambda)) {
+      error = "--function " + name + " does not apply to the trigger " + std::string(trigger.name);
+    } else if (name == "MaximumRetryAttempts") {
+      if (value != "0" && value != "1" && value != "2") error = "--function " + name + " must be 0, 1 or 2";
+      retries = value == "0" ? 0 : value == "1" ? 1 : 2;
+    } else if (name == "Runtime") {
       runtime = value;
       error = runtime_name_error(value);
     } else if (name == "Timeout") {
@@ -63,7 +76,7 @@ LambdaFunction::LambdaFunction(const TrialOptions& options) {
       if (!reports_failures && value != "false") error = "--function " + name + " must be true or false";
     } else {
       error = "--function has no setting " + name +
-              ". It has Runtime, Timeout, BatchSize and ReportBatchItemFailures";
+              ". It has Runtime, Timeout, BatchSize, ReportBatchItemFailures and MaximumRetryAttempts";
     }
     if (!error.empty()) return;
   }
@@ -90,7 +103,7 @@ std::string choose_lambda_runtime(TrialOptions& options) {
   if (command.empty()) {
     if (module == handler || is_there(handler))
       return "--lambda takes MODULE.HANDLER, such as app.handler for the function handler in app.py";
-    command.push_back(interpreter_for(module));
+    command.push_back(interpreter_for(handler));
     if (command.front().empty())
       return "there is no Python or JavaScript module " + module +
              " in this folder. Compile TypeScript first. For another runtime, give its bootstrap command "

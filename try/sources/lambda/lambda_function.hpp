@@ -12,7 +12,7 @@ struct LambdaFunction {
   [[nodiscard]] std::set<std::string> failures_in(const std::string& response,
                                                   const std::set<std::string>& batch) const;
 
-  std::uint32_t timeout_seconds = 10, batch_size = 10;
+  std::uint32_t timeout_seconds = 10, batch_size = 10, retries = 2;
   bool reports_failures = true;
   std::string runtime;  // AWS's identifier, such as nodejs24.x, or empty
   std::string error;    // in --function

@@ -27,12 +27,20 @@ function report(path, thrown) {
   return call(`${path}/error`, JSON.stringify({errorType: error.name, errorMessage: error.message}));
 }
 
+// AWS ends the module's name at the first dot of the file name. The last dot serves a file such as pay.worker.js.
+function locate() {
+  for (const pattern of [/^((?:.*\/)?[^./]*)\.([^/]*)$/, /(.*)\.(.*)/]) {
+    const [, stem = '', name = ''] = pattern.exec(env._HANDLER ?? '') ?? [];
+    const file = ['.js', '.mjs', '.cjs'].map(ending => resolve(env.LAMBDA_TASK_ROOT ?? '', stem + ending)).find(existsSync);
+    if (file) return {file, names: name.split('.')};
+  }
+  throw new Error(`cannot find the module of ${env._HANDLER}`);
+}
+
 async function load() {
-  const [, stem = '', name = ''] = /(.*)\.(.*)/.exec(env._HANDLER ?? '') ?? [];
-  const file = ['.js', '.mjs', '.cjs'].map(ending => resolve(env.LAMBDA_TASK_ROOT ?? '', stem + ending)).find(existsSync);
-  if (!file) throw new Error(`cannot find the module of ${env._HANDLER}`);
+  const {file, names} = locate();
   const exported = await import(pathToFileURL(file).href);
-  const handler = exported[name] ?? exported.default?.[name];
+  const handler = [exported, exported.default].map(root => names.reduce((object, name) => object?.[name], root)).find(Boolean);
   if (typeof handler !== 'function') throw new Error(`${env._HANDLER} is undefined or not exported`);
   needsNode22 = handler.length >= 3;
   if (needsNode22 && !hasCallbacks) throw new Error('from nodejs24.x, Lambda rejects a handler that takes a callback');

@@ -9,7 +9,8 @@ import sys
 import time
 import traceback
 from email.message import Message
-from typing import Optional
+from types import SimpleNamespace
+from typing import Union
 
 
 class Context:
@@ -21,14 +22,18 @@ class Context:
         self.memory_limit_in_mb = os.environ["AWS_LAMBDA_FUNCTION_MEMORY_SIZE"]
         self.log_group_name = os.environ["AWS_LAMBDA_LOG_GROUP_NAME"]
         self.log_stream_name = os.environ["AWS_LAMBDA_LOG_STREAM_NAME"]
-        self.identity = self.client_context = None
+        self.identity = SimpleNamespace(cognito_identity_id=None, cognito_identity_pool_id=None)
+        self.client_context = self.tenant_id = None
         self._deadline_ms = int(str(headers["Lambda-Runtime-Deadline-Ms"]))
 
     def get_remaining_time_in_millis(self) -> int:
         return max(0, self._deadline_ms - int(time.time() * 1000))
 
+    def log(self, message: object) -> None:
+        sys.stdout.write(str(message))
 
-def call(path: str, body: Optional[str] = None) -> "tuple[Message, bytes]":
+
+def call(path: str, body: Union[str, bytes, None] = None) -> "tuple[Message, bytes]":
     connection = http.client.HTTPConnection(os.environ["AWS_LAMBDA_RUNTIME_API"], timeout=None)
     connection.request("GET" if body is None else "POST", "/2018-06-01/runtime/" + path, body)
     response = connection.getresponse()
@@ -63,7 +68,8 @@ def main() -> None:
         path = "invocation/" + context.aws_request_id
         os.environ["_X_AMZN_TRACE_ID"] = str(headers["Lambda-Runtime-Trace-Id"])
         try:
-            result = json.dumps(handler(json.loads(event), context), default=decimal_as_float)
+            returned = handler(json.loads(event), context)
+            result = returned if isinstance(returned, bytes) else json.dumps(returned, default=decimal_as_float)
         except Exception as error:
             report(path, error)
         else:

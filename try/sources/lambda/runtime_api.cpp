@@ -1,10 +1,5 @@
 #include "try/sources/lambda/runtime_api.hpp"
 
-#include <openssl/evp.h>
-
-#include <boost/algorithm/hex.hpp>
-#include <random>
-
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/fields.hpp"
 
@@ -19,24 +14,8 @@ constexpr std::string_view kOldHandlerWarning =
     "runtime, "
     "as in --function Runtime=nodejs24.x.";
 
-std::string md5_hex(const std::string& text) {
-  std::array<unsigned char, 16> digest{};
-  EVP_Digest(text.data(), text.size(), digest.data(), nullptr, EVP_md5(), nullptr);
-  return boost::algorithm::hex_lower(std::string(digest.begin(), digest.end()));
-}
-
 std::string unix_millis_in(Elapsed time) {
   return std::to_string((std::chrono::system_clock::now().time_since_epoch() + time) / Millis(1));
-}
-
-Fields message_attributes(const TrialOptions& options, JobId id) {
-  Fields attributes = request_fields(fill_template(options.setting("headers"), id));
-  for (Fields& value : attributes)
-    value = {{"stringValue", plain_text(value)},
-             {"dataType", value.is_number() ? "Number" : "String"},
-             {"stringListValues", Fields::array()},
-             {"binaryListValues", Fields::array()}};
-  return attributes.is_object() ? attributes : Fields::object();
 }
 
 std::vector<Job*> jobs_of(const LambdaBatch& batch) {
@@ -46,16 +25,6 @@ std::vector<Job*> jobs_of(const LambdaBatch& batch) {
 }
 
 }  // namespace
-
-std::string random_uuid() {
-  constexpr std::string_view kHexDigits = "0123456789abcdef";
-  std::random_device random;
-  std::string uuid = "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx";
-  for (char& digit : uuid) {
-    if (digit == 'x') digit = kHexDigits[random() % kHexDigits.size()];
-  }
-  return uuid;
-}
 
 Task<> RuntimeApi::serve(ConnectionPointer connection) {
   HttpRest rest;
@@ -84,32 +53,17 @@ Task<> RuntimeApi::serve(ConnectionPointer connection) {
 }
 
 HttpAnswer RuntimeApi::event_of(const Invocation& invocation, const std::string& region) const {
-  Fields event;
-  for (const LambdaMessage* const message : invocation.batch) {
-    const Fields attributes{{"ApproximateReceiveCount", std::to_string(message->receives)},
-                            {"SentTimestamp", message->sent_at},
-                            {"SenderId", "123456789012"},
-                            {"ApproximateFirstReceiveTimestamp", message->sent_at}};
-    event["Records"].push_back({{"messageId", message->id},
-                                {"receiptHandle", random_uuid()},
-                                {"body", message->body},
-                                {"attributes", attributes},
-                                {"messageAttributes", message_attributes(options, message->job->id)},
-                                {"md5OfBody", md5_hex(message->body)},
-                                {"eventSource", "aws:sqs"},
-                                {"eventSourceARN", "arn:aws:sqs:" + region + ":123456789012:payments"},
-                                {"awsRegion", region}});
-  }
-  return {200,
-          json_text(event),
-          {{"Lambda-Runtime-Aws-Request-Id", invocation.id},
-           {"Lambda-Runtime-Deadline-Ms",
-            unix_millis_in(std::chrono::seconds(function.timeout_seconds +
-                                                (history.runs.back().is_next_day ? kClockShift : 0)))},
-           {"Lambda-Runtime-Invoked-Function-Arn",
-            "arn:aws:lambda:" + region + ":123456789012:function:ackboard"},
-           {"Lambda-Runtime-Trace-Id",
-            "Root=1-5bef4de7-ad49b0e87f6ef6c87fc2e700;Parent=9a9197af755a6419;Sampled=0"}}};
+  const std::int64_t shift = history.runs.back().is_next_day ? kClockShift : 0;
+  const Fields event = event_for(invocation.batch, {options, region, std::time(nullptr) + shift});
+  return {
+      200,
+      json_text(event),
+      {{"Lambda-Runtime-Aws-Request-Id", invocation.id},
+       {"Lambda-Runtime-Deadline-Ms", unix_millis_in(std::chrono::seconds(function.timeout_seconds + shift))},
+       {"Lambda-Runtime-Invoked-Function-Arn",
+        "arn:aws:lambda:" + region + ":123456789012:function:ackboard"},
+       {"Lambda-Runtime-Trace-Id",
+        "Root=1-5bef4de7-ad49b0e87f6ef6c87fc2e700;Parent=9a9197af755a6419;Sampled=0"}}};
 }
 
 Task<HttpAnswer> RuntimeApi::next(ConnectionPointer connection) {
@@ -120,7 +74,7 @@ Task<HttpAnswer> RuntimeApi::next(ConnectionPointer connection) {
   if (connection->has_hung_up()) co_return HttpAnswer();
   const Invocation invocation = invocations_.at(environment);
   for (LambdaMessage* const message : invocation.batch) {
-    if (++message->receives == 1) message->sent_at = unix_millis_in(Millis(0));
+    ++message->receives;
     ++message->job->attempts;
     message->job->is_out = true;
   }
@@ -131,7 +85,23 @@ Task<HttpAnswer> RuntimeApi::next(ConnectionPointer connection) {
   co_return event_of(invocation, environment->variables["AWS_REGION"]);
 }
 
+bool RuntimeApi::is_sent_again(const HttpRequest& request, Job& job, Run& run) {
+  const bool is_error = request.target.ends_with("/error");
+  const int status = gateway_status(trigger, is_error ? std::nullopt : std::optional(request.body));
+  if (status < 400 && !is_retried_by_caller(status, options)) return false;
+  const bool is_retried = run.is_baseline() || is_retried_by_caller(status, options);
+  last_status = status;
+  run.response = request.body;
+  run.trouble = "API Gateway responded to " + job.name() + " with status " + std::to_string(status);
+  recorder.trace(run, "API Gateway responds with status " + std::to_string(status) +
+                          (is_retried ? ", so the caller will retry." : ", so the caller gives up."));
+  if (is_retried && !job.first_rejected_at) job.first_rejected_at = loop.now();
+  return is_retried;
+}
+
 LambdaBatch RuntimeApi::successes_in(const HttpRequest& request, const LambdaBatch& batch, Run& run) {
+  if (trigger.retrier == Retrier::caller)
+    return is_sent_again(request, *batch.front()->job, run) ? LambdaBatch() : batch;
   const bool is_error = request.target.ends_with("/error");
   std::set<std::string> failures;
   for (const LambdaMessage* const message : batch) failures.insert(message->id);
@@ -143,8 +113,10 @@ LambdaBatch RuntimeApi::successes_in(const HttpRequest& request, const LambdaBat
       successes.push_back(message);
       continue;
     }
-    const std::string what =
-        (is_error ? "an error for the batch of " : "a batch item failure for ") + job.name();
+    const std::string what = (!is_error                           ? "a batch item failure for "
+                              : trigger.retrier == Retrier::queue ? "an error for the batch of "
+                                                                  : "an error for ") +
+                             job.name();
     recorder.trace(run, "Your handler returns " + what + ".");
     run.trouble = "the handler returned " + what;
     run.response = request.body;
@@ -182,7 +154,8 @@ Task<bool> RuntimeApi::until_ready(ConsumerPointer environment) {
 
 Task<> RuntimeApi::invoke(ConsumerPointer environment, LambdaBatch batch) {
   Run& run = *environment->run;
-  invocations_[environment] = Invocation{random_uuid(), batch};
+  invocations_[environment] =
+      Invocation{trigger.retrier == Retrier::lambda ? batch.front()->request_id : random_uuid(), batch};
   loop.notify();
   Elapsed left = std::chrono::seconds(function.timeout_seconds);
   while (is_busy(environment) && !environment->is_dead && loop.is_ok()) {

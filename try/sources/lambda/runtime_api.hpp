@@ -3,18 +3,10 @@
 
 #include "try/core/net/http.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
+#include "try/sources/lambda/trigger.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial {
-
-struct LambdaMessage {
-  Job* job = nullptr;
-  std::string id, body;
-  std::string sent_at{};
-  std::uint32_t receives = 0;
-  bool is_deleted = false;
-};
-using LambdaBatch = std::vector<LambdaMessage*>;
 
 class RuntimeApi : private SourceContext {
  public:
@@ -30,6 +22,8 @@ class RuntimeApi : private SourceContext {
   }
 
   const LambdaFunction function{options};
+  const Trigger& trigger = trigger_of(options);
+  int last_status = 0;  // that API Gateway returned
 
  private:
   struct Invocation {
@@ -40,11 +34,11 @@ class RuntimeApi : private SourceContext {
   Task<HttpAnswer> next(ConnectionPointer connection);
   Task<HttpAnswer> finish(HttpRequest request, ConnectionPointer connection);
   [[nodiscard]] HttpAnswer event_of(const Invocation& invocation, const std::string& region) const;
+  // Whether the client of API Gateway sends its request again.
+  bool is_sent_again(const HttpRequest& request, Job& job, Run& run);
   LambdaBatch successes_in(const HttpRequest& request, const LambdaBatch& batch, Run& run);
 
   std::map<ConsumerPointer, Invocation> invocations_;
 };
-
-std::string random_uuid();
 
 }  // namespace ackboard::trial

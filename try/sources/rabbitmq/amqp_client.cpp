@@ -33,6 +33,10 @@ Task<std::optional<Frame>> AmqpClient::answer(Method expected) {
     if (!frame) co_return std::nullopt;
     const Method method = method_of(*frame);
     if (method == expected) co_return frame;
+    if (method == methods::kReturn) {
+      trouble_ = "no queue is bound to the exchange for this routing key";
+      co_return std::nullopt;
+    }
     if (method != methods::kClose && method != methods::kChannelClose) continue;
     trouble_ = fields_of(*frame, 2).short_text();
     if (method == methods::kChannelClose) {
@@ -90,6 +94,11 @@ Frame opening_frame(std::uint16_t channel) {
   return method_frame(channel, fields);
 }
 
+std::string exchange_declaration(const std::string& exchange, std::uint8_t bits) {
+  FieldWriter fields(methods::kExchangeDeclare);
+  return fields.number(0, 2).short_text(exchange).short_text("topic").number(bits, 1).number(0, 4).take();
+}
+
 Frame purging_frame(std::uint16_t channel, const std::string& queue) {
   FieldWriter fields(methods::kPurge);
   fields.number(0, 2).short_text(queue).number(0, 1);
@@ -114,17 +123,35 @@ Task<> AmqpClient::close_channel() {
   co_await answer(methods::kChannelCloseOk);
 }
 
-// Nothing: the broker would not have it so, and closed the channel.
-Task<std::optional<Frame>> AmqpClient::declare_as(std::string queue, std::uint8_t bits) {
+Task<std::optional<Frame>> AmqpClient::call(std::string method, Method expected) {
   const bool is_open = co_await open_channel();
   if (!is_open) co_return std::nullopt;
+  const Frame frame{Frame::method, channel_, method};
+  co_await send(frame);
+  std::optional<Frame> response = co_await answer(expected);
+  if (response) co_await close_channel();
+  co_return response;
+}
+
+Task<std::optional<Frame>> AmqpClient::declare_as(std::string queue, std::uint8_t bits) {
   FieldWriter fields(methods::kDeclare);
   fields.number(0, 2).short_text(queue).number(bits, 1).number(0, 4);
-  const Frame frame = method_frame(channel_, fields);
-  co_await send(frame);
-  std::optional<Frame> declared = co_await answer(methods::kDeclareOk);
-  if (declared) co_await close_channel();
-  co_return declared;
+  return call(fields.take(), methods::kDeclareOk);
+}
+
+Task<bool> AmqpClient::has_exchange(std::string exchange) {
+  const std::string question = exchange_declaration(exchange, kOnlyAsks);
+  const auto found = co_await call(question, methods::kExchangeDeclareOk);
+  co_return found.has_value();
+}
+
+Task<bool> AmqpClient::bind_to_new_exchange(std::string queue, std::string exchange, std::string key) {
+  FieldWriter fields(methods::kBind);
+  fields.number(0, 2).short_text(queue).short_text(exchange).short_text(key).number(0, 1).number(0, 4);
+  const std::string declaration = exchange_declaration(exchange, kDurable), binding = fields.take();
+  auto response = co_await call(declaration, methods::kExchangeDeclareOk);
+  if (response) response = co_await call(binding, methods::kBindOk);
+  co_return response.has_value();
 }
 
 Task<std::optional<QueueState>> AmqpClient::look_at(std::string queue) {
@@ -157,7 +184,7 @@ Task<bool> AmqpClient::claim(std::string name) {
 }
 
 // All at once, and then their confirmations, several of which may come as one.
-Task<bool> AmqpClient::publish(std::string queue, std::vector<OutgoingMessage> messages) {
+Task<bool> AmqpClient::publish(std::vector<OutgoingMessage> messages) {
   const bool is_open = co_await open_channel();
   if (!is_open) co_return false;
   FieldWriter select(methods::kSelect);
@@ -168,13 +195,12 @@ Task<bool> AmqpClient::publish(std::string queue, std::vector<OutgoingMessage> m
   for (const OutgoingMessage& message : messages) {
     unconfirmed.insert(unconfirmed.size() + 1);
     FieldWriter fields(methods::kPublish);
-    fields.number(0, 2).short_text("").short_text(queue).number(0, 1);
+    fields.number(0, 2).short_text(message.exchange).short_text(message.routing_key);
+    fields.number(message.exchange.empty() ? 0 : 1, 1);  // mandatory
     const Frame publish = method_frame(channel_, fields);
-    // Class, weight, size, flags: a content type, a delivery mode, which is persistent, and a message id.
-    FieldWriter properties(Method{60, 0});
-    properties.number(message.body.size(), 8).number(0x9080, 2);
-    properties.short_text("application/json").number(2, 1).short_text(message.id);
-    const Frame header{Frame::header, channel_, properties.take()};
+    FieldWriter start(Method{60, 0});  // the class and the weight
+    const Frame header{Frame::header, channel_,
+                       start.number(message.body.size(), 8).take() + message.properties};
     co_await send(publish);
     co_await send(header);
     const std::size_t size = largest_frame_ - kFrameOverhead;

@@ -13,7 +13,9 @@
 namespace ackboard::trial {
 
 struct OutgoingMessage {
-  std::string id, body;
+  std::string exchange, routing_key;
+  std::string properties;  // as in a content header, from the flags on
+  std::string body;
 };
 
 struct QueueState {
@@ -34,8 +36,11 @@ class AmqpClient {
   Task<bool> declare(std::string queue);
   // Takes a name that one client at a time can have, until it is gone. False: somebody else has it.
   Task<bool> claim(std::string name);
-  // True once the broker has confirmed them all.
-  Task<bool> publish(std::string queue, std::vector<OutgoingMessage> messages);
+  Task<bool> has_exchange(std::string exchange);
+  // Makes a durable topic exchange, and binds the queue to it.
+  Task<bool> bind_to_new_exchange(std::string queue, std::string exchange, std::string key);
+  // True once the broker has routed and confirmed them all.
+  Task<bool> publish(std::vector<OutgoingMessage> messages);
   Task<> purge(std::string queue);
   // The same if Ackboard is killed while this client lives.
   void purge_if_killed(const std::string& queue);
@@ -46,6 +51,8 @@ class AmqpClient {
   Task<std::optional<Frame>> answer(Method expected);
   Task<bool> open_channel();
   Task<std::optional<Frame>> declare_as(std::string queue, std::uint8_t bits);
+  // Sends a method on a channel of its own. Returns nothing if the broker refuses it.
+  Task<std::optional<Frame>> call(std::string method, Method expected);
   Task<> close_channel();
 
   tcp::socket socket_;

@@ -32,6 +32,8 @@ inline constexpr Method kChannelOpen{20, 10}, kChannelOpenOk{20, 11}, kChannelCl
 inline constexpr Method kDeclare{50, 10}, kDeclareOk{50, 11}, kPurge{50, 30}, kPurgeOk{50, 31};
 inline constexpr Method kConsume{60, 20}, kPublish{60, 40}, kDeliver{60, 60}, kGet{60, 70}, kGetOk{60, 71},
     kAck{60, 80}, kReject{60, 90}, kNack{60, 120};
+inline constexpr Method kExchangeDeclare{40, 10}, kExchangeDeclareOk{40, 11}, kBind{50, 20}, kBindOk{50, 21},
+    kReturn{60, 50};
 inline constexpr Method kConsumeOk{60, 21}, kCancel{60, 30}, kCancelOk{60, 31};
 inline constexpr Method kTxSelect{90, 10}, kTxCommit{90, 20}, kTxRollback{90, 30};
 inline constexpr Method kSelect{85, 10}, kSelectOk{85, 11};

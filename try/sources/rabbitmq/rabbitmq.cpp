@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "try/sources/message/properties.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
+#include "try/sources/rabbitmq/envelope.hpp"
 #include "try/sources/rabbitmq/proxy.hpp"
 
 namespace ackboard::trial {
@@ -77,6 +79,9 @@ class RabbitMqSource : public Source, private SourceContext {
     co_await remove_hopeless_retries();
     last_run_ = &run;
     co_await until_subscribed(run);
+    // A consumer may bind its queue only after it has subscribed.
+    if (supervisor.current() && message_property(options, "exchange"))
+      co_await waiter.until_idle(supervisor.current(), Timeouts::kAfterJob, Timeouts::kIdleLimit);
     if (loop.is_ok() && !run.is_stuck && run.has_two_processes) co_await start_second(run);
   }
 
@@ -155,14 +160,10 @@ class RabbitMqSource : public Source, private SourceContext {
     std::vector<OutgoingMessage> outgoing;
     for (const Message& message : messages) {
       const Job& job = run.job_of(message);
-      outgoing.push_back({(message.form == Form::older ? "older-" : "") + fill_template(kMessageId, job.id),
-                          with_task_id(payload_of(options, job, message.form), job.id, ++published_)});
+      const std::string body = with_task_id(payload_of(options, job, message.form), job.id, ++published_);
+      outgoing.push_back(message_for(options, job.id, message.form, body));
     }
-    const bool is_published = co_await queue_.client.publish(queue_.name, outgoing);
-    if (!is_published)
-      loop.fail(TrialEnd::harness_fault,
-                "cannot publish to the queue " + queue_.name + ": " + queue_.client.trouble());
-    co_return is_published;
+    co_return co_await queue_.publish(outgoing);
   }
 
   Task<> until_subscribed(Run& run) {

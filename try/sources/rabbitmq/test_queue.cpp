@@ -2,6 +2,7 @@
 
 #include "io/text/unit_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/sources/rabbitmq/envelope.hpp"
 
 namespace ackboard::trial {
 
@@ -9,6 +10,7 @@ TestQueue::TestQueue(const TrialContext& context)
     : TrialContext(context), name(options.setting("queue")), client(loop.io()) {
   const std::string url = options.setting("broker");
   const std::optional<BrokerAddress> address = read_broker_address(url);
+  if (const std::string error = envelope_error(options); !error.empty()) loop.refuse(error);
   if (options.replicas == 1) {
     loop.refuse(
         "--replicas 1 applies only to webhooks: a broker can redeliver a message to a new process while "
@@ -66,6 +68,22 @@ Task<bool> TestQueue::verify(ConsumerPointer consumer) {
   }
   if (!own_broker_) client.purge_if_killed(name);
   co_return is_ours_ = true;
+}
+
+Task<bool> TestQueue::publish(std::vector<OutgoingMessage> messages) {
+  const std::string exchange = messages.front().exchange, key = binding_key_of(options);
+  bool is_ready = true;
+  if (!exchange.empty() && own_broker_) is_ready = co_await client.has_exchange(exchange);
+  if (!is_ready) is_ready = co_await client.bind_to_new_exchange(name, exchange, key);
+  bool is_published = false;
+  if (is_ready) is_published = co_await client.publish(messages);
+  if (is_published) co_return true;
+  loop.fail(
+      options.setting("message").empty() ? TrialEnd::harness_fault : TrialEnd::bad_input,
+      "cannot publish to the " +
+          (exchange.empty() ? "queue " + name : "exchange " + exchange + " with the routing key " + key) +
+          ": " + client.trouble());
+  co_return false;
 }
 
 Task<> TestQueue::purge() {

@@ -15,6 +15,8 @@ class TestQueue : private TrialContext {
   Task<> open();
   // Runs when a consumer subscribes. Returns false if the queue has foreign messages or another consumer.
   Task<bool> verify(ConsumerPointer consumer);
+  // On a temporary broker, it first makes the exchange and its binding if the consumer has not.
+  Task<bool> publish(std::vector<OutgoingMessage> messages);
   Task<> purge();
   // A broker policy can also add a dead-letter exchange, but the proxy cannot see that.
   void learn_declaration(const std::string& queue, const std::string& destination, bool has_dead_letters);

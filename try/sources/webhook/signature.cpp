@@ -7,9 +7,12 @@
 #include <array>
 #include <boost/algorithm/hex.hpp>
 #include <boost/algorithm/string/replace.hpp>
+#include <ctime>
 #include <stdexcept>
 
 #include "try/services/provider/fields.hpp"
+#include "try/sources/message/body.hpp"
+#include "try/sources/webhook/senders.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -27,22 +30,6 @@ std::string hmac_bytes(const EVP_MD* hash, std::string_view secret, std::string_
   return {digest.begin(), digest.begin() + size};
 }
 
-std::string base64_of(std::string_view bytes) {
-  std::vector<unsigned char> text(bytes.size() / 3 * 4 + 5);
-  const int size = EVP_EncodeBlock(text.data(), unsigned_bytes(bytes), static_cast<int>(bytes.size()));
-  return {text.begin(), text.begin() + size};
-}
-
-// Returns an empty string if the text is no Base64. The padding is optional.
-std::string bytes_of_base64(std::string_view text) {
-  std::string padded(text.substr(0, text.find('=')));
-  const std::size_t size = padded.size() * 3 / 4;
-  padded.append((4 - padded.size() % 4) % 4, 'A');
-  std::vector<unsigned char> bytes(padded.size());
-  if (EVP_DecodeBlock(bytes.data(), unsigned_bytes(padded), static_cast<int>(padded.size())) < 0) return "";
-  return {bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(size)};
-}
-
 // The first "{word}" in the text, or an empty string.
 std::string placeholder_in(const std::string& text) {
   for (std::size_t open = text.find('{'); open != text.npos; open = text.find('{', open + 1)) {
@@ -50,6 +37,25 @@ std::string placeholder_in(const std::string& text) {
     if (end != text.npos && end > open + 1 && text[end] == '}') return text.substr(open, end - open + 1);
   }
   return "";
+}
+
+std::string message_id_of(const EventHeaders::Event& event) {
+  return (event.form == Form::usual   ? "msg_"
+          : event.form == Form::older ? "msg_0_"
+                                      : "msg_2_") +
+         id_text(event.job);
+}
+
+EventHeaders::List usual_signatures(const std::string& secret, const EventHeaders::Event& event) {
+  EventHeaders::List headers{{"Stripe-Signature", stripe_signature(secret, event.unix_seconds, event.body)}};
+  const std::string signatures =
+      standard_signatures(secret, message_id_of(event), event.unix_seconds, event.body);
+  for (const std::string prefix : {"webhook-", "svix-"}) {
+    headers.emplace_back(prefix + "id", message_id_of(event));
+    headers.emplace_back(prefix + "timestamp", std::to_string(event.unix_seconds));
+    headers.emplace_back(prefix + "signature", signatures);
+  }
+  return headers;
 }
 
 }  // namespace
@@ -76,16 +82,22 @@ std::string standard_signatures(std::string_view secret, std::string_view messag
   return (key.empty() ? "" : signature(key) + " ") + signature(secret);
 }
 
+std::string iso_time(std::int64_t unix_seconds) {
+  const std::time_t time = unix_seconds;
+  std::tm parts{};
+  std::array<char, 32> text{};
+  return {text.data(), std::strftime(text.data(), text.size(), "%FT%T.000Z", gmtime_r(&time, &parts))};
+}
+
 EventHeaders::EventHeaders(const TrialOptions& options)
-    : secret_(options.setting("secret")), signed_text_(options.setting("signed")) {
+    : secret_(options.setting("secret")),
+      signed_text_(options.setting("signed")),
+      content_type_(has_binary_payload(options) ? default_content_type(options)
+                                                : "application/json; charset=utf-8"),
+      has_named_sender_(sender_of(options) != nullptr) {
   if (signed_text_.empty()) signed_text_ = "{body}";
-  const std::string text = options.setting("headers");
-  const Fields headers = text.empty() ? Fields::object() : Fields::parse(text, nullptr, false);
-  if (!headers.is_object() || !std::ranges::all_of(headers, &Fields::is_string)) {
-    error_ = R"(--headers must be a JSON object of strings, such as {"X-Signature": "sha256={sha256_hex}"})";
-    return;
-  }
-  for (const auto& [name, value] : headers.items()) templates_.emplace_back(name, plain_text(value));
+  if (const NamedSender* const sender = sender_of(options)) add_templates(headers_of(*sender, options));
+  add_templates(options.setting("headers"));
   for (const auto& [name, value] : of({})) {
     if (name.empty() || name.find_first_of(": \t\r\n") != name.npos ||
         value.find_first_of("\r\n") != value.npos)
@@ -100,26 +112,38 @@ EventHeaders::EventHeaders(const TrialOptions& options)
   if (!unknown.empty()) error_ = "--signed has the unknown placeholder " + unknown;
 }
 
+void EventHeaders::add_templates(const std::string& json) {
+  const Fields headers = json.empty() ? Fields::object() : Fields::parse(json, nullptr, false);
+  if (!headers.is_object() || !std::ranges::all_of(headers, &Fields::is_string)) {
+    error_ = R"(--headers must be a JSON object of strings, such as {"X-Signature": "sha256={sha256_hex}"})";
+    return;
+  }
+  for (const auto& [name, value] : headers.items()) templates_.emplace_back(name, plain_text(value));
+}
+
 std::string EventHeaders::filled(const std::string& text, const Event& event) const {
-  std::string result = fill_template(text, event.job);
-  boost::replace_all(result, "{message_id}", event.message_id);
+  std::string result = fill_template(text, event.job), uuid = fill_template("{uuid}", event.job);
+  uuid.replace(0, 2, event.form == Form::usual ? "e1" : event.form == Form::older ? "e0" : "e2");
+  boost::replace_all(result, "{message_uuid}", uuid);
+  boost::replace_all(result, "{created_at}", iso_time(event.created_at));
+  boost::replace_all(result, "{message_id}", message_id_of(event));
   boost::replace_all(result, "{time}", std::to_string(event.unix_seconds));
   boost::replace_all(result, "{secret}", secret_);
   return result;
 }
 
+EventHeaders::List EventHeaders::defaults() const {
+  return {{"Host", "127.0.0.1"}, {"User-Agent", "Ackboard"}, {"Content-Type", content_type_}};
+}
+
 EventHeaders::List EventHeaders::of(const Event& event) const {
-  List headers{{"Host", "127.0.0.1"},
-               {"User-Agent", "Ackboard"},
-               {"Content-Type", "application/json; charset=utf-8"},
-               {"Stripe-Signature", stripe_signature(secret_, event.unix_seconds, event.body)}};
-  const std::string signatures =
-      standard_signatures(secret_, event.message_id, event.unix_seconds, event.body);
-  for (const std::string prefix : {"webhook-", "svix-"}) {
-    headers.emplace_back(prefix + "id", event.message_id);
-    headers.emplace_back(prefix + "timestamp", std::to_string(event.unix_seconds));
-    headers.emplace_back(prefix + "signature", signatures);
-  }
+  List headers = defaults();
+  std::ranges::copy(signed_for(event), std::back_inserter(headers));
+  return headers;
+}
+
+EventHeaders::List EventHeaders::signed_for(const Event& event) const {
+  List headers = has_named_sender_ ? List() : usual_signatures(secret_, event);
   for (const auto& [name, text] : templates_) {
     const std::string signed_text =
         boost::replace_all_copy(filled(signed_text_, event), "{body}", event.body);

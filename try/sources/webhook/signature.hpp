@@ -20,25 +20,36 @@ std::string stripe_signature(std::string_view secret, std::int64_t unix_seconds,
 std::string standard_signatures(std::string_view secret, std::string_view message_id,
                                 std::int64_t unix_seconds, std::string_view body);
 
-// The headers of an event: the signatures of Stripe and of Standard Webhooks, then those of --headers.
+// "2025-01-31T12:00:00.000Z".
+std::string iso_time(std::int64_t unix_seconds);
+
+// The headers of an event: those of its named sender, or else the signatures of Stripe and of Standard
+// Webhooks, then those of --headers.
 class EventHeaders {
  public:
   using List = std::vector<std::pair<std::string, std::string>>;
   struct Event {
     JobId job = 0;
-    std::string message_id, body;
+    std::string body;
     std::int64_t unix_seconds = 0;
+    std::int64_t created_at = 0;  // the time of the first attempt
+    Form form = Form::usual;
   };
 
   explicit EventHeaders(const TrialOptions& options);
   [[nodiscard]] const std::string& error() const { return error_; }
   // Of two headers with one name, the later counts.
   [[nodiscard]] List of(const Event& event) const;
+  // These are the two parts of that list.
+  [[nodiscard]] List defaults() const;
+  [[nodiscard]] List signed_for(const Event& event) const;
 
  private:
+  void add_templates(const std::string& json);
   [[nodiscard]] std::string filled(const std::string& text, const Event& event) const;
 
-  std::string secret_, signed_text_, error_;
+  std::string secret_, signed_text_, content_type_, error_;
+  bool has_named_sender_;
   List templates_;
 };
 

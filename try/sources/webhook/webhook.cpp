@@ -2,7 +2,6 @@
 #include "try/sources/webhook/webhook.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/predicate.hpp>
 #include <csignal>
 
 #include "try/core/judge/account.hpp"
@@ -10,7 +9,9 @@
 #include "try/core/net/http.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/sources/enqueue/worker_queue.hpp"
 #include "try/sources/source.hpp"
+#include "try/sources/webhook/senders.hpp"
 #include "try/sources/webhook/signature.hpp"
 
 namespace ackboard::trial {
@@ -48,6 +49,7 @@ bool is_in_use(asio::io_context& io, std::uint16_t port) {
 struct SentEvent {
   Job* job = nullptr;
   Form form = Form::usual;
+  std::time_t created_at = 0;
   std::uint32_t attempts = 0;
   bool is_answered = false, is_done = false;
 };
@@ -67,10 +69,7 @@ class WebhookSender : public Source, private SourceContext {
     traits.further.sends_second_event = !events_.second.empty();
     traits.further.sends_older_event = !events_.older.empty();
     traits.further.overtakes = traits.further.sends_rivals = true;
-    if (boost::icontains(options.setting("headers"), "X-Hub-Signature"))
-      traits.notes.insert(
-          "Ackboard redelivers each failed event, but GitHub does not. There, a crash or a 5xx loses the "
-          "event until you request a redelivery.");
+    add_sender_notes(options, traits.notes);
     if (!is_loopback(url.host)) {
       ErrorCode refused;
       hosts_ = {asio::ip::make_address(resolve_allowed("the endpoint", url.host, options, loop), refused)};
@@ -90,11 +89,16 @@ class WebhookSender : public Source, private SourceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     if (fixed_port_ != 0) consumer->port = fixed_port_;
+    add_secret_variables(options, consumer->variables);
   }
+
+  Task<> start() override { return worker_.start(); }
+  Task<> finish() override { return worker_.finish(); }
 
   Task<> open(Run& run) override {
     if (replica_ && replica_->is_dead) replica_ = nullptr;
-    if (traits.has_store() && run.is_baseline()) co_await start_first(run);
+    if (worker_.exists() || (traits.has_store() && run.is_baseline())) co_await start_first(run);
+    co_await worker_.until_ready(run);
     if (run.has_two_processes || (run.pace == Pace::concurrent && traits.further.has_replica))
       co_await start_replica(run);
   }
@@ -103,21 +107,12 @@ class WebhookSender : public Source, private SourceContext {
     wave_.clear();
     rival_ = nullptr;
     for (const Message& message : wave.messages) wave_.push_back(&add_event(run, message));
-    if (run.pace == Pace::concurrent && wave.is_batch) co_return co_await send_bursts(run);
-    for (SentEvent* const event : wave_) {
-      if (event != wave_.front() && run.is_serial())
-        co_await waiter.between_jobs(*run.current(), *event->job);
-      while (overtakers_ > 0 || (run.has_race() && run.is_stalled)) co_await loop.changed();
-      co_await send_until_accepted(run, *event);
-      // An endpoint that rejects one payment may accept the next, but the baseline has failed already.
-      if (!event->is_answered || (run.is_stuck && run.is_baseline())) co_return;
-      event->job->settled_at = loop.now();
+    if (run.pace == Pace::concurrent && wave.is_batch) {
+      co_await send_bursts(run);
+    } else {
+      co_await send_in_turn(run);
     }
-    if (run.is_serial()) co_await waiter.until_processed(*wave_.back()->job);
-    if (rival_ == nullptr) co_return;
-    while (overtakers_ > 0 || run.is_stalled) co_await loop.changed();
-    co_await send_until_accepted(run, *rival_);
-    co_await waiter.until_processed(*rival_->job);
+    co_await worker_.until_drained(run);
   }
 
   // Once the duplicate is accepted, the event is never sent again, whatever happens to the first copy.
@@ -159,10 +154,35 @@ class WebhookSender : public Source, private SourceContext {
   }
 
  private:
+  Task<> send_in_turn(Run& run) {
+    for (SentEvent* const event : wave_) {
+      if (event != wave_.front() && run.is_serial())
+        co_await waiter.between_jobs(*run.current(), *event->job);
+      while (overtakers_ > 0 || (run.has_race() && run.is_stalled)) co_await loop.changed();
+      co_await send_until_accepted(run, *event);
+      // An endpoint that rejects one payment may accept the next, but the baseline has failed already.
+      if (!event->is_answered || (run.is_stuck && run.is_baseline())) co_return;
+      event->job->settled_at = loop.now();
+      if (run.is_serial()) co_await worker_.until_drained(run);
+      if (run.awaits_retry) co_return withhold_unsent();
+    }
+    if (run.is_serial()) co_await waiter.until_processed(*wave_.back()->job);
+    if (rival_ == nullptr) co_return;
+    while (overtakers_ > 0 || run.is_stalled) co_await loop.changed();
+    co_await send_until_accepted(run, *rival_);
+    co_await waiter.until_processed(*rival_->job);
+  }
+
+  void withhold_unsent() {
+    for (const SentEvent* const event : wave_) event->job->is_withheld = event->job->attempts == 0;
+  }
+
   SentEvent& add_event(Run& run, const Message& message) {
+    constexpr std::time_t kAgeOfOlderEvent = 60;
+    const std::time_t created_at = std::time(nullptr) - (message.form == Form::older ? kAgeOfOlderEvent : 0);
     Job& job = run.job_of(message);
     job.is_settled = false;
-    return sent_[job.id].emplace_back(SentEvent{&job, message.form});
+    return sent_[job.id].emplace_back(SentEvent{&job, message.form, created_at});
   }
 
   SentEvent& event_for(const Job& job) { return sent_.at(job.id).back(); }
@@ -242,8 +262,8 @@ class WebhookSender : public Source, private SourceContext {
     const std::string& text = is_usual ? events_.usual : is_older ? events_.older : events_.second;
     const std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
     const std::time_t now = std::time(nullptr) + (history.runs[job.run].is_next_day ? kClockShift : 0);
-    const std::string message_id = (is_usual ? "msg_" : is_older ? "msg_0_" : "msg_2_") + id_text(job.id);
-    return {"POST", path_, body, headers_.of({job.id, message_id, body, now}), false};
+    return {"POST", fill_template(path_, job.id), body,
+            headers_.of({job.id, body, now, event.created_at, event.form}), false};
   }
 
   Task<std::optional<HttpAnswer>> post(const SentEvent& event, ConnectionPointer connection) {
@@ -323,7 +343,7 @@ class WebhookSender : public Source, private SourceContext {
       if (event.attempts > 1 && previous) co_await waiter.until_idle(previous, window, Timeouts::kResponse);
       const Elapsed before = loop.now();
       while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
-      const ConsumerPointer consumer = co_await supervisor.running(run);
+      const ConsumerPointer consumer = co_await worker_.running(run);
       if (!consumer) break;
       if (rival_ != nullptr && rival_ != &event) co_await retry_rival(run, consumer);
       const ConnectionPointer connection = co_await connect(consumer);
@@ -399,6 +419,7 @@ class WebhookSender : public Source, private SourceContext {
 
   Events events_ = events_of(options);
   EventHeaders headers_{options};
+  WorkerQueue worker_{*this};
   std::map<JobId, std::list<SentEvent>> sent_;
   std::vector<SentEvent*> wave_;
   SentEvent* rival_ = nullptr;  // of this wave

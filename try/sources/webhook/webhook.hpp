@@ -11,6 +11,10 @@ struct Webhook {
                  "The path (/webhook) or local URL where your endpoint receives events."},
       OptionSpec{"event", "TYPE", "Send this Stripe event (default: payment_intent.succeeded)",
                  "The type of the built-in Stripe event to send, such as checkout.session.completed."},
+      OptionSpec{"github", "EVENT", "Send this GitHub event, such as pull_request.opened",
+                 "The event to send with GitHub's headers and signatures, such as pull_request.opened."},
+      OptionSpec{"shopify", "TOPIC", "Send this Shopify topic, such as orders/paid",
+                 "The topic to send with Shopify's headers and signature, such as orders/paid."},
       OptionSpec{
           "older", "JSON", "An earlier event or message for the same payment, to be sent late",
           "The body of an earlier event or message for the same payment, which Ackboard sends out of order."},

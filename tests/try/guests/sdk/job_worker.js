@@ -1,4 +1,5 @@
 // Workers of BullMQ and pg-boss: job_worker.js bullmq|pg-boss DESIGN. With the design `add URL`, it adds $PAYLOAD instead.
+// The design `web` is an endpoint that adds each event.
 const [library, design, store] = process.argv.slice(2);
 const shortened = (timers) => (process.env.DEFAULT_TIMERS ? {} : timers);
 
@@ -8,9 +9,20 @@ async function charge({ order_id: order }) {
   if (!response.ok) throw new Error(`status ${response.status}`);
 }
 
+function serve(add) {
+  require("node:http").createServer(async (request, response) => {
+    const added = await require("node:stream/consumers").json(request).then(add).then(() => true, console.error);
+    response.writeHead(added ? 200 : 500).end();
+  }).listen(process.env.PORT);
+}
+
 async function bullmq() {
   const { Queue, Worker } = require("bullmq");
   const connection = { host: "127.0.0.1", port: Number(new URL(store ?? process.env.REDIS_URL).port) };
+  if (design === "web") {
+    const queue = new Queue("payments", { connection }).on("error", console.error);
+    return serve((payment) => queue.add("pay", payment, { attempts: 5 }));
+  }
   if (design === "add") {
     const queue = new Queue("payments", { connection });
     await queue.add("pay", JSON.parse(process.env.PAYLOAD), { attempts: Number(process.env.ATTEMPTS ?? 5) });
@@ -26,6 +38,7 @@ async function pgBoss() {
   boss.on("error", console.error);
   await boss.start();
   await boss.createQueue("payments");
+  if (design === "web") return serve((payment) => boss.send("payments", payment, { retryLimit: 5 }));
   if (design === "add") {
     await boss.send("payments", JSON.parse(process.env.PAYLOAD), { retryLimit: 5, ...shortened({ expireInSeconds: 2 }) });
     return boss.stop({ graceful: false });

@@ -1,0 +1,140 @@
+#include "try/sources/enqueue/worker_queue.hpp"
+
+#include <algorithm>
+#include <sstream>
+
+namespace ackboard::trial {
+
+Task<> WorkerQueue::start() {
+  if (!exists()) co_return;
+  traits.has_relay = true;
+  const std::string command = options.setting("unfinished");
+  if (command.empty()) libraries_ = possible_libraries(options);
+  if (!command.empty()) libraries_.push_back(QueueLibrary{"", command, "", true});
+}
+
+Task<> WorkerQueue::finish() {
+  if (exists() && !has_seen_payment_ && traits.gave_up_waiting)
+    traits.notes.insert(
+        "Ackboard found no payment in a queue that it can read, so a job that waits for a long lock or retry "
+        "delay counts as lost. List the worker's jobs with --unfinished, or raise --wait.");
+  co_return;
+}
+
+Task<> WorkerQueue::until_ready(Run& run) {
+  const ConsumerPointer consumer = supervisor.current();
+  if (!exists() || !consumer) co_return;
+  co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kSubscribe);
+  if (!run.is_baseline() || consumer->is_dead) co_return;
+  // By now the processes have created their queue, so a listing that fails is that of another library.
+  std::vector<QueueLibrary> working;
+  for (const QueueLibrary& library : libraries_) {
+    const bool is_built_in = !library.name.empty();
+    const std::optional<std::string> output =
+        co_await supervisor.run_command("unfinished", library.list, is_built_in);
+    if (output) working.push_back(library);
+  }
+  libraries_ = std::move(working);
+  if (traits.sees_commits) co_await loop.sleep(Timeouts::kQueueWarmUp);
+}
+
+Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::list() {
+  std::vector<QueuedJob> jobs;
+  for (const QueueLibrary& library : libraries_) {
+    const std::optional<std::string> output = co_await supervisor.run_command("unfinished", library.list);
+    std::istringstream lines(output.value_or(""));
+    for (std::string line; std::getline(lines, line);) {
+      const std::string queue = library.name.empty() ? "" : line.substr(0, line.find('\t'));
+      if (!line.empty()) jobs.push_back(QueuedJob{&library, queue, recorder.job_named_in(line)});
+    }
+  }
+  co_return jobs;
+}
+
+Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::held_for(const Run& run) {
+  std::vector<QueuedJob> held = co_await list();
+  std::erase_if(held, [&](const QueuedJob& each) {
+    return each.job == nullptr || each.job->run != run.index || !each.job->can_succeed() ||
+           ignored_queues_.contains(each.queue);
+  });
+  has_seen_payment_ = has_seen_payment_ || !held.empty();
+  co_return held;
+}
+
+Task<> WorkerQueue::expire(Run& run, std::vector<QueuedJob> jobs) {
+  std::set<std::string> scripts;
+  for (const QueuedJob& each : jobs) {
+    if (!each.library->expire.empty())
+      scripts.insert("QUEUE=" + shell_word(each.queue) + "; " + each.library->expire);
+  }
+  for (const std::string& script : scripts) co_await supervisor.run_command("worker", script);
+  if (!scripts.empty()) recorder.trace(run, "Ackboard lets the queue's active jobs time out.");
+}
+
+Task<ConsumerPointer> WorkerQueue::running(Run& run) {
+  const ConsumerPointer last = libraries_.empty() ? nullptr : supervisor.current();
+  if (last) co_await supervisor.until_stopped(last);
+  if (last && last->is_dead && !run.is_baseline()) {
+    co_await supervisor.until_gone(last);
+    const std::vector<QueuedJob> jobs = co_await list();
+    co_await expire(run, jobs);
+  }
+  co_return co_await supervisor.running(run);
+}
+
+// A worker that never gets the payment would leave only the endpoint's own writes to compare.
+Task<> WorkerQueue::until_first_work(const Run& run) {
+  const Job& first = run.jobs.front();
+  if (run.last_delivered != 1 || !supervisor.commands().empty()) co_return;
+  const auto has_worked = [&] { return first.sights.back().kind != MomentKind::settled; };
+  const Elapsed end = loop.now() + std::max(Timeouts::kLateEffect, options.wait);
+  while (!has_worked() && loop.is_ok() && run.exits == 0 && loop.now() < end) co_await loop.changed();
+  if (!has_worked())
+    traits.doubts["the --worker process did nothing for payment 1 after your endpoint had responded"] =
+        "Check that the worker reads your endpoint's queue through --database or --proxy. If it polls "
+        "rarely, "
+        "raise --wait.";
+}
+
+void WorkerQueue::give_up(Run& run, const std::vector<QueuedJob>& held) {
+  if (run.is_baseline()) {
+    for (const QueuedJob& each : held) ignored_queues_.insert(each.queue);
+    traits.doubts["even without a fault, the worker's queue keeps " + held.front().job->name()] =
+        "Check that --worker reads that queue. To leave out a job that is meant to wait, list the others "
+        "with "
+        "--unfinished.";
+    return;
+  }
+  run.is_stuck = run.awaits_retry = true;
+  run.trouble = "the worker's queue still holds " + held.front().job->name();
+  for (const QueuedJob& each : held) {
+    each.job->is_retry = true;
+    each.job->is_settled = false;
+  }
+  patience_ = std::min(patience_, Timeouts::kAcknowledgment);  // later runs do not wait so long again
+}
+
+Task<> WorkerQueue::until_drained(Run& run) {
+  if (!exists() || run.is_stuck) co_return;
+  if (run.is_baseline()) co_await until_first_work(run);
+  const Millis dropped_after = std::max({Timeouts::kLateEffect, 2 * waiter.blocked_window(), options.wait});
+  std::size_t events = 0;
+  for (Elapsed since = loop.now(), last_event = since; loop.is_ok() && !run.is_stuck;) {
+    const std::vector<QueuedJob> held = co_await held_for(run);
+    if (held.empty()) co_return;
+    if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
+    if (run.is_duplicating || run.is_stalled) since = last_event = loop.now();
+    if (std::exchange(events, run.progress()) != run.progress()) last_event = loop.now();
+    if (!held.front().library->renews_locks && run.hits > 0 && loop.since(last_event) > dropped_after) {
+      co_await expire(run, held);
+      last_event = loop.now();
+    }
+    const ConsumerPointer consumer = co_await running(run);
+    if (!consumer) co_return;
+    if (loop.since(since) > (run.is_baseline() ? std::max(Timeouts::kProgress, options.wait) : patience_))
+      co_return give_up(run, held);
+    co_await loop.sleep(Timeouts::kPoll);
+  }
+}
+
+}  // namespace ackboard::trial

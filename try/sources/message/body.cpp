@@ -1,0 +1,72 @@
+#include "try/sources/message/body.hpp"
+
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <boost/algorithm/hex.hpp>
+
+#include "io/text/encoding.hpp"
+#include "io/text/quoted_text.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+const unsigned char* as_unsigned(std::string_view text) {
+  return reinterpret_cast<const unsigned char*>(text.data());
+}
+
+// Almost any bytes are valid Windows-1252, so a conversion counts only if it yields JSON or XML, or if the
+// file has a byte order mark.
+bool is_converted_text(const std::string& bytes, const std::string& text) {
+  const std::size_t start = text.find_first_not_of(" \t\r\n");
+  const bool is_document = start != text.npos && std::string_view("{[<").find(text[start]) != text.npos;
+  return !is_binary(text) && (is_document || bytes.ends_with(text) || bytes.starts_with("\xFF\xFE") ||
+                              bytes.starts_with("\xFE\xFF"));
+}
+
+}  // namespace
+
+bool is_binary(std::string_view bytes) {
+  const auto is_control_byte = [](unsigned char each) {
+    return each < ' ' && each != '\t' && each != '\n' && each != '\r';
+  };
+  return std::ranges::any_of(bytes, is_control_byte) || valid_utf8(bytes) != bytes;
+}
+
+std::string template_of_file(const std::string& bytes) {
+  if (std::string text = as_utf8(bytes); is_converted_text(bytes, text)) return text;
+  std::string escaped;
+  for (const char byte : bytes) {
+    const bool is_plain = byte >= ' ' && byte <= '~';
+    escaped +=
+        is_plain ? std::string(1, byte) : "{0x" + boost::algorithm::hex_lower(std::string(1, byte)) + "}";
+  }
+  return escaped;
+}
+
+bool has_id_placeholder(std::string_view text) { return fill_template(text, 1) != fill_template(text, 2); }
+
+bool has_binary_payload(const TrialOptions& options) {
+  return is_binary(fill_template(options.setting("payload") + options.setting("older"), 1));
+}
+
+std::string default_content_type(const TrialOptions& options) {
+  return has_binary_payload(options) ? "application/octet-stream" : "application/json";
+}
+
+std::string base64_of(std::string_view bytes) {
+  std::vector<unsigned char> text(bytes.size() / 3 * 4 + 5);
+  const int size = EVP_EncodeBlock(text.data(), as_unsigned(bytes), static_cast<int>(bytes.size()));
+  return {text.begin(), text.begin() + size};
+}
+
+std::string bytes_of_base64(std::string_view text) {
+  std::string padded(text.substr(0, text.find('=')));
+  const std::size_t size = padded.size() * 3 / 4;
+  padded.append((4 - padded.size() % 4) % 4, 'A');
+  std::vector<unsigned char> bytes(padded.size());
+  if (EVP_DecodeBlock(bytes.data(), as_unsigned(padded), static_cast<int>(padded.size())) < 0) return "";
+  return {bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(size)};
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,39 @@
+#include "try/sources/message/properties.hpp"
+
+#include <algorithm>
+
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+
+namespace ackboard::trial {
+
+std::string message_option_error(const TrialOptions& options, const std::vector<std::string_view>& names) {
+  for (const auto& [name, value] : options.pairs("message")) {
+    if (std::ranges::count(names, name) > 0) continue;
+    if (names.empty()) return "--message applies only to --queue, --kafka and --lambda";
+    const std::string nearest = nearest_name(name, names);
+    return "--message has no " + name + " for this source. " +
+           (nearest.empty() ? "It has " + listed({names.begin(), names.end()})
+                            : "Did you mean " + nearest + "?");
+  }
+  return "";
+}
+
+std::optional<std::string> message_property(const TrialOptions& options, std::string_view name) {
+  std::optional<std::string> found;
+  for (const auto& [each, value] : options.pairs("message")) {
+    if (each == name) found = value;
+  }
+  return found;
+}
+
+Fields headers_for(const TrialOptions& options, JobId id) {
+  const std::string text = options.setting("headers");
+  return text.empty() ? Fields::object() : Fields::parse(fill_template(text, id), nullptr, false);
+}
+
+std::string headers_option_error(const TrialOptions& options) {
+  return headers_for(options, 1).is_object() ? "" : "--headers must be a JSON object of names and values";
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,134 @@
+#include "try/sources/webhook/senders.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string.hpp>
+
+#include "try/sources/message/body.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::string_view kGitHubRepository =
+    R"("repository": {"id": 1, "name": "shop", "full_name": "ackboard/shop",
+ "owner": {"id": 1, "login": "ackboard"}, "default_branch": "main"},
+ "installation": {"id": 1}, "sender": {"id": 2, "login": "octocat", "type": "User"})";
+
+constexpr std::array kGitHubEvents{
+    SenderEvent{"pull_request_review_comment", "comment.id, pull_request.number", ""},
+    SenderEvent{"pull_request_review", "review.id, pull_request.number", ""},
+    SenderEvent{
+        "pull_request", "pull_request.number, number",
+        R"({"action": "{action}", "number": {number}, "pull_request": {"id": {number}, "number": {number},
+ "state": "open", "title": "Fix the checkout", "body": "", "draft": false, "merged": false, "labels": [],
+ "user": {"id": 2, "login": "octocat"}, "head": {"ref": "fix", "sha": "ac4b0a2d00000000000000000000000{number}"},
+ "base": {"ref": "main"}}, {repository}})"},
+    SenderEvent{"issue_comment", "issue.number, comment.id",
+                R"({"action": "{action}", "issue": {"id": {number}, "number": {number}, "state": "open",
+ "title": "The checkout fails", "labels": [], "user": {"id": 2, "login": "octocat"}},
+ "comment": {"id": {number}, "body": "It still fails.", "user": {"id": 2, "login": "octocat"}}, {repository}})"},
+    SenderEvent{"issues", "issue.number",
+                R"({"action": "{action}", "issue": {"id": {number}, "number": {number}, "state": "open",
+ "title": "The checkout fails", "body": "", "labels": [], "user": {"id": 2, "login": "octocat"}}, {repository}})"},
+    SenderEvent{"push", "after",
+                R"({"ref": "refs/heads/main", "before": "ac4b0a2d0000000000000000000000000000000a",
+ "after": "ac4b0a2d00000000000000000000000{number}", "created": false, "deleted": false, "forced": false,
+ "commits": [{"id": "ac4b0a2d00000000000000000000000{number}", "message": "Fix the checkout"}],
+ "head_commit": {"id": "ac4b0a2d00000000000000000000000{number}", "message": "Fix the checkout"},
+ "pusher": {"name": "octocat"}, {repository}})"}};
+
+constexpr std::array kShopifyEvents{
+    SenderEvent{
+        "orders/", "id",
+        R"({"id": {number}, "admin_graphql_api_id": "gid://shopify/Order/{number}", "name": "#{number}",
+ "order_number": {number}, "email": "{id}@example.com", "currency": "USD", "total_price": "9.99",
+ "subtotal_price": "9.99", "total_tax": "0.00", "financial_status": "paid", "fulfillment_status": null,
+ "created_at": "2025-01-01T00:00:00Z", "updated_at": "2025-01-01T00:00:00Z",
+ "customer": {"id": {number}, "email": "{id}@example.com"},
+ "line_items": [{"id": {number}, "product_id": 1, "variant_id": 1, "sku": "SKU-1", "title": "Shirt",
+ "quantity": 1, "price": "9.99"}]})"},
+    SenderEvent{"", "id", ""}};
+
+constexpr std::array kGitHubVariables{"GITHUB_WEBHOOK_SECRET"};
+constexpr std::array kShopifyVariables{"SHOPIFY_API_SECRET", "SHOPIFY_WEBHOOK_SECRET"};
+
+// Both senders keep an event's IDs when they redeliver it.
+constexpr std::array kNamedSenders{
+    NamedSender{"github", "pull_request.opened", R"({"User-Agent": "GitHub-Hookshot/ackboard",
+ "Content-Type": "application/json", "X-GitHub-Event": "{event}", "X-GitHub-Delivery": "{message_uuid}",
+ "X-GitHub-Hook-ID": "1", "X-GitHub-Hook-Installation-Target-ID": "1",
+ "X-GitHub-Hook-Installation-Target-Type": "repository",
+ "X-Hub-Signature": "sha1={sha1_hex}", "X-Hub-Signature-256": "sha256={sha256_hex}"})",
+                kGitHubEvents, kGitHubVariables},
+    NamedSender{"shopify", "orders/paid", R"({"User-Agent": "Shopify-Captain-Hook",
+ "Content-Type": "application/json", "X-Shopify-Topic": "{event}", "X-Shopify-Hmac-Sha256": "{sha256_base64}",
+ "X-Shopify-Shop-Domain": "ackboard.myshopify.com", "X-Shopify-API-Version": "2026-01",
+ "X-Shopify-Webhook-Id": "{message_uuid}", "X-Shopify-Event-Id": "{message_uuid}",
+ "X-Shopify-Triggered-At": "{created_at}"})",
+                kShopifyEvents, kShopifyVariables}};
+
+std::string sender_option_error(const NamedSender& sender, const TrialOptions& options) {
+  const std::string flag = "--" + std::string(sender.option), name = options.setting(sender.option);
+  const auto is_given = [&](const NamedSender& each) { return !options.setting(each.option).empty(); };
+  if (std::ranges::count_if(kNamedSenders, is_given) > 1 || !options.setting("event").empty())
+    return "--event, --github and --shopify each choose the sender: give one of them";
+  if (options.setting("webhook").empty() && !options.setting("trigger").ends_with("-api"))
+    return flag + " needs the path of your endpoint: add --webhook /PATH";
+  if (!boost::all(name, boost::is_lower() || boost::is_digit() || boost::is_any_of("_./")) ||
+      name.front() == '/')
+    return flag + " takes the name of an event, such as " + std::string(sender.example);
+  return "";
+}
+
+}  // namespace
+
+const NamedSender* sender_of(const TrialOptions& options) {
+  for (const NamedSender& sender : kNamedSenders) {
+    if (!options.setting(sender.option).empty()) return &sender;
+  }
+  return nullptr;
+}
+
+std::string headers_of(const NamedSender& sender, const TrialOptions& options) {
+  const std::string name = options.setting(sender.option);
+  return boost::replace_all_copy(std::string(sender.headers), "{event}", name.substr(0, name.find('.')));
+}
+
+void add_secret_variables(const TrialOptions& options, std::map<std::string, std::string>& variables) {
+  const NamedSender* const sender = sender_of(options);
+  if (sender == nullptr) return;
+  for (const char* const name : sender->secret_variables) variables[name] = options.setting("secret");
+}
+
+void add_sender_notes(const TrialOptions& options, std::set<std::string>& notes) {
+  if (!options.setting("github").empty() || boost::icontains(options.setting("headers"), "X-Hub-Signature"))
+    notes.insert(
+        "Ackboard redelivers each failed event, but GitHub does not. There, a crash or a 5xx loses the event "
+        "until you request a redelivery.");
+}
+
+std::string expand_sender(TrialOptions& options) {
+  const NamedSender* const sender = sender_of(options);
+  if (sender == nullptr) return "";
+  if (std::string error = sender_option_error(*sender, options); !error.empty()) return error;
+  const std::string name = options.setting(sender->option), flag = "--" + std::string(sender->option);
+  const auto found = std::ranges::find_if(
+      sender->events, [&](const SenderEvent& each) { return name.starts_with(each.name); });
+  const SenderEvent event = found == sender->events.end() ? SenderEvent{} : *found;
+  std::string& payload = options.settings["payload"];
+  if (!payload.empty()) {
+    if (options.setting("id").empty() && !has_id_placeholder(payload)) options.settings["id"] = event.id;
+    return "";
+  }
+  if (event.body.empty())
+    return flag + " has no built-in body for " + name + ". Add a captured one with --payload @FILE";
+  if (!options.setting("id").empty()) return "";
+  if (boost::contains(event.body, "{action}") && name.find('.') == name.npos)
+    return flag + " " + name + " needs its action, as in " + std::string(sender->example) +
+           ", or a --payload";
+  payload = boost::replace_all_copy(std::string(event.body), "{repository}", kGitHubRepository);
+  boost::replace_all(payload, "{action}", name.substr(name.find('.') + 1));
+  std::erase(payload, '\n');
+  return "";
+}
+
+}  // namespace ackboard::trial
