@@ -12,6 +12,7 @@
 #include "try/process/command_line.hpp"
 #include "try/process/external.hpp"
 #include "try/process/own_broker.hpp"
+#include "try/process/preloads.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/shorthands.hpp"
 
@@ -68,6 +69,7 @@ ConsumerPointer Supervisor::start(Run& run) {
     for (const auto& [placeholder, address] : consumer->placeholders)
       boost::replace_all(value, placeholder, address);
   }
+  apply_prefixes(*consumer);
   Launch command = program_;
   command.command = command_line_of(command.command, *consumer, options);
   std::erase_if(command.environment, [&](const auto& each) { return variables.contains(each.first); });
