@@ -64,6 +64,19 @@ TEST_CASE_METHOD(Shop, "a kill between two SQLite commits loses a payment, in ei
   }
 }
 
+TEST_CASE_METHOD(Shop, "a locked SQLite database fails one statement, whatever its busy timeout", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("sqlite3 --version");
+  const std::string fault = "fail before the SQLite write of job 1";
+  for (const std::string mode : {"delete", "wal"}) {
+    INFO(mode);
+    REQUIRE(works(sqlite("pragma journal_mode = " + mode)));
+    CHECK(found("ignores_locked_database", fault).starts_with("payment 1 never written to credits"));
+    CHECK(found("retries_locked_database", fault).empty());
+    CHECK(found("sqlite_one_commit", fault).empty());
+  }
+}
+
 TEST_CASE_METHOD(Shop, "two threads can overwrite a balance in SQLite", "[real][bugs]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
@@ -84,8 +97,9 @@ TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another wr
   options.add_pair("effect", "record=" + sqlite("select id from seen"));
   options.settings["skip"] = "kill at, kill before, kill after the answer, cut, twin";
   const TrialAnswer answer = trial("file_inside_transaction");
-  CHECK(names_of(answer, Outcome::holds) ==
-        Names{"kill after the SQLite commit", "race before the SQLite write"});
+  CHECK(names_of(answer, Outcome::holds) == Names{"fail before the SQLite write",
+                                                  "kill after the SQLite commit",
+                                                  "race before the SQLite write"});
   CHECK(verdict_line(answer) ==
         "INCONCLUSIVE: no fault caused a failure, but the output of --effect receipt changed without a write "
         "that "

@@ -72,6 +72,11 @@ struct FaultSchedule : Workload {
     return std::ranges::any_of(faults,
                                [move](const TrialFault& each) { return kind_of(each.action).makes(move); });
   }
+  [[nodiscard]] bool has_error_at(MomentKind point) const {
+    return std::ranges::any_of(faults, [point](const TrialFault& each) {
+      return is_error(each.action) && each.moment.kind == point;
+    });
+  }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
   [[nodiscard]] bool has_hopeless_job() const { return target_role != JobRole::usual; }
@@ -116,6 +121,12 @@ struct Run : FaultSchedule {
   [[nodiscard]] bool has_hit() const { return hits == faults.size() && !has_lost_replica; }
   [[nodiscard]] bool hits_at(const Moment& at) const {
     return hits < faults.size() && faults[hits].moment == at && !is_extra(faults[hits].action);
+  }
+  // Whether the job was first sent after the last fault, and therefore must succeed without any help.
+  [[nodiscard]] bool is_fresh(const Job& job) const {
+    if (faults.empty() || !has_hit() || job.attempts > 1) return false;
+    return job.role == JobRole::fresh || (is_serial() && job.number > faults.back().moment.job &&
+                                          kind_of(faults.front().action).workload == WorkloadKind::plain);
   }
   // The first job that the source has been given and the consumer has not settled.
   [[nodiscard]] const Job* unsettled() const {
@@ -197,6 +208,7 @@ struct Traits {
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset
   Elapsed last_query_at{0};
+  std::string advice_on_loss;  // replaces that of the source, if the source has recognized the client library
   std::string shared_queue, filled_retry_queue;  // on the user's broker; one that still holds a job
 
   // Whether the consumer keeps its state on a server that Ackboard proxies.

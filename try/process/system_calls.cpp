@@ -80,25 +80,28 @@ struct DescriptorMessage {
 
 // Runs between fork and exec.
 // Nobody listens yet when the launcher calls execve(), so the filter knows that call by its environment.
-void install_filter(int channel, bool watches_all) {
+void install_filter(int channel, bool watches_all, bool watches_sleeps) {
   constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
                           kReturn = BPF_RET | BPF_K;
   constexpr std::uint32_t kArguments = offsetof(seccomp_data, args), kArgumentSize = sizeof(std::uint64_t);
   const auto own_environment = static_cast<std::uint32_t>(reinterpret_cast<std::uintptr_t>(environ));
   // A jump gives the instructions to skip if the values are equal, and if they are not.
-  std::array<sock_filter, 13> filter{{{kLoad, 0, 0, offsetof(seccomp_data, arch)},
-                                      {kIfEqual, 0, 9, kArchitecture},
-                                      {kLoad, 0, 0, offsetof(seccomp_data, nr)},
-                                      {kIfEqual, 8, 0, watches_all ? std::uint32_t{SYS_connect} : ~0U},
-                                      {kIfEqual, 0, 2, watches_all ? std::uint32_t{SYS_execve} : ~0U},
-                                      {kLoad, 0, 0, kArguments + 2 * kArgumentSize},
-                                      {kIfEqual, 4, 5, own_environment},
-                                      {kIfEqual, 0, 3, SYS_fcntl},
-                                      {kLoad, 0, 0, kArguments + kArgumentSize},
-                                      {kIfEqual, 2, 0, F_SETLK},
-                                      {kIfEqual, 1, 0, F_OFD_SETLK},
-                                      {kReturn, 0, 0, SECCOMP_RET_ALLOW},
-                                      {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}}};
+  std::array<sock_filter, 15> filter{
+      {{kLoad, 0, 0, offsetof(seccomp_data, arch)},
+       {kIfEqual, 0, 11, kArchitecture},
+       {kLoad, 0, 0, offsetof(seccomp_data, nr)},
+       {kIfEqual, 10, 0, watches_sleeps ? std::uint32_t{SYS_nanosleep} : ~0U},
+       {kIfEqual, 9, 0, watches_sleeps ? std::uint32_t{SYS_clock_nanosleep} : ~0U},
+       {kIfEqual, 8, 0, watches_all ? std::uint32_t{SYS_connect} : ~0U},
+       {kIfEqual, 0, 2, watches_all ? std::uint32_t{SYS_execve} : ~0U},
+       {kLoad, 0, 0, kArguments + 2 * kArgumentSize},
+       {kIfEqual, 4, 5, own_environment},
+       {kIfEqual, 0, 3, SYS_fcntl},
+       {kLoad, 0, 0, kArguments + kArgumentSize},
+       {kIfEqual, 2, 0, F_SETLK},
+       {kIfEqual, 1, 0, F_OFD_SETLK},
+       {kReturn, 0, 0, SECCOMP_RET_ALLOW},
+       {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}}};
   const sock_fprog program{filter.size(), filter.data()};
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return;
   const auto listener =
@@ -137,6 +140,14 @@ SystemCall call_of(const seccomp_notif& notice) {
     read_memory(call.thread, arguments[0], call.program.data(),
                 call.program.size() - 1);  // the memory may end sooner
     call.program.resize(call.program.find('\0'));
+  } else if (notice.data.nr == SYS_nanosleep || notice.data.nr == SYS_clock_nanosleep) {
+    const bool has_clock = notice.data.nr == SYS_clock_nanosleep;
+    call.kind = Kind::sleep;
+    timespec time{};
+    if ((!has_clock || (arguments[1] & TIMER_ABSTIME) == 0) &&
+        read_memory(call.thread, arguments[has_clock ? 2 : 0], &time, sizeof time))
+      call.duration =
+          std::chrono::seconds(std::clamp<std::time_t>(time.tv_sec, 0, INT_MAX)) + Elapsed(time.tv_nsec);
   } else if (struct flock lock{}; read_memory(call.thread, arguments[2], &lock, sizeof lock)) {
     call.kind = lock.l_type == F_WRLCK   ? Kind::write_lock
                 : lock.l_type == F_RDLCK ? Kind::read_lock
@@ -161,10 +172,12 @@ bool gains_privileges(const std::string& program, pid_t process) {
          (changes_group || getxattr(path.c_str(), "security.capability", nullptr, 0) > 0);
 }
 
-std::function<void()> SystemCallWatch::prepare(bool watches_all) {
+std::function<void()> SystemCallWatch::prepare(bool watches_all, bool watches_sleeps) {
   if (!has_recent_kernel() || socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
     return {};
-  return [channel = channel_[1], watches_all] { install_filter(channel, watches_all); };
+  return [channel = channel_[1], watches_all, watches_sleeps] {
+    install_filter(channel, watches_all, watches_sleeps);
+  };
 }
 
 bool SystemCallWatch::start() {
@@ -205,7 +218,7 @@ void SystemCallWatch::resume(const SystemCall& call, int error) {
 #else
 
 bool gains_privileges(const std::string& /*program*/, pid_t /*process*/) { return false; }
-std::function<void()> SystemCallWatch::prepare(bool /*watches_all*/) { return {}; }
+std::function<void()> SystemCallWatch::prepare(bool /*watches_all*/, bool /*watches_sleeps*/) { return {}; }
 bool SystemCallWatch::start() { return false; }
 Task<std::optional<SystemCall>> SystemCallWatch::next() { co_return std::nullopt; }
 void SystemCallWatch::resume(const SystemCall& /*call*/, int /*error*/) {}

@@ -8,16 +8,17 @@
 
 namespace ackboard::trial {
 
-// A call that has not been executed yet: a change of a file lock, a connect() or an execve().
+// A call that has not been executed yet: a change of a file lock, a connect(), an execve() or a sleep.
 struct SystemCall {
-  enum class Kind : std::uint8_t { other, write_lock, read_lock, unlock, connect, exec };
+  enum class Kind : std::uint8_t { other, write_lock, read_lock, unlock, connect, exec, sleep };
   std::uint64_t id = 0;
   Kind kind = Kind::other;
   pid_t thread = 0;
   int descriptor = -1;
   std::int64_t start = 0;  // of the locked bytes
   tcp::endpoint server{};
-  std::string program{};  // the path to execute
+  std::string program{};              // the path to execute
+  std::optional<Elapsed> duration{};  // of a sleep, unless it lasts until a fixed time
 
   // A path that opens the locked file, and the file's own path.
   [[nodiscard]] std::string handle() const;
@@ -36,8 +37,8 @@ class SystemCallWatch {
   SystemCallWatch& operator=(const SystemCallWatch&) = delete;
 
   // Returns the function that a new process must call before exec. It is empty if the system lacks the
-  // feature. Locks are always watched, and `watches_all` adds the other calls.
-  std::function<void()> prepare(bool watches_all);
+  // feature. Locks are always watched, and `watches_all` adds connect() and execve().
+  std::function<void()> prepare(bool watches_all, bool watches_sleeps);
   // Call this after the launch. Returns false if the process is not watched.
   bool start();
   // Returns nothing when the last watched process has ended. The caller waits until resume().

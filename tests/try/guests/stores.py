@@ -42,6 +42,20 @@ def sqlite_one_commit(order):
         store.execute("commit")
 
 
+def ignores_locked_database(order):
+    try:
+        sqlite_one_commit(order)
+    except sqlite3.OperationalError as error:
+        print(error)
+
+
+def retries_locked_database(order):
+    try:
+        sqlite_one_commit(order)
+    except sqlite3.OperationalError:
+        sqlite_one_commit(order)
+
+
 def reads_before_lock(order):
     with lite() as store:
         [(cents,)] = store.execute("select cents from account")

@@ -7,22 +7,19 @@
 #include "try/process/system_calls.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
+#include "try/services/sqlite/busy_lock.hpp"
 #include "try/services/sqlite/sqlite_snapshot.hpp"
 
 namespace ackboard::trial {
 namespace {
 
+constexpr std::array kSqliteErrors{
+    ServiceError{"The database stays locked until the busy timeout of your consumer ends (SQLITE_BUSY)."}};
+
 constexpr std::array kSqlitePoints{
-    InjectionPoint{MomentKind::writing,
-                   PointFaults::duplicate,
-                   "before the SQLite write",
-                   "before it wrote to SQLite for {}",
-                   "Your consumer starts to write to SQLite for {}",
-                   "write {}",
-                   false,
-                   {},
-                   "",
-                   false},
+    InjectionPoint{MomentKind::writing, PointFaults::duplicate, "before the SQLite write",
+                   "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
+                   "write {}", false, kSqliteErrors, "when it began to write to SQLite for {}", false},
     InjectionPoint{MomentKind::written, PointFaults::kill, "after the SQLite commit",
                    "right after SQLite committed {}", "SQLite commits {}", "committed {}", true}};
 
@@ -55,7 +52,8 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     const auto watch = std::make_shared<SystemCallWatch>(loop.io());
-    consumer->before_exec = watch->prepare(consumer->run->is_baseline());
+    consumer->before_exec =
+        watch->prepare(consumer->run->is_baseline(), consumer->run->has_error_at(MomentKind::writing));
     if (consumer->before_exec) loop.spawn(serve(watch, consumer));
   }
 
@@ -73,7 +71,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     const bool is_started = watch->start();
     if (consumer->run->is_baseline()) traits.is_watch_refused = !is_started;
     if (!is_started) co_return;
-    Writes writes;
+    const auto writes = std::make_shared<Writes>();
     for (;;) {
       const std::optional<SystemCall> call = co_await watch->next();
       if (!call) co_return;
@@ -83,28 +81,41 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (call->kind == SystemCall::Kind::connect) record_server(call->server, *consumer);
       if (call->start == kSharedBytes || (call->start >= kLogWriterByte && call->start <= kLastLogReaderByte))
         traits.last_query_at = loop.now();
-      if (call->thread == yielding_ && call->kind == SystemCall::Kind::write_lock &&
-          (call->start == kReservedByte || call->start == kLogWriterByte)) {
-        watch->resume(*call, EAGAIN);
+      if (const int error = error_for(*call, *consumer->run); error != 0) {
+        watch->resume(*call, error);
         continue;
       }
-      const std::optional<MomentKind> point = point_at(*call, writes);
+      const std::optional<MomentKind> point = point_at(*call, *writes);
       if (point == MomentKind::writing) record_file(call->path());
       Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
       if (job != nullptr && point == MomentKind::writing && starts_race_of_threads(*call, *job)) {
         yielding_ = call->thread;
-        writes.erase({call->process(), call->path()});
+        writes->erase({call->process(), call->path()});
         watch->resume(*call, EAGAIN);
       }
       if (job == nullptr) watch->resume(*call);
-      if (job != nullptr) loop.spawn(pause(watch, *call, *point, job, consumer));
+      if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer));
     }
+  }
+
+  // The errno for a thread that must find the database locked, or 0.
+  int error_for(const SystemCall& call, Run& run) {
+    const bool takes_lock = call.kind == SystemCall::Kind::write_lock &&
+                            (call.start == kReservedByte || call.start == kLogWriterByte);
+    if (takes_lock && call.thread == yielding_) return EAGAIN;
+    if (!busy_ || !busy_->applies_to(call.thread)) return 0;
+    if (call.kind == SystemCall::Kind::sleep && busy_->skips_sleep(call.duration)) return EINTR;
+    if (!takes_lock) return 0;
+    if (busy_->refuses_lock()) return EAGAIN;
+    if (busy_->is_outlasted()) run.gap = "a locked SQLite database (your busy timeout is longer than 60 s)";
+    busy_.reset();
+    return 0;
   }
 
   void record_file(std::string path) {
     if (path.ends_with("-shm")) path.resize(path.size() - 4);
     reader_.add_file(path);
-    traits.gaps.emplace("errors of SQLite, such as a locked database");
+    traits.gaps.emplace("errors of SQLite at a read or a commit");
     traits.sqlite_files.insert(std::move(path));
   }
 
@@ -115,13 +126,18 @@ class SqliteWatcher : public Service, private ServiceContext {
     loop.refuse(program + " needs privileges");
   }
 
-  Task<> pause(WatchPointer watch, SystemCall call, MomentKind point, Job* job, ConsumerPointer consumer) {
+  Task<> pause(WatchPointer watch, std::shared_ptr<Writes> writes, SystemCall call, MomentKind point,
+               Job* job, ConsumerPointer consumer) {
     const auto owner = std::make_shared<Connection>(loop, consumer);
     if (point == MomentKind::written)
       log_request(recorder.run_of(*job), *job, {Request::Kind::commit, "a SQLite commit"});
     const bool may_pass = co_await injector.at(point, job, owner);
     if (call.thread == yielding_) {
       yielding_ = 0;
+    } else if (may_pass && owner->error != nullptr) {
+      writes->erase({call.process(), call.path()});
+      busy_.emplace(call.thread, *job);
+      watch->resume(call, EAGAIN);
     } else if (may_pass) {
       watch->resume(call);
     }
@@ -185,6 +201,7 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   SqliteReader reader_{folder};
   pid_t yielding_ = 0;  // the thread that waits during a race
+  std::optional<BusyLock> busy_;
 };
 
 // The path of a command's first word.
