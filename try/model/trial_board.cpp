@@ -47,12 +47,16 @@ void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const tri
     const Variant& variant = board.file->scenario->variants.front();
     board.part = options.part.empty() ? trial::only_consumer(variant.board) : options.part;
     under = {json_of(variant.document), board.part};
-  } else if (board.design) {
+  } else if (board.design && board.design->agrees == board.design->compared) {
+    // Beside the real results, those of a guess that does not fit them would only mislead.
     under = {trial::scenario_of(*board.design, answer, options), "worker"};
   }
   if (under.part.empty()) return;
   const auto simulated = trial::simulate_faults(under, answer);
-  for (std::size_t row = 0; row < simulated.size(); ++row) answer.rows[row].simulated = simulated[row];
+  for (std::size_t row = 0; row < simulated.size(); ++row) {
+    // An inferred board has no messages or mails.
+    if (board.file || !answer.rows[row].lacks_only_messages) answer.rows[row].simulated = simulated[row];
+  }
 }
 
 std::string why_no_board_at(const std::string& path, const TrialBoard& board) {
@@ -93,10 +97,8 @@ std::string comparison_with_file(const trial::TrialAnswer& answer, const TrialBo
 }
 
 // Describes the board that was inferred because there is no scenario.
-std::string inferred_board_text(const trial::TrialAnswer& answer, const TrialBoard& board,
-                                const std::string& written) {
-  const Difference difference = difference_of(answer);
-  if (difference.compared == 0) return "The board models none of these faults, so nothing was compared.";
+std::string inferred_board_text(const TrialBoard& board, const std::string& written) {
+  const Difference difference{board.design->compared, board.design->compared - board.design->agrees};
   std::string text = "Inferred handler: " + trial::design_text(*board.design) + ". ";
   if (board.design->has_database)
     text += "Ackboard saw your commits, and chose the database steps in them to fit the results. ";
@@ -115,7 +117,7 @@ std::string board_sentence(const trial::TrialAnswer& answer, const TrialBoard& b
   if (!board.design)
     return board.file && answer.rows.size() > 1 ? comparison_with_file(answer, board, "") : "";
   const std::string comparison =
-      (board.file ? comparison_with_file : inferred_board_text)(answer, board, written);
+      board.file ? comparison_with_file(answer, board, written) : inferred_board_text(board, written);
   if (board.design->unshown.empty()) return comparison;
   return comparison + " The inferred handler does not reproduce the failure \"" + board.design->unshown +
          "\", so your consumer has a bug even if a search of that model passes.";
