@@ -61,6 +61,9 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
                        $<TARGET_FILE:ackboard> 20 27 7 8 17 22)
   ackboard_script_test("try judges 200 generated consumers" long try/generated_trials.py $<TARGET_FILE:ackboard>
                        --parallel 8)
+  # A lock that a 402 leaks, an ignored SQLite error, and a lease that two events outlast.
+  ackboard_script_test("try finds the generated bugs that it once missed" long try/generated_trials.py
+                       $<TARGET_FILE:ackboard> --seed 5709 58 123 172)
   ackboard_script_test("try judges a sample of known consumers" try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
   ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)

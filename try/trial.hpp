@@ -105,11 +105,12 @@ enum class Harm : std::uint8_t {
 // Why it is inconclusive.
 enum class Doubt : std::uint8_t {
   not_hit,
-  put_off,      // the guest still wants to be asked later: a long lease, or it is lost
-  still_waits,  // for its retry
-  other_call,   // the provider did something that it does not do without faults
-  ignored,      // a customer's second payment changed nothing, which can be right
-  unclear,      // a store differs from the fault-free runs, which may be bookkeeping
+  put_off,           // the guest still wants to be asked later: a long lease, or it is lost
+  still_waits,       // for its retry
+  other_call,        // the provider did something that it does not do without faults
+  ignored,           // a customer's second payment changed nothing, which can be right
+  unclear,           // a store differs from the fault-free runs, which may be bookkeeping
+  may_have_expired,  // a row is missing on the next day
 };
 
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }
@@ -207,6 +208,7 @@ struct TrialAnswer : Ending {
   bool auto_ack = false;                      // it settles nothing: the broker forgets what it sends
   bool repeats_mails = false;                 // after a fault where no consumer could avoid it
   bool changes_keys = false;                  // a redelivered payment got another idempotency key
+  std::string advice_on_loss{};               // for the consumer's client library, if that is known
   bool asks_again = false;                    // a call that was cut off is repeated without a new delivery
 };
 

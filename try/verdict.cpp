@@ -96,6 +96,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return "your consumer ignored the second payment of a customer";
       case Doubt::unclear:
         return "after " + share + ", a store differs in a way that may be harmless";
+      case Doubt::may_have_expired:
+        return "on the next day, a payment lacks a change that may have expired";
       case Doubt::not_hit:
         return share + " could not be injected";
     }
@@ -131,7 +133,7 @@ const TrialRow* first_failure(const TrialAnswer& answer) {
 const TrialRow* decisive_run(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer)) return row;
   for (const Doubt doubt : {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::ignored,
-                            Doubt::unclear, Doubt::not_hit}) {
+                            Doubt::unclear, Doubt::may_have_expired, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
       if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
     }

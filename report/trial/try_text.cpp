@@ -30,7 +30,8 @@ constexpr std::array kDoubtTerms{kOutcomeTerms.back(),
                                  Term{"waits", "the retry is still pending"},
                                  Term{"other call", "an unexpected provider request"},
                                  Term{"ignored", "the second payment changed nothing"},
-                                 Term{"unclear", "a difference that may be harmless"}};
+                                 Term{"unclear", "a difference that may be harmless"},
+                                 Term{"missing", "a change that may have expired"}};
 constexpr Term kAnswerTerm{"answer", "your HTTP response"}, kJobTerm{"job", "one payment"},
     kSimulatedTerm{"simulated", "the same fault in a model of your consumer"};
 

@@ -58,6 +58,29 @@ Task<bool> hangs_at_decline(ScriptedTrial& trial, Job& job, Form /*form*/) {
   co_return status == 200;
 }
 
+// It rejects the declined payment once, and its redelivery waits for the lock that the first attempt kept.
+Task<bool> hangs_after_decline(ScriptedTrial& trial, Job& job, Form /*form*/) {
+  if (trial.memory) {
+    co_await trial.loop.sleep(Timeouts::kLease);
+    co_return false;
+  }
+  const int status = co_await trial.post(job);
+  trial.memory = status == 402;
+  co_return status == 200;
+}
+
+Task<bool> pauses_before_retry(ScriptedTrial& trial, Job& job, Form form) {
+  if (job.attempts > 1) co_await trial.loop.sleep(3s);
+  co_return co_await retries_everything(trial, job, form);
+}
+
+// After the fault-free run, the charge no longer passes its injection point.
+Task<bool> charges_unseen(ScriptedTrial& trial, Job& job, Form form) {
+  if (job.run == 0) co_return co_await correct(trial, job, form);
+  job.charges["/v1/charges"].resize(1);
+  co_return true;
+}
+
 Task<bool> has_long_lease(ScriptedTrial& trial, Job& job, Form form) {
   if (job.attempts > 1) co_return false;
   co_return co_await correct(trial, job, form);
@@ -141,6 +164,17 @@ TEST_CASE("driver: a decline excuses retries, but no hang") {
   const std::string fault = "decline before the charge of job 1";
   CHECK(result_of(leaks_lock_at_decline, fault).starts_with("fails " + fault + ": payment 2 never charged"));
   CHECK(result_of(hangs_at_decline, fault).starts_with("inconclusive"));
+  CHECK(result_of(hangs_after_decline, fault).starts_with("inconclusive"));
+  CHECK(result_of(pauses_before_retry, fault) == "passes 1");
+}
+
+TEST_CASE("driver: a fault that could not be injected says how far its payment came") {
+  ScriptedTrial trial(charges_unseen);
+  trial.options.fault = "kill after the charge of job 1";
+  CHECK(trial.run().rows.at(0).evidence ==
+        std::vector<std::string>{
+            "Events at \"after the charge\" for payment 1: 0 instead of 1. Ackboard saw no "
+            "request for the payment."});
 }
 
 TEST_CASE("driver: a payment must survive a 429") {

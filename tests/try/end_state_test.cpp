@@ -41,6 +41,17 @@ class Shop {
   }
   std::string after_repeat() { return after(design_.handler + ";" + design_.handler); }
 
+  // Payment 1 executes this on the next day, with that many commits.
+  std::string verdict_on_next_day(const std::string& sql, std::uint32_t commits) {
+    Run& run = add_run({sql, design_.handler});
+    run.is_next_day = true;
+    run.faults = {{FaultAction::next_day, {MomentKind::charged}}};
+    run.hits = 1;
+    run.jobs[0].seen[MomentKind::written] = commits;
+    history.finished = {run.index};
+    return verdict_line(answer());
+  }
+
   // The whole handler follows the charge.
   std::string after_decline(const std::string& sql) {
     for (const RowChange& row : history.fault_free().stores.rows) {
@@ -138,6 +149,15 @@ constexpr const char* kNewOrder =
 
 std::string update(const std::string& changes) {
   return "update orders set " + changes + " where id = '{id}';";
+}
+
+TEST_CASE("a row that is missing on the next day never passes", "[state]") {
+  const std::string credit = "insert into credits values ('{id}', 999)";
+  Shop shop({"create table credits(id, amount)", credit});
+  CHECK(shop.verdict_on_next_day(credit, 1).starts_with("PASS"));
+  CHECK(shop.verdict_on_next_day("", 0) == "FAIL: 1 of 1 single fault causes a missing effect.");
+  CHECK(shop.verdict_on_next_day(credit + "; delete from credits where id = '{id}'", 2) ==
+        "INCONCLUSIVE: on the next day, a payment lacks a change that may have expired.");
 }
 
 TEST_CASE("a period that is extended twice fails, however the time is stored", "[state]") {
@@ -373,6 +393,7 @@ TEST_CASE("a trial that compares nothing, or cannot read a table, does not pass"
   CHECK(verdict_line(shop.answer()).starts_with("INCONCLUSIVE: Ackboard could not read ledger in shop.db"));
   shop.history.baseline.operations.clear();
   CHECK(baseline_error(shop.history).find("ignored its changes in processed_events") != std::string::npos);
+  CHECK(baseline_error(shop.history).find("add --compare \"processed_events\"") != std::string::npos);
 }
 
 TEST_CASE("provider operations are compared with their terms", "[state]") {

@@ -93,10 +93,14 @@ class KafkaClients(Trials):
         self.check((1, "never published"), "kill after the offset commit", *confluent("forwards", "no-flush"))
         self.check((1, "never charged"), "sigterm in a batch before the charge", *confluent("commits-at-exit"))
 
+    def test_a_restart_does_not_rescue_the_fresh_payment(self):
+        self.check((1, "payment 2 never charged"), "decline before the charge", *confluent("hangs-after-402"))
+
     def test_kafkajs(self):
         words = "--kafka", "payments", "--", "node", "sdk/kafka_worker.js"
         self.check(PASS, "", *words)
         self.check(LOST, "fail before the charge", *words, "swallows")
+        self.check((1, "In KafkaJS, await the work"), "slow kill before the charge", *words, "unawaited")
 
     def test_aiokafka(self):
         words = "--kafka", "payments", "--", AIOKAFKA_PYTHON, "aiokafka_worker.py"

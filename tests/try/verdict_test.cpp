@@ -76,6 +76,7 @@ TEST_CASE("a pair or a concurrent run fails a trial whose single faults pass") {
   CHECK(verdict_line(answer) ==
         "FAIL: many payments at once cause a missing charge, although no single fault does.");
   failed.faults.push_back({FaultAction::kill, failed.faults.front().moment});
+  failed.clues[Clue::copy_accepted];
   answer.pairs = {failed};
   CHECK(verdict_line(answer) ==
         "FAIL: 1 of 1 fault pair causes a missing charge, although no single fault does.");
@@ -129,6 +130,31 @@ TEST_CASE("a lost update gets no advice if the consumer already updates atomical
   row.clues[Clue::atomic_update];
   CHECK(causes_of(answer).at(0).text == "No known cause fits this evidence.");
   CHECK(advice_for(answer).empty());
+}
+
+TEST_CASE("the advice on an unreadable message does not assume a missing catch") {
+  TrialRow row =
+      run_of(FaultAction::unreadable, MomentKind::delivered, Outcome::lost, {Harm::missing_charge});
+  CHECK(cause_of_failure(passing_trial(), row).fixes.empty());
+  row.clues[Clue::skipped];
+  CHECK(cause_of_failure(passing_trial(), row)
+            .fixes.at(0)
+            .starts_with("Process each other message of the batch"));
+}
+
+TEST_CASE("a fault's name alone does not select a cause") {
+  const auto cause = [](FaultAction action, Harm harm, std::map<Clue, std::string> clues) {
+    const Outcome outcome = harm == Harm::duplicate_effect ? Outcome::twice : Outcome::lost;
+    TrialRow row = run_of(action, MomentKind::requested, outcome, {harm});
+    row.clues = std::move(clues);
+    return cause_of_failure(passing_trial(), row).text;
+  };
+  for (const FaultAction action : {FaultAction::next_day, FaultAction::second_event, FaultAction::republish})
+    CHECK(cause(action, Harm::duplicate_effect, {}) == "No atomic check stops a second copy of the payment.");
+  for (const FaultAction action : {FaultAction::outage, FaultAction::busy, FaultAction::batch_fail})
+    CHECK(cause(action, Harm::missing_charge, {}) == "An error does not lead to a redelivery.");
+  CHECK(cause(FaultAction::fail, Harm::missing_charge, {{Clue::retried_error, "delivery"}}) ==
+        "The payment is dropped after its last retry.");
 }
 
 TEST_CASE("a rejected redelivery is not blamed on the 409 that it met") {

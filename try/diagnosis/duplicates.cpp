@@ -19,7 +19,7 @@ Diagnosis diagnosis_of_changed_key(const Symptom& seen) {
     return {cause + " " + keyed_by_event().cause, keyed_by_event().fix};
   if (seen.makes(Move::shift_clock) && seen.text_of(Clue::changed_key) == "date")
     return {cause + " It contains the date.", "Keep the current date out of keys and requests."};
-  if (seen.makes(Move::fail) && seen.ends_at(MomentKind::charged))
+  if (seen.shows(Clue::lost_response))
     return {cause,
             "Keep the key after a 5xx from the provider, as after a timeout: the card may have been charged "
             "anyway."};
@@ -58,16 +58,17 @@ MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
                          seen.effect() + ".",
                      "Make both changes in one step, after the same check."};
   if (seen.has_second_event() && !seen.shows(Clue::unique_record) &&
-      (seen.shows(Clue::event_record) || !seen.answer.is_one_fault))
+      (seen.shows(Clue::event_record) || seen.recognizes_redelivery()))
     return keyed_by_event();
-  if (seen.makes(Move::shift_clock))
+  if (seen.makes(Move::shift_clock) && (seen.passes_with(FaultAction::kill) ||
+                                        seen.shows(Clue::unique_record) || seen.shows(Clue::event_record)))
     return Diagnosis{"A deduplication record expires within a day, or its key contains the date.",
                      "Keep each record for as long as a redelivery can come. " +
                          std::string(seen.answer.source->retry_window)};
   if (seen.has_older_event() && !seen.was_interrupted())
     return Diagnosis{"An older event for the payment repeats " + seen.effect() + ".",
                      "Check each event's type, and apply the effect for only one of them."};
-  if (seen.row.faults.size() == 1 && seen.has(FaultAction::republish) && !seen.answer.is_one_fault)
+  if (seen.row.faults.size() == 1 && seen.has(FaultAction::republish) && seen.recognizes_redelivery())
     return Diagnosis{"A second message for the payment is not recognized.",
                      "Deduplicate every message by its payment, not by its own ID or its redelivery flag. A "
                      "publisher that misses its confirm sends the message again."};
@@ -88,6 +89,10 @@ std::string atomic_record_fix(const Symptom& seen) {
   const std::string record = seen.text_of(Clue::unique_record, seen.text_of(Clue::kept_record));
   if (seen.text_of(Clue::atomic_update) == "script")
     return "In the script that applies the effect, test the payment's key first, and set it nowhere else.";
+  if (record.empty() && seen.shows(Clue::intent_row) && seen.answer.store == TrialAnswer::Store::sql)
+    return "Keep the row in " + seen.text_of(Clue::intent_row) +
+           " before the charge. Afterwards, mark it as done with a conditional update, and make " +
+           seen.effect() + " in the same transaction only if that update changed a row.";
   if (record.empty() || seen.answer.store != TrialAnswer::Store::sql)
     return kAtomicRecord.at(static_cast<std::size_t>(seen.answer.store));
   if (seen.shows(Clue::other_store))
@@ -115,6 +120,11 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
     return diagnosis_of_conflict(seen);
   if (seen.shows(Clue::unique_record))
     return Diagnosis{"The record in " + seen.text_of(Clue::unique_record) + " does not stop a repeat of " +
+                         seen.effect() + ".",
+                     atomic_record_fix(seen)};
+  if (seen.shows(Clue::intent_row))
+    return Diagnosis{"The row in " + seen.text_of(Clue::intent_row) +
+                         " shows only that the payment has begun, and nothing stops a repeat of " +
                          seen.effect() + ".",
                      atomic_record_fix(seen)};
   return Diagnosis{"No atomic check stops a second copy of the payment.", atomic_record_fix(seen)};

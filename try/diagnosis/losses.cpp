@@ -16,11 +16,15 @@ bool acknowledges_early(const TrialAnswer& answer) {
          (answer.uses_celery || std::none_of(answer.sights.begin(), acknowledgment, is_write));
 }
 
+std::string advice_on_loss(const TrialAnswer& answer) {
+  return answer.advice_on_loss.empty() ? std::string(answer.source->advice_on_loss) : answer.advice_on_loss;
+}
+
 Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
   return {"The message is acknowledged before the work is done.",
           answer.uses_celery
               ? "In Celery, set acks_late and task_reject_on_worker_lost, and make the task idempotent."
-              : std::string(answer.source->advice_on_loss)};
+              : advice_on_loss(answer)};
 }
 
 MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
@@ -28,7 +32,7 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
     return Diagnosis{
         "The key " + seen.text_of(Clue::lasting_lock) + " has no expiry, so it blocks the payment for good.",
         "Set a lock and its lifetime in one command: SET key value NX EX seconds."};
-  if (seen.has(FaultAction::unreadable))
+  if (seen.has(FaultAction::unreadable) && !seen.shows(Clue::skipped))
     return Diagnosis{"An unreadable message holds up the messages behind it.",
                      "Dead-letter a message that cannot be read, and go on."};
   if (!seen.row.harms.contains(Harm::no_recovery))
@@ -55,24 +59,32 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.ends_at(MomentKind::batch_entry))
     return {"A failed entry of a batch goes unnoticed.",
             "Check Failed in each response of SendMessageBatch, and send those entries again."};
-  if (seen.has(FaultAction::outage))
+  if (seen.text_of(Clue::retried_error) == "delivery" ||
+      (seen.has(FaultAction::outage) && seen.passes_with(FaultAction::fail)))
     return {"The payment is dropped after its last retry.",
             "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you shortened "
             "the retry delay for the trial, allow more attempts too."};
-  if (seen.has(FaultAction::rate_limit) && seen.passes_with(FaultAction::fail))
+  if (seen.text_of(Clue::last_error) == "429" && seen.passes_with(FaultAction::fail))
     return {"A 429 is taken for a final result, although a 503 is retried.",
             "Retry after a 429 too. The provider has done nothing."};
-  if (seen.has(FaultAction::busy))
+  if (seen.text_of(Clue::last_error) == "409")
     return {
-        "The payment is given up when its redelivery gets an error, here a 409.",
+        "The payment is given up when its retry gets an error, here a 409.",
         "Retry again, with the same key. A 409 means neither that the charge succeeded nor that it failed."};
-  if (seen.row.faults.size() > 1 && seen.row.was_redelivered)
+  const bool follows_error = seen.row.faults.size() > 1 && is_error(seen.row.faults.front().action);
+  if (seen.shows(Clue::retried_error) || (follows_error && seen.row.was_redelivered))
     return {"The payment is given up at its second error.",
             "Keep retrying, with a delay, for as long as the error may pass."};
-  if (seen.has(FaultAction::batch_fail))
+  if (seen.row.faults.size() > 1 && seen.row.was_redelivered)
+    return {"The payment is given up when its redelivery gets an error.",
+            "Keep retrying, with a delay, for as long as the error may pass."};
+  if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped))
     return {"A failed message is acknowledged with the rest of its batch.", retry};
   const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
                            seen.ends_at(MomentKind::committing);
+  if (seen.ends_at(MomentKind::writing))
+    return {"An error does not lead to a redelivery.",
+            retry + " Of all errors of SQLite, only a violated unique constraint means a duplicate."};
   return {"An error does not lead to a redelivery.",
           is_database ? retry + " Of all database errors, only a unique violation (23505) means a duplicate."
                       : retry};
@@ -137,9 +149,8 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
     return Diagnosis{"The redelivery was rejected without requeue.",
                      "Requeue a message after a second error too, or send it to a retry queue."};
   if (seen.answer.auto_ack)
-    return Diagnosis{
-        "The broker deletes each message on delivery.",
-        "Turn off automatic acknowledgments (auto-ack). " + std::string(seen.answer.source->advice_on_loss)};
+    return Diagnosis{"The broker deletes each message on delivery.",
+                     "Turn off automatic acknowledgments (auto-ack). " + advice_on_loss(seen.answer)};
   return std::nullopt;
 }
 
@@ -153,10 +164,10 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
     if (MaybeDiagnosis known = diagnosis_of_conflict(seen)) return known;
     return seen.makes(Move::redeliver) ? diagnosis_of_skipped_redelivery(seen) : std::nullopt;
   }
-  if (seen.row.was_overtaken)
+  if (seen.row.was_overtaken && seen.shows(Clue::skipped))
     return Diagnosis{"Concurrent payments share a transaction or an acknowledgment.",
                      "Acknowledge each payment separately, and let no two share a database connection."};
-  if (seen.has_two_copies())
+  if (seen.shows(Clue::copy_accepted))
     return Diagnosis{"A duplicate is accepted while its first copy can still fail.",
                      "Do not accept a duplicate while the first copy is still in progress. Make it wait for "
                      "the first copy, or have it redelivered."};

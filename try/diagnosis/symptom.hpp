@@ -54,6 +54,13 @@ struct Symptom {
   [[nodiscard]] bool is_in_store() const {
     return harm == Harm::duplicate_effect || harm == Harm::missing_effect || harm == Harm::wrong_state;
   }
+  // Whether another run shows that the redelivery of a finished payment does no harm.
+  [[nodiscard]] bool recognizes_redelivery() const {
+    return std::ranges::any_of(answer.rows, [](const TrialRow& other) {
+      return other.faults.front().moment.kind == MomentKind::acknowledged && other.was_redelivered &&
+             other.outcome == Outcome::holds;
+    });
+  }
   // Whether this action does no harm at the same point, or anywhere if it has no point.
   [[nodiscard]] bool passes_with(FaultAction action) const {
     return std::ranges::any_of(answer.rows, [&](const TrialRow& other) {

@@ -30,6 +30,9 @@ class Source {
   virtual Task<ConsumerPointer> send_rival(Run& /*run*/, Message /*message*/, ConsumerPointer /*paused*/) {
     co_return nullptr;
   }
+  // Delivers the rejected rival again, unless a queue does that by itself. Returns false if the rival is not
+  // waiting for a delivery, or if `paused` could not stay paused for longer.
+  virtual bool resend_rival(const ConsumerPointer& /*paused*/, Millis /*pause*/) { return true; }
   // Delivers a job while an earlier one is paused: to a second process if the run has two. Returns the
   // process that should receive it, without waiting for the work.
   virtual Task<ConsumerPointer> overtake(Job& /*job*/, ConsumerPointer /*paused*/) { co_return nullptr; }

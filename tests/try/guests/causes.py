@@ -62,6 +62,17 @@ def credits_outside(order):
             alone("insert into credits values (%s)", order)
 
 
+def credits_after_intent(order):
+    alone("insert into intents values (%s) on conflict do nothing", order)
+    charge(order)
+    alone("insert into credits values (%s)", order)
+
+
+def credits_other_amount(order):
+    is_first = alone("insert into seen values (%s) on conflict do nothing", order)
+    alone("insert into bonuses values (%s, %s) on conflict do nothing", order, 499 if is_first else 999)
+
+
 def abandons_row(order):
     alone("insert into outbox values (%s, 'pending') on conflict do nothing", order)
 
@@ -86,6 +97,8 @@ class Endpoint(BaseHTTPRequestHandler):
 
 
 alone("create table if not exists seen (id text primary key); create table if not exists credits (id text);"
+      "create table if not exists intents (id text primary key);"
+      "create table if not exists bonuses (id text primary key, amount int);"
       "create table if not exists outbox (id text primary key, status text)")
 if sys.argv[1] == "abandons_row":
     threading.Thread(target=relay).start()

@@ -54,7 +54,10 @@ def consume():
             (charge_unless_busy if "skips-if-locked" in traits else charge)(json.loads(record.value())["order_id"])
             if "forwards" in traits:
                 produce("receipts", record.value())
-        except OSError:
+        except OSError as error:
+            if "hangs-after-402" in traits and getattr(error, "code", 0) == 402:
+                consumer.commit(record, asynchronous=False)
+                threading.Event().wait()
             if "retry-topic" not in traits:
                 if "skips" not in traits:
                     consumer.seek(TopicPartition(record.topic(), record.partition(), record.offset()))

@@ -1,5 +1,7 @@
 #include "try/core/drive/driver.hpp"
 
+#include <limits>
+
 #include "try/core/judge/checker.hpp"
 
 namespace ackboard::trial {
@@ -13,6 +15,8 @@ std::size_t latest_reference(const History& history, const Run& run) {
   }
   return 0;
 }
+
+constexpr std::uint32_t kMostAttempts = 12;  // Spring Kafka gives up after 10
 
 bool has_only_hopeless_job_left(const Run& run) {
   return std::ranges::all_of(
@@ -28,6 +32,18 @@ bool follows_policy(const Run& run, const Job& job) {
   if (!run.has_hit() || (job.is_settled && !job.is_retry)) return false;
   return job.role == JobRole::unreadable || job.is_retry || job.first_rejected_at || run.exits > 1 ||
          job.attempts > 2 || refusals_of(job) > job.attempts - job.seeks;
+}
+
+// Whether the consumer holds a redelivery of the declined job without a request or a response. Its earlier
+// rejections then prove nothing, because they may have leaked the lock that it now waits for.
+bool may_hang(const Run& run, const Job& job) {
+  if (job.role != JobRole::declined || job.is_retry || job.attempts > kMostAttempts || run.exits > 1 ||
+      !(job.is_out || run.had_ack_timeout))
+    return false;
+  const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(), [](const Sight& each) {
+    return each.kind == MomentKind::delivered || each.kind == MomentKind::requested;
+  });
+  return last != job.sights.rend() && last->kind == MomentKind::delivered;
 }
 
 bool may_have_relay(const History& history) {
@@ -51,7 +67,6 @@ std::vector<Values> rows_owned_by(const Job& job, const Run& run) {
 
 // Whether more attempts at a job that cannot succeed would show nothing new.
 bool has_retried_enough(const Run& run, const Job& job, Millis time) {
-  constexpr std::uint32_t kMostAttempts = 12;  // Spring Kafka gives up after 10
   if (run.exits > 1 || job.attempts > kMostAttempts || refusals_of(job) > kMostAttempts) return true;
   if (job.is_settled || job.attempts <= 2) return false;
   return time > Timeouts::kHopeless || (job.role == JobRole::unreadable && has_only_hopeless_job_left(run));
@@ -59,10 +74,10 @@ bool has_retried_enough(const Run& run, const Job& job, Millis time) {
 
 // Giving up on a job that cannot succeed is Ackboard's decision, and no failure of the consumer.
 void mark_if_blocked(Run& run) {
+  const Job& hopeless = run.jobs.at(run.target - 1);
   const bool was_stopped = run.is_blocked;
-
-  run.is_blocked =
-      (run.is_stuck || run.awaits_retry) && (was_stopped || follows_policy(run, run.jobs.at(run.target - 1)));
+  run.is_blocked = (run.is_stuck || run.awaits_retry) &&
+                   (was_stopped || (follows_policy(run, hopeless) && !may_hang(run, hopeless)));
   if (!run.is_blocked) return;
   run.is_stuck = run.awaits_retry = false;
   for (Job& job : run.jobs) {
@@ -142,6 +157,7 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
   const Millis patience =
       std::max(Timeouts::kHopeless, options.wait) + waiter.blocked_window() + traits.commit_delay;
   std::size_t events = 0;
+  std::uint32_t retries_when_due = std::numeric_limits<std::uint32_t>::max();
   for (Elapsed met_at = loop.now(), event_at = met_at; *is_sending;) {
     const ConsumerPointer consumer = supervisor.current();
     const bool is_starting = !consumer || consumer->is_dead ||
@@ -150,8 +166,12 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
     if (std::exchange(events, run.progress()) != run.progress()) event_at = loop.now();
     const bool is_overdue =
         loop.since(event_at) > patience || loop.since(met_at) > patience + Timeouts::kOutage;
-    if (follows_policy(run, job) &&
-        (has_retried_enough(run, job, loop.since(met_at)) || (is_overdue && run.unsettled() != nullptr))) {
+    const bool is_due = follows_policy(run, job) && (has_retried_enough(run, job, loop.since(met_at)) ||
+                                                     (is_overdue && run.unsettled() != nullptr));
+    // One more retry tells a pause before each attempt from a hang.
+    const std::uint32_t retries = refusals_of(job) + job.seeks;
+    if (is_due) retries_when_due = std::min(retries_when_due, retries);
+    if (is_due && (retries > retries_when_due || !may_hang(run, job))) {
       run.is_stuck = run.is_blocked = true;
       loop.notify();
     }

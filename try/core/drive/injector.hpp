@@ -40,6 +40,7 @@ class Injector : private TrialContext {
   void fail(const TrialFault& fault, Job& job, Connection& connection);
   [[nodiscard]] const ServiceError* spread_error(const Moment& moment, const Job& job) const;
   Task<> send_rival(TrialFault fault, Job& job, ConsumerPointer paused);
+  Task<> until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver);
   [[nodiscard]] Millis race_window() const;
   Task<> race(Job& job, ConsumerPointer paused);
   Task<> terminate(ConsumerPointer consumer);

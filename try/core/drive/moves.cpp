@@ -199,15 +199,31 @@ Task<> Injector::send_rival(TrialFault fault, Job& job, ConsumerPointer paused) 
     co_await loop.changed(Timeouts::kRetirePoll);
   if (job.seen_of_copy.empty())
     run.gap = "some races between two messages for one payment (no process received the second)";
-  const Condition is_over = [&] {
-    const auto is_in_loop = [&](const auto& each) { return each.second > history.baseline.sights.size(); };
-    return (job.seen_of_copy.contains(MomentKind::acknowledged) && !works_after_ack(history)) ||
-           std::ranges::any_of(job.seen_of_copy, is_in_loop);
-  };
-  if (receiver) co_await waiter_.until_idle(receiver, race_window(), Timeouts::kIdleLimit, is_over);
+  if (receiver) co_await until_rival_rests(job, paused, receiver);
   run.is_duplicating = run.is_stalled = paused->is_paused = false;
   if (!run.hits_at(fault.moment)) recorder.trace(run, "The first message continues.");
   loop.notify();
+}
+
+// A rejected rival comes again for as long as the paused message may hold a lease.
+Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver) {
+  std::map<MomentKind, std::uint32_t> before;
+  const auto is_accepted = [&] { return job.seen_of_copy.contains(MomentKind::acknowledged); };
+  const Condition is_over = [&] {
+    const auto is_in_loop = [&](const auto& each) {
+      return each.second > count_of(before, each.first) + history.baseline.sights.size();
+    };
+    return (is_accepted() && !works_after_ack(history)) || std::ranges::any_of(job.seen_of_copy, is_in_loop);
+  };
+  for (const Elapsed since = loop.now(); loop.is_ok();) {
+    co_await waiter_.until_idle(receiver, race_window(), Timeouts::kIdleLimit, is_over);
+    if (is_accepted() || receiver->is_dead || !job.first_rejected_at || job.seen_of_copy == before ||
+        !waiter_.holds_for_lease(since, true))
+      co_return;
+    before = job.seen_of_copy;
+    co_await loop.sleep(Timeouts::kSlowAttempt);
+    if (!source_->resend_rival(paused, loop.since(since))) co_return;
+  }
 }
 
 Millis Injector::race_window() const {

@@ -56,7 +56,9 @@ Task<> Stages::run_all() {
 bool Stages::may_reuse_for(const FaultSchedule& schedule) {
   if (!trusts_reuse_ || schedule.pace != Pace::serial) return false;
   const Moment& moment = schedule.faults.front().moment;
-  return !fresh_jobs_.insert(moment.job).second && moment.kind != MomentKind::connecting;
+  // A refused SQLite lock needs a watch that only a new process can get.
+  return !fresh_jobs_.insert(moment.job).second && moment.kind != MomentKind::connecting &&
+         !schedule.has_error_at(MomentKind::writing);
 }
 
 // History::finished keeps the planner's order.
@@ -80,6 +82,7 @@ Task<> Stages::run_plan(const Plan& plan) {
       co_await repeat(run);
       doubt_replaced_run(reused, history.runs[run]);
     }
+    co_await repeat_if_missed(run);
     if (!loop.is_ok()) co_return;
     const auto later = std::count_if(order.begin(), next, [&](std::size_t each) { return each > *next; });
     history.finished.insert(history.finished.end() - later, run);
@@ -89,6 +92,18 @@ Task<> Stages::run_plan(const Plan& plan) {
     for (std::size_t& each : history.finished) co_await review(each);
   }
   co_await end_stage();
+}
+
+// A background task of the consumer can take a step out of turn once. Repeats end when they do not help.
+Task<> Stages::repeat_if_missed(std::size_t& run) {
+  constexpr int kMostUselessRepeats = 2;
+  const Run& seen = history.runs[run];
+  if (!loop.is_ok() || seen.faults.size() != 1 || seen.hits > 0 || seen.is_stuck || seen.awaits_retry ||
+      !seen.is_serial() || seen.has_batch() || seen.makes(Move::send_rival) ||
+      useless_repeats_ >= kMostUselessRepeats)
+    co_return;
+  co_await repeat(run);
+  if (history.runs[run].hits == 0) ++useless_repeats_;
 }
 
 Task<> Stages::repeat(std::size_t& run, bool awaits_rows) {

@@ -26,6 +26,7 @@ class Stages : private SourceContext {
   Task<> run_plan(const Plan& plan);
   [[nodiscard]] bool may_reuse_for(const FaultSchedule& schedule);
   Task<> repeat(std::size_t& run, bool awaits_rows = false);
+  Task<> repeat_if_missed(std::size_t& run);
   Task<> count();
   Task<> review(std::size_t& run);
   Task<> end_stage();
@@ -37,6 +38,7 @@ class Stages : private SourceContext {
   LateWork& late_work_;
   Execute execute_;
   std::size_t planned_ = 0, done_ = 0, counted_runs_ = 0;
+  int useless_repeats_ = 0;
   Elapsed next_count_at_{0};
   bool trusts_reuse_ = true, has_awaited_rows_ = false, has_repeated_burst_ = false;
   std::set<std::size_t> reviewed_;

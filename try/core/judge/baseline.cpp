@@ -89,19 +89,26 @@ bool awaits_effect(const TrialOptions& options, const History& history, const Jo
 
 std::string nothing_to_compare(const History& history) {
   std::set<std::string> changed;
-  for (const RowChange& row : history.fault_free().stores.rows) changed.insert(row.place.name);
+  std::string of_payment;  // a table that got a row with a payment's ID
+  for (const RowChange& row : history.fault_free().stores.rows) {
+    changed.insert(row.place.name);
+    if (of_payment.empty() && row.owner != 0 && row.before.empty()) of_payment = row.place.name;
+  }
   std::string text =
       "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, published no message, and "
       "changed no "
       "business data in SQLite or behind --database or a --proxy for Redis.";
   if (!changed.empty())
-    text += " Ackboard ignored its changes in " + listed({changed.begin(), changed.end()}) +
-            "; to compare a table, add --compare NAME.";
+    text +=
+        " Ackboard ignored its changes in " + listed({changed.begin(), changed.end()}) + " as bookkeeping. " +
+        (of_payment.empty() ? "To compare a table, add --compare NAME."
+                            : "If storing the message is its work, add --compare \"" + of_payment + "\".");
   for (const auto& [place, reason] : history.stores.unread)
     text += " Ackboard could not read " + place_text(place) + " (" + reason + ").";
+  text += " For any other store, add an --effects command that prints a payment ID and a count on each line.";
+  if (!of_payment.empty()) return text;
   return text +
-         " For any other store, add an --effects command that prints a payment ID and a count on each line. "
-         "If your consumer ignores this kind of event, choose another with --event or --payload, or change "
+         " If your consumer ignores this kind of event, choose another with --event or --payload, or change "
          "its fields with --objects.";
 }
 

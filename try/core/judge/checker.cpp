@@ -98,6 +98,14 @@ bool works_after_ack(const History& history) {
   return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
 }
 
+bool is_stalled_fresh_payment(const History& history, const Job& job) {
+  const auto is_missing = [&](const Sight& usual) {
+    return usual.kind != MomentKind::connecting && usual.kind != MomentKind::acknowledged &&
+           usual.kind != MomentKind::settled && !job.seen.contains(usual.kind);
+  };
+  return history.runs[job.run].is_fresh(job) && std::ranges::any_of(history.baseline.sights, is_missing);
+}
+
 bool has_late_rows(const History& history, const Run& run) {
   return history.baseline.counts_rows &&
          (history.traits.has_relay || works_after_ack(history) || run.absorbed_error || run.awaits_rows);
@@ -141,6 +149,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
                                  history.traits.unchanged_states.end());
   answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
   answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
+  answer.advice_on_loss = history.traits.advice_on_loss;
   answer.auto_ack = history.traits.auto_ack;
   answer.splits_transactions = history.traits.splits_transactions;
   answer.is_watch_refused = history.traits.is_watch_refused;

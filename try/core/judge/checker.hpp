@@ -26,6 +26,9 @@ std::string baseline_error(const History& history);
 std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history);
 bool has_concurrent_run(const History& history);
 bool works_after_ack(const History& history);
+// Whether a fresh payment lacks a step of the fault-free run. A source must not rescue such a payment with a
+// restart or a timeout, which would hide a lock that the fault has leaked.
+bool is_stalled_fresh_payment(const History& history, const Job& job);
 bool has_late_rows(const History& history, const Run& run);
 // These three serve while the trial runs. They ignore rows unless those come late, because counting is slow.
 std::set<std::string> missing_effects(const History& history, const Job& job);

@@ -60,6 +60,8 @@ class EvidenceFinder {
         !usual.contains(MomentKind::called) && !differences.empty() &&
         count_of(usual, MomentKind::queried) <= history_.fault_free().jobs.back().requests.size())
       row_.clues[Clue::one_commit];
+    inspect_errors();
+    if (job_.seen_of_copy.contains(MomentKind::acknowledged)) row_.clues[Clue::copy_accepted];
     if (row_.outcome == Outcome::twice) return find_guards();
     if (run_.reused_key) find_shared_key();
     if (row_.harms.contains(Harm::unpaid_effect) ||
@@ -239,6 +241,43 @@ class EvidenceFinder {
            !has_word(row.place.name, " attempt retry delivery count counter cache ");
   }
 
+  // Whether the row is committed before a request to the provider, and did not keep another delivery from
+  // sending that request. It then records that the payment has begun, not that it is done.
+  [[nodiscard]] bool is_intent(const RowChange& row) const {
+    return std::ranges::any_of(history_.stores.after, [&](const auto& entry) {
+      const auto& columns = entry.second.columns;
+      const auto is_added_later = [&](const std::string& key) { return columns.at(row.place).contains(key); };
+      if (columns.contains(row.place) &&
+          std::ranges::any_of(info_at(history_, row.place).unique, is_added_later))
+        return false;
+      std::set<std::uint32_t> deliveries;
+      for (const Request& each : job_.requests) {
+        if (each.kind == Request::Kind::provider && each.text == entry.first)
+          deliveries.insert(each.delivery);
+      }
+      const auto requests = std::ranges::count(job_.requests, entry.first, &Request::text);
+      const auto usual =
+          std::ranges::count(history_.fault_free().jobs.back().requests, entry.first, &Request::text);
+      // The copies of a race, and a second event, share the number of their delivery.
+      return deliveries.size() > 1 || (requests > usual && !run_.makes(Move::fail) && !run_.makes(Move::cut));
+    });
+  }
+
+  void inspect_errors() {
+    std::vector<const Request*> failed;
+    for (const Request& each : job_.requests) {
+      if (each.kind != Request::Kind::provider) continue;
+      if (each.took_effect && each.error.starts_with('5')) row_.clues[Clue::lost_response];
+      if (each.error.empty()) row_.clues.erase(Clue::last_error);
+      if (each.error.empty()) continue;
+      row_.clues[Clue::last_error] = each.error;
+      failed.push_back(&each);
+    }
+    if (failed.size() > 1 && row_.clues.contains(Clue::last_error))
+      row_.clues[Clue::retried_error] =
+          failed.front()->delivery + job_.seeks >= failed.back()->delivery ? "delivery" : "";
+  }
+
   void find_shared_key() {
     for (const Request& refused : job_.requests) {
       for (const Job& other : run_.jobs) {
@@ -261,6 +300,10 @@ class EvidenceFinder {
     for (const RowChange& row : run_.stores.rows) {
       if (row.owner != job_.id || differing_.contains(row.place) || !row.before.empty()) continue;
       const bool is_once = sum_at(actual, row.place).added == sum_at(usual_, row.place).added;
+      if (is_record(row) && is_once && is_intent(row)) {
+        row_.clues.emplace(Clue::intent_row, row.place.name);
+        continue;
+      }
       if (is_record(row))
         row_.clues.emplace(is_once ? Clue::unique_record : Clue::event_record, row.place.name);
       if (is_record(row) && is_once) note_store_of(row);
@@ -280,6 +323,7 @@ class EvidenceFinder {
     if (job_.is_settled && has_relay &&
         (names_queue(row.place.name) || is_pending || history_.traits.looks_up_work))
       return Clue::pending_row;
+    if (is_record(row) && is_intent(row)) return std::nullopt;
     if (is_record(row) || (!row.before.empty() && !names_account(row.place.name))) return Clue::kept_record;
     return std::nullopt;
   }

@@ -32,6 +32,11 @@ enum class Clue : std::uint8_t {
   no_trace,             // the redelivery sent no request, and no store has a row of the payment
   others_go_on,  // the stuck payment's redeliveries still reach the store, or a later payment succeeded
   fault_in_last_delivery,  // no delivery followed the one that the last fault hit
+  intent_row,     // a row commits before the charge, and lets a second copy go on to the provider; its table
+  copy_accepted,  // a second message for the payment was acknowledged while the first was paused
+  last_error,     // the provider's last response was an error; its status
+  retried_error,  // that error was not the first one; "delivery" if all came in one delivery
+  lost_response,  // the provider executed a request whose response was a 5xx
 };
 
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.

@@ -54,6 +54,13 @@ bool may_be_overloaded(const Run& run) {
 
 void judge_stuck_run(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
   const Job* const unsettled = run.unsettled();
+  // A long pause before the next attempt looks like a hang, and keeps the fresh payment waiting too.
+  if (unsettled != nullptr && unsettled->role == JobRole::declined && row.outcome == Outcome::lost &&
+      !row.harms.contains(Harm::unpaid_effect)) {
+    row.outcome = Outcome::holds;
+    row.harms.clear();
+    row.broken_jobs.clear();
+  }
   if (is_break(row.outcome)) {
     row.found += " (your consumer did not recover: " + run.trouble + ")";
     row.harms.insert(Harm::no_recovery);
@@ -107,11 +114,27 @@ std::string gap_in_reference(const TrialOptions& options, const History& history
              : "";
 }
 
+// Whether the job wrote less often than without faults, so that no expiry is needed to explain a missing row.
+bool omits_write(const History& history, const Job& job) {
+  constexpr std::array kWrites{MomentKind::committed, MomentKind::written, MomentKind::called};
+  return std::ranges::any_of(kWrites, [&](MomentKind write) {
+    return count_of(job.seen, write) < count_of(history.fault_free().jobs.back().seen, write);
+  });
+}
+
+bool lacks_row(const TrialRow& row) {
+  return row.harms.contains(Harm::missing_effect) ||
+         (row.harms.contains(Harm::wrong_state) && row.found.find("(nothing instead") != std::string::npos);
+}
+
+bool may_work_later(const History& history, const Run& run) {
+  return run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
+}
+
 // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
-// have expired, or contain the date.
+// contain the date.
 std::string gap_on_next_day(const History& history, const Run& run, const TrialRow& row) {
-  const bool may_come =
-      run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
+  const bool may_come = may_work_later(history, run);
   if (run.reused_key || row.outcome == Outcome::twice || row.harms.contains(Harm::wrong_charge) ||
       row.harms.contains(Harm::reversed_charge))
     return "";
@@ -121,11 +144,21 @@ std::string gap_on_next_day(const History& history, const Run& run, const TrialR
   const bool lacks_request = row.harms.contains(Harm::missing_charge) ||
                              row.harms.contains(Harm::missing_message) ||
                              row.harms.contains(Harm::missing_mail);
-  if (!may_come && (lacks_request || has_wrong_state)) return "";
+  if (!may_come && (lacks_request || has_wrong_state || lacks_row(row))) return "";
   if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call) return "";
-  if (!may_come)
-    return "the end state on the next day (it differs in a date, or in a row that may have expired)";
+  if (!may_come) return "the end state on the next day (it differs in a date)";
   return "a redelivery on the next day (with the shifted clock, your consumer did not finish the payment)";
+}
+
+// A row that the consumer wrote before the crash may rightly have expired since.
+void doubt_expired_row(const History& history, const Run& run, TrialRow& row) {
+  const bool lacks_only_rows = std::ranges::all_of(
+      row.harms, [](Harm harm) { return harm == Harm::missing_effect || harm == Harm::wrong_state; });
+  const bool only_hit_first =
+      std::ranges::all_of(row.broken_jobs, [](std::uint32_t job) { return job == 1; });
+  if (row.outcome == Outcome::lost && lacks_row(row) && lacks_only_rows && only_hit_first &&
+      !run.reused_key && !may_work_later(history, run) && !omits_write(history, run.jobs.front()))
+    leave_open(row, Doubt::may_have_expired, row.found + ", which may be due to an expiry");
 }
 
 // The points of the fault-free run must come again. Others can depend on timing and on the size of a batch.
@@ -143,11 +176,28 @@ std::string gap_of_missed_point(const Run& run) {
   return "";
 }
 
+std::string reason_for_miss(const History& history, const Run& run, const SourceKind& source) {
+  if (run.has_lost_replica) return "The second process exited, or never received the payment.";
+  const Moment& wanted = run.faults.front().moment;
+  if (!run.is_serial()) return "The payments of the burst finished before the fault was due.";
+  const Job& job = run.jobs.at(wanted.job - 1);
+  const auto last = std::find_if(run.moments.rbegin(), run.moments.rend(), [&](const Moment& each) {
+    return each.job == job.number && party_at(each.kind) != Party::source;
+  });
+  const std::uint32_t usual = count_of(history.fault_free().jobs.back().seen, wanted.kind);
+  return "Events at \"" + std::string(point_of(wanted.kind, source).name) + "\" for " + job.name() + ": " +
+         std::to_string(count_of(job.seen, wanted.kind)) + " instead of " + std::to_string(usual) + ". " +
+         (job.attempts == 0            ? "The payment was never delivered."
+          : last == run.moments.rend() ? "Ackboard saw no request for the payment."
+                                       : "Its last step: " + moment_sentence(*last, source));
+}
+
 }  // namespace
 
 void judge_progress(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
   if (run.is_stuck) judge_stuck_run(history, run, source, row);
   judge_retries(run, history.traits, row);
+  if (run.is_next_day) doubt_expired_row(history, run, row);
 }
 
 void doubt_unjudged_run(const Run& run, TrialAnswer& answer) {
@@ -189,6 +239,7 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
     leave_open(row, Doubt::not_hit, "not tested: " + gap);
   } else if (!run.has_hit() && !run.has_batch() && (run.hits == 0 || run.has_lost_replica)) {
     leave_open(row, Doubt::not_hit, "your consumer did not reach this injection point again");
+    row.evidence.push_back(reason_for_miss(history, run, source_of(options)));
   }
   const Job* const blocked = blocked_job(run);
   if (blocked != nullptr && !is_break(row.outcome) && !options.setting("strict").empty()) {

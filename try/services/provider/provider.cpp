@@ -268,6 +268,7 @@ class MockProvider : public Service, private ServiceContext {
     const bool may_return = co_await injector.at(MomentKind::charged, job, connection);
     if (!may_return) co_return std::nullopt;
     const ServiceError* const error = std::exchange(connection->error, {});
+    if (error != nullptr) job->requests.at(logged).error = std::to_string(error->status);
     co_return error != nullptr ? response_for(*error) : answer;
   }
 

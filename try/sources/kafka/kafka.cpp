@@ -211,7 +211,8 @@ class KafkaSource : public Source, private SourceContext {
       return std::max(Timeouts::kLease, options.wait);
     const bool lacks_work = std::ranges::any_of(
         open, [this](const LogEntry* each) { return !missing_effects(history, *each->job).empty(); });
-    const bool may_be_retrying = open.size() > 1 || (lacks_work && open.front()->job->attempts > 1);
+    const bool may_be_retrying = open.size() > 1 || (lacks_work && open.front()->job->attempts > 1) ||
+                                 is_stalled_fresh_payment(history, *open.front()->job);
     return commit_patience() + (run.is_baseline() || may_be_retrying ? Timeouts::kLateEffect : Millis(0));
   }
 
@@ -220,7 +221,7 @@ class KafkaSource : public Source, private SourceContext {
     const auto is_first_delivery = [](const LogEntry* each) { return each->job->attempts == 1; };
     if (!run.is_baseline() && std::ranges::any_of(open, &LogEntry::is_from_consumer)) {
       run.awaits_retry = true;
-    } else if (run.is_baseline() ||
+    } else if (run.is_baseline() || is_stalled_fresh_payment(history, *open.back()->job) ||
                (open.size() > 1 && is_first_delivery(open.back()) && !is_commit_cut(run))) {
       mark_stuck(run, "it did not commit the offset of " + open.front()->job->name());
     } else if (is_first_delivery(open.back()) && run.exits++ == 0) {

@@ -36,6 +36,18 @@ Fields offered_versions(bool is_understood) {
   return response;
 }
 
+// KafkaJS has no enable.auto.commit, and commits only the offsets of the records that it counts as resolved.
+constexpr std::string_view kKafkaJsAdvice =
+    "In KafkaJS, await the work in eachMessage or eachBatch and let its errors propagate. Call resolveOffset "
+    "or "
+    "commitOffsets only after a record's work has succeeded.";
+
+// Other clients call their assignment strategies "range", "roundrobin" and the like.
+bool is_from_kafkajs(const Fields& join) {
+  const Fields& protocols = join.at("protocols");
+  return !protocols.empty() && text_at(protocols.front(), "name") == "RoundRobinAssigner";
+}
+
 std::string unknown_request_error(int key, int version) {
   constexpr int kSaslHandshake = 17, kConsumerGroupHeartbeat = 68;
   if (key == kSaslHandshake)
@@ -115,6 +127,7 @@ Task<Fields> Proxy::respond(ApiKey key, Fields request, ConnectionPointer connec
     case ApiKey::find_coordinator:
       co_return own_address(*connection);
     case ApiKey::join_group:
+      if (is_from_kafkajs(request)) traits.advice_on_loss = kKafkaJsAdvice;
       co_return co_await coordinator_.join(request, connection);
     case ApiKey::sync_group:
       co_return co_await coordinator_.sync(request);

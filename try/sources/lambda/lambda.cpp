@@ -87,6 +87,13 @@ class LambdaSource : public Source, private SourceContext {
     co_return spare_;
   }
 
+  bool resend_rival(const ConsumerPointer& /*paused*/, Millis pause) override {
+    if (pause > longest_pause() || api_.is_busy(spare_) || queue_.back()->is_deleted) return false;
+    const LambdaBatch batch(1, queue_.back());
+    loop.spawn(api_.invoke(spare_, batch));
+    return true;
+  }
+
   Task<> redeliver(Job& job, ConsumerPointer /*paused*/) override {
     Run& run = recorder.run_of(job);
     if (!spare_ || spare_->is_dead || api_.is_busy(spare_)) spare_ = supervisor.start(run);
@@ -95,12 +102,10 @@ class LambdaSource : public Source, private SourceContext {
     if (second) is_ready = co_await api_.until_ready(second);
     run.has_lost_replica = !is_ready;
     if (!is_ready) co_return;
-    // No invocation outlives a lease that lasts as long as the function's timeout.
-    const Millis longest_pause = Millis(std::chrono::seconds(api_.function.timeout_seconds)) / 2;
     for (const Elapsed since = loop.now(); loop.is_ok();) {
       co_await invoke_copy(run, job, second);
       if (job.is_settled || second->is_dead || api_.is_busy(second) || !waiter.holds_for_lease(since, true) ||
-          loop.since(since) + Timeouts::kSlowAttempt > longest_pause)
+          loop.since(since) + Timeouts::kSlowAttempt > longest_pause())
         break;
       co_await loop.sleep(Timeouts::kSlowAttempt);
     }
@@ -122,6 +127,11 @@ class LambdaSource : public Source, private SourceContext {
   }
 
  private:
+  // No invocation outlives a lease that lasts as long as the function's timeout.
+  [[nodiscard]] Millis longest_pause() const {
+    return Millis(std::chrono::seconds(api_.function.timeout_seconds)) / 2;
+  }
+
   // Returns when the invocation has ended or is blocked.
   Task<> invoke_copy(Run& run, Job& job, ConsumerPointer second) {
     const LambdaBatch batch(1, &*std::ranges::find(messages_, &job, &LambdaMessage::job));
@@ -166,7 +176,7 @@ class LambdaSource : public Source, private SourceContext {
     const MomentKind point = fault.moment.kind;
     return run.faults.size() == 1 && fault.moment.job == queue_.front()->job->number &&
            fault.moment.count == 1 && (run.makes(Move::fail) || run.makes(Move::cut)) &&
-           point != MomentKind::committing && point != MomentKind::committed;
+           point != MomentKind::committing && point != MomentKind::committed && point != MomentKind::writing;
   }
 
   Task<ConsumerPointer> ready_environment(Run& run) {

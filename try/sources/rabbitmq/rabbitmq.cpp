@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "try/core/judge/checker.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/rabbitmq/proxy.hpp"
 
@@ -219,7 +220,7 @@ class RabbitMqSource : public Source, private SourceContext {
         run.is_stuck = idle > retry_patience_;
         if (run.is_stuck) give_up_on_retry(run);
       } else if (!is_hopeless && is_subscribed && idle > ack_timeout && expired != consumer &&
-                 !is_held_back(run)) {
+                 !is_held_back(run) && !is_stalled_fresh_payment(history, *run.unsettled())) {
         expired = consumer;
         co_await expire_acknowledgments(run, consumer);
         continue;

@@ -140,6 +140,14 @@ class WebhookSender : public Source, private SourceContext {
     co_return send_beside(*rival_, paused);
   }
 
+  bool resend_rival(const ConsumerPointer& paused, Millis /*pause*/) override {
+    const ConsumerPointer receiver = receiver_beside(paused);
+    if (!receiver || rival_ == nullptr || rival_->is_done || overtakers_ > 0) return false;
+    ++overtakers_;
+    loop.spawn(send_early(*rival_, receiver));
+    return true;
+  }
+
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
     co_return send_beside(event_for(job), paused);
   }
@@ -273,7 +281,9 @@ class WebhookSender : public Source, private SourceContext {
     Job& job = *event.job;
     const bool may_arrive = co_await injector.at(MomentKind::delivered, &job, connection);
     if (!may_arrive) co_return;
+    job.is_out = true;
     const std::optional<HttpAnswer> response = co_await post(event, connection);
+    job.is_out = !response;
     if (connection->consumer->is_dead) co_return;
     if (response) job.is_answered = event.is_answered = true;
     if (!response) {

@@ -1,4 +1,4 @@
-// A consumer that uses KafkaJS. It is correct unless its argument is "swallows".
+// A consumer that uses KafkaJS. It is correct unless its argument is "swallows" or "unawaited".
 const {Kafka} = require('kafkajs');
 
 async function charge(order) {
@@ -15,7 +15,8 @@ async function main() {
   await admin.disconnect();
   await consumer.connect();
   await consumer.subscribe({topic: 'payments'});
-  await consumer.run({eachMessage: ({message}) => charge(JSON.parse(message.value).order_id)});
+  const handle = ({message}) => charge(JSON.parse(message.value).order_id);
+  await consumer.run({eachMessage: process.argv[2] === 'unawaited' ? async each => void handle(each) : handle});
 }
 
 main();
