@@ -70,7 +70,7 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.text_of(Clue::last_error) == "409")
     return {
         "The payment is given up when its retry gets an error, here a 409.",
-        "Retry again, with the same key. A 409 means neither that the charge succeeded nor that it failed."};
+        "Retry again, with the same key. A 409 means neither that the request succeeded nor that it failed."};
   const bool follows_error = seen.row.faults.size() > 1 && is_error(seen.row.faults.front().action);
   if (seen.shows(Clue::retried_error) || (follows_error && seen.row.was_redelivered))
     return {"The payment is given up at its second error.",

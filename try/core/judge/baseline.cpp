@@ -95,7 +95,8 @@ std::string nothing_to_compare(const History& history) {
     if (of_payment.empty() && row.owner != 0 && row.before.empty()) of_payment = row.place.name;
   }
   std::string text =
-      "there is nothing to count: your consumer sent no charge to PAYMENTS_URL, published no message, and "
+      "there is nothing to count: your consumer sent no write to PAYMENTS_URL or to a host of --mock, "
+      "published no message, and "
       "changed no "
       "business data in SQLite or behind --database or a --proxy for Redis.";
   if (!changed.empty())
