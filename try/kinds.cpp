@@ -14,6 +14,7 @@ const SourceKind& source_of(const TrialOptions& options) {
   for (const SourceKind* const source : Sources::all()) {
     if (!options.setting(source->selector.name).empty()) selected = source;
   }
+  if (selected == &Lambda::kKind) selected = &Lambda::kind_for_trigger(options);
   if (!mocks_other_api(options)) return *selected;
   static std::map<const SourceKind*, SourceKind> with_api_words;
   SourceKind& copy = with_api_words.try_emplace(selected, *selected).first->second;

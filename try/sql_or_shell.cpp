@@ -13,14 +13,14 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::string_view kAlwaysSql = " select with insert update delete create call do begin ";
+constexpr std::string_view kAlwaysSql = " select with insert replace update delete create call do begin ";
 // These are also shell commands, which take flags: `truncate -s 0 log` and `set -e`.
 constexpr std::string_view kSqlWithoutFlags = " truncate set ";
 // The user may have a program of the same name.
 constexpr std::string_view kSqlUnlessInstalled =
     " alter analyze checkpoint cluster comment commit copy deallocate declare discard drop execute explain "
     "grant "
-    "lock merge notify prepare refresh reindex rename replace reset revoke rollback show start table vacuum "
+    "lock merge notify prepare refresh reindex rename reset revoke rollback show start table vacuum "
     "values ";
 
 // Whether the first command has an argument such as -s, +e or --size.
