@@ -76,6 +76,10 @@ std::string expand_stripe_event(TrialOptions& options) {
 
 std::string expand_lambda_event(TrialOptions& options) {
   if (options.setting("lambda").empty()) return "";
+  // A template without --trigger is the body of an SQS message, whatever it looks like.
+  if ((options.setting("trigger") + options.setting("id")).empty() &&
+      has_id_placeholder(options.setting("payload")) && sender_of(options) == nullptr)
+    return "";
   const SplitEvent event = split_event(options.setting("payload"), options.setting("trigger"));
   if (event.trigger == nullptr) return expand_stripe_event(options);
   if (event.body.empty()) return "the event in --payload has no body";
