@@ -10,11 +10,9 @@
 #include "try/process/own_broker.hpp"
 #include "try/services/postgres/temporary_postgres.hpp"
 
-#define NEEDS_POSTGRES_PROGRAMS() NEEDS("ls /usr/lib/postgresql/*/bin/initdb && psql --version")
-
 // Skips the test if PostgreSQL is not installed. An installed server that does not start fails it.
-#define NEEDS_POSTGRES(server) \
-  NEEDS_POSTGRES_PROGRAMS();   \
+#define NEEDS_POSTGRES(server)                                    \
+  NEEDS("ls /usr/lib/postgresql/*/bin/initdb && psql --version"); \
   REQUIRE((server).is_there())
 
 class OwnPostgres {

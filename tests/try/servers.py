@@ -14,7 +14,7 @@ from pathlib import Path
 
 # Debian's wrappers on the PATH are slow, or change the user.
 PROGRAM_PATH = os.pathsep.join([*sorted(glob.glob("/usr/lib/postgresql/*/bin"), reverse=True), "/usr/lib/rabbitmq/bin",
-                                os.environ["PATH"]])
+                                os.environ["PATH"], "/usr/sbin"])
 QUIET = {"stdin": subprocess.DEVNULL, "stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
 START_SECONDS = 240
 
@@ -68,6 +68,19 @@ def start_postgres(stack, folder):
     return f"postgres://postgres@127.0.0.1:{port}/"
 
 
+def start_mariadb(stack, folder):
+    port = reserve_port(stack)
+    options = ["--no-defaults", f"--datadir={folder}/data", "--innodb-log-file-size=4M",
+               "--innodb-buffer-pool-size=16M", "--innodb-flush-log-at-trx-commit=0", "--skip-name-resolve",
+               *(["--user=root"] if os.geteuid() == 0 else [])]
+    subprocess.run([program("mariadb-install-db"), *options, "--skip-test-db"], check=True, **QUIET)
+    Path(folder, "users.sql").write_text("create user shop@'127.0.0.1' identified by 's3cret-pw';\n"
+                                         "grant all on *.* to shop@'127.0.0.1';\n")
+    start(stack, [program("mariadbd"), *options, "--bind-address=127.0.0.1", "--port=" + port,
+                  f"--socket={folder}/socket", f"--init-file={folder}/users.sql"], lambda: is_listening(port))
+    return port
+
+
 def start_rabbitmq(stack, folder):
     port, names_port, node_port = (reserve_port(stack) for _ in range(3))
     Path(folder, "plugins").write_text("[].\n")
@@ -111,6 +124,12 @@ class Site(contextlib.ExitStack):
         subprocess.run([program("psql"), "-Xq", "-v", "ON_ERROR_STOP=1", server], text=True, check=True,
                        input=f"create database {self.name};\n\\connect {self.name}\n{schema}")
         return server + self.name
+
+    def mysql(self, schema=""):
+        port = self.servers.url(start_mariadb)
+        subprocess.run([program("mariadb"), "--no-defaults", "-h127.0.0.1", "-P" + port, "-ushop", "-ps3cret-pw"],
+                       text=True, check=True, input=f"create database {self.name}; use {self.name};\n{schema}")
+        return f"mysql://shop:s3cret-pw@127.0.0.1:{port}/{self.name}"
 
     def redis(self):
         port = reserve_port(self)

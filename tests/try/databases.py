@@ -1,0 +1,278 @@
+#!/usr/bin/python3
+"""Tests --database, --migrate and the places of a failure through the command: databases.py ACKBOARD [CLASS...]"""
+import contextlib
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+import servers
+
+ACKBOARD = Path(sys.argv.pop(1)).resolve()
+ROOT = Path(__file__).resolve().parents[2]
+GUESTS = ROOT / "tests/try/guests"
+TABLES = ("create table seen (id varchar(40) primary key); create table credits (id varchar(40)); "
+          "create table orders (id varchar(40), status varchar(10))")
+LOST, TWICE = "payment 1 never written to credits", "payment 1 written to credits twice"
+SERVERS = servers.Servers()
+os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
+
+
+def needs(command):
+    return unittest.skipIf(subprocess.run(command, shell=True, capture_output=True).returncode, f"needs: {command}")
+
+
+def shop(client, design):
+    if client == "node":
+        return "--", "node", GUESTS / "sdk/sql_shop.js", design
+    return "--", sys.executable, GUESTS / "sql_shop.py", client, design
+
+
+def line_of(client, name):
+    lines = shop(client, "")[2].read_text().splitlines()
+    return 1 + next(number for number, line in enumerate(lines) if line.endswith("place: " + name))
+
+
+class Trials(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp()).resolve()
+        self.addCleanup(shutil.rmtree, self.folder)
+        self.site = servers.Site(SERVERS, self.folder / "site")
+        self.addCleanup(self.site.close)
+
+    def trial(self, status, fault, *words, **variables):
+        """Runs one fault on job 1, or a whole trial. Returns the JSON report, with the text as "text"."""
+        selection = ["--fault", fault + " of job 1"] if fault else []
+        trial = subprocess.run([ACKBOARD, "try", "--webhook", "/", "--jobs", "1", "--watch", "0s", "--report", "json=-",
+                                *([] if "--payload" in words else ["--payload", "{id}"]), *selection, *words],
+                               cwd=self.folder, env={**os.environ, "COLUMNS": "300", **variables},
+                               capture_output=True, text=True)
+        self.assertEqual(trial.returncode, status, trial.stderr)
+        return {**json.loads(trial.stdout), "text": trial.stderr}
+
+    def found(self, fault, *words):
+        return self.trial(1, fault, *words)["faults"][0]["found"]
+
+    def check_lines(self, client, fault, *words, fault_line="first commit"):
+        """A kill after the first of two commits must name that commit, and the write that never came."""
+        places = self.trial(1, fault, *words, *shop(client, "two_commits"))["causes"][0]["places"]
+        self.assertEqual([(place["role"], place.get("line")) for place in places],
+                         [("missing", line_of(client, "credit")), ("fault", line_of(client, fault_line))], client)
+        self.assertEqual(places[0]["request"], "insert into credits (id) values (?)")
+        return places
+
+
+class Migrations(Trials):
+    def test_a_database_that_a_trial_may_not_use_is_not_migrated(self):
+        closed = servers.reserve_port(self.site)
+        for database, message in {f"postgres://127.0.0.1:{closed}/shop": "does not look like a test database",
+                                  f"mysql://127.0.0.1:{closed}/shop_test?socket=s": "would bypass Ackboard's proxy",
+                                  "temprary": "Did you mean --database temporary?"}.items():
+            report = self.trial(2, "", "--database", database, "--migrate", "touch ran", "--", "true")
+            self.assertIn(message, report["answer"])
+        self.assertFalse((self.folder / "ran").exists())
+
+    def test_a_failure_shows_its_output_without_secrets_and_the_options_are_saved(self):
+        script = "echo no table for $API_TOKEN; exit 3"
+        report = self.trial(2, "", "--migrate", script, "--env", "API_TOKEN=abc123def456", "--save", "s.json",
+                            "--", "true")
+        self.assertEqual(report["answer"], "the --migrate command failed: " + script)
+        self.assertIn("| no table for $API_TOKEN\n", report["text"])
+        self.assertEqual(json.loads((self.folder / "s.json").read_text())["try"]["migrate"], script)
+
+
+@needs(f"ls /usr/lib/postgresql/*/bin/initdb && {sys.executable} -c 'import psycopg2'")
+class Temporary(Trials):
+    def test_it_is_migrated_once_and_removed_and_a_failure_names_its_lines(self):
+        migrate = f"psql -p $SHOP_PORT -c '{TABLES}' && psql -At $DATABASE_URL -c 'show data_directory' >>data"
+        places = self.check_lines("psycopg2", "kill after the commit", "--database", "temporary", "--migrate", migrate,
+                                  "--env", "SHOP_PORT={database_port}", "--setup", "psql $DATABASE_URL -c 'table seen'")
+        self.assertEqual(places[1]["request"], "the commit of insert into seen")
+        [data] = (self.folder / "data").read_text().splitlines()
+        self.assertFalse(Path(data).exists())
+
+    def test_it_does_not_outlive_a_killed_trial(self):
+        migrate = "cp \"$(psql -Atc 'show data_directory')/postmaster.pid\" state; kill -KILL $PPID"
+        trial = subprocess.run([ACKBOARD, "try", "--webhook", "/", "--database", "temporary", "--migrate", migrate,
+                                "--", "true"], cwd=self.folder)
+        self.assertEqual(trial.returncode, -9)
+        _, data, _, port, _, _, memory, *_ = (self.folder / "state").read_text().splitlines()
+        deadline = time.monotonic() + 30
+        while Path(data).exists() and time.monotonic() < deadline:
+            time.sleep(0.05)
+        self.assertFalse(Path(data).exists())
+        self.assertFalse(servers.is_listening(port))
+        segments = Path("/proc/sysvipc/shm").read_text().splitlines()
+        self.assertNotIn(memory.split()[1], [line.split()[1] for line in segments])
+
+    def test_a_first_run_that_fails_names_the_query_that_found_no_row(self):
+        (self.folder / "a schema.sql").write_text(f"\ufeff{TABLES};\r\n")
+        report = self.trial(2, "", "--database", "temporary", "--migrate", "'a schema.sql'",
+                            *shop("psycopg2", "ignores_unknown_order"))
+        self.assertIn(" This query for the payment found no row: `update orders set status = ? where id = ?`. If your "
+                      "consumer needs such a row, create it with --setup.", report["answer"])
+
+
+@needs(f"ls /usr/lib/postgresql/*/bin/initdb {GUESTS}/sdk/node_modules/pg && {sys.executable} -c 'import psycopg'")
+class PostgresClients(Trials):
+    def test_migrations_find_the_database_on_a_fixed_port(self):
+        with contextlib.ExitStack() as holder:
+            port = servers.reserve_port(holder)
+        self.check_lines("psycopg", "kill after the commit", "--database", "temporary", "--listen", "database=" + port,
+                         "--migrate", f"psql -p {port} -c '{TABLES}'")
+
+    def test_lines_are_found_behind_a_pool_and_behind_fetch(self):
+        database = "--database", self.site.database(TABLES)
+        self.check_lines("node", "kill after the commit", *database, fault_line="mark")
+        report = self.trial(1, "kill after the charge", *database, *shop("node", "charge"))
+        self.assertEqual(report["causes"][0]["places"][0]["line"], line_of("node", "charge"))
+
+    def test_a_missing_table_and_a_missing_row_are_named(self):
+        for schema, hint in {"": 'relation "orders" does not exist. Create your tables with --migrate.',
+                             TABLES: "found no row: `select id from orders where id = ?`"}.items():
+            report = self.trial(2, "", "--database", "temporary", "--migrate", schema, *shop("psycopg", "needs_order"))
+            self.assertIn(hint, report["answer"])
+
+
+LIBRARY = """exports.charge = async (order) => {
+  await new Promise(setImmediate);
+  const headers = {"Idempotency-Key": `<script>${process.env.API_TOKEN} ${process.pid}`};
+  await fetch(process.env.PAYMENTS_URL + "/v1/charges", {method: "POST", headers, body: `amount=999&order=${order}`});
+};"""
+COMPILED = """require("http").createServer((request, response) => {
+  request.on("data", async (order) => {
+    await require("pay").charge(order);
+    response.end();
+  });
+}).listen(process.env.PORT);
+//# sourceMappingURL=app.js.map"""
+# Line N comes from line N + 10 of the source.
+SOURCE_MAP = {"version": 3, "sources": ["../src/app.ts"], "names": [], "mappings": "AAUA" + ";AACA" * 5}
+COUNTER = r"""const redis = require("net").connect(process.env.REDIS_PORT, "127.0.0.1");
+require("http").createServer((request, response) => request.on("data", (id) => {
+  const key = `credits:${id}:f3a9c1d2e4b5a6978`;
+  redis.write(`*2\r\n$4\r\nINCR\r\n$${key.length}\r\n${key}\r\n`);
+  redis.once("data", () => response.end());
+})).listen(process.env.PORT);"""
+
+
+@needs("node --version && redis-server --version && sqlite3 --version")
+class Places(Trials):
+    def test_every_report_points_through_a_library_and_a_source_map(self):
+        for name, text in {"node_modules/pay.js": LIBRARY, "dist/app.js": COMPILED,
+                           "dist/app.js.map": json.dumps(SOURCE_MAP)}.items():
+            (self.folder / name).parent.mkdir(exist_ok=True)
+            (self.folder / name).write_text(text)
+        report = self.trial(1, "kill after the charge", "--env", "API_TOKEN=abc123def456", "--report", "github=r.txt",
+                            "--report", "html=r.html", "--", "node", "dist/app.js",
+                            GITHUB_WORKSPACE=str(self.folder.parent))
+        self.assertIn("\n  Repeated at src/app.ts:13: /v1/charges\n", report["text"])
+        self.assertIn(" [src/app.ts:13]\n", report["text"])
+        self.assertEqual(report["causes"][0]["places"][0],
+                         {"role": "repeated", "request": "/v1/charges", "file": "src/app.ts", "line": 13})
+        self.assertIn(f"::error file={self.folder.name}/src/app.ts,line=13,", (self.folder / "r.txt").read_text())
+        page = (self.folder / "r.html").read_text()
+        for part in ("<svg", "Repeated at src/app.ts:13", "Delivery 2", "&lt;script&gt;$API_TOKEN"):
+            self.assertIn(part, page)
+        for part in ("<script", "abc123"):
+            self.assertNotIn(part, page)
+
+    def test_a_redis_command_has_its_key_but_no_token(self):
+        (self.folder / "app.js").write_text(COUNTER)
+        report = self.trial(1, "kill after the request", "--proxy", "redis=127.0.0.1:" + self.site.redis(),
+                            "--", "node", "app.js")
+        self.assertEqual(report["faults"][0]["places"][-1],
+                         {"role": "fault", "request": "INCR credits:{id}:* to redis", "file": "app.js", "line": 4})
+
+    def test_sqlite_has_lines(self):
+        self.check_lines("sqlite3", "kill after the SQLite commit", "--env", "SHOP_DB=shop.db",
+                         "--migrate", f"sqlite3 $SHOP_DB '{TABLES}'")
+
+    def test_a_consumer_that_breaks_under_the_preload_keeps_its_verdict(self):
+        script = f'case $ACKBOARD_PYTHON_PRELOADS in *locate*) touch broke; exit 1;; esac; exec {sys.executable} "$0"'
+        report = self.trial(1, "kill after the charge", "--payload",
+                            '{"data": {"object": {"metadata": {"order_id": "{id}"}}}}',
+                            "--", "/bin/sh", "-c", script, ROOT / "examples/webhook_naive.py")
+        self.assertTrue((self.folder / "broke").exists())
+        self.assertEqual(report["faults"][0]["found"], "payment 1 charged twice")
+        self.assertEqual(report["faults"][0]["places"], [{"role": "fault", "request": "/v1/charges"}])
+
+
+NEEDS_MYSQL = needs(f"which mariadb-install-db && ls {GUESTS}/sdk/node_modules/mysql2 && "
+                    f"{sys.executable} -c 'import pymysql'")
+
+
+class MysqlTrials(Trials):
+    def setUp(self):
+        super().setUp()
+        self.database = "--database", self.site.mysql(TABLES)
+
+
+@NEEDS_MYSQL
+class Mysql(MysqlTrials):
+    def test_a_kill_between_two_commits_loses_a_payment(self):
+        self.check_lines("pymysql", "kill after the commit", *self.database)
+
+    def test_prepared_statements_with_autocommit_do_too(self):
+        self.check_lines("node", "kill after the commit", *self.database, fault_line="mark")
+
+    def test_a_transaction_goes_on_after_an_error(self):
+        report = self.trial(1, "fail at the 2nd query", *self.database, *shop("pymysql", "swallows_error"))
+        self.assertEqual(report["faults"][0]["found"], LOST)
+        self.assertIn("prints: error 1205", report["text"])
+
+
+@NEEDS_MYSQL
+class MysqlRules(MysqlTrials):
+    def test_one_transaction_passes_a_whole_trial(self):
+        for client in ("pymysql", "node"):
+            report = self.trial(0, "", *self.database, *shop(client, "one_commit"))
+            self.assertIn("in MySQL: credits", " ".join(report["compared"]))
+            self.assertIn("twin after the commit of job 1", [each["fault"] for each in report["faults"]])
+
+    def test_autocommit_and_a_second_begin_are_commits(self):
+        for design in ("autocommit", "second_begin"):
+            self.assertEqual(self.found("kill after the commit", *self.database, *shop("pymysql", design)), LOST)
+
+    def test_a_binary_number_names_its_payment(self):
+        self.assertEqual(self.found("kill after the commit", *self.database, "--payload", "{number}",
+                                    *shop("node", "number")), TWICE)
+
+    def test_a_connection_and_a_commit_fail_with_their_errors(self):
+        for fault, code in {"fail at the connection": 1040, "fail before the commit": 1213}.items():
+            report = self.trial(0, fault, *self.database, *shop("pymysql", "serializable"))
+            self.assertIn(f"prints: error {code}", report["text"])
+
+    def test_options_run_sql(self):
+        (self.folder / "more.sql").write_text("create table kept (id int);")
+        self.trial(0, "kill after the commit", *self.database, "--migrate", "more.sql",
+                   "--setup", "replace into orders values ('{id}', 'new')",
+                   "--effects", "select credits.id, count(*) from credits left join kept on false group by 1",
+                   *shop("pymysql", "needs_order"))
+
+    def test_a_missing_row_is_named(self):
+        report = self.trial(2, "", *self.database, *shop("pymysql", "ignores_unknown_order"))
+        self.assertIn("found no row: `update orders set status = ? where id = ?`", report["answer"])
+
+    def test_a_procedure_that_commits_is_inconclusive(self):
+        (self.folder / "credit.sql").write_text(
+            "delimiter //\ncreate procedure credit(payment varchar(40)) begin insert ignore into seen values (payment);"
+            " if row_count() > 0 then commit; insert into credits values (payment); end if; end//")
+        report = self.trial(3, "kill after the commit", *self.database, "--migrate", "credit.sql",
+                            *shop("pymysql", "procedure"))
+        self.assertIn("can commit where Ackboard cannot inject a fault", report["answer"])
+
+
+def main():
+    with SERVERS:
+        result = unittest.main(exit=False).result
+    sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
+
+
+if __name__ == "__main__":
+    main()

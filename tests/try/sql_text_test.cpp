@@ -1,0 +1,47 @@
+// What `try` reads in SQL, and its hints about missing data.
+#include "try/services/sql/sql_text.hpp"
+
+#include "tests/support/catch.hpp"
+#include "try/services/sql/missing_data.hpp"
+#include "try/sql_or_shell.hpp"
+
+namespace ackboard::trial::sql_text_test {
+
+TEST_CASE("a list of .sql files is told from SQL and from shell commands") {
+  for (const char* const files : {"schema.sql", "db/*.sql  seed.SQL", "'my schema.sql' \"a b.sql\""})
+    CHECK(is_list_of_sql_files(files));
+  for (const char* const other :
+       {"", "psql -f a.sql", "./load.sh a.sql", "a.sql; b.sql", "select 1", "'a.sql"})
+    CHECK_FALSE(is_list_of_sql_files(other));
+}
+
+TEST_CASE("a statement has a short name and a summary without values") {
+  CHECK(statement_name(R"(INSERT INTO "public"."Orders" (id) VALUES ('a'))") == "insert into orders");
+  CHECK(statement_name("begin; delete from only jobs where id = 1") == "delete from jobs");
+  CHECK(statement_name("with moved as (update stock set n = 1) select 1") == "update stock");
+  CHECK(statement_name("select a from orders for update") == "select from orders");
+  CHECK(statement_name("select credit('secret')") == "select credit");
+  CHECK(statement_name("select 'secret'") == "select");
+  CHECK(statement_name("").empty());
+  CHECK(statement_summary(
+            "select o.id, o.status, (select 1 from b), o.amount, o.currency from o where id = 'x'") ==
+        "select ... from o where id = ?");
+  CHECK(statement_summary("select id from o where n = 7") == "select id from o where n = ?");
+}
+
+TEST_CASE("the hint names the latest queries without a row, but not a driver's own") {
+  MissingData missing;
+  CHECK(missing.hint().empty());
+  missing.add_empty_result("select oid from pg_type where typname = 'hstore'", false);
+  missing.add_empty_result("select * from tenants where name = 'acme'", false);
+  missing.add_empty_result("select * from tenants where name = 'other'", false);
+  missing.add_error("relation \"plans\" does not exist");
+  CHECK(missing.hint() ==
+        " This query without a payment ID found no row: `select * from tenants where name = ?`. If your "
+        "consumer "
+        "needs such a row, create it with --migrate. The database's last error was: relation \"plans\" does "
+        "not "
+        "exist. Create your tables with --migrate.");
+}
+
+}  // namespace ackboard::trial::sql_text_test
