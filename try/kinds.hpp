@@ -4,10 +4,10 @@
 #include <vector>
 
 #include "try/process/external_options.hpp"
-#include "try/services/postgres/postgres.hpp"
 #include "try/services/provider/provider.hpp"
 #include "try/services/proxy/tcp_proxy.hpp"
 #include "try/services/smtp/smtp.hpp"
+#include "try/services/sql/database.hpp"
 #include "try/services/sqlite/sqlite.hpp"
 #include "try/sources/enqueue/enqueue.hpp"
 #include "try/sources/kafka/kafka.hpp"
@@ -28,7 +28,7 @@ struct KindList {
 
 using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda>;
 // Append only: the position numbers a diagram's participant.
-using Services = KindList<Provider, Postgres, TcpProxy, Sqlite, Smtp>;
+using Services = KindList<Provider, Database, TcpProxy, Sqlite, Smtp>;
 
 inline constexpr std::array kCommonOptions{
     OptionSpec{"secret", "TEXT", "Sign events with this secret (default: $WEBHOOK_SECRET)",
@@ -36,6 +36,16 @@ inline constexpr std::array kCommonOptions{
     OptionSpec{"payload", "JSON",
                "Event or message body, with {id}, {number}, {uuid} or {objectid} for the payment ID",
                "The event or message body, with {id}, {number} or {uuid} for the payment ID."},
+    OptionSpec{"id", "FIELD",
+               "The payment ID in a captured --payload: a path such as data.order.id, or its value",
+               "The payment ID in a captured payload, which then needs no placeholder: a path such as "
+               "data.order.id, or the ID itself. Commas separate several IDs."},
+    OptionSpec{
+        "message", "NAME=VALUE",
+        "Set a message's key, exchange, routing_key or another property (repeatable)",
+        "What surrounds the body: Kafka's key; RabbitMQ's exchange, routing_key and properties; or the "
+        "fields of a Lambda trigger.",
+        OptionSpec::Scope::portable, OptionSpec::Form::pairs},
     OptionSpec{"effects", "COMMAND",
                "SQL or shell command that prints each payment ID and how often it was processed",
                "A shell command that prints each payment ID and how often it was processed: `id count`."},

@@ -19,6 +19,7 @@
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
 #include "try/core/workload.hpp"
+#include "try/locations/code_place.hpp"
 #include "try/services/provider/provider_rules.hpp"
 
 namespace ackboard::trial {
@@ -36,6 +37,9 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
+  bool locates = false;  // after the verdict, failures run again to find their lines in the consumer's code
+  // Variables for the shell commands of options, such as the address of a temporary database.
+  std::vector<std::pair<std::string, std::string>> command_environment;
   // Receives the first failure of each cause as soon as it is confirmed.
   std::function<void(const std::string&)> on_failure = [](const std::string&) {};
   bool watches_sqlite = true, adds_second_job = true;
@@ -105,11 +109,12 @@ enum class Harm : std::uint8_t {
 // Why it is inconclusive.
 enum class Doubt : std::uint8_t {
   not_hit,
-  put_off,      // the guest still wants to be asked later: a long lease, or it is lost
-  still_waits,  // for its retry
-  other_call,   // the provider did something that it does not do without faults
-  ignored,      // a customer's second payment changed nothing, which can be right
-  unclear,      // a store differs from the fault-free runs, which may be bookkeeping
+  put_off,           // the guest still wants to be asked later: a long lease, or it is lost
+  still_waits,       // for its retry
+  other_call,        // the provider did something that it does not do without faults
+  ignored,           // a customer's second payment changed nothing, which can be right
+  unclear,           // a store differs from the fault-free runs, which may be bookkeeping
+  may_have_expired,  // a row is missing on the next day
 };
 
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }
@@ -126,8 +131,11 @@ struct StoryLine {
   std::chrono::microseconds at{0};  // since the schedule began
   std::string text;                 // a sentence
   Kind kind = Kind::note;
-  Crossing crossing{};  // of a crossing; else its `from` is where it happens
-  bool arrives = true;  // of a crossing
+  Crossing crossing{};             // of a crossing; else its `from` is where it happens
+  bool arrives = true;             // of a crossing
+  std::optional<Moment> moment{};  // the event of a crossing
+  std::string request{};           // its SQL, Redis command or path, without values
+  CodeLocation location{};         // where the consumer sent it
 };
 
 enum class Clue : std::uint8_t;  // see try/core/judge/evidence.hpp
@@ -151,6 +159,7 @@ struct TrialRow {
   std::vector<std::string> evidence{};  // the differing facts and the requests behind them, one on each line
   std::map<Clue, std::string> clues{};  // each with the table, key or request that shows it
   std::vector<std::string> unclear{};   // the tables and columns whose differences may be bookkeeping
+  std::vector<CodePlace> places{};  // the requests behind the wrong effect, then those that the faults hit
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
 };
@@ -209,6 +218,7 @@ struct TrialAnswer : Ending {
   bool repeats_mails = false;                   // after a fault where no consumer could avoid it
   bool changes_keys = false;                    // a redelivered payment got another idempotency key
   bool asks_again = false;                      // a call that was cut off is repeated without a new delivery
+  std::string advice_on_loss{};                 // for the consumer's client library, if that is known
 };
 
 struct History;

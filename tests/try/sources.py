@@ -65,7 +65,7 @@ class Kafka(Trials):
                    "--env", f"LOCK_FILE={self.folder}/lock", *confluent("skips-if-locked"))
 
     def test_a_running_broker_serves_one_trial_after_another(self):
-        url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py", "other").stdout.readline().strip()
+        url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py").stdout.readline().strip()
         self.check(TWICE, "kill before the offset commit", "--broker", url, *confluent("no-key"))
         self.check(PASS, "kill after the offset commit", "--broker", url, *confluent("no-key"))
 
@@ -87,16 +87,22 @@ class KafkaClients(Trials):
         self.check(PASS, "fail before the charge", *confluent("retry-topic"))
         self.check(TWICE, "cut after the charge", *confluent("retry-topic", "no-key"))
         self.check(PASS, "kill before the charge", *confluent("two-members", "no-key"))
+        self.check((1, "payment 2 never charged"), "cross race before the charge",
+                   "--env", f"LOCK_FILE={self.folder}/lock", *confluent("two-members", "skips-if-locked"))
         self.check((1, "never charged"), "kill before the charge", *confluent("new-group"))
 
     def test_work_in_flight_is_lost_with_an_early_commit(self):
         self.check((1, "never published"), "kill after the offset commit", *confluent("forwards", "no-flush"))
         self.check((1, "never charged"), "sigterm in a batch before the charge", *confluent("commits-at-exit"))
 
+    def test_a_restart_does_not_rescue_the_fresh_payment(self):
+        self.check((1, "payment 2 never charged"), "decline before the charge", *confluent("hangs-after-402"))
+
     def test_kafkajs(self):
         words = "--kafka", "payments", "--", "node", "sdk/kafka_worker.js"
         self.check(PASS, "", *words)
         self.check(LOST, "fail before the charge", *words, "swallows")
+        self.check((1, "In KafkaJS, await the work"), "slow kill before the charge", *words, "unawaited")
 
     def test_aiokafka(self):
         words = "--kafka", "payments", "--", AIOKAFKA_PYTHON, "aiokafka_worker.py"
@@ -269,5 +275,10 @@ class Namespace(Trials):
         self.until_occupied(False)
 
 
-result = unittest.main(exit=False).result
-sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
+def main():
+    result = unittest.main(exit=False).result
+    sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
+
+
+if __name__ == "__main__":
+    main()

@@ -6,9 +6,11 @@
 #include "try/core/limits.hpp"
 #include "try/core/secrets.hpp"
 #include "try/kinds.hpp"
+#include "try/locations/locator.hpp"
 #include "try/process/memory_watch.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/services/sql/prepared_database.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -56,6 +58,7 @@ class Runner {
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
     if (answer.end == TrialEnd::guest_failed && history_.finished.empty()) add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
+    locator_.add_places(answer);
     hide_secrets(options_, answer);
     if (record != nullptr) *record = judged;
     return answer;
@@ -121,8 +124,24 @@ class Runner {
       judged_ = history_;
       co_await driver_.finish_declined();
     }
+    if (loop_.is_ok()) co_await run_for_locations();
     co_await source_->finish();
     loop_.io().stop();
+  }
+
+  // The preloads change the consumer's timing, so these runs are never judged.
+  Task<> run_for_locations() {
+    const std::vector<FaultSchedule> schedules = locator_.schedules(judged_ ? *judged_ : history_);
+    if (schedules.empty()) co_return;
+    if (!judged_) judged_ = history_;
+    for (const FaultSchedule& schedule : schedules) {
+      if (!loop_.is_ok() || waiter_.is_over_budget()) break;
+      locator_.begin_run();
+      co_await run_schedule(schedule, false);
+      locator_.end_run();
+      if (loop_.is_ok() && schedule.target_role == JobRole::declined) co_await driver_.finish_declined();
+    }
+    co_await waiter_.retire_all();
   }
 
   // The consumer's response to the delivery that failed, and the options that may help.
@@ -283,6 +302,7 @@ class Runner {
   Ports ports_{shared_};
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
+  Locator locator_{context_};
   std::unique_ptr<Source> source_;
   Driver driver_{context_, *source_, late_work_};
   std::optional<History> judged_;  // as it was before the cleanup
@@ -296,9 +316,11 @@ class Runner {
 
 TrialAnswer run_trial(const TrialOptions& options, History* record) {
   try {
+    const PreparedDatabase database(options);
+    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
     // A program such as sudo ends the first attempt. The second one does not watch SQLite.
     for (std::string privileged_program;;) {
-      Runner runner(options, privileged_program);
+      Runner runner(database.options(), privileged_program);
       const bool is_known = !runner.privileged_program().empty();
       TrialAnswer answer = runner.execute(record);
       if (is_known || runner.privileged_program().empty()) return answer;
