@@ -134,7 +134,8 @@ class Files(Trials):
 class FirstRun(Trials):
     def test_a_host_that_is_not_mocked_is_named(self):
         for network in (), ["--isolate"]:
-            self.trial(ERROR, "", "--mock", "b.test", *network, *caller("swallows_errors"), says=[f"add --mock {HOST}"])
+            self.trial(ERROR, "", "--mock", "b.test", *network, *caller("swallows_errors"),
+                       says=[f"add --mock {HOST}", "Its response was: handled by swallows_errors"])
             self.trial(INCONCLUSIVE, KILL, *MOCK, *network, *caller("also_reports"),
                        says=["telemetry.example.test, which is not mocked"])
 

@@ -33,7 +33,7 @@ Diagnosis diagnosis_of_changed_key(const Symptom& seen) {
 Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& operation) {
   const std::string cause = "The request to " + operation + " is sent again.";
   if (seen.answer.repeatable_operations.contains(operation))
-    return seen.has_second_event()
+    return seen.has_second_event() && seen.recognizes_redelivery()
                ? keyed_by_event()
                : Diagnosis{"A redelivery repeats the request to " + operation +
                                ", although the payment was finished.",
@@ -112,8 +112,9 @@ std::string atomic_record_fix(const Symptom& seen) {
     return "In the script that applies the effect, test the payment's key first, and set it nowhere else.";
   if (record.empty() && seen.shows(Clue::intent_row) && seen.answer.store == TrialAnswer::Store::sql)
     return "Keep the row in " + seen.text_of(Clue::intent_row) +
-           " before the charge. Afterwards, mark it as done with a conditional update, and make " +
-           seen.effect() + " in the same transaction only if that update changed a row.";
+           (seen.answer.source->calls_api ? " before the API call" : " before the charge") +
+           ". Afterwards, mark it as done with a conditional update, and make " + seen.effect() +
+           " in the same transaction only if that update changed a row.";
   if (record.empty() || seen.answer.store != TrialAnswer::Store::sql)
     return kAtomicRecord.at(static_cast<std::size_t>(seen.answer.store));
   if (seen.shows(Clue::other_store))

@@ -124,7 +124,7 @@ def runs_client(order):
 class Endpoint(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
-        status, text = 200, b""
+        status, text = 200, b"handled by " + sys.argv[1].encode()
         try:
             if event["type"] == "payment_intent.succeeded":
                 globals()[sys.argv[1]](event["data"]["object"]["id"])

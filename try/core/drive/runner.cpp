@@ -144,30 +144,33 @@ class Runner {
     co_await waiter_.retire_all();
   }
 
-  // The consumer's response to the delivery that failed, and the options that may help.
-  [[nodiscard]] std::string baseline_hints(const Run& run) const {
+  [[nodiscard]] std::string response_sentence(const Run& run) const {
     constexpr std::size_t kMostBytes = 300;
-    std::string response = without_secrets(options_, run.response).substr(0, kMostBytes),
-                hints = source_->hint();
+    std::string response = without_secrets(options_, run.response).substr(0, kMostBytes);
     std::ranges::replace_if(
         response, [](char each) { return each == '\n' || each == '\r'; }, ' ');
+    if (response.empty()) return "";
+    return " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".");
+  }
+
+  // The consumer's response to the delivery that failed, and the options that may help.
+  [[nodiscard]] std::string baseline_hints(const Run& run) const {
+    std::string hints = source_->hint();
     for (const auto& service : services_) hints += service->hint();
     if (!hints.empty() && !hints.starts_with(' ')) hints.insert(0, " ");
     const bool has_job = run.jobs.front().seen.contains(MomentKind::delivered);
     if (!has_job && supervisor_.has_exited_cleanly)
       return " It ended with status 0 before any payment, so the command starts no server or worker. For a "
              "Lambda handler, use --lambda.";
-    return (response.empty()
-                ? ""
-                : " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".")) +
-           hints +
+    return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints +
            (has_job ? kWhatToTry
                     : " If it reads its port or an address from another variable, set that with --env.");
   }
 
   // What the services saw comes before the general advice.
   void add_obstacles(std::string& error) const {
-    std::string obstacles;
+    std::string obstacles =
+        error.starts_with("there is nothing to count") ? response_sentence(history_.fault_free()) : "";
     for (const auto& service : services_) obstacles += service->obstacles();
     if (!obstacles.empty() && !error.ends_with('.')) error += '.';
     error.insert(std::min({error.size(), error.find(kWhatToTry), error.find(" For any other store")}),

@@ -162,7 +162,9 @@ void Stages::doubt_replaced_run(const Run& reused, const Run& fresh) {
     return row && row->harms.contains(Harm::duplicate_charge);
   };
   if (charges_twice(reused) && !charges_twice(fresh))
-    traits.doubts["your consumer charged twice after several runs in one process, but not in a new one"] =
+    traits.doubts[std::string("your consumer ") +
+                  (source_of(options).calls_api ? "repeated an API call" : "charged twice") +
+                  " after several runs in one process, but not in a new one"] =
         "Look for state that outlives a payment, such as a counter or a cache.";
   const bool may_reject =
       reused.account || traits.longest_lease > Timeouts::kShortestLease ||

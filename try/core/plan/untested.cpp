@@ -72,9 +72,8 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
     gaps.push_back(std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") +
                    " of faults" + (choices.options.most_faults > 1 ? "" : " (add --faults 2)"));
   if (choices.options.most_faults > 1)
-    gaps.emplace_back(
-        "more than two faults in one run, and a second fault after a declined charge, an unreadable message "
-        "or a day");
+    gaps.emplace_back(std::string("more than two faults in one run, and a second fault after a declined ") +
+                      (choices.source.calls_api ? "payment" : "charge") + ", an unreadable message or a day");
   const bool has_failed = has_counted_failure(choices.options, choices.history);
   if (!omitted.kinds.empty())
     gaps.push_back(std::string("further kinds of fault") +

@@ -306,6 +306,8 @@ class WebhookSender : public Source, private SourceContext {
     job.is_out = !response;
     if (connection->consumer->is_dead) co_return;
     if (response) job.is_answered = event.is_answered = true;
+    // An endpoint often says why it ignored an event.
+    if (run.is_baseline() && run.trouble.empty()) run.response = response ? response->body : "";
     if (!response) {
       run.trouble = "the endpoint did not respond to " + job.name();
       recorder.trace(run, "Your consumer does not respond.");
