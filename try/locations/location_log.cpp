@@ -41,6 +41,7 @@ void LocationLog::add_line(std::string_view line) {
     if (file.starts_with(working_folder_ + "/")) file.erase(0, working_folder_.size() + 1);
     record.location.push_back({std::move(file), frame[1].get<std::uint32_t>()});
   }
+  record.location.erase(std::unique(record.location.begin(), record.location.end()), record.location.end());
   const SocketPorts ports{json["ports"][0].get<std::uint16_t>(), json["ports"][1].get<std::uint16_t>()};
   if (ports == SocketPorts() && sqlite_.size() < 10 * kMostRecords) sqlite_.push_back(record);
   if (sockets_.size() == kMostSockets && !sockets_.contains(ports)) return;

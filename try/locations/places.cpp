@@ -15,25 +15,21 @@ StepKey step_key(const StoryLine& line) { return {line.moment.value_or(Moment{})
 
 bool is_of_kind(const StoryLine& line, MomentKind kind) { return line.moment && line.moment->kind == kind; }
 
-// A line that sends different requests is a wrapper such as query(sql). Its caller says more.
+// A line that sends more kinds of request than its caller is a wrapper such as query(sql). The caller says
+// more.
 void skip_wrappers(std::vector<LocatedRun>& runs) {
-  std::map<std::pair<MomentKind, CodeLine>, std::set<std::string>> requests;
+  std::map<CodeLine, std::set<StepKey>> steps;
   for (const LocatedRun& run : runs) {
     for (const StoryLine& line : run.story) {
-      for (const CodeLine& frame : line.location)
-        requests[{step_key(line).first, frame}].insert(line.request);
+      if (line.request.empty()) continue;
+      for (const CodeLine& frame : line.location) steps[frame].insert(step_key(line));
     }
   }
-  std::set<CodeLine> wrappers;
-  for (const auto& [where, sent] : requests) {
-    if (sent.size() > 1) wrappers.insert(where.second);
-  }
+  const auto kinds_sent_by = [&](const CodeLine& frame) { return steps[frame].size(); };
   for (LocatedRun& run : runs) {
     for (StoryLine& line : run.story) {
       CodeLocation& frames = line.location;
-      const auto own =
-          std::ranges::find_if(frames, [&](const CodeLine& each) { return !wrappers.contains(each); });
-      if (own != frames.end()) frames.erase(frames.begin(), own);
+      if (!frames.empty()) frames.erase(frames.begin(), std::ranges::min_element(frames, {}, kinds_sent_by));
     }
   }
 }
