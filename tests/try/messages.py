@@ -54,6 +54,7 @@ class Endpoints(Messages):
         for message, words in {
             "name its field with --id. It has order.id": f"--webhook /a --payload {order}",
             'Did you mean "order.id': f"--webhook /a --payload {order} --id order.di",
+            "Name one of order.id and order.total": f"--webhook /a --payload {order} --id 7",
             "add --payload": "--webhook /a --id id",
             "at least 9 characters": f"--kafka a --payload {binary} --id ord_7",
             "carry only text": f"--sqs a --payload {binary} --id {ORDER}",
@@ -133,6 +134,15 @@ class Triggers(Messages):
         for expected, status in (PASS, 503), (LOST, 400), (LOST, 200):
             self.invoke(expected, FAIL, "gateway_status_on_error", "--payload", self.captured(request),
                         "--id", "order_id", "--env", f"STATUS={status}")
+
+    def test_reports_mask_the_credentials_of_a_captured_request(self):
+        request = {"rawPath": "/pay", "headers": {"authorization": "Bearer Zq81hidden4Lm"}, "version": "2.0",
+                   "cookies": ["session=Yw72hidden5Kn"], "body": json.dumps({"order_id": ORDER})}
+        report = self.folder / "report.xml"
+        self.invoke(TWICE, KILL, "gateway_with_cookie", "--payload", self.captured(request), "--id", "order_id",
+                    "--report", f"junit={report}")
+        self.assertIn("--trigger http-api", report.read_text())
+        self.assertNotIn("hidden", report.read_text())
 
     def test_the_runtimes_accept_what_those_of_aws_do(self):
         self.invoke(PASS, FAIL, "returns_bytes")

@@ -17,11 +17,14 @@ trap 'exit 70' USR2; trap 'exit 71' ALRM
 
 // In `node -e 'const {port} = ...'`, the braces belong to the language.
 bool is_inline_program(const std::vector<std::string>& command, std::size_t index) {
-  constexpr std::array kInterpreters{"python", "node", "bun", "deno", "ruby", "perl", "php"};
+  constexpr std::array kInterpreters{"python", "pypy",    "node", "bun",  "deno",
+                                     "tsx",    "ts-node", "ruby", "perl", "php"};
   constexpr std::array kFlags{"-c", "-e", "--eval", "eval", "-r"};
-  const std::string program = std::filesystem::path(command.front()).filename();
-  return index > 0 && std::ranges::count(kFlags, command[index - 1]) > 0 &&
-         std::ranges::any_of(kInterpreters, [&](const char* name) { return program.starts_with(name); });
+  if (index == 0 || std::ranges::count(kFlags, command[index - 1]) == 0) return false;
+  return std::ranges::any_of(std::span(command).first(index), [&](const std::string& word) {
+    const std::string program = std::filesystem::path(word).filename();
+    return std::ranges::any_of(kInterpreters, [&](const char* name) { return program.starts_with(name); });
+  });
 }
 
 }  // namespace

@@ -64,6 +64,11 @@ def gateway_status_on_error(event, _context):
     return {"statusCode": 201}
 
 
+def gateway_with_cookie(event, context):
+    assert event["cookies"][0].startswith("session=") and event["headers"]["authorization"].startswith("Bearer ")
+    charge(json.loads(event["body"])["order_id"], context.aws_request_id)
+
+
 def gateway_without_status(event, context):
     gateway(event, context)
     return {"received": True}

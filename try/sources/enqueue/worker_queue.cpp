@@ -8,6 +8,7 @@ namespace ackboard::trial {
 Task<> WorkerQueue::start() {
   if (!exists()) co_return;
   traits.has_relay = true;
+  traits.gaps.emplace("a crash of only the endpoint or only the worker, and a payment after a declined one");
   const std::string command = options.setting("unfinished");
   if (command.empty()) libraries_ = possible_libraries(options);
   if (!command.empty()) libraries_.push_back(QueueLibrary{"", command, "", true});
@@ -89,11 +90,11 @@ Task<> WorkerQueue::until_first_work(const Run& run) {
   const auto has_worked = [&] { return first.sights.back().kind != MomentKind::settled; };
   const Elapsed end = loop.now() + std::max(Timeouts::kLateEffect, options.wait);
   while (!has_worked() && loop.is_ok() && run.exits == 0 && loop.now() < end) co_await loop.changed();
-  if (!has_worked())
+  // A quick worker can finish before the endpoint responds.
+  if (!has_worked() && first.charges.empty() && first.mails == 0)
     traits.doubts["the --worker process did nothing for payment 1 after your endpoint had responded"] =
         "Check that the worker reads your endpoint's queue through --database or --proxy. If it polls "
-        "rarely, "
-        "raise --wait.";
+        "rarely, raise --wait.";
 }
 
 void WorkerQueue::give_up(Run& run, const std::vector<QueuedJob>& held) {
@@ -101,8 +102,7 @@ void WorkerQueue::give_up(Run& run, const std::vector<QueuedJob>& held) {
     for (const QueuedJob& each : held) ignored_queues_.insert(each.queue);
     traits.doubts["even without a fault, the worker's queue keeps " + held.front().job->name()] =
         "Check that --worker reads that queue. To leave out a job that is meant to wait, list the others "
-        "with "
-        "--unfinished.";
+        "with --unfinished.";
     return;
   }
   run.is_stuck = run.awaits_retry = true;

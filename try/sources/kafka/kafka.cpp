@@ -21,8 +21,7 @@ constexpr Millis kFirstProduce{2'000};  // librdkafka sends its first record for
 
 constexpr const char* kCommitHint =
     "Your consumer needs a group.id, and must commit the offset that follows each record. If it commits "
-    "rarely, "
-    "shorten its interval for the trial.";
+    "rarely, shorten its interval for the trial.";
 
 constexpr std::array kProduceErrors{ServiceError{"Kafka returns an error that producers do not retry."}};
 

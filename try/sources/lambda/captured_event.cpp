@@ -22,6 +22,14 @@ struct SplitEvent {
 
 Fields::json_pointer pointer_to(std::string_view path) { return Fields::json_pointer(std::string(path)); }
 
+// Reports mask the value of a header, but not the items of an array.
+void move_cookies_to_header(Fields& record) {
+  std::vector<std::string> cookies;
+  for (const Fields& cookie : field_at(record, "cookies")) cookies.push_back(plain_text(cookie));
+  record.erase("cookies");
+  if (!cookies.empty()) merge_fields(record["headers"], {{"cookie", boost::join(cookies, "; ")}});
+}
+
 // An SQS message can hold an EventBridge event. So with --trigger, only an event of that trigger is split.
 SplitEvent split_event(const std::string& text, const std::string& trigger_name) {
   const Fields event =
@@ -38,6 +46,7 @@ SplitEvent split_event(const std::string& text, const std::string& trigger_name)
     std::string body = plain_text(std::exchange(record[body_at], nullptr));
     if (field_at(record, "isBase64Encoded") == true) body = template_of_file(bytes_of_base64(body));
     record.erase("multiValueHeaders");
+    move_cookies_to_header(record);
     const auto as_template = [](const std::string& each) {
       return boost::replace_all_copy(each, kStandInNumber, "{number}");
     };

@@ -101,6 +101,11 @@ void fill_rest_api(Fields& record, const LambdaMessage& message, const EventCont
 
 void fill_http_api(Fields& record, const LambdaMessage& message, const EventContext& context) {
   fill_request(record, message, context, true);
+  if (const std::string header = text_at(record["headers"], "cookie"); !header.empty()) {
+    std::vector<std::string> cookies;
+    record["cookies"] = boost::iter_split(cookies, header, boost::first_finder("; "));
+    record["headers"].erase("cookie");
+  }
   const std::string path = text_at(record, "rawPath");
   if (!record.contains("routeKey"))
     record["routeKey"] = text_at(field_at(record["requestContext"], "http"), "method") + " " + path;

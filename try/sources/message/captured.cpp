@@ -68,14 +68,16 @@ class CapturedIds {
  public:
   explicit CapturedIds(bool keeps_length) : keeps_length_(keeps_length) {}
 
-  std::string add(const std::string& id) {
-    constexpr char kMostVariants = 5;
+  // An integer has only two forms that fit into 32 bits, so it gets the second only if it `must_differ`.
+  std::string add(const std::string& id, bool must_differ = true) {
     if (templates_.contains(id)) return templates_.at(id);
+    const bool is_integer = !keeps_length_ && id.find_first_not_of(kDecimalDigits) == id.npos;
+    const int last_variant = !is_integer ? 5 : must_differ ? 1 : 0;
     char variant = 0;
     const auto is_taken = [&](const auto& each) {
       return each.second == template_like(id, variant, keeps_length_);
     };
-    while (variant < kMostVariants && std::ranges::any_of(templates_, is_taken)) ++variant;
+    while (variant < last_variant && std::ranges::any_of(templates_, is_taken)) ++variant;
     return templates_[id] = template_like(id, variant, keeps_length_);
   }
 
@@ -156,13 +158,15 @@ std::string unknown_id_error(const std::string& name, const PathValues& values) 
 }
 
 // Returns an error.
-std::string make_json_template(std::string& json, const std::vector<std::string>& named, CapturedIds& ids) {
+std::string make_json_template(std::string& json, const std::vector<std::string>& named, CapturedIds& ids,
+                               bool is_older) {
   const PathValues values = values_by_path(json);
   std::map<std::size_t, std::string, std::greater<>> short_ids;  // by offset
   for (const std::string& path : with_enclosing_ids(named, values)) {
     if (!values.contains(path)) continue;
     const std::string& id = values.at(path);
-    const std::string its_template = ids.add(id), escaped = boost::replace_all_copy(id, "/", "\\/");
+    const std::string its_template = ids.add(id, is_older || std::ranges::count(named, path) > 0),
+                      escaped = boost::replace_all_copy(id, "/", "\\/");
     ids.add_alias(escaped, boost::replace_all_copy(its_template, "/", "\\/"));
     if (id.size() >= kShortestUniqueId && (boost::contains(json, id) || boost::contains(json, escaped)))
       continue;
@@ -189,10 +193,13 @@ std::string expand_json_ids(TrialOptions& options, const std::vector<std::string
   for (const std::string& name : names) {
     const std::vector<std::string> found = paths_named(name, values);
     if (found.empty()) return unknown_id_error(name, values);
+    if (found.size() > 1 && name.size() < kShortestUniqueId)
+      return "--id: several fields have the value " + in_quotes(name) + ". Name one of " +
+             printable(listed(found));
     paths.insert(paths.end(), found.begin(), found.end());
   }
   first = ids.add(values.at(paths.front()));
-  if (std::string error = make_json_template(payload, paths, ids); !error.empty()) return error;
+  if (std::string error = make_json_template(payload, paths, ids, false); !error.empty()) return error;
   if (older.empty() || (older_values.empty() && has_id_placeholder(older))) return "";
   // The older message may have been captured for another payment.
   for (const std::string& path : paths) {
@@ -200,7 +207,7 @@ std::string expand_json_ids(TrialOptions& options, const std::vector<std::string
     if (has_id_placeholder(older_values.at(path))) return "";
     ids.add_alias(older_values.at(path), ids.add(values.at(path)));
   }
-  return make_json_template(older, paths, ids);
+  return make_json_template(older, paths, ids, true);
 }
 
 // The ID keeps its length, because a binary format stores that length too.
