@@ -35,8 +35,7 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
              "\". If it is a bug, add --compare \"" + boost::join(row.unclear, ", ") + "\".";
     case Doubt::may_have_expired:
       return "Finish a payment however late its redelivery comes. If the change rightly lasts for less than "
-             "a "
-             "day, add --skip \"next day\".";
+             "a day, add --skip \"next day\".";
     case Doubt::not_hit:
       if (!row.found.ends_with("injection point again")) break;
       return "If your consumer does something only once, such as creating a table, do it before the trial.";

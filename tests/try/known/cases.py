@@ -63,6 +63,7 @@ CASES = {
     **pair("offset_as_key", kafka("offset_as_key")),
     "offsets_of_two_trials:bug": Case(kafka("offset_as_key", "--fault", "kill after the SQLite commit of job 1"),
                                       PASS, trials=2),
+    "lazy_setup": Case(endpoint("lazy_setup"), PASS),
     # Progress and late work.
     "pool_deadlock": Case(endpoint("pool_deadlock"), PASS),
     "pool_deadlock:bug": Case(endpoint("pool_deadlock"), NO_PASS),

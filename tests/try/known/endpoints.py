@@ -88,6 +88,13 @@ def harmless_counter(_, order):
         run("update orders set status = 'paid', deliveries = deliveries + 1 where id = ?", order)
 
 
+def lazy_setup(_, order):
+    """Only the very first payment has a second commit, which creates a shared row."""
+    if not sql("select 1 from settings"):
+        sql("insert or ignore into settings values ('shop')")
+    sql("insert or ignore into ledger values (?, 999)", order)
+
+
 def ledger_named_events(event, order):
     """Bug: each delivery adds a row to a ledger whose name sounds like a log."""
     sql("insert into credit_events select ?1, ?2, 10"
@@ -102,6 +109,7 @@ TABLES = {
     receipt_then_credit: ["receipts (id text primary key)", "credits (id text)"],
     expiry_extended_twice: ["subs (id text unique, until text)"],
     harmless_counter: ["orders (id text unique, status text, deliveries int)"],
+    lazy_setup: ["settings (name text primary key)", "ledger (id text primary key, amount int)"],
     ledger_named_events: ["credit_events (payment text, event text, credits int)"],
 }
 HANDLER = globals()[sys.argv[1]]

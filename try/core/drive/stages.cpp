@@ -102,6 +102,10 @@ Task<> Stages::repeat_if_missed(std::size_t& run) {
       !seen.is_serial() || seen.has_batch() || seen.makes(Move::send_rival) ||
       useless_repeats_ >= kMostUselessRepeats)
     co_return;
+  co_await count();
+  const std::optional<TrialRow> row = row_of(options, history, seen);
+  if (!row || !row->harms.empty() || !row->unclear.empty())
+    co_return;  // a repeat must not hide a wrong result
   co_await repeat(run);
   if (history.runs[run].hits == 0) ++useless_repeats_;
 }

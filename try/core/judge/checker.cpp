@@ -156,8 +156,10 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.is_watch_refused = history.traits.is_watch_refused;
   answer.doubts = history.traits.doubts;
   answer.store = store_of(options, history);
-  answer.uses_celery = std::ranges::any_of(
-      options.command, [](const std::string& word) { return boost::icontains(word, "celery"); });
+  answer.uses_celery =
+      std::ranges::any_of(options.command,
+                          [](const std::string& word) { return boost::icontains(word, "celery"); }) ||
+      boost::icontains(options.setting("worker"), "celery");
   if (!history.is_counted) return answer;
   for (const Run& run : finished_runs(history)) {
     std::optional<TrialRow> judged = row_of(options, history, run);

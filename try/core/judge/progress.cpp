@@ -55,8 +55,9 @@ bool may_be_overloaded(const Run& run) {
 void judge_stuck_run(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
   const Job* const unsettled = run.unsettled();
   // A long pause before the next attempt looks like a hang, and keeps the fresh payment waiting too.
+  const auto is_settled = [&](std::uint32_t number) { return run.jobs.at(number - 1).is_settled; };
   if (unsettled != nullptr && unsettled->role == JobRole::declined && row.outcome == Outcome::lost &&
-      !row.harms.contains(Harm::unpaid_effect)) {
+      !row.harms.contains(Harm::unpaid_effect) && std::ranges::none_of(row.broken_jobs, is_settled)) {
     row.outcome = Outcome::holds;
     row.harms.clear();
     row.broken_jobs.clear();
@@ -122,9 +123,11 @@ bool omits_write(const History& history, const Job& job) {
   });
 }
 
-bool lacks_row(const TrialRow& row) {
-  return row.harms.contains(Harm::missing_effect) ||
-         (row.harms.contains(Harm::wrong_state) && row.found.find("(nothing instead") != std::string::npos);
+bool lacks_row(const History& history, const Run& run, const TrialRow& row) {
+  const auto is_absent = [&](const Effect& each) {
+    return each.kind == Effect::Kind::state && !run.jobs.front().states.contains(each.name);
+  };
+  return row.harms.contains(Harm::missing_effect) || std::ranges::any_of(history.baseline.effects, is_absent);
 }
 
 bool may_work_later(const History& history, const Run& run) {
@@ -140,11 +143,11 @@ std::string gap_on_next_day(const History& history, const Run& run, const TrialR
     return "";
   const bool has_wrong_state =
       row.harms.contains(Harm::wrong_state) &&
-      !std::regex_search(row.found, std::regex(R"(\d{4}[-/]\d\d|\d\d?[-/.]\d{4}|\d{8}|\(nothing instead)"));
+      !std::regex_search(row.found, std::regex(R"(\d{4}[-/]\d\d|\d\d?[-/.]\d{4}|\d{8})"));
   const bool lacks_request = row.harms.contains(Harm::missing_charge) ||
                              row.harms.contains(Harm::missing_message) ||
                              row.harms.contains(Harm::missing_mail);
-  if (!may_come && (lacks_request || has_wrong_state || lacks_row(row))) return "";
+  if (!may_come && (lacks_request || has_wrong_state || lacks_row(history, run, row))) return "";
   if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call) return "";
   if (!may_come) return "the end state on the next day (it differs in a date)";
   return "a redelivery on the next day (with the shifted clock, your consumer did not finish the payment)";
@@ -156,7 +159,7 @@ void doubt_expired_row(const History& history, const Run& run, TrialRow& row) {
       row.harms, [](Harm harm) { return harm == Harm::missing_effect || harm == Harm::wrong_state; });
   const bool only_hit_first =
       std::ranges::all_of(row.broken_jobs, [](std::uint32_t job) { return job == 1; });
-  if (row.outcome == Outcome::lost && lacks_row(row) && lacks_only_rows && only_hit_first &&
+  if (row.outcome == Outcome::lost && lacks_row(history, run, row) && lacks_only_rows && only_hit_first &&
       !run.reused_key && !may_work_later(history, run) && !omits_write(history, run.jobs.front()))
     leave_open(row, Doubt::may_have_expired, row.found + ", which may be due to an expiry");
 }
@@ -184,7 +187,9 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
   const auto last = std::find_if(run.moments.rbegin(), run.moments.rend(), [&](const Moment& each) {
     return each.job == job.number && party_at(each.kind) != Party::source;
   });
-  const std::uint32_t usual = count_of(history.fault_free().jobs.back().seen, wanted.kind);
+  const std::vector<Job>& usual_jobs = history.fault_free().jobs;
+  const std::uint32_t usual =
+      count_of(usual_jobs.at(std::min<std::size_t>(job.number, usual_jobs.size()) - 1).seen, wanted.kind);
   return "Events at \"" + std::string(point_of(wanted.kind, source).name) + "\" for " + job.name() + ": " +
          std::to_string(count_of(job.seen, wanted.kind)) + " instead of " + std::to_string(usual) + ". " +
          (job.attempts == 0            ? "The payment was never delivered."

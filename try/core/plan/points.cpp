@@ -40,6 +40,12 @@ std::vector<Point> points_of(const Run& run) {
   return points;
 }
 
+bool is_one_time_point(const History& history, const Moment& moment) {
+  const auto lacks_point = [&](const Job& job) { return count_of(job.seen, moment.kind) < moment.count; };
+  return moment.job == 1 && history.fault_free_runs > 1 && lacks_point(history.fault_free().jobs.back()) &&
+         lacks_point(history.runs.at(history.fault_free_runs - 1).jobs.front());
+}
+
 bool repeats_earlier_payment(const Run& run, std::uint32_t payment) {
   const auto steps = steps_taken_by(run.jobs.at(payment - 1));
   return std::ranges::any_of(

@@ -15,6 +15,8 @@ struct Point {
 
 // One point for each of the run's moments.
 std::vector<Point> points_of(const Run& run);
+// Whether only the trial's very first payment reached the point, as when it creates a shared row.
+bool is_one_time_point(const History& history, const Moment& moment);
 // Whether an earlier payment of the run took the same steps as this one.
 bool repeats_earlier_payment(const Run& run, std::uint32_t payment);
 // Whether a service has executed a request at this point, and the consumer does not know that yet.

@@ -21,6 +21,8 @@ class Singles {
     std::stable_partition(found_.begin(), found_.end(),
                           [](const Candidate& each) { return each.schedule.is_reference(); });
     std::vector<Point> usual = points_of(choices_.history.fault_free());
+    std::erase_if(usual,
+                  [this](const Point& each) { return is_one_time_point(choices_.history, each.moment); });
     std::ranges::stable_sort(usual, {}, [](const Point& each) { return each.moment.job; });
     for (const Point& point : usual) add_moves_at(point, Form::usual);
     for (const Point& point : older_points_) add_moves_at(point, Form::older);

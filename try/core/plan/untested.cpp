@@ -68,6 +68,9 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
   if (omitted.on_later_payments > 0)
     gaps.push_back(counted(omitted.on_later_payments, "fault") +
                    " on payments that repeat the steps of an earlier one (add --exhaustive)");
+  if (std::ranges::any_of(choices.history.fault_free().moments,
+                          [&](const Moment& each) { return is_one_time_point(choices.history, each); }))
+    gaps.emplace_back("steps that only the very first payment took, such as creating a shared row");
   if (omitted.pairs > 0)
     gaps.push_back(std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") +
                    " of faults" + (choices.options.most_faults > 1 ? "" : " (add --faults 2)"));

@@ -18,7 +18,7 @@ class BusyLock {
 
   // Whether the thread is still in the delivery that met the error.
   [[nodiscard]] bool applies_to(pid_t thread) const {
-    return thread == thread_ && job_->attempts == delivery_ && job_->is_in_progress();
+    return thread == thread_ && job_->attempts == delivery_;
   }
 
   // Returns true if the sleep belongs to the busy handler, and must be interrupted.

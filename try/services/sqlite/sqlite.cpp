@@ -115,7 +115,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   void record_file(std::string path) {
     if (path.ends_with("-shm")) path.resize(path.size() - 4);
     reader_.add_file(path);
-    traits.gaps.emplace("errors of SQLite at a read or a commit");
+    traits.gaps.emplace("errors of SQLite at a read, at a commit or after the acknowledgment");
     traits.sqlite_files.insert(std::move(path));
   }
 

@@ -41,8 +41,7 @@ Fields offered_versions(bool is_understood) {
 // KafkaJS has no enable.auto.commit, and commits only the offsets of the records that it counts as resolved.
 constexpr std::string_view kKafkaJsAdvice =
     "In KafkaJS, await the work in eachMessage or eachBatch and let its errors propagate. Call resolveOffset "
-    "or "
-    "commitOffsets only after a record's work has succeeded.";
+    "or commitOffsets only after a record's work has succeeded.";
 
 // Other clients call their assignment strategies "range", "roundrobin" and the like.
 bool is_from_kafkajs(const Fields& join) {
