@@ -76,6 +76,11 @@ class Effects(Trials):
         self.trial(PASS, KILL, *MOCK, *caller("keyed"), says=["assumed", "the header Idempotency-Key"])
         self.trial(FAIL, KILL, *mock(idempotency_keys=False), *caller("keyed"))
         self.trial(FAIL, KILL, *mock(key_header="X-Request-Id"), *caller("keyed"))
+        self.trial(FAIL, KILL, "--mock", "api.github.com", "--env", "API=https://api.github.com", *caller("keyed"))
+
+    def test_the_name_of_a_method_says_whether_it_writes(self):
+        output = self.trial(FAIL, KILL, *MOCK, *caller("uses_rpc"), says=[f"{HOST}/*/sendMessage (GET) twice"])
+        self.assertNotRegex(output, "sent to [^ ]*(history|getUser)|aBcDeF")
 
     def test_a_lookup_finds_the_earlier_write(self):
         self.trial(PASS, KILL, *MOCK, *caller("looks_first"))

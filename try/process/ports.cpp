@@ -30,18 +30,17 @@ ConsumerPointer owner_of(const tcp::socket& socket, const std::vector<ConsumerPo
                        [&](const ConsumerPointer& each) { return has_connection(from, to, each->group); });
 }
 
-// The port of a URL or of HOST:PORT, or 0.
-int port_in(const std::string& address) {
+// The port that a server of this scheme has unless it is told otherwise, or 0.
+int default_port_of(const std::string& scheme) {
   constexpr std::array<std::pair<std::string_view, int>, 6> kDefaults{{{"postgres", 5432},
                                                                        {"mysql", 3306},
                                                                        {"mariadb", 3306},
                                                                        {"redis", 6379},
                                                                        {"amqp", 5672},
                                                                        {"kafka", 9092}}};
-  const Url url(address.find("://") == address.npos ? "://" + address : address);
   const auto* const known =
-      std::ranges::find_if(kDefaults, [&](const auto& each) { return url.scheme.starts_with(each.first); });
-  return url.port.value_or(known == kDefaults.end() ? 0 : known->second);
+      std::ranges::find_if(kDefaults, [&](const auto& each) { return scheme.starts_with(each.first); });
+  return known == kDefaults.end() ? 0 : known->second;
 }
 
 }  // namespace
@@ -50,10 +49,17 @@ Ports::Ports(const TrialContext& context) : TrialContext(context) {
   if (!options.setting("isolate").empty()) isolate();
   for (const auto& [name, port] : options.pairs("listen")) open(name, port);
   if (!network_) return;
-  std::vector<std::pair<std::string, std::string>> servers = options.pairs("proxy");
-  servers.emplace_back("database", options.setting("database"));
-  servers.emplace_back("queue", options.setting("broker") + options.setting("emulator"));
-  for (const auto& [name, address] : servers) add_usual_port(name, port_in(address));
+  std::vector<std::pair<std::string, Url>> servers{
+      {"database", Url(options.setting("database"))},
+      {"queue", Url(options.setting("broker") + options.setting("emulator"))}};
+  if (!options.setting("queue").empty()) servers.back().second.scheme = "amqp";
+  if (!options.setting("kafka").empty()) servers.back().second.scheme = "kafka";
+  for (const auto& [name, address] : options.pairs("proxy"))
+    servers.emplace_back(name, Url(address.find("://") == address.npos ? "://" + address : address));
+  // A port that one server really has goes before the default of another.
+  for (const auto& [name, url] : servers)
+    add_usual_port(name, url.port.value_or(default_port_of(url.scheme)));
+  for (const auto& [name, url] : servers) add_usual_port(name, default_port_of(url.scheme));
 }
 
 void Ports::isolate() {
@@ -92,7 +98,7 @@ void Ports::add_usual_port(const std::string& name, int number) {
       const tcp::endpoint endpoint(asio::ip::make_address(address), static_cast<std::uint16_t>(number));
       loop.spawn(accept_shared(&usual.acceptors.emplace_back(acceptor_at(endpoint)), &usual));
     } catch (const boost::system::system_error&) {
-      continue;  // --listen has taken the port, or there is no IPv6
+      continue;  // another service has the port, or there is no IPv6
     }
   }
 }

@@ -11,6 +11,7 @@ function(ackboard_wire_fuzzer subject)
 endfunction()
 
 ackboard_wire_fuzzer(amqp sources/rabbitmq/amqp_frames.cpp)
+ackboard_wire_fuzzer(dns services/mock/dns_message.cpp)
 ackboard_wire_fuzzer(kafka sources/kafka/kafka_wire.cpp sources/kafka/record_batch.cpp services/provider/fields.cpp)
 ackboard_wire_fuzzer(mysql services/mysql/mysql_wire.cpp services/mysql/mysql_response.cpp
                      services/mysql/mysql_session.cpp services/sql/sql_text.cpp)

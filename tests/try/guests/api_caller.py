@@ -97,6 +97,12 @@ def reads_plan(order):
     assert sent["payout"]["amount"] == user["price"]
 
 
+def uses_rpc(order):
+    call("POST", "/api/conversations.history", {"channel": order})
+    call("POST", "/services/aBcDeFgHiJkLmNoPqRsTuVwX/getUser", {"name": order})
+    call("GET", f"/aBcDeFgHiJkLmNoPqRsTuVwX/sendMessage?text={order}")
+
+
 def also_reports(order):
     keyed(order)
     try:

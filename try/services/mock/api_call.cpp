@@ -28,22 +28,58 @@ bool is_login_request(const ProviderRequest& request, bool names_job) {
           !request_fields(request.body).contains("amount"));
 }
 
+// In a GraphQL document, the keyword of an operation stands outside all braces.
 bool is_graphql_query(const ProviderRequest& request) {
   if (!boost::icontains(request.path, "graphql")) return false;
   const std::string query = text_at(request_fields(request.body), "query");
-  return !query.empty() && query.find("mutation") == query.npos;
+  std::string outside;
+  int depth = 0;
+  for (const char each : query) {
+    if (each == '{' || each == '(') ++depth;
+    outside += depth <= 0 && std::isspace(static_cast<unsigned char>(each)) == 0 ? each : ' ';
+    if (each == '}' || each == ')') --depth;
+  }
+  return !query.empty() && !boost::contains(" " + outside + " ", " mutation ");
 }
 
-ApiEffect effect_of(const ApiCall& call) {
+// The procedure that an RPC request names apart from its path: AWS's target or action, or that of JSON-RPC.
+std::string procedure_of(const HttpRequest& http) {
+  constexpr std::size_t kLongestProcedure = 60;
+  const Fields fields = request_fields(http.body);
+  std::string name = http.field("X-Amz-Target");
+  name.erase(0, name.rfind('.') + 1);
+  if (fields.contains("jsonrpc")) name = text_at(fields, "method");
+  if (fields.contains("Action") && fields.contains("Version")) name = text_at(fields, "Action");
+  return name.size() <= kLongestProcedure && is_host_name(name) ? name : "";
+}
+
+// RPC APIs read with POST, and some write with GET. A plain noun such as /wish/list may be a collection, so
+// only a search, a method such as users.list, or a name such as getUser counts as a read.
+std::optional<ApiEffect> effect_by_name(const std::string& path, const std::string& procedure) {
+  const std::string last = procedure.empty() ? path.substr(path.rfind('/') + 1) : procedure;
+  const std::vector<std::string> words = words_in(last.substr(last.rfind('.') + 1));
+  if (words.empty()) return std::nullopt;
+  const bool is_method = !procedure.empty() || last.find('.') != last.npos;
+  if (words.front() == "send" || words.front() == "create") return ApiEffect::once;
+  if (has_word(last, " create update set add put delete send ")) return std::nullopt;
+  const bool reads = (words.size() == 1 && words.front() == "search") ||
+                     ((is_method || words.size() > 1) && has_word(words.front(), " get lookup describe ")) ||
+                     (is_method && has_word(words.front(), " list info history reply search query scan "));
+  return reads ? std::optional(ApiEffect::none) : std::nullopt;
+}
+
+ApiEffect effect_of(const ApiCall& call, const std::string& procedure) {
   const std::string& method = call.request.method;
+  const ApiEffect of_writes = call.host.effect.value_or(ApiEffect::once);
   if (call.route != nullptr && call.route->effect) return *call.route->effect;
-  if (call.logs_in || call.request.is_lookup()) return ApiEffect::none;
-  if (call.host.is_provider()) return call.host.effect.value_or(ApiEffect::once);
-  if (method == "OPTIONS" || is_graphql_query(call.request)) return ApiEffect::none;
-  const bool sets_state = method == "PUT" || method == "PATCH" || method == "DELETE";
-  if (sets_state && call.host.effect.value_or(ApiEffect::at_least_once) == ApiEffect::at_least_once)
-    return ApiEffect::idempotent;
-  return call.host.effect.value_or(ApiEffect::once);
+  if (call.logs_in) return ApiEffect::none;
+  if (call.host.is_provider()) return call.request.is_lookup() ? ApiEffect::none : of_writes;
+  if (method == "PUT" || method == "PATCH" || method == "DELETE")
+    return !call.host.effect || of_writes == ApiEffect::at_least_once ? ApiEffect::idempotent : of_writes;
+  if (method == "OPTIONS" || method == "HEAD" || is_graphql_query(call.request)) return ApiEffect::none;
+  const ApiEffect usual = method == "GET" ? ApiEffect::none : ApiEffect::once;
+  return effect_by_name(call.request.path, procedure).value_or(usual) == ApiEffect::none ? ApiEffect::none
+                                                                                         : of_writes;
 }
 
 // Replaces each word with four digits or more, which is usually a time or a generated ID.
@@ -58,7 +94,7 @@ std::string without_varying_words(const std::string& text) {
 
 // Tells two texts apart without showing them.
 std::string short_digest(const std::string& text) {
-  return "#" + std::to_string(std::hash<std::string>()(text) % 100'000);
+  return "#" + std::to_string(100'000 + std::hash<std::string>()(text) % 900'000);
 }
 
 // The path of a Slack webhook or a Telegram bot has a secret in it.
@@ -67,7 +103,9 @@ std::string without_long_segments(const std::string& path) {
   std::vector<std::string> segments;
   boost::split(segments, path, [](char each) { return each == '/'; });
   for (std::string& segment : segments) {
-    if (segment.size() >= kShortestSecret && std::ranges::any_of(segment, boost::is_digit()))
+    const auto capitals = static_cast<std::size_t>(std::ranges::count_if(segment, boost::is_upper()));
+    if (segment.size() >= kShortestSecret &&
+        (std::ranges::any_of(segment, boost::is_digit()) || capitals > segment.size() / 5))
       segment = short_digest(segment);
   }
   return boost::join(segments, "/");
@@ -114,11 +152,13 @@ ApiCall::ApiCall(const MockedHost& to, const HttpRequest& http, Product product,
     route =
         host.route_for(request.method, request.path, percent_decoded(request.query) + "\n" + request.body);
   logs_in = is_login_request(request, names_job);
-  effect = effect_of(*this);
-  operation = operation_of(request.path);
-  if (!host.is_provider())
-    operation = host.name + operation + (request.method == "POST" ? "" : " (" + request.method + ")");
-  if (writes() && host.has_keys)
+  const std::string procedure = host.is_provider() ? "" : procedure_of(http);
+  effect = effect_of(*this, procedure);
+  operation = path_form_ =
+      operation_of(host.is_provider() ? request.path : without_long_segments(request.path));
+  const std::string verb = request.method == "POST" ? procedure : request.method;
+  if (!host.is_provider()) operation = host.name + path_form_ + (verb.empty() ? "" : " (" + verb + ")");
+  if (writes() && (host.has_keys || !(host.key_header + host.key_field).empty()))
     find_key(http, host.key_field.empty() && host.is_provider() ? key_field : host.key_field);
 }
 

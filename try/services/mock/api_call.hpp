@@ -16,7 +16,7 @@ struct ApiCall {
 
   [[nodiscard]] bool writes() const { return effect != ApiEffect::none; }
   // "GET /users/*", as a response file would name it.
-  [[nodiscard]] std::string route_name() const { return request.method + " " + operation_of(request.path); }
+  [[nodiscard]] std::string route_name() const { return request.method + " " + path_form_; }
   // `normalized` replaces the IDs in a text with placeholders.
   [[nodiscard]] Values terms(const std::function<std::string(const std::string&)>& normalized) const;
 
@@ -31,6 +31,8 @@ struct ApiCall {
 
  private:
   void find_key(const HttpRequest& http, const std::string& key_field);
+
+  std::string path_form_;  // without IDs and secrets
 };
 
 }  // namespace ackboard::trial

@@ -117,7 +117,8 @@ Task<bool> Gateway::answer(Client& client, HttpRequest request) {
   // Without TLS's own last message, a client that reads to the end takes the response for truncated.
   ErrorCode ignored;
   if (client.tls && !stays_open) co_await client.tls->async_shutdown(asio::redirect_error(kAwait, ignored));
-  co_return is_written&& stays_open;
+  const bool is_open = is_written && stays_open;
+  co_return is_open;
 }
 
 Task<> Gateway::serve(ConnectionPointer connection) {

@@ -26,11 +26,17 @@ constexpr std::array kProviderHosts{ProviderHost{"api.stripe.com", Product::stri
                                     ProviderHost{"api.checkout.com", Product::checkout_com},
                                     ProviderHost{"api.sandbox.checkout.com", Product::checkout_com}};
 
+// These APIs ignore an Idempotency-Key, so a consumer that sends one is not safe.
+constexpr std::array<std::string_view, 7> kHostsWithoutKeys{
+    "api.github.com",   "slack.com",        "hooks.slack.com",    "discord.com",
+    "api.telegram.org", "api.sendgrid.com", "api.postmarkapp.com"};
+
 MockedHost host_named(const std::string& text) {
   const Url url("://" + text);
   MockedHost host{boost::to_lower_copy(url.host), static_cast<std::uint16_t>(url.port.value_or(443))};
   const auto* const known = std::ranges::find(kProviderHosts, host.name, &ProviderHost::name);
   if (known != kProviderHosts.end()) host.product = known->product;
+  host.has_keys = std::ranges::count(kHostsWithoutKeys, host.name) == 0;
   return host;
 }
 

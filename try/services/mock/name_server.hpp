@@ -2,11 +2,11 @@
 #pragma once
 
 #include "try/process/ports.hpp"
+#include "try/services/mock/dns_message.hpp"
 
 namespace ackboard::trial {
 
 // Starts the server, and makes it the consumer's only one. A name gets 127.0.0.1 if `is_served` accepts it.
-void start_name_server(Loop& loop, Ports& ports, const std::string& folder,
-                       std::function<bool(const std::string&)> is_served);
+void start_name_server(Loop& loop, Ports& ports, const std::string& folder, ServedNames is_served);
 
 }  // namespace ackboard::trial

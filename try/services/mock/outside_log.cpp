@@ -40,15 +40,21 @@ bool OutsideLog::is_asked_for() const {
 }
 
 void OutsideLog::add_refused_host(const std::string& host) {
-  if (!is_host_name(host) || (refused_.size() == kMostLogged && !refused_.contains(host))) return;
-  refused_.insert(host);
-  traits.gaps.insert("requests to " + host + ", which Ackboard refused (add --mock " + host + ")");
+  const bool is_named = is_host_name(host) && (refused_.size() < kMostLogged || refused_.contains(host));
+  if (is_named) {
+    refused_.insert(host);
+    traits.gaps.insert("requests to " + host + ", which Ackboard refused (add --mock " + host + ")");
+  }
   const Run& run = history.runs.back();
   const bool has_job =
       std::ranges::any_of(run.jobs, [](const Job& job) { return job.seen.contains(MomentKind::delivered); });
   // A launcher may look for updates at each start, and a restart comes in the middle of a run.
-  if (!has_job) refused_at_start_.insert(host);
-  if (has_job && is_asked_for() && (run.is_baseline() || !refused_at_start_.contains(host)))
+  if (!has_job && is_named) refused_at_start_.insert(host);
+  if (!has_job || !is_asked_for() || (!run.is_baseline() && refused_at_start_.contains(host))) return;
+  if (!is_named)
+    traits.doubts["your consumer tried to reach a host that is not mocked"] =
+        "Add --mock for each host that it calls.";
+  if (is_named)
     traits.doubts["your consumer tried to reach " + host + ", which is not mocked"] =
         "Add --mock " + host +
         ", so that Ackboard can judge those requests. If they are no effect, such as " +
@@ -71,6 +77,13 @@ void OutsideLog::add_call(const ApiCall& call, const ProviderAnswer& answer) {
   if (answer.is_key_reused && history.runs.back().is_baseline())
     last_error_ = " Its request " + call.route_name() + " to " + host +
                   " got status 422, because its idempotency key was used for a different request.";
+  const bool is_declared =
+      call.host.effect == ApiEffect::none || (call.route != nullptr && call.route->effect);
+  if (!call.writes() && !call.request.is_lookup() && !is_declared && history.runs.back().is_baseline())
+    traits.notes.insert(
+        "Ackboard took \"" + call.route_name() + "\" at " + host + " for a " +
+        (call.logs_in ? "login" : "read") +
+        R"(, and did not count it. If it is an effect, set "effect": "once" for it in the response file.)");
   const bool is_configured = call.route != nullptr && (call.route->has_response() || call.route->effect);
   if (is_configured || call.host.effect == ApiEffect::none || answer.is_key_reused) return;
   std::map<std::string, int>& routes = unconfigured_[host];
@@ -89,10 +102,14 @@ std::vector<std::string> OutsideLog::direct_connections() const {
 }
 
 std::string OutsideLog::bypass_error() const {
-  const std::vector<std::string> servers = direct_connections();
-  if (servers.empty() || options.setting("mock").empty() || !options.setting("isolate").empty() ||
-      !options.allowed_hosts.empty())
-    return "";
+  std::vector<std::string> servers = direct_connections();
+  if (servers.empty() || options.setting("mock").empty() || !options.setting("isolate").empty()) return "";
+  for (const std::string& host : options.allowed_hosts) {
+    ErrorCode unknown;
+    for (const auto& each : tcp::resolver(loop.io()).resolve(host, "443", unknown))
+      std::erase(servers, each.endpoint().address().to_string() + ":443");
+  }
+  if (servers.empty()) return "";
   return "your consumer ignored the proxy and connected to " + listed(servers) +
          ", which may be the real API. Add --isolate, so that such a client reaches the mock.";
 }
