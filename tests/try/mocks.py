@@ -120,9 +120,9 @@ class Files(Trials):
         saved = json.loads((self.folder / "t.json").read_text())["try"]
         self.assertEqual(saved["mock"], {HOST: "api.json", "b.test": True, "*.example.test": {"effect": "none"}})
         self.assertIs(saved["isolate"], True)
-        report = self.ackboard(PASS, "try", "t.json", "--fault", KILL + " of job 1", "--report", "json=-")
-        self.assertIn(f"API calls: {HOST}/payouts (amount, to)", report)
-        self.assertNotIn("/audit", report)
+        self.ackboard(PASS, "try", "t.json", "--fault", KILL + " of job 1", "--report", "json=report.json")
+        report = json.loads((self.folder / "report.json").read_text())
+        self.assertEqual(report["compared"], [f"API calls: {HOST}/payouts (amount, to)"])
 
     def test_errors_have_a_place_and_the_nearest_name(self):
         (self.folder / "api.json").write_text('{"efect": "none",\n "GET /a": {"stats": 200}, "/b": {"status": 99}}')
