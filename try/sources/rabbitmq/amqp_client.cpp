@@ -198,9 +198,9 @@ Task<bool> AmqpClient::publish(std::vector<OutgoingMessage> messages) {
     fields.number(0, 2).short_text(message.exchange).short_text(message.routing_key);
     fields.number(message.exchange.empty() ? 0 : 1, 1);  // mandatory
     const Frame publish = method_frame(channel_, fields);
-    FieldWriter start(Method{60, 0});  // the class and the weight
+    FieldWriter head(Method{60, 0});  // the class and the weight
     const Frame header{Frame::header, channel_,
-                       start.number(message.body.size(), 8).take() + message.properties};
+                       head.number(message.body.size(), 8).take() + message.properties};
     co_await send(publish);
     co_await send(header);
     const std::size_t size = largest_frame_ - kFrameOverhead;
