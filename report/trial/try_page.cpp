@@ -1,6 +1,7 @@
 #include "report/trial/try_page.hpp"
 
 #include <algorithm>
+#include <sstream>
 
 #include "io/files/embedded.hpp"
 #include "io/text/quoted_text.hpp"
@@ -25,7 +26,6 @@ th,td{padding:.35rem .6rem;border:1px solid var(--line);text-align:left;vertical
 th{width:36%;background:var(--panel);font-weight:500}
 td,pre{font:.875rem/1.5 ui-monospace,monospace}
 pre{overflow-x:auto}
-figure.diagram{max-width:none}
 )";
 
 // Everything that the consumer sent or stored passes through here.
@@ -38,6 +38,13 @@ std::string list_html(const std::string& title, const std::vector<std::string>& 
   std::string html = title + "<ul>\n";
   for (const std::string& item : items) html += element("li", item);
   return html + "</ul>\n";
+}
+
+std::string preformatted(const std::string& text) {
+  std::string html = "<pre>";
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) (html += html_text(line)) += '\n';
+  return html + "</pre>\n";
 }
 
 // The start of each line, up to its colon, heads a row.
@@ -74,8 +81,11 @@ SequenceRow diagram_row(const trial::StoryLine& line, const std::vector<trial::P
   row.at = kStart + line.at;
   row.from = lane(line.crossing.from);
   row.to = is_arrow ? lane(line.crossing.to) : row.from;
-  row.text = printable((is_arrow ? line.crossing.what : line.text) +
-                       (line.location.empty() ? "" : " [" + line_text(line.location.front()) + "]"));
+  row.text = printable(is_arrow ? line.crossing.what : line.text);
+  if (!line.location.empty()) {  // a lane is too narrow for the folders
+    const std::string where = printable(line_text(line.location.front()));
+    row.text += " [" + where.substr(where.rfind('/') + 1) + "]";
+  }
   if (line.kind == Kind::fault) row.mark = RowMark::fault;
   if (line.kind == Kind::trouble) row.mark = RowMark::damage;
   row.is_lost = !line.arrives;
@@ -154,7 +164,7 @@ std::string html_of_trial(const trial::TrialAnswer& answer) {
   if (answer.rows.empty()) return html;
   html += runs_html(answer);
   if (const std::string details = trial_details(answer, {}); !details.empty())
-    html += element("h2", "All faults") + "<pre>" + html_text(details) + "</pre>\n";
+    html += element("h2", "All faults") + preformatted(details);
   return html + list_html(element("h2", "Notes"), answer.notes) +
          list_html(element("h2", "Compared"), answer.compared) +
          list_html(element("h2", "Ignored"), answer.ignored) +

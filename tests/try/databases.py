@@ -99,7 +99,7 @@ class Temporary(Trials):
     def test_it_does_not_outlive_a_killed_trial(self):
         migrate = "cp \"$(psql -Atc 'show data_directory')/postmaster.pid\" state; kill -KILL $PPID"
         trial = subprocess.run([ACKBOARD, "try", "--webhook", "/", "--database", "temporary", "--migrate", migrate,
-                                "--", "true"], cwd=self.folder)
+                                "--", "true"], cwd=self.folder, **servers.QUIET)
         self.assertEqual(trial.returncode, -9)
         _, data, _, port, _, _, memory, *_ = (self.folder / "state").read_text().splitlines()
         deadline = time.monotonic() + 30
@@ -141,7 +141,7 @@ class PostgresClients(Trials):
 
 LIBRARY = """exports.charge = async (order) => {
   await new Promise(setImmediate);
-  const headers = {"Idempotency-Key": `<script>${process.env.API_TOKEN} ${process.pid}`};
+  const headers = {"Idempotency-Key": `<script>${process.env.API_TOKEN} ${order} ${process.pid}`};
   await fetch(process.env.PAYMENTS_URL + "/v1/charges", {method: "POST", headers, body: `amount=999&order=${order}`});
 };"""
 COMPILED = """require("http").createServer((request, response) => {

@@ -10,8 +10,9 @@
 
 namespace ackboard {
 
-// The files in try/locations/preloads.
-std::span<const EmbeddedFile> location_files();
+// Each has one file of try/locations/preloads.
+std::span<const EmbeddedFile> node_location_files();
+std::span<const EmbeddedFile> python_location_files();
 
 namespace trial {
 namespace {
@@ -20,8 +21,8 @@ bool runs_node_or_python(pid_t process) {
   std::error_code unknown;
   const std::string program =
       std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe", unknown).filename();
-  return unknown || program.starts_with("node") || program.starts_with("python") ||
-         program.starts_with("uwsgi");
+  if (!std::filesystem::exists("/proc/self/exe", unknown)) return true;  // this system does not tell
+  return program.starts_with("node") || program.starts_with("python") || program.starts_with("uwsgi");
 }
 
 }  // namespace
@@ -35,7 +36,7 @@ Locator::Locator(const SourceContext& context) : SourceContext(context) {
 std::vector<FaultSchedule> Locator::schedules(const History& judged) const {
   constexpr std::size_t kMostRuns = 3;
   std::vector<FaultSchedule> schedules;
-  if (!has_preload_.value_or(false)) return schedules;
+  if (!has_preload_) return schedules;
   const TrialAnswer answer = check_history(options, judged);
   for (const Cause& cause : causes_of(answer)) {
     // A concurrent run has no trace, but a run without faults sends the same requests.
@@ -89,9 +90,8 @@ Task<> Locator::end_when_silent(std::size_t located_runs) {
 
 void Locator::add_preloads(Consumer& consumer) const {
   if (!log_) return;
-  // The files are in the order of their names.
-  add_preload(consumer, folder, "locate.cjs", location_files().front().text);
-  add_preload(consumer, folder, "locate.py", location_files().back().text);
+  add_preload(consumer, folder, "locate.cjs", node_location_files().front().text);
+  add_preload(consumer, folder, "locate.py", python_location_files().front().text);
 }
 
 void Locator::read_log() {
@@ -107,8 +107,10 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
   const bool is_sqlite = point == MomentKind::writing || point == MomentKind::written;
   if (!is_sqlite && (point_of(point, source_of(options)).is_inbound || point == MomentKind::connecting))
     return;
-  if (!has_preload_)
-    has_preload_ = !connection.consumer->is_external() &&
+  // The process that sends a request may be a child of any launcher, or a worker in another language.
+  if (!has_preload_ && history.runs.size() == 1 && !connection.consumer->is_external() &&
+      inspected_points_.insert(point).second)
+    has_preload_ = runs_node_or_python(connection.process()) ||
                    std::ranges::any_of(main_processes(connection.consumer->group), runs_node_or_python);
   if (!log_) return;
   read_log();

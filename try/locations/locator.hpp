@@ -28,8 +28,9 @@ class Locator : private SourceContext {
   void locate(StoryLine& line, const Connection& connection);
   Task<> end_when_silent(std::size_t located_runs);
 
-  std::optional<bool> has_preload_;  // known after the first event that the consumer caused
-  std::optional<LocationLog> log_;   // during a run
+  bool has_preload_ = false;  // the fault-free run has shown a process of Node or Python
+  std::set<MomentKind> inspected_points_;
+  std::optional<LocationLog> log_;  // during a run
   std::ifstream file_;
   std::vector<LocatedRun> runs_;
 };

@@ -81,8 +81,11 @@ Session::Verb Session::verb_of(const SqlTokens& words) {
   if (is_among(first, " commit lock truncate alter rename ") ||
       (is_among(first, " create drop ") && !has("temporary")))
     return Verb::commit;
-  if (const auto name = std::ranges::find(words, "autocommit"); first == "set" && words.end() - name > 2)
-    return is_among(name[2], " 0 off false 'off' ") ? Verb::autocommit_off : Verb::autocommit_on;
+  if (const auto name = std::ranges::find(words, "autocommit"); first == "set" && words.end() - name > 2) {
+    // The value may be a variable or a parameter. Then only the server's status shows a commit.
+    if (is_among(name[2], " 0 off false 'off' ")) return Verb::autocommit_off;
+    return is_among(name[2], " 1 on true 'on' ") ? Verb::autocommit_on : Verb::other;
+  }
   if (first == "call") return Verb::call;
   const Query query = read_query(boost::join(words, " "));
   return query.writes || first == "load" ? Verb::write
