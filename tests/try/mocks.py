@@ -89,6 +89,10 @@ class Effects(Trials):
         self.trial(PASS, "kill after the 2nd API call", *MOCK, *caller("two_messages"))
         self.trial(FAIL, "fail before the 2nd API call", *MOCK, *caller("loses_second_message"), says=["shipped"])
 
+    def test_any_field_with_a_wrong_value_fails(self):
+        self.trial(FAIL, "fail at the lookup", *MOCK, *caller("hides_failed_lookup"),
+                   says=['payload.remark "nothing found" instead of "0 cards"'])
+
     def test_a_put_may_be_repeated_with_the_same_values(self):
         self.trial(PASS, KILL, *MOCK, *caller("sets_status"))
         wallets = mock(**{"GET /wallets/*": {"body": {"balance": 5}}})

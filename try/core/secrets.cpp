@@ -84,7 +84,11 @@ Secrets::Text widest_for_variable(const std::string& name, const std::string& va
 }  // namespace
 
 Secrets::Secrets(const TrialOptions& options) {
-  for (const auto& [name, value] : options.environment) add_variable(name, value);
+  for (const auto& variable : options.environment) {
+    const auto is_its_host = [&](const auto& mock) { return mock.first == variable.second; };
+    if (std::ranges::none_of(options.pairs("mock"), is_its_host))
+      add_variable(variable.first, variable.second);
+  }
   add_variable("WEBHOOK_SECRET", options.setting("secret"));
   add_inherited_variables();
   for (const auto& [name, value] : options.settings) {
@@ -238,7 +242,8 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   };
   hide(answer.trouble);
   hide(answer.output);
-  std::ranges::for_each(answer.notes, hide_evidence);
+  for (auto* const phrases : {&answer.notes, &answer.compared, &answer.ignored})
+    std::ranges::for_each(*phrases, hide_evidence);
   std::ranges::for_each(answer.rows, hide_in);
   std::ranges::for_each(answer.pairs, hide_in);
   if (answer.crowd) hide_in(*answer.crowd);

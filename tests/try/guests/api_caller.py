@@ -48,6 +48,14 @@ def loses_second_message(order):
         pass
 
 
+def hides_failed_lookup(order):
+    try:
+        remark = f"{len(call('GET', f'/orders/{order}/cards'))} cards"
+    except OSError:
+        remark = "nothing found"
+    call("PUT", f"/orders/{order}", {"payload": json.dumps({"remark": remark})})
+
+
 def looks_first(order):
     with LOCK:
         if not any(order in comment["body"] for comment in call("GET", COMMENTS)):

@@ -175,6 +175,11 @@ class Runner {
     if (!obstacles.empty() && !error.ends_with('.')) error += '.';
     error.insert(std::min({error.size(), error.find(kWhatToTry), error.find(" For any other store")}),
                  obstacles);
+    // A user who sends a message of their own needs no advice on Stripe's events.
+    const std::string_view general = kWhatToTry, on_events = general.substr(general.find(" If it expects"));
+    if (const std::size_t at = error.find(on_events);
+        at != error.npos && !options_.setting("payload").empty())
+      error.erase(at, on_events.size());
   }
 
   void reject_consumer(const std::string& error) {

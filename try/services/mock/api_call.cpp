@@ -111,31 +111,46 @@ std::string without_long_segments(const std::string& path) {
   return boost::join(segments, "/");
 }
 
-// An API that is not about money has no amounts. Its texts, states and numbers tell its requests apart.
-void add_content(Values& terms, const std::string& name, const Fields& value,
-                 const std::function<std::string(const std::string&)>& normalized) {
-  constexpr std::size_t kMostContentTerms = 16, kLongestContent = 60;
-  constexpr double kSmallestUnixTime = 1e9;
-  constexpr std::string_view kContent =
-      " text body message content title subject status state label name type event action channel template "
-      "email phone ";
+using Normalizer = std::function<std::string(const std::string&)>;
+
+std::string content_text(const std::string& value) {
+  constexpr std::size_t kLongestContent = 60;
+  std::string text = without_varying_words(value);
+  if (text.size() > kLongestContent) {
+    const std::size_t space = text.rfind(' ', kLongestContent);  // half of a secret would not be masked
+    text = text.substr(0, space == text.npos ? 0 : space) + "... " + short_digest(text);
+  }
+  return '"' + text + '"';
+}
+
+// Credentials stay unseen, and the other fields may rightly differ between two deliveries.
+bool is_content(const std::string& name) {
   constexpr std::string_view kNoContent =
-      " token secret password key signature auth metadata attempt retry at time timestamp date duration "
-      "elapsed latency nonce ";
-  if (terms.size() >= kMostContentTerms || name.size() > kLongestContent || has_word(name, kNoContent))
-    return;
-  if (value.is_structured()) {
-    for (const auto& member : value.items())
-      add_content(terms, name + (name.empty() ? "" : ".") + member.key(), member.value(), normalized);
-  } else if (value.is_boolean() || (value.is_number() && value < kSmallestUnixTime)) {
-    terms.emplace(name, normalized(plain_text(value)));
-  } else if (value.is_string() && has_word(name, kContent)) {
-    std::string text = without_varying_words(normalized(plain_text(value)));
-    if (text.size() > kLongestContent) {
-      const std::size_t space = text.rfind(' ', kLongestContent);  // half of a secret would not be masked
-      text = text.substr(0, space == text.npos ? 0 : space) + "... " + short_digest(text);
+      " token secret password key signature auth authorization attempt retry at time timestamp date duration "
+      "elapsed latency nonce idempotency trace span correlation ";
+  return !has_word(name, kNoContent) &&
+         !(has_word(name, " id ") && has_word(name, " event delivery request message "));
+}
+
+// An API that is not about money has no amounts, so its other fields are compared too.
+void add_content(Values& terms, const std::string& name, const Fields& value, const Normalizer& normalized) {
+  constexpr std::size_t kLongestFieldName = 120;
+  constexpr double kSmallestUnixTime = 1e9;
+  if (name.size() > kLongestFieldName || !is_content(name)) return;
+  const std::string text = value.is_structured() ? "" : plain_text(value);
+  // Slack's webhooks take JSON in a field of a form.
+  const Fields inner = text.starts_with("{\"") && Fields::accept(text) ? request_fields(text) : Fields();
+  if (value.is_structured() || inner.is_object()) {
+    for (const auto& member : (inner.is_object() ? inner : value).items()) {
+      // A body in another format, such as XML, gives names that are no names.
+      if (member.key().find_first_of("<\r\n") != std::string::npos) continue;
+      add_content(terms, name + (name.empty() ? "" : ".") + without_varying_words(normalized(member.key())),
+                  member.value(), normalized);
     }
-    terms.emplace(name, '"' + text + '"');
+  } else if (value.is_boolean() || (value.is_number() && value < kSmallestUnixTime)) {
+    terms.emplace(name, normalized(text));
+  } else if (value.is_string()) {
+    terms.emplace(name, content_text(normalized(text)));
   }
 }
 
@@ -193,8 +208,19 @@ Values ApiCall::terms(const std::function<std::string(const std::string&)>& norm
   if (host.is_provider()) return all;
   if (all.contains(kPathTerm)) all[kPathTerm] = without_long_segments(all[kPathTerm]);
   const Fields list = request.body.starts_with('[') ? Fields::parse(request.body, nullptr, false) : Fields();
-  add_content(all, "", list.is_array() ? list : request_fields(request.body), normalized);
-  add_content(all, "", request_fields(request.query), normalized);
+  Values content;
+  add_content(content, "", list.is_array() ? list : request_fields(request.body), normalized);
+  add_content(content, "", request_fields(request.query), normalized);
+  constexpr std::size_t kMostNamedTerms = 24;
+  std::string rest;
+  for (const auto& [name, value] : content) {
+    if (all.size() < kMostNamedTerms) {
+      all.emplace(name, value);
+    } else {
+      rest.append(name).append(value);
+    }
+  }
+  if (!rest.empty()) all["other fields"] = short_digest(rest);
   return all;
 }
 

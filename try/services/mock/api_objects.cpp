@@ -103,7 +103,8 @@ ProviderAnswer ApiObjects::look_up(const ApiCall& call, JobId job) {
   if (!request.is_lookup()) return {200, R"({"ok":true})"};
   if (const Written* const object = find(request.path)) return {200, json_text(object->fields)};
   const Fields list = members(request, job);
-  if (!list.empty() || operation_of(request.path).ends_with('s')) return {200, json_text(list)};
+  const std::string form = operation_of(request.path);
+  if (!list.empty() || form.ends_with('s') || form.ends_with("s.json")) return {200, json_text(list)};
   return {404, R"({"message":"Not Found. Ackboard has no response for this request."})"};
 }
 
