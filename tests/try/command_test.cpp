@@ -94,6 +94,7 @@ TEST_CASE("one fault is told moment by moment, and as a diagram", "[real]") {
   CHECK(story.status == 1);
   CHECK(without_times(story.out).find(
             "Your consumer asks the provider to charge payment 1, without an idempotency key.\n"
+            "           [examples/webhook_naive.py:14]\n"
             "The provider sends its response for payment 1.\n"
             "Ackboard kills your consumer and restarts it.\n"
             "The sender delivers payment 1 (the 2nd time).\n") != std::string::npos);
@@ -160,6 +161,14 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
   const auto json = nlohmann::json::parse(content(report + ".json"));
   CHECK(json["status"] == 1);
   CHECK(json["faults"].size() == 12);
+  const auto place_with = [](const char* role) {
+    return nlohmann::json{
+        {"role", role},
+        {"request", "/v1/charges"},
+        {"file", "examples/webhook_naive.py"},
+        {"line", 14},
+        {"callers", nlohmann::json::parse(R"([{"file": "examples/webhook_naive.py", "line": 21}])")}};
+  };
   CHECK(json["faults"][6] ==
         nlohmann::json{
             {"fault", "kill after the charge of job 1"},
@@ -167,13 +176,14 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
             {"found", "payment 1 charged twice"},
             {"evidence", nlohmann::json::array({"Delivery 1: /v1/charges, amount 999, no idempotency key",
                                                 "Delivery 2: /v1/charges, amount 999, no idempotency key"})},
+            {"places", nlohmann::json::array({place_with("repeated"), place_with("fault")})},
             {"on_the_board", "holds"}});
   CHECK(content(report + ".xml").find("tests=\"12\" failures=\"6\" errors=\"0\"") != std::string::npos);
   CHECK(content(report + ".md").find("killed after the provider charged payment 1") != std::string::npos);
   CHECK(
       content(report + ".csv").find("twice,kill after the charge of job 1,payment 1 charged twice,holds\n") !=
       std::string::npos);
-  CHECK(content(report + ".txt").find("::error file=" + scenario) == 0);
+  CHECK(content(report + ".txt").starts_with("::error file=examples/webhook_naive.py,line=14,"));
 }
 
 TEST_CASE("all that is wrong with a command line is told at once") {
