@@ -35,13 +35,13 @@ TEST_CASE("the hint names the latest queries without a row, but not a driver's o
   missing.add_empty_result("select oid from pg_type where typname = 'hstore'", false);
   missing.add_empty_result("select * from tenants where name = 'acme'", false);
   missing.add_empty_result("select * from tenants where name = 'other'", false);
-  missing.add_error("relation \"plans\" does not exist");
   CHECK(missing.hint() ==
         " This query without a payment ID found no row: `select * from tenants where name = ?`. If your "
-        "consumer "
-        "needs such a row, create it with --migrate. The database's last error was: relation \"plans\" does "
-        "not "
-        "exist. Create your tables with --migrate.");
+        "consumer needs such a row, create it with --migrate.");
+  missing.add_error("relation \"plans\" does not exist");
+  CHECK(missing.hint() ==
+        " The database's last error was: relation \"plans\" does not exist. Create your tables with "
+        "--migrate.");
 }
 
 }  // namespace ackboard::trial::sql_text_test

@@ -21,6 +21,12 @@ void MissingData::add_empty_result(const std::string& sql, bool names_job) {
   if (queries.size() > kMostQueries) queries.erase(queries.begin());
 }
 
+void MissingData::add_error(const std::string& message) {
+  error_ = message;
+  naming_.clear();
+  others_.clear();
+}
+
 std::string MissingData::hint() const {
   const auto sentences = [](const std::vector<std::string>& queries, const char* kind, const char* advice) {
     if (queries.empty()) return std::string();

@@ -9,7 +9,8 @@ namespace ackboard::trial {
 class MissingData {
  public:
   void add_empty_result(const std::string& sql, bool names_job);
-  void add_error(const std::string& message) { error_ = message; }
+  // An error is the better explanation, so it replaces the earlier queries without a row.
+  void add_error(const std::string& message);
 
   // Sentences that each start with a space. Empty if there is nothing to report.
   [[nodiscard]] std::string hint() const;
