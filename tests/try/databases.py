@@ -137,6 +137,7 @@ class PostgresClients(Trials):
                              TABLES: "found no row: `select id from orders where id = ?`"}.items():
             report = self.trial(2, "", "--database", "temporary", "--migrate", schema, *shop("psycopg", "needs_order"))
             self.assertIn(hint, report["answer"])
+            self.assertIn("Its response was: Server Error.", report["answer"])
 
 
 LIBRARY = """exports.charge = async (order) => {

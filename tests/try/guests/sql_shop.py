@@ -102,8 +102,11 @@ class Endpoint(BaseHTTPRequestHandler):
             print("error", error.args[0])
             status = 500
         self.send_response(status)
-        self.send_header("Content-Length", "0")
+        page = b"" if status == 200 else b"<html><title>Server Error</title><style></style></html>"
+        self.send_header("Content-Length", str(len(page)))
         self.end_headers()
+        if page:
+            self.wfile.write(page)
 
     def log_message(self, *_):
         pass

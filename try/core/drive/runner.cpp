@@ -146,11 +146,16 @@ class Runner {
 
   [[nodiscard]] std::string response_sentence(const Run& run) const {
     constexpr std::size_t kMostBytes = 300;
-    std::string response = without_secrets(options_, run.response).substr(0, kMostBytes);
+    std::string response = without_secrets(options_, run.response);
+    // Of a framework's error page, only the title says what went wrong.
+    const std::string_view opening = "<title>";
+    const std::size_t title = response.find(opening), end = response.find("</title>", title);
+    if (end != std::string::npos) response = response.substr(0, end).substr(title + opening.size());
     std::ranges::replace_if(
         response, [](char each) { return each == '\n' || each == '\r'; }, ' ');
     if (response.empty()) return "";
-    return " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".");
+    return " Its response was: " + response.substr(0, kMostBytes) +
+           (response.size() > kMostBytes ? "..." : ".");
   }
 
   // The consumer's response to the delivery that failed, and the options that may help.
