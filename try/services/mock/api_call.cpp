@@ -149,7 +149,7 @@ void add_content(Values& terms, const std::string& name, const Fields& value, co
     }
   } else if (value.is_boolean() || (value.is_number() && value < kSmallestUnixTime)) {
     terms.emplace(name, normalized(text));
-  } else if (value.is_string()) {
+  } else if (value.is_string() && !text.starts_with("evt")) {  // either event of a payment may come first
     terms.emplace(name, content_text(normalized(text)));
   }
 }
