@@ -50,7 +50,7 @@ def loses_second_message(order):
 
 def hides_failed_lookup(order):
     try:
-        remark = f"{len(call('GET', f'/orders/{order}/cards'))} cards"
+        remark = f"{len(call('GET', '/cards'))} cards"
     except OSError:
         remark = "nothing found"
     call("PUT", f"/orders/{order}", {"payload": json.dumps({"remark": remark})})
@@ -90,9 +90,16 @@ def log_in(base):
     return call("POST", "/app/installations/1/access_tokens", {"scope": "all"}, base=base)["token"]
 
 
+@functools.cache
+def prices():
+    return call("GET", "/prices")
+
+
 def caches_login(order):
     base = os.environ["PAYMENTS_URL"] if "AT_PROVIDER" in os.environ else API
     assert log_in(base)
+    if base == API:
+        prices()
     call("POST", "/charges", {"payment": order}, order, base)
 
 

@@ -154,6 +154,16 @@ class MockProvider : public Service, private ServiceContext {
     return run.current();
   }
 
+  // Another API's lookups seldom name a payment. One that the consumer also sends while it is idle is a poll.
+  Job* job_of_lookup(const ApiCall& call, Run& run) {
+    if (call.host.is_provider() || call.host.effect == ApiEffect::none) return nullptr;
+    if (!call.request.is_lookup() && call.route != nullptr && call.route->effect) return nullptr;
+    Job* const job = run.current();
+    const bool is_working = job != nullptr && job->is_in_progress();
+    if (!is_working && run.is_baseline() && !run.jobs.front().seen.empty()) polls_.insert(call.operation);
+    return is_working && run.is_serial() && !polls_.contains(call.operation) ? job : nullptr;
+  }
+
   // The provider has the objects that the job's event or message names.
   void introduce(const Job& job, ProviderBook& book) {
     if (!introduced_.insert(job.id).second) return;
@@ -298,9 +308,10 @@ class MockProvider : public Service, private ServiceContext {
     has_requests_ = true;
     const ApiCall call(host, http, product_, options.setting("key"),
                        recorder.job_named_in(http.target + "\n" + http.body) != nullptr);
-    // A login may be cached, so it is no injection point.
-    Job* const job =
-        call.logs_in && !call.writes() ? nullptr : job_of(http, call.writes(), *connection->consumer->run);
+    Run& run = *connection->consumer->run;
+    const bool is_cached = call.logs_in && !call.writes();  // a login is no injection point
+    Job* job = is_cached ? nullptr : job_of(http, call.writes(), run);
+    if (job == nullptr && !is_cached && !call.writes()) job = job_of_lookup(call, run);
     const std::optional<ProviderAnswer> answer = co_await answer_with_faults(call, job, connection);
     if (!answer) co_return std::nullopt;
     const bool has_body = http.method != "HEAD" && answer->status != 204 && answer->status != 304;
@@ -324,6 +335,7 @@ class MockProvider : public Service, private ServiceContext {
   std::map<std::size_t, std::map<std::string, Job*>> owners_;              // by run and object ID
   std::set<std::string> created_;  // the IDs that the provider has made up
   std::map<std::string, Values> terms_of_objects_;
+  std::set<std::string> polls_;
   std::set<JobId> introduced_;
   std::optional<Events> events_;
   std::string last_error_;  // in the fault-free run
