@@ -83,7 +83,8 @@ class ScriptedTrial : public Source {
     if (goes_on) goes_on = co_await script_(*this, job, form);
     const Run& run = recorder.run_of(job);
     job.is_out = loop.since(job.last_seen_at) >= Timeouts::kLease;  // the script stands for a hang
-    if (!goes_on && run.has_hopeless_job() && !job.first_rejected_at) job.first_rejected_at = loop.now();
+    if (!goes_on && !job.is_out && run.has_hopeless_job() && !job.first_rejected_at)
+      job.first_rejected_at = loop.now();
     if (goes_on) goes_on = co_await reach(MomentKind::acknowledged, job);
     job.is_settled = goes_on;
     job.settled_at = loop.now();

@@ -381,7 +381,8 @@ TEST_CASE_METHOD(Shop, "an endpoint that charges before its response may still r
   options.settings["skip"] = "twin";
   CHECK(names_of(trial("claims_and_retries_later"), Outcome::lost) ==
         Names{"kill after the SQLite commit", "kill before the 2nd SQLite write",
-              "kill after the 2nd SQLite commit", "kill before the charge"});
+              "fail before the 2nd SQLite write", "kill after the 2nd SQLite commit",
+              "kill before the charge"});
   CHECK(found("inbox_with_slow_poller", "fail before the charge of job 1").empty());
 }
 

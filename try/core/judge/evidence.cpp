@@ -57,7 +57,7 @@ class EvidenceFinder {
     if (!differences.empty()) inspect_writes(differences.front());
     const auto& usual = history_.fault_free().jobs.back().seen;
     if (count_of(usual, MomentKind::committed) + count_of(usual, MomentKind::written) == 1 &&
-        !usual.contains(MomentKind::called) && !differences.empty() &&
+        !differences.empty() && !info_at(history_, differences.front().place).is_key_value &&
         count_of(usual, MomentKind::queried) <= history_.fault_free().jobs.back().requests.size())
       row_.clues[Clue::one_commit];
     inspect_errors();
