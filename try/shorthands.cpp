@@ -67,7 +67,7 @@ std::string expand_shorthands(TrialOptions& options) {
   for (const std::string& error :
        {external_options_error(options), plain_sql_error(options), expand_lambda_event(options),
         expand_sender(options), expand_captured_ids(options), expand_celery_task(options),
-        missing_id_error(options), message_error(options)}) {
+        message_error(options)}) {
     if (!error.empty()) return error;
   }
   for (const auto& [option, source] : kOptionsOfOneSource) {

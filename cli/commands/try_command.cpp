@@ -33,6 +33,7 @@
 #include "try/model/trial_board.hpp"
 #include "try/services/mock/mocked_host.hpp"
 #include "try/shorthands.hpp"
+#include "try/sources/message/captured.hpp"
 #include "try/sources/unsupported.hpp"
 #include "try/trial.hpp"
 #include "try/verdict.hpp"
@@ -189,6 +190,8 @@ std::vector<std::string> faults_of(const TryArguments& arguments, const trial::T
   if (selected_sources(options).size() != 1)
     faults.emplace_back("specify how your consumer receives payments: give exactly one of " +
                         source_choices() + " or a scenario before --");
+  if (std::string error = trial::missing_id_error(options); !error.empty())
+    faults.push_back(std::move(error));
   std::set<std::string> effects;
   for (const trial::EffectCommand& command : trial::effect_commands(options)) {
     if (command.script.find("{id}") != std::string::npos)

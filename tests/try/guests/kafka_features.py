@@ -30,7 +30,7 @@ def handle(record):
         assert record.key() == b"\x00\xff" + order.encode() and record.value().endswith(b"\x10\xe7\x07\x00")
     if "by-time" in features:
         assert offset_at(time.time() + 60) < 0 <= offset_at(record.timestamp()[1] / 1000) <= record.offset()
-    if producer:  # librdkafka compresses only what gets smaller
+    if "publishes" in features:  # librdkafka compresses only what gets smaller
         producer.produce("receipts", "receipt " * 100 + order, on_delivery=lambda error, _: error and os._exit(1))
         producer.flush()
     elif "offset-key" not in features:
