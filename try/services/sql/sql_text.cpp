@@ -167,8 +167,9 @@ std::string statement_name(std::string_view sql) {
     } else {
       ++word;
     }
-    for (; word != words.end() && is_among(*word, " into from only ignore low_priority "); ++word)
-      name += " " + *word;
+    for (; word != words.end() && is_among(*word, " into from only ignore low_priority "); ++word) {
+      if (is_among(*word, " into from ")) name += " " + *word;
+    }
     while (words.end() - word > 2 && word[1] == ".") word += 2;
     if (word != words.end() && is_sql_name(*word))
       name += " " + boost::erase_all_copy(word->substr(0, 64), "\"");
