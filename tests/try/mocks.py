@@ -89,6 +89,10 @@ class Effects(Trials):
         self.trial(PASS, "kill after the 2nd API call", *MOCK, *caller("two_messages"))
         self.trial(FAIL, "fail before the 2nd API call", *MOCK, *caller("loses_second_message"), says=["shipped"])
 
+    def test_any_field_with_a_wrong_value_fails(self):
+        self.trial(FAIL, "fail at the lookup", *MOCK, *caller("hides_failed_lookup"),
+                   says=['payload.remark "nothing found" instead of "0 cards"'])
+
     def test_a_put_may_be_repeated_with_the_same_values(self):
         self.trial(PASS, KILL, *MOCK, *caller("sets_status"))
         wallets = mock(**{"GET /wallets/*": {"body": {"balance": 5}}})
@@ -120,9 +124,9 @@ class Files(Trials):
         saved = json.loads((self.folder / "t.json").read_text())["try"]
         self.assertEqual(saved["mock"], {HOST: "api.json", "b.test": True, "*.example.test": {"effect": "none"}})
         self.assertIs(saved["isolate"], True)
-        report = self.ackboard(PASS, "try", "t.json", "--fault", KILL + " of job 1", "--report", "json=-")
-        self.assertIn(f"API calls: {HOST}/payouts (amount, to)", report)
-        self.assertNotIn("/audit", report)
+        self.ackboard(PASS, "try", "t.json", "--fault", KILL + " of job 1", "--report", "json=report.json")
+        report = json.loads((self.folder / "report.json").read_text())
+        self.assertEqual(report["compared"], [f"API calls: {HOST}/payouts (amount, to)"])
 
     def test_errors_have_a_place_and_the_nearest_name(self):
         (self.folder / "api.json").write_text('{"efect": "none",\n "GET /a": {"stats": 200}, "/b": {"status": 99}}')
