@@ -49,7 +49,9 @@ void write_table_value(FieldWriter& fields, const Fields& value) {
   } else if (value.is_boolean()) {
     fields.number('t', 1).number(value.get<bool>() ? 1 : 0, 1);
   } else if (value.is_number_integer()) {
-    fields.number('l', 1).number(value.get<std::uint64_t>(), 8);
+    // Publishers use 32 bits where those suffice, and some clients read the longer type as unsigned.
+    const bool is_short = std::in_range<std::int32_t>(value.get<std::int64_t>());
+    fields.number(is_short ? 'I' : 'l', 1).number(value.get<std::uint64_t>(), is_short ? 4 : 8);
   } else if (value.is_number()) {
     fields.number('d', 1).number(std::bit_cast<std::uint64_t>(value.get<double>()), 8);
   } else if (value.is_null()) {
