@@ -86,7 +86,10 @@ class Migrations(Trials):
         self.assertEqual(json.loads((self.folder / "s.json").read_text())["try"]["migrate"], script)
 
 
-@needs(f"ls /usr/lib/postgresql/*/bin/initdb && {sys.executable} -c 'import psycopg2'")
+NEEDS_POSTGRES = needs(f"ls /usr/lib/postgresql/*/bin/initdb && {sys.executable} -c 'import psycopg2'")
+
+
+@NEEDS_POSTGRES
 class Temporary(Trials):
     def test_it_is_migrated_once_and_removed_and_a_failure_names_its_lines(self):
         migrate = f"psql -p $SHOP_PORT -c '{TABLES}' && psql -At $DATABASE_URL -c 'show data_directory' >>data"
@@ -96,6 +99,9 @@ class Temporary(Trials):
         [data] = (self.folder / "data").read_text().splitlines()
         self.assertFalse(Path(data).exists())
 
+
+@NEEDS_POSTGRES
+class TemporaryRules(Trials):
     def test_it_does_not_outlive_a_killed_trial(self):
         migrate = "cp \"$(psql -Atc 'show data_directory')/postmaster.pid\" state; kill -KILL $PPID"
         trial = subprocess.run([ACKBOARD, "try", "--webhook", "/", "--database", "temporary", "--migrate", migrate,
@@ -146,13 +152,14 @@ LIBRARY = """exports.charge = async (order) => {
   await fetch(process.env.PAYMENTS_URL + "/v1/charges", {method: "POST", headers, body: `amount=999&order=${order}`});
 };"""
 COMPILED = """require("http").createServer((request, response) => {
-  request.on("data", async (order) => {
+  request.on("data", helper(async (order) => {
     await require("pay").charge(order);
     response.end();
-  });
+  }));
 }).listen(process.env.PORT);
+function helper(handle) { return (order) => handle(order); }
 //# sourceMappingURL=app.js.map"""
-# Line N comes from line N + 10 of the source.
+# Line N comes from line N + 10 of the source. The helper has no mapping.
 SOURCE_MAP = {"version": 3, "sources": ["../src/app.ts"], "names": [], "mappings": "AAUA" + ";AACA" * 5}
 COUNTER = r"""const redis = require("net").connect(process.env.REDIS_PORT, "127.0.0.1");
 require("http").createServer((request, response) => request.on("data", (id) => {
@@ -219,6 +226,9 @@ class Mysql(MysqlTrials):
     def test_a_kill_between_two_commits_loses_a_payment(self):
         self.check_lines("pymysql", "kill after the commit", *self.database)
 
+
+@NEEDS_MYSQL
+class MysqlRules(MysqlTrials):
     def test_prepared_statements_with_autocommit_do_too(self):
         self.check_lines("node", "kill after the commit", *self.database, fault_line="mark")
 
@@ -227,9 +237,6 @@ class Mysql(MysqlTrials):
         self.assertEqual(report["faults"][0]["found"], LOST)
         self.assertIn("prints: error 1205", report["text"])
 
-
-@NEEDS_MYSQL
-class MysqlRules(MysqlTrials):
     def test_one_transaction_passes_a_whole_trial(self):
         for client in ("pymysql", "node"):
             report = self.trial(0, "", *self.database, *shop(client, "one_commit"))

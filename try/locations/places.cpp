@@ -127,10 +127,12 @@ class PlaceFinder {
     if (has_any({Harm::duplicate_charge, Harm::missing_charge, Harm::wrong_charge, Harm::reversed_charge}))
       add_effect(row, role_of(Harm::duplicate_charge, Harm::missing_charge),
                  [&](const StoryLine& line) { return is_harmed_operation(row, line); });
+    // A shared value that is too small has lost an update, which was written all the same.
+    Role of_write = role_of(Harm::duplicate_effect, Harm::missing_effect);
+    if (of_write == Role::missing && row.clues.contains(Clue::shared_value)) of_write = Role::wrong;
     for (const StorePlace& table : changed_tables(row)) {
       if (has_any({Harm::duplicate_effect, Harm::missing_effect, Harm::wrong_state, Harm::unpaid_effect}))
-        add_effect(row, role_of(Harm::duplicate_effect, Harm::missing_effect),
-                   [&](const StoryLine& line) { return writes_table(line, table); });
+        add_effect(row, of_write, [&](const StoryLine& line) { return writes_table(line, table); });
     }
     if (has_any({Harm::duplicate_mail, Harm::missing_mail}))
       add_effect(row, role_of(Harm::duplicate_mail, Harm::missing_mail),

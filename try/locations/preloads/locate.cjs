@@ -47,6 +47,8 @@ function sourcePath(source) {
 function originalFrame(name, line, column) {
   /** @type {Partial<import("node:module").SourceMapping> | undefined} */
   const entry = Module.findSourceMap(name)?.findEntry(line - 1, column - 1);
+  // A line without a mapping belongs to a compiler's helper, such as __awaiter.
+  if (entry !== undefined && entry.generatedLine !== line - 1) return null;
   const file = sourcePath(entry?.originalSource ?? name);
   return isLibrary(file) ? null : [file, entry?.originalLine === undefined ? line : entry.originalLine + 1];
 }
