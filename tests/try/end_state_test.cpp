@@ -151,6 +151,13 @@ std::string update(const std::string& changes) {
   return "update orders set " + changes + " where id = '{id}';";
 }
 
+TEST_CASE("a missing row that only describes what happened is unclear", "[state]") {
+  const std::string credit = "insert into credits values ('{id}', 999);";
+  Shop shop({"create table credits(id, amount); create table timeline(ref, action)",
+             credit + "insert into timeline values ('{id}', 'handled')"});
+  CHECK(shop.after(credit) == "unclear: timeline");
+}
+
 TEST_CASE("a row that is missing on the next day never passes", "[state]") {
   const std::string credit = "insert into credits values ('{id}', 999)";
   Shop shop({"create table credits(id, amount)", credit});

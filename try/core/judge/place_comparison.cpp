@@ -61,11 +61,24 @@ class PlaceComparison {
     found_.back().times = times == std::floor(times) ? static_cast<std::uint32_t>(times) : 1;
   }
 
+  // Whether a table with an unknown name has a column that describes what happened, and no business value.
+  [[nodiscard]] bool may_be_log() const {
+    const auto describes = [](const auto& each) {
+      return has_word(each.first, " action note step message level detail comment ");
+    };
+    const auto is_business = [](const auto& each) {
+      return each.second.role == ColumnRole::amount || each.second.role == ColumnRole::status;
+    };
+    return expected_.role == PlaceRole::unnamed && !state_.has_one_effect() &&
+           std::ranges::any_of(expected_.columns, describes) &&
+           std::ranges::none_of(expected_.columns, is_business);
+  }
+
   // Returns false if another number of rows leaves nothing to learn from the columns.
   bool compare_rows() {
     const bool is_outbox = expected_.role == PlaceRole::outbox;
     if (is_below(actual_.added, step_.added)) {
-      add_for_rows(Kind::missing, !is_outbox || !has_word(expected_.place.name, " job task "));
+      add_for_rows(Kind::missing, is_outbox ? !has_word(expected_.place.name, " job task ") : !may_be_log());
       return false;
     }
     if (is_outbox) return true;
