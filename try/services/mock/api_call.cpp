@@ -7,6 +7,7 @@
 
 #include "try/core/judge/names.hpp"
 #include "try/core/url.hpp"
+#include "try/secrets/credentials.hpp"
 #include "try/services/provider/terms.hpp"
 
 namespace ackboard::trial {
@@ -36,7 +37,8 @@ bool is_graphql_query(const ProviderRequest& request) {
   int depth = 0;
   for (const char each : query) {
     if (each == '{' || each == '(') ++depth;
-    outside += depth <= 0 && std::isspace(static_cast<unsigned char>(each)) == 0 ? each : ' ';
+    outside +=
+        depth <= 0 && (std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '_') ? each : ' ';
     if (each == '}' || each == ')') --depth;
   }
   return !query.empty() && !boost::contains(" " + outside + " ", " mutation ");
@@ -61,7 +63,7 @@ std::optional<ApiEffect> effect_by_name(const std::string& path, const std::stri
   if (words.empty()) return std::nullopt;
   const bool is_method = !procedure.empty() || last.find('.') != last.npos;
   if (words.front() == "send" || words.front() == "create") return ApiEffect::once;
-  if (has_word(last, " create update set add put delete send ")) return std::nullopt;
+  if (has_word(last, " create update set add put delete send and or ")) return std::nullopt;
   const bool reads = (words.size() == 1 && words.front() == "search") ||
                      ((is_method || words.size() > 1) && has_word(words.front(), " get lookup describe ")) ||
                      (is_method && has_word(words.front(), " list info history reply search query scan "));
@@ -127,8 +129,9 @@ std::string content_text(const std::string& value) {
 bool is_content(const std::string& name) {
   constexpr std::string_view kNoContent =
       " token secret password key signature auth authorization attempt retry at time timestamp date duration "
-      "elapsed latency nonce idempotency trace span correlation ";
-  return !has_word(name, kNoContent) &&
+      "elapsed latency nonce apikey appid pass pwd credential cvc otp sig idempotency trace span "
+      "correlation ";
+  return !has_word(name, kNoContent) && !is_secret_name(name) &&
          !(has_word(name, " id ") && has_word(name, " event delivery request message "));
 }
 
