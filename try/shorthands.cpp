@@ -1,47 +1,34 @@
 #include "try/shorthands.hpp"
 
 #include <algorithm>
-#include <sstream>
 
-#include "io/files/whole_file.hpp"
-#include "io/text/shell_words.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
+#include "try/services/sql/database_kind.hpp"
+#include "try/sources/lambda/captured_event.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
+#include "try/sources/message/body.hpp"
+#include "try/sources/message/captured.hpp"
+#include "try/sources/message/properties.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
+#include "try/sources/webhook/senders.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
-std::string url_for_psql(const std::string& given) {
-  std::istringstream parts(given.substr(std::min(given.size(), given.find("://"))));
-  std::string url;
-  std::getline(parts, url, '?');
-  char separator = '?';
-  for (std::string each; std::getline(parts, each, '&');) {
-    if (each.starts_with("options=") || each.starts_with("user=") || each.starts_with("password="))
-      (url += std::exchange(separator, '&')) += each;
-  }
-  return "postgres" + url;
-}
+constexpr std::array<std::pair<const char*, const char*>, 3> kOptionsOfOneSource{
+    {{"function", "lambda"}, {"trigger", "lambda"}, {"topics", "kafka"}}};
 
 std::string plain_sql_error(const TrialOptions& options) {
   std::vector<EffectCommand> commands = effect_commands(options);
-  for (const char* const option : {"setup", "unfinished"})
+  for (const char* const option : {"setup", "migrate", "unfinished"})
     commands.push_back({option, "", options.setting(option)});
   for (const EffectCommand& command : commands) {
-    if (!is_plain_sql(command.script)) continue;
-    if (options.setting("database").empty())
-      return command.title() +
-             " is SQL, which needs --database postgres://... For another database, give a shell command that "
-             "runs its client";
-    if (std::ranges::none_of(program_folders(),
-                             [](const std::string& each) { return is_there(each + "/psql"); }))
-      return command.title() +
-             " is SQL, which needs psql. Install it (on Debian: apt-get install postgresql-client)";
+    if (!is_plain_sql(command.script) && !is_list_of_sql_files(command.script)) continue;
+    if (const std::string error = sql_client_error(options); !error.empty())
+      return command.title() + " is SQL, which needs " + error;
   }
   return "";
 }
@@ -56,7 +43,7 @@ std::string expand_celery_task(TrialOptions& options) {
     std::string& body = options.settings[option];
     if (body.empty()) continue;
     const Fields arguments = Fields::parse(fill_template(body, 1), nullptr, false);
-    if (!arguments.is_structured() || fill_template(body, 1) == body)
+    if (!arguments.is_structured() || !has_id_placeholder(body))
       return "with --task, --" + option +
              R"( must be the task's arguments with a payment ID, such as ["{id}"] or {"order": {number}})";
     body = celery_task(task, body, arguments.is_array());
@@ -64,24 +51,41 @@ std::string expand_celery_task(TrialOptions& options) {
   return "";
 }
 
+// The sources that take --message check its names themselves.
+std::string message_error(const TrialOptions& options) {
+  if ((options.setting("queue") + options.setting("kafka") + options.setting("lambda")).empty()) {
+    if (std::string error = message_option_error(options, {}); !error.empty()) return error;
+  }
+  if (!has_binary_payload(options) || (options.setting("sqs") + options.setting("enqueue")).empty())
+    return "";
+  return "the payload is binary, but --sqs and --enqueue carry only text";
+}
+
 }  // namespace
 
 std::string expand_shorthands(TrialOptions& options) {
   for (const std::string& error :
-       {external_options_error(options), plain_sql_error(options), expand_celery_task(options)}) {
+       {external_options_error(options), plain_sql_error(options), expand_lambda_event(options),
+        expand_sender(options), expand_captured_ids(options), expand_celery_task(options),
+        message_error(options)}) {
     if (!error.empty()) return error;
   }
-  if (!options.setting("function").empty() && options.setting("lambda").empty())
-    return "--function needs --lambda";
+  for (const auto& [option, source] : kOptionsOfOneSource) {
+    if (!options.setting(option).empty() && options.setting(source).empty())
+      return "--" + std::string(option) + " needs --" + source;
+  }
   if (options.setting("start").empty()) return choose_lambda_runtime(options);
   options.watches_sqlite = false;
   return "";
 }
 
 std::string as_shell_command(const std::string& script, const TrialOptions& options) {
-  if (!is_plain_sql(script)) return script;
-  const std::string server = url_for_psql(options.setting("database"));
-  return "exec psql -XAtqw -d " + ackboard::shell_word(server) + " -c " + ackboard::shell_word(script);
+  const Url url(options.setting("database"));
+  const DatabaseKind* const database = database_kind_of(url);
+  if (database == nullptr) return script;
+  if (is_list_of_sql_files(script))
+    return "for file in " + script + "; do " + database->file_command(url) + " || exit; done";
+  return is_plain_sql(script) ? database->statement_command(url, script) : script;
 }
 
 }  // namespace ackboard::trial

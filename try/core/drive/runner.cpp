@@ -6,9 +6,11 @@
 #include "try/core/limits.hpp"
 #include "try/core/secrets.hpp"
 #include "try/kinds.hpp"
+#include "try/locations/locator.hpp"
 #include "try/process/memory_watch.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/services/sql/prepared_database.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -54,7 +56,9 @@ class Runner {
     TrialAnswer answer = check_history(options_, judged);
     add_untested(options_, judged, answer);
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
+    if (answer.end == TrialEnd::guest_failed && history_.finished.empty()) add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
+    locator_.add_places(answer);
     hide_secrets(options_, answer);
     if (record != nullptr) *record = judged;
     return answer;
@@ -68,6 +72,7 @@ class Runner {
     for (const auto& service : services_) service->attach(consumer);
     if (consumer->run->is_next_day) shift_clock(consumer->variables, guard_.folder());
     ports_.check_names();
+    ports_.confine(*consumer);
   }
 
   void abort(TrialEnd end) {
@@ -119,29 +124,67 @@ class Runner {
       judged_ = history_;
       co_await driver_.finish_declined();
     }
+    if (loop_.is_ok()) co_await run_for_locations();
     co_await source_->finish();
     loop_.io().stop();
   }
 
-  // The consumer's response to the delivery that failed, and the options that may help.
-  [[nodiscard]] std::string baseline_hints(const Run& run) const {
+  // The preloads change the consumer's timing, so these runs are never judged.
+  Task<> run_for_locations() {
+    const std::vector<FaultSchedule> schedules = locator_.schedules(judged_ ? *judged_ : history_);
+    if (schedules.empty()) co_return;
+    if (!judged_) judged_ = history_;
+    for (const FaultSchedule& schedule : schedules) {
+      if (!loop_.is_ok() || waiter_.is_over_budget()) break;
+      locator_.begin_run();
+      co_await run_schedule(schedule, false);
+      locator_.end_run();
+      if (loop_.is_ok() && schedule.target_role == JobRole::declined) co_await driver_.finish_declined();
+    }
+    co_await waiter_.retire_all();
+  }
+
+  [[nodiscard]] std::string response_sentence(const Run& run) const {
     constexpr std::size_t kMostBytes = 300;
-    std::string response = without_secrets(options_, run.response).substr(0, kMostBytes),
-                hints = source_->hint();
+    std::string response = without_secrets(options_, run.response);
+    // Of a framework's error page, only the title says what went wrong.
+    const std::string_view opening = "<title>";
+    const std::size_t title = response.find(opening), end = response.find("</title>", title);
+    if (end != std::string::npos) response = response.substr(0, end).substr(title + opening.size());
     std::ranges::replace_if(
         response, [](char each) { return each == '\n' || each == '\r'; }, ' ');
+    if (response.empty()) return "";
+    return " Its response was: " + response.substr(0, kMostBytes) +
+           (response.size() > kMostBytes ? "..." : ".");
+  }
+
+  // The consumer's response to the delivery that failed, and the options that may help.
+  [[nodiscard]] std::string baseline_hints(const Run& run) const {
+    std::string hints = source_->hint();
     for (const auto& service : services_) hints += service->hint();
     if (!hints.empty() && !hints.starts_with(' ')) hints.insert(0, " ");
     const bool has_job = run.jobs.front().seen.contains(MomentKind::delivered);
     if (!has_job && supervisor_.has_exited_cleanly)
       return " It ended with status 0 before any payment, so the command starts no server or worker. For a "
              "Lambda handler, use --lambda.";
-    return (response.empty()
-                ? ""
-                : " Its response was: " + response + (run.response.size() > kMostBytes ? "..." : ".")) +
-           hints +
+    return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints +
            (has_job ? kWhatToTry
                     : " If it reads its port or an address from another variable, set that with --env.");
+  }
+
+  // What the services saw comes before the general advice.
+  void add_obstacles(std::string& error) const {
+    std::string obstacles =
+        error.starts_with("there is nothing to count") ? response_sentence(history_.fault_free()) : "";
+    for (const auto& service : services_) obstacles += service->obstacles();
+    if (!obstacles.empty() && !error.ends_with('.')) error += '.';
+    error.insert(std::min({error.size(), error.find(kWhatToTry), error.find(" For any other store")}),
+                 obstacles);
+    // A user who sends a message of their own needs no advice on Stripe's events.
+    const std::string_view general = kWhatToTry, on_events = general.substr(general.find(" If it expects"));
+    if (const std::size_t at = error.find(on_events);
+        at != error.npos && !options_.setting("payload").empty())
+      error.erase(at, on_events.size());
   }
 
   void reject_consumer(const std::string& error) {
@@ -272,6 +315,7 @@ class Runner {
   Ports ports_{shared_};
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
+  Locator locator_{context_};
   std::unique_ptr<Source> source_;
   Driver driver_{context_, *source_, late_work_};
   std::optional<History> judged_;  // as it was before the cleanup
@@ -285,9 +329,11 @@ class Runner {
 
 TrialAnswer run_trial(const TrialOptions& options, History* record) {
   try {
+    const PreparedDatabase database(options);
+    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
     // A program such as sudo ends the first attempt. The second one does not watch SQLite.
     for (std::string privileged_program;;) {
-      Runner runner(options, privileged_program);
+      Runner runner(database.options(), privileged_program);
       const bool is_known = !runner.privileged_program().empty();
       TrialAnswer answer = runner.execute(record);
       if (is_known || runner.privileged_program().empty()) return answer;

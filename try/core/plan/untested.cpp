@@ -68,13 +68,15 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
   if (omitted.on_later_payments > 0)
     gaps.push_back(counted(omitted.on_later_payments, "fault") +
                    " on payments that repeat the steps of an earlier one (add --exhaustive)");
+  if (std::ranges::any_of(choices.history.fault_free().moments,
+                          [&](const Moment& each) { return is_one_time_point(choices.history, each); }))
+    gaps.emplace_back("steps that only the very first payment took, such as creating a shared row");
   if (omitted.pairs > 0)
     gaps.push_back(std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") +
                    " of faults" + (choices.options.most_faults > 1 ? "" : " (add --faults 2)"));
   if (choices.options.most_faults > 1)
-    gaps.emplace_back(
-        "more than two faults in one run, and a second fault after a declined charge, an unreadable message "
-        "or a day");
+    gaps.emplace_back(std::string("more than two faults in one run, and a second fault after a declined ") +
+                      (choices.source.calls_api ? "payment" : "charge") + ", an unreadable message or a day");
   const bool has_failed = has_counted_failure(choices.options, choices.history);
   if (!omitted.kinds.empty())
     gaps.push_back(std::string("further kinds of fault") +
@@ -90,6 +92,7 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
     gaps.emplace_back("a redelivery on the next day");
   const auto runs = finished_runs(choices.history);
   if (!choices.history.baseline.operations.empty() && choices.options.setting("skip").empty() &&
+      !choices.source.calls_api &&
       std::ranges::none_of(runs, [](const Run& run) { return run.target_role == JobRole::declined; }))
     gaps.emplace_back(
         "a declined card (that needs a request to a path such as /charges, /payments or /capture)");

@@ -1,0 +1,230 @@
+#include "try/services/mock/api_call.hpp"
+
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/join.hpp>
+#include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string/split.hpp>
+
+#include "try/core/judge/names.hpp"
+#include "try/core/url.hpp"
+#include "try/secrets/credentials.hpp"
+#include "try/services/provider/terms.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Clients of these APIs show what they expect, so the option --provider is not needed for them.
+Product product_expected_by(const HttpRequest& request) {
+  if (request.field("User-Agent").starts_with("Stripe/") || !request.field("Stripe-Version").empty() ||
+      request.field("Authorization").starts_with("Bearer sk_test_"))
+    return request.target.starts_with("/v1/") ? Product::stripe : Product::any;
+  return request.target.starts_with("/v2/checkout/orders") ? Product::paypal : Product::any;
+}
+
+// Stripe's /v1/tokens creates an object.
+bool is_login_request(const ProviderRequest& request, bool names_job) {
+  const std::string& path = request.path;
+  return path.ends_with("/oauth2/token") || path == "/connect/token" ||
+         (is_login(path) && path != "/v1/tokens" && !names_job &&
+          !request_fields(request.body).contains("amount"));
+}
+
+// In a GraphQL document, the keyword of an operation stands outside all braces.
+bool is_graphql_query(const ProviderRequest& request) {
+  if (!boost::icontains(request.path, "graphql")) return false;
+  const std::string query = text_at(request_fields(request.body), "query");
+  std::string outside;
+  int depth = 0;
+  for (const char each : query) {
+    if (each == '{' || each == '(') ++depth;
+    outside +=
+        depth <= 0 && (std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '_') ? each : ' ';
+    if (each == '}' || each == ')') --depth;
+  }
+  return !query.empty() && !boost::contains(" " + outside + " ", " mutation ");
+}
+
+// The procedure that an RPC request names apart from its path: AWS's target or action, or that of JSON-RPC.
+std::string procedure_of(const HttpRequest& http) {
+  constexpr std::size_t kLongestProcedure = 60;
+  const Fields fields = request_fields(http.body);
+  std::string name = http.field("X-Amz-Target");
+  name.erase(0, name.rfind('.') + 1);
+  if (fields.contains("jsonrpc")) name = text_at(fields, "method");
+  if (fields.contains("Action") && fields.contains("Version")) name = text_at(fields, "Action");
+  return name.size() <= kLongestProcedure && is_host_name(name) ? name : "";
+}
+
+// RPC APIs read with POST, and some write with GET. A plain noun such as /wish/list may be a collection, so
+// only a search, a method such as users.list, or a name such as getUser counts as a read.
+std::optional<ApiEffect> effect_by_name(const std::string& path, const std::string& procedure) {
+  const std::string last = procedure.empty() ? path.substr(path.rfind('/') + 1) : procedure;
+  const std::vector<std::string> words = words_in(last.substr(last.rfind('.') + 1));
+  if (words.empty()) return std::nullopt;
+  const bool is_method = !procedure.empty() || last.find('.') != last.npos;
+  if (words.front() == "send" || words.front() == "create") return ApiEffect::once;
+  if (has_word(last, " create update set add put delete send and or ")) return std::nullopt;
+  const bool reads = (words.size() == 1 && words.front() == "search") ||
+                     ((is_method || words.size() > 1) && has_word(words.front(), " get lookup describe ")) ||
+                     (is_method && has_word(words.front(), " list info history reply search query scan "));
+  return reads ? std::optional(ApiEffect::none) : std::nullopt;
+}
+
+ApiEffect effect_of(const ApiCall& call, const std::string& procedure) {
+  const std::string& method = call.request.method;
+  const ApiEffect of_writes = call.host.effect.value_or(ApiEffect::once);
+  if (call.route != nullptr && call.route->effect) return *call.route->effect;
+  if (call.logs_in) return ApiEffect::none;
+  if (call.host.is_provider()) return call.request.is_lookup() ? ApiEffect::none : of_writes;
+  if (method == "PUT" || method == "PATCH" || method == "DELETE")
+    return !call.host.effect || of_writes == ApiEffect::at_least_once ? ApiEffect::idempotent : of_writes;
+  if (method == "OPTIONS" || method == "HEAD" || is_graphql_query(call.request)) return ApiEffect::none;
+  const ApiEffect usual = method == "GET" ? ApiEffect::none : ApiEffect::once;
+  return effect_by_name(call.request.path, procedure).value_or(usual) == ApiEffect::none ? ApiEffect::none
+                                                                                         : of_writes;
+}
+
+// Replaces each word with four digits or more, which is usually a time or a generated ID.
+std::string without_varying_words(const std::string& text) {
+  std::vector<std::string> words;
+  boost::split(words, text, boost::is_space(), boost::token_compress_on);
+  for (std::string& word : words) {
+    if (std::ranges::count_if(word, boost::is_digit()) >= 4) word = "#";
+  }
+  return boost::join(words, " ");
+}
+
+// Tells two texts apart without showing them.
+std::string short_digest(const std::string& text) {
+  return "#" + std::to_string(100'000 + std::hash<std::string>()(text) % 900'000);
+}
+
+// The path of a Slack webhook or a Telegram bot has a secret in it.
+std::string without_long_segments(const std::string& path) {
+  constexpr std::size_t kShortestSecret = 20;
+  std::vector<std::string> segments;
+  boost::split(segments, path, [](char each) { return each == '/'; });
+  for (std::string& segment : segments) {
+    const auto capitals = static_cast<std::size_t>(std::ranges::count_if(segment, boost::is_upper()));
+    if (segment.size() >= kShortestSecret &&
+        (std::ranges::any_of(segment, boost::is_digit()) || capitals > segment.size() / 5))
+      segment = short_digest(segment);
+  }
+  return boost::join(segments, "/");
+}
+
+using Normalizer = std::function<std::string(const std::string&)>;
+
+std::string content_text(const std::string& value) {
+  constexpr std::size_t kLongestContent = 60;
+  std::string text = without_varying_words(value);
+  if (text.size() > kLongestContent) {
+    const std::size_t space = text.rfind(' ', kLongestContent);  // half of a secret would not be masked
+    text = text.substr(0, space == text.npos ? 0 : space) + "... " + short_digest(text);
+  }
+  return '"' + text + '"';
+}
+
+// Credentials stay unseen, and the other fields may rightly differ between two deliveries.
+bool is_content(const std::string& name) {
+  constexpr std::string_view kNoContent =
+      " token secret password key signature auth authorization attempt retry at time timestamp date duration "
+      "elapsed latency nonce apikey appid pass pwd credential cvc otp sig idempotency trace span "
+      "correlation ";
+  return !has_word(name, kNoContent) && !is_secret_name(name) &&
+         !(has_word(name, " id ") && has_word(name, " event delivery request message "));
+}
+
+// An API that is not about money has no amounts, so its other fields are compared too.
+void add_content(Values& terms, const std::string& name, const Fields& value, const Normalizer& normalized) {
+  constexpr std::size_t kLongestFieldName = 120;
+  constexpr double kSmallestUnixTime = 1e9;
+  if (name.size() > kLongestFieldName || !is_content(name)) return;
+  const std::string text = value.is_structured() ? "" : plain_text(value);
+  // Slack's webhooks take JSON in a field of a form.
+  const Fields inner = text.starts_with("{\"") && Fields::accept(text) ? request_fields(text) : Fields();
+  if (value.is_structured() || inner.is_object()) {
+    for (const auto& member : (inner.is_object() ? inner : value).items()) {
+      // A body in another format, such as XML, gives names that are no names.
+      if (member.key().find_first_of("<\r\n") != std::string::npos) continue;
+      add_content(terms, name + (name.empty() ? "" : ".") + without_varying_words(normalized(member.key())),
+                  member.value(), normalized);
+    }
+  } else if (value.is_boolean() || (value.is_number() && value < kSmallestUnixTime)) {
+    terms.emplace(name, normalized(text));
+  } else if (value.is_string() && !text.starts_with("evt")) {  // either event of a payment may come first
+    terms.emplace(name, content_text(normalized(text)));
+  }
+}
+
+}  // namespace
+
+ApiCall::ApiCall(const MockedHost& to, const HttpRequest& http, Product product, const std::string& key_field,
+                 bool names_job)
+    : host(to), request{http.method, http.target.substr(0, http.target.find('?')), http.body, ""} {
+  request.query = http.target.substr(std::min(http.target.size(), request.path.size() + 1));
+  request.product = !host.name.empty()        ? host.product
+                    : product == Product::any ? product_expected_by(http)
+                                              : product;
+  if (!host.routes.empty())
+    route =
+        host.route_for(request.method, request.path, percent_decoded(request.query) + "\n" + request.body);
+  logs_in = is_login_request(request, names_job);
+  const std::string procedure = host.is_provider() ? "" : procedure_of(http);
+  effect = effect_of(*this, procedure);
+  operation = path_form_ =
+      operation_of(host.is_provider() ? request.path : without_long_segments(request.path));
+  const std::string verb = request.method == "POST" ? procedure : request.method;
+  if (!host.is_provider()) operation = host.name + path_form_ + (verb.empty() ? "" : " (" + verb + ")");
+  if (writes() && (host.has_keys || !(host.key_header + host.key_field).empty()))
+    find_key(http, host.key_field.empty() && host.is_provider() ? key_field : host.key_field);
+}
+
+void ApiCall::find_key(const HttpRequest& http, const std::string& key_field) {
+  if (!key_field.empty()) {
+    const std::string value = plain_text(field_along(request_fields(request.body), key_field));
+    // A charge and its capture can have the same reference.
+    if (!value.empty()) request.key = host.is_provider() ? value + " at " + operation : value;
+  } else if (!host.key_header.empty()) {
+    request.key = http.field(host.key_header);
+  } else if (request.product != Product::any) {
+    request.key = http.field(kKeyHeaders.at(static_cast<std::size_t>(request.product)));
+  } else if (host.is_provider()) {
+    for (const std::string_view header : kKeyHeaders) {
+      if (request.key.empty()) request.key = http.field(header);
+    }
+  } else {
+    const auto consider = [this](const char* place, const std::string& name, const std::string& value) {
+      if (!request.key.empty() || value.empty() || !boost::icontains(name, "idempoten")) return;
+      request.key = value;
+      guessed_key = place + name;
+    };
+    for (const auto& [name, value] : http.fields) consider("the header ", name, value);
+    const Fields fields = request_fields(request.body);
+    for (const auto& field : fields.items()) consider("the field ", field.key(), plain_text(field.value()));
+  }
+}
+
+Values ApiCall::terms(const std::function<std::string(const std::string&)>& normalized) const {
+  Values all = terms_of(request);
+  for (auto& term : all) term.second = normalized(term.second);
+  if (host.is_provider()) return all;
+  if (all.contains(kPathTerm)) all[kPathTerm] = without_long_segments(all[kPathTerm]);
+  const Fields list = request.body.starts_with('[') ? Fields::parse(request.body, nullptr, false) : Fields();
+  Values content;
+  add_content(content, "", list.is_array() ? list : request_fields(request.body), normalized);
+  add_content(content, "", request_fields(request.query), normalized);
+  constexpr std::size_t kMostNamedTerms = 24;
+  std::string rest;
+  for (const auto& [name, value] : content) {
+    if (all.size() < kMostNamedTerms) {
+      all.emplace(name, value);
+    } else {
+      rest.append(name).append(value);
+    }
+  }
+  if (!rest.empty()) all["other fields"] = short_digest(rest);
+  return all;
+}
+
+}  // namespace ackboard::trial
