@@ -271,7 +271,9 @@ void Broker::take_dead_letters_back(const Event& event) {
   const bool is_scheduled = event.subject == kNone;
   if (is_scheduled) state_.redrive_pending = false;
   if (!is_up()) return is_scheduled ? schedule_redrive() : void();
-  for (std::size_t at = 0; at < state.messages.size(); ++at) {
+  // A message that is redriven for ever can publish in each round, so the rows after the last dead letter
+  // grow.
+  for (std::size_t at = 0; at < state.messages.size() && counters().dead_lettered > 0; ++at) {
     const MessageId message{static_cast<std::uint32_t>(at)};
     MessageRow& row = state.messages[at];
     if (row.broker != part_id_ || row.state != MessageState::dead_lettered) continue;
