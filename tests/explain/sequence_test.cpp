@@ -225,11 +225,11 @@ TEST_CASE("two deliveries of one job that overwrite each other are told apart", 
 TEST_CASE("an undo that finds nothing is not told as a second effect", "[sequence]") {
   const std::vector<Variant> variants = variants_of(R"({"version": 1, "name": "refund", "board": {
     "shop": {"kind": "producer", "jobs": 1}, "queue": {"kind": "broker"}, "bank": {"kind": "payment_provider"},
-    "worker": {"kind": "worker", "on_failure": "ack", "handler": ["call", "ack"],
+    "worker": {"kind": "worker", "on_failure": "ack", "handler": ["effect", "call", "ack"],
                "on_giving_up": [{"step": "call", "undoes": "charge", "does": "set"}]}},
     "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
               {"from": "worker", "to": "bank", "protocol": "http1"}],
-    "faults": [{"kind": "fail", "part": "worker", "step": "call", "job": 1}], "goals": {"lost_writes": "none"}})");
+    "faults": [{"kind": "fail", "part": "worker", "step": "effect", "job": 1}], "goals": {"lost_writes": "none"}})");
   std::string steps;
   for (const SequenceStep& step : explained(variants.at(0), "lost_writes").steps) steps += step.text + "\n";
   INFO(steps);
