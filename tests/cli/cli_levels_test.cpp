@@ -105,7 +105,7 @@ TEST_CASE("a right board wins three stars, and the status says so") {
   INFO(answer.out << answer.error);
   CHECK(answer.status == 0);
   CHECK(answer.out.starts_with("PASS: 3 stars of 3 on Delivered twice"));
-  CHECK(says(answer.out, "meets them under all"));
+  CHECK(says(answer.out, "meets them under any one lost message"));
   CHECK(says(answer.out, "3 steps (goal: at most 3)"));
 }
 
