@@ -119,6 +119,8 @@ class Names {
     add_words(words_, player.session.name());
     if (const Level* level = player.levels.level(); level != nullptr && level->lesson.at_work) {
       add_words(words_, level->lesson.at_work->snippet_for);
+      add_words(words_, level->lesson.at_work->example);
+      if (level->lesson.at_work->has_exercise) add_words(words_, "ackboard levels exercise");
       for (const std::string& line : level->lesson.at_work->snippet) add_words(words_, line);
     }
   }
