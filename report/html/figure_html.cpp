@@ -58,7 +58,7 @@ std::string steps_html(const Sequence& sequence) {
                               svg_number("data-column", static_cast<int>(step.place.column));
     html += "<li" + (step.place.line > 0 ? place : "") + ">" + sentence_html(step.text) + "</li>";
   }
-  return "<ol>" + html + "</ol>";
+  return html.empty() ? html : "<ol>" + html + "</ol>";
 }
 
 std::string both_layouts_html(const Figure& wide, const Figure& narrow, const std::string& description) {
@@ -82,6 +82,7 @@ std::string sequence_html(const Sequence& sequence) {
     html += steps_html(sequence) + both_layouts_html(sequence_figure(sequence, kWideFigure),
                                                      sequence_figure(sequence, kNarrowFigure), description);
   }
+  if (sequence.cause == sequence.headline) return html + "</figure>\n";
   return html + "<details><summary>Full story</summary><p>" + sentence_html(printable(sequence.cause)) +
          "</p></details></figure>\n";
 }

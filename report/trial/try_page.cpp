@@ -116,16 +116,16 @@ std::string trace_figure(const trial::TrialRow& row, const trial::SourceKind& so
   for (const trial::StoryLine& line : lines) used.insert({line.crossing.from, line.crossing.to});
   const std::vector<trial::Party> parties(used.begin(), used.end());
   Sequence sequence;
-  sequence.cause = "Result: " + row.found + ".";
+  sequence.headline = sequence.cause = "Result: " + row.found + ".";
   for (const trial::Party party : parties)
     sequence.lanes.push_back({std::string(party_name(party, source)), "", icon_of(party)});
   for (const trial::StoryLine& line : lines) sequence.rows.push_back(diagram_row(line, parties));
   if (lines.size() > kFirstRows + kLastRows + 1) {
     const auto gap = sequence.rows.erase(sequence.rows.begin() + kFirstRows, sequence.rows.end() - kLastRows);
     sequence.rows.insert(gap,
-                         {.kind = SequenceRow::Kind::gap,
-                          .text = std::to_string(lines.size() - kFirstRows - kLastRows) + " more events"});
+                         {.text = std::to_string(lines.size() - kFirstRows - kLastRows) + " more events"});
   }
+  for (std::size_t at = 0; at < sequence.rows.size(); ++at) sequence.rows[at].step = at;
   return element("h3", "What happened") + sequence_html(sequence);
 }
 
