@@ -63,9 +63,7 @@ class PlaceComparison {
 
   // Whether a table with an unknown name has a column that describes what happened, and no business value.
   [[nodiscard]] bool may_be_log() const {
-    const auto describes = [](const auto& each) {
-      return has_word(each.first, " action note step message level detail comment ");
-    };
+    const auto describes = [](const auto& each) { return has_word(each.first, " action note step "); };
     const auto is_business = [](const auto& each) {
       return each.second.role == ColumnRole::amount || each.second.role == ColumnRole::status;
     };

@@ -44,6 +44,17 @@ class StoreComparison {
     return run_.is_next_day && (!difference.is_clear || (usual.has_time && usual.days < kShortestPeriodDays));
   }
 
+  // Beside named effects an unclear difference is only a note, which is too little for a lost row that may be
+  // business data.
+  void confirm_lost_rows(Differences& differences, const ExpectedPlace& expected) const {
+    const auto is_named = [](const Effect& each) { return each.kind != Effect::Kind::mail; };
+    if (expected.role != PlaceRole::unnamed || expected.is_marker ||
+        std::ranges::none_of(history_.baseline.effects, is_named))
+      return;
+    for (Difference& each : differences)
+      each.is_clear = each.is_clear || (each.kind == Kind::missing && each.column.empty());
+  }
+
   void keep(Differences differences, const ExpectedPlace& expected, const Owners& owners) {
     for (Difference& each : differences) {
       each.owners = owners;
@@ -118,6 +129,7 @@ class StoreComparison {
     for (const auto& [place, expected] : state_.own) {
       Differences differences =
           compare_place(state_, expected, sum_at(actual, place), {run_.owes(job) ? 1.0 : 0.0, 1});
+      confirm_lost_rows(differences, expected);
       if (has_natural)
         allow_older_event(differences, expected, sum_at(actual, place), sum_at(natural, place));
       keep(differences, expected, {job.id});
@@ -188,6 +200,7 @@ class StoreComparison {
       PlaceSum usual = sum_at(reference, place);
       usual.add(expected.step, payments.least - payments_of(reference_).least);
       Differences differences = compare_place(state_, expected, sum, payments);
+      confirm_lost_rows(differences, expected);
       if (has_older_event()) allow_older_event(differences, expected, sum, usual, payments);
       if (run_.account && is_exact && has_serial_twin(history_, run_)) {
         differences = compare_with(usual, payments.least, expected, sum);
