@@ -135,6 +135,11 @@ bool is_content(const std::string& name) {
          !(has_word(name, " id ") && has_word(name, " event delivery request message "));
 }
 
+// Either event of a payment may come first, so its ID is not compared.
+bool is_own_event_id(const std::string& normalized) {
+  return normalized.starts_with("evt_") && (normalized.ends_with("{id}") || normalized.ends_with("{number}"));
+}
+
 // An API that is not about money has no amounts, so its other fields are compared too.
 void add_content(Values& terms, const std::string& name, const Fields& value, const Normalizer& normalized) {
   constexpr std::size_t kLongestFieldName = 120;
@@ -152,7 +157,7 @@ void add_content(Values& terms, const std::string& name, const Fields& value, co
     }
   } else if (value.is_boolean() || (value.is_number() && value < kSmallestUnixTime)) {
     terms.emplace(name, normalized(text));
-  } else if (value.is_string() && !text.starts_with("evt")) {  // either event of a payment may come first
+  } else if (value.is_string() && !is_own_event_id(normalized(text))) {
     terms.emplace(name, content_text(normalized(text)));
   }
 }
