@@ -132,7 +132,11 @@ class SearchCheck {
     if (is_skipped || arguments_.quiet || gate_.is_in_lines()) return;
     Console& console = gate_.console();
     console.out.flush();  // so that on a terminal both streams come in order
-    console.error << notes_text(file.name, notes_for_search(*file.scenario), console.error_style);
+    std::vector<Problem> notes = notes_for_search(*file.scenario);
+    for (const Problem& note : file.scenario->notes) {
+      if (arguments_.settings.keeps_faults && note.path.starts_with("faults.")) notes.push_back(note);
+    }
+    console.error << notes_text(file.name, notes, console.error_style);
   }
 
   void print(const FileFindings& file) {

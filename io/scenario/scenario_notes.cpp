@@ -198,7 +198,10 @@ void NoteCollector::add_unused(const Node& file, const std::vector<VariantPatch>
   for (const Member& part : node_at(file, "board").members) {
     for (const Member& param : part.value.members) {
       const auto replaces = [&](const VariantPatch& patch) {
-        const Node* own = node_at(node_at(patch.changes, "board"), part.name).find(param.name);
+        const Node* changes = node_at(patch.changes, "board").find(part.name);
+        if (changes != nullptr && changes->kind == Node::Kind::null)
+          return true;  // the variant lacks the part
+        const Node* own = changes != nullptr ? changes->find(param.name) : nullptr;
         return own != nullptr && own->kind != Node::Kind::object && !is_same_value(*own, param.value);
       };
       if (!patches.empty() && std::all_of(patches.begin(), patches.end(), replaces))

@@ -103,6 +103,14 @@ TEST_CASE("a search prints the notes on its file, except those that its own faul
   CHECK_FALSE(says(ackboard_says({"search", "-", "--faults", "1"}, file.dump()).error, "heartbeat"));
 }
 
+TEST_CASE("a step that its own handler always skips is inconclusive", "[coverage]") {
+  const std::string billing = finding("outcomes/cron-work-is-never-lost");
+  check_search(
+      patched(billing, R"({"goals": {"lost_writes of charge": null}, "board": {"biller": {"handler": [
+    {"step": "effect", "name": "billed", "does": "set"}, {"step": "call", "key": "business_id", "unless": "billed"}, "ack"]}}})"),
+      Conclusion::inconclusive, "never runs, because an earlier step always applies");
+}
+
 TEST_CASE("a goal on an effect that it can never judge is inconclusive", "[coverage][large]") {
   const std::string blind = shop(R"({"goals": {"lost_writes of alarm": "none"}})");
   check_search(blind, Conclusion::inconclusive, "can never fail");

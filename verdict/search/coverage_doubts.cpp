@@ -54,6 +54,26 @@ std::optional<std::string> doubt_about_scan(const Board& board, const SearchOpti
          " had selected a job; search it with an earlier scan or slower retries";
 }
 
+// Whether `unless` guards the step with an effect that the same handler has always applied by then.
+bool is_always_skipped(const Part& part, std::size_t step) {
+  const auto guard_of = [&part](std::size_t guarded, auto fits) {
+    return std::any_of(part.steps.begin(), part.steps.end(), [&](const BoardStep& test) {
+      return test.role == StepRole::tests && test.condition.guards == guarded && fits(test);
+    });
+  };
+  for (std::size_t at = 0; at < step && step < part.handler_steps; ++at) {
+    const BoardStep& earlier = part.steps[at];
+    if (!has_effect(earlier.role) || earlier.undoes || guard_of(at, [](const BoardStep&) { return true; }))
+      continue;
+    const auto is_unless_earlier = [&earlier](const BoardStep& test) {
+      return test.condition.on == Condition::On::effect && !test.condition.wants &&
+             test.effect == earlier.effect;
+    };
+    if (guard_of(step, is_unless_earlier)) return true;
+  }
+  return false;
+}
+
 bool has_tried_to_apply(const Board& board, const Reach& reach, std::string_view effect) {
   return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
     const std::uint32_t begun = reach_of(board, reach, part).begun;
@@ -106,6 +126,10 @@ std::vector<std::string> doubts_about_coverage(const Variant& variant, const Sea
     if (point.kind == CoveragePoint::Kind::step && point.step && reach.hit_work_limit &&
         board.parts[index(*part)].steps[*point.step].undoes)
       add("the search reached its limit on work before " + point.words + "; search it with fewer attempts");
+    if (point.kind == CoveragePoint::Kind::step && point.step &&
+        is_always_skipped(board.parts[index(*part)], *point.step))
+      add(point.words +
+          R"( never runs, because an earlier step always applies the effect that its "unless" names)");
     if (point.kind == CoveragePoint::Kind::scan)
       add(doubt_about_scan(board, options, reach, board.parts[index(*part)]));
   }

@@ -16,12 +16,24 @@ bool has_job_with_several_outcomes(const Board& board) {
 
 // Whether a job has effects at several services, which no transaction can roll back together.
 bool has_saga(const Board& board) {
-  const auto is_at_service = [&board](const Effect& effect) {
-    return effect.holder != kNoPart && board.parts[index(effect.holder)].role == Role::called;
-  };
-  return std::any_of(board.parts.begin(), board.parts.end(), [&](const Part& part) {
-    return std::count_if(part.effects.begin(), part.effects.end(), is_at_service) > 1;
-  });
+  for (const Part& part : board.parts) {
+    PartId first = kNoPart;
+    for (const Effect& effect : part.effects) {
+      if (effect.holder == kNoPart || board.parts[index(effect.holder)].role != Role::called) continue;
+      if (first != kNoPart && first != effect.holder) return true;
+      first = effect.holder;
+    }
+  }
+  return false;
+}
+
+// A job that is retried for ever can block those behind it, as in a partition.
+bool have_others_ended(const Simulation& simulation, JobId retried) {
+  for (std::uint32_t job = 0; job < simulation.board().jobs; ++job) {
+    const JobEnd end = end_of(simulation, JobId{job});
+    if (JobId{job} != retried && !end.is_applied && !end.is_withdrawn) return false;
+  }
+  return true;
 }
 
 // Whether a declined charge calls for a compensation, although the variant lists no choice of outcomes.
@@ -127,8 +139,9 @@ MissedGoals ForcedJudge::excused(MissedGoals missed, const Schedule& schedule) {
       failure != schedule.end() && failure->at == kForGood && tally.ending != Ending::drained;
   if (!is_declined_for_ever) return bits;
   // Only outcomes say that a declined job has to come to an end. Without them, it may be retried for ever if
-  // it keeps no effect meanwhile.
-  if (!has_several_outcomes(board_, failure->point.job) && !keeps_effect(failure->point.job))
+  // it keeps no effect meanwhile, and holds up no other job.
+  if (!has_several_outcomes(board_, failure->point.job) && !keeps_effect(failure->point.job) &&
+      have_others_ended(simulation(), failure->point.job))
     return ~(on(ToldBy::duplicate) | on(ToldBy::wrong_total) | on(ToldBy::below_minimum));
   // The other counts of an endless loop depend on the event at which the run was given up.
   const bool loops = tally.ending == Ending::event_limit && !simulation().state().queue.empty();
@@ -146,11 +159,22 @@ bool ForcedJudge::fails_without_until(const Schedule& schedule) const {
   return ForcedJudge(endless, goals_, options).harm_of(schedule) != 0;
 }
 
-// An effect that was undone and applied again is not kept, because each round of a loop may undo it.
+// A redriven job may apply and undo an effect in each round. It keeps one that most rounds do not undo.
 bool ForcedJudge::keeps_effect(JobId job) {
+  const State& state = simulation().state();
+  std::int64_t rounds = 0;
+  for (const MessageRow& row : state.messages) {
+    const std::int64_t attempts = std::max<std::int64_t>(board_.parts[index(row.broker)].tries, 1);
+    if (row.job == job) rounds = std::max(rounds, std::int64_t{row.spared} / attempts);
+  }
   const Part& origin = board_.parts[index(board_.origin_of(board_.users_of(job)))];
   const JobEffects effects = effects_in(simulation(), origin, job);
-  return (effects.standing & ~effects.undone & origin.end_rules.required).any();
+  for (std::size_t effect = 0; effect < origin.effects.size(); ++effect) {
+    if (!effects.standing[effect] || !origin.end_rules.required[effect]) continue;
+    if (!effects.undone[effect] || state.undos[simulation().effect_place(job, effect)].cancelled < rounds / 2)
+      return true;
+  }
+  return false;
 }
 
 // A list of several outcomes has to cover a call that fails, but not a job whose first write always fails.

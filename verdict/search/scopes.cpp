@@ -101,18 +101,15 @@ bool tests_enough(const Board& board) {
   });
 }
 
-// A burst has enough for all its debits but one, unless neither a handler nor the file's debits come near the
-// minimum. Producers that share a total also have enough for each debit alone.
+// A burst has enough for all its debits but one, so that a handler cannot pass by never testing the minimum.
+// Producers that share a total also have enough for each debit alone.
 std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scope scope) {
   const Part& owner = board.parts[index(group.producers.front())];
-  std::int64_t in_file = 0, in_burst = 0, after_burst = 0, smallest = INT64_MAX, largest = 0;
+  std::int64_t in_burst = 0, smallest = INT64_MAX, largest = 0;
   for (const PartId id : group.producers) {
     const Part& users = board.parts[index(id)];
     const std::int64_t debit = -users.amount;
-    if (debit <= 0) continue;
-    in_file += debit * ((users.jobs + users.entities - 1) / users.entities);
-    after_burst += is_in_burst(scope, id) ? 0 : debit;
-    if (!is_in_burst(scope, id)) continue;
+    if (debit <= 0 || !is_in_burst(scope, id)) continue;
     in_burst += debit * std::ssize(arrivals_in(scope, id));
     smallest = std::min(smallest, debit);
     largest = std::max(largest, debit);
@@ -120,8 +117,6 @@ std::int64_t opening_of_burst(const Board& board, const EntityGroup& group, Scop
   if (!owner.minimum || in_burst == 0) return owner.opening;
   const std::int64_t minimum = *owner.minimum;
   if (scope.needs_credit) return minimum + in_burst - 1;
-  if (owner.opening - minimum >= in_file && !tests_enough(board))
-    return std::max(owner.opening, minimum + in_burst + after_burst);
   return minimum + std::max(in_burst - smallest, group.is_shared() ? largest : 0);
 }
 

@@ -47,6 +47,11 @@ TEST_CASE("a large credit does not hide a race between debits") {
         "below_minimum");
 }
 
+TEST_CASE("a large opening does not hide a debit that never tests the minimum") {
+  CHECK(result_of(shared_wallet(R"({"board": {)" + kAtomicCredit + R"(, "debit": {"handler": [
+    "begin", "record", {"step": "effect", "name": "balance"}, "commit", "ack"]}}})")) == "below_minimum");
+}
+
 TEST_CASE("a credit lands between a declined debit and its redelivery") {
   CHECK(result_of(shared_wallet(R"({"board": {"topups": {"arrivals": ["1 h"]}, "buyers": {"opening": 0}, )" +
                                 kAtomicCredit + R"(, "debit": {"handler": [
