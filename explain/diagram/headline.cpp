@@ -193,10 +193,46 @@ class Headline {
   void tell_end_state() {
     if (harm_.empty()) harm_ = lack_words(events_.missing);
     if (events_.undo != kNoEntry && track_.standing.effects().any()) return tell_undo();
+    if (events_.missing.none() && tell_scan()) return;
     for (auto event = events_.shown.rbegin(); event != events_.shown.rend(); ++event) {
       if (const std::string reason = why_no_retry(event->entry); !reason.empty())
         return void(reason_ = reason);
     }
+  }
+
+  // A scan can keep a run from ending, or start a second handler beside the first. Returns whether one did.
+  bool tell_scan() {
+    for (auto event = events_.shown.rbegin(); event != events_.shown.rend(); ++event) {
+      const What what = chronicle_[event->entry].what;
+      const std::string& scheduler = chronicle_.part_of(event->entry).name;
+      if (what == What::scans_futile) {
+        harm_ = say("{1}, though {2}", {harm_, scheduler + " " + say(event_kind(what).sentence)});
+        return true;
+      }
+      if (what == What::selected && is_being_handled(event->entry)) {
+        reason_ = say("{1} while it was still being handled", {say("{1} published it again", {scheduler})});
+        return true;
+      }
+    }
+    return false;
+  }
+
+  [[nodiscard]] bool is_being_handled(EntryId id) const {
+    return std::any_of(track_.messages.begin(), track_.messages.end(), [id](const MessageTrack& message) {
+      return std::any_of(message.deliveries.begin(), message.deliveries.end(),
+                         [id](const DeliveryTrack& each) { return is_running_at(each, id); });
+    });
+  }
+
+  // Empty unless the condition skipped a missing effect, or a publish that would have led to one.
+  [[nodiscard]] std::string skip_words(EntryId skipped) const {
+    const BoardStep* const step = tracks_.step_of(skipped);
+    if (step == nullptr || chronicle_[skipped].job != track_.job || events_.missing.none()) return {};
+    const bool is_missing = has_effect(step->role) && !step->undoes && events_.missing[step->effect];
+    if (!is_missing && step->role != StepRole::publishes) return {};
+    return say("{1} and skipped {2}",
+               {handler_of(skipped) + " " + condition_words(chronicle_, track_, chronicle_[skipped]),
+                step_name_of(chronicle_.board(), track_.job, *step)});
   }
 
   // Something stands although another effect was undone. Either came too late.
@@ -230,6 +266,7 @@ class Headline {
     const DeliveryTrack* const delivery = tracks_.delivery_of(id);
     if (delivery == nullptr) return {};
     if (entry.what == What::dropped || entry.what == What::dead_lettered) return given_up_words(id);
+    if (entry.what == What::step_skipped) return skip_words(id);
     if (entry.what == What::suppressed) {
       if (!tracks_.is_repeat(*delivery))
         return say("{1} skipped it as a duplicate, because another handler had used its key",
@@ -240,6 +277,7 @@ class Headline {
     }
     if (entry.what != What::acknowledged && entry.what != What::marked) return {};
     if (entry.job != track_.job) return say("the <ack> of {1} covered it too", {job_text(entry.job)});
+    if (was_handled_fully(*delivery)) return {};
     const bool had_failed = delivery->has(What::failed) && (*delivery)[What::failed] < id;
     if (is_webhook_part(chronicle_.board(), entry.part))
       return had_failed ? say("the handler returned 2xx anyway")
@@ -265,7 +303,7 @@ class Headline {
     reason_ = given_up_words(cause_.decided);
     if (standing.completed() != kNoEntry) {
       harm_ = say("{1} counts as failed although its work was done", {job_});
-    } else if (standing.effects().any()) {
+    } else if (standing.effects().any() && standing.end().missing.any()) {
       harm_ = lack_words(standing.end().missing);
     } else {
       harm_ = say("{1} was never completed", {job_});

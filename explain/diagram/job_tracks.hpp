@@ -20,6 +20,12 @@ inline bool is_write_event(What what) {
                              What::unchanged, What::undone, What::undone_again});
 }
 
+// Whether the delivery's handler ran to its end without an error. Its acknowledgment then explains no loss.
+inline bool was_handled_fully(const DeliveryTrack& delivery) {
+  return delivery.has(What::attempt_ended) && !delivery.has(What::failed) &&
+         !delivery.has(What::attempt_stopped);
+}
+
 // Whether the delivery's handler had begun and not ended at that event.
 inline bool is_running_at(const DeliveryTrack& delivery, EntryId id) {
   const EntryId end = std::max(delivery[What::attempt_stopped], delivery[What::attempt_ended]);

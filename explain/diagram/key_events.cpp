@@ -98,7 +98,10 @@ class KeyEventChooser {
     if (is_about_end_ || harm_.kind == StoryHarm::Kind::dead_letter) offer_job();
     if (harm_.kind == StoryHarm::Kind::end_state || harm_.kind == StoryHarm::Kind::dead_letter)
       find_missing();
-    result_.has_ending = result_.missing.any() || (is_about_end_ && !harm_.words.empty());
+    const bool scans_for_ever = std::any_of(ranks_.begin(), ranks_.end(), [this](const auto& each) {
+      return chronicle_[each.first].what == What::scans_futile;
+    });
+    result_.has_ending = result_.missing.any() || (is_about_end_ && !harm_.words.empty() && !scans_for_ever);
     if (!is_about_end_) offer(decided_, EventRank::essential);
     for (const EntryId id : {rival_, result_.undo}) offer(id, EventRank::essential);
     for (const EntryId id : injected) offer(id, EventRank::essential);
@@ -106,7 +109,7 @@ class KeyEventChooser {
     offer(trigger, EventRank::essential);
     offer_circumstances();
     offer_beginning(trigger);
-    if (result_.undo != kNoEntry) drop_acknowledgments();
+    if (harm_.kind == StoryHarm::Kind::end_state) drop_acknowledgments();
     take_best();
     mark_rows();
     for (const KeyEvent& event : result_.shown) {
@@ -233,10 +236,13 @@ class KeyEventChooser {
     if (first->has(What::received)) offer((*first)[What::sent], EventRank::context);
   }
 
-  // They explain nothing once an undo has done the damage.
+  // They explain nothing after a whole handler, or once an undo has done the damage.
   void drop_acknowledgments() {
     std::erase_if(ranks_, [this](const auto& each) {
-      return chronicle_[each.first].what == What::acknowledged && each.second != EventRank::essential;
+      const Entry& entry = chronicle_[each.first];
+      if (entry.what != What::acknowledged || each.second == EventRank::essential) return false;
+      return result_.undo != kNoEntry ||
+             (entry.job == job_ && was_handled_fully(*tracks_.delivery_of(each.first)));
     });
   }
 

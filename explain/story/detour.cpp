@@ -281,13 +281,15 @@ Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
 Cause tell_detour(const Chronicle& chronicle, const JobTrack& track, const StoryDraft& head) {
   Detour detour(chronicle, track);
   detour.draft.say("{1}", {head});
-  const StoryHarm harm = detour.draft.harm(StoryHarm::Kind::end_state, track.job);
+  StoryHarm harm = detour.draft.harm(StoryHarm::Kind::end_state, track.job);
   detour.say_events();
   const EntryId last = chronicle.entries_of(track.job).back();
   if (const PartId scheduler = awaited_scheduler(chronicle, track);
-      scheduler != kNoPart && chronicle[last].what != What::scans_futile)
-    detour.draft.clause().say("the run ended before the next scan of {1}",
-                              {chronicle.board().parts[index(scheduler)].drafted});
+      scheduler != kNoPart && chronicle[last].what != What::scans_futile) {
+    harm.reason =
+        say("the run ended before the next scan of {1}", {chronicle.board().parts[index(scheduler)].drafted});
+    detour.draft.clause().say("{1}", {harm.reason});
+  }
   return {detour.draft.sentence(), detour.draft.mention(last).entries(), last, harm};
 }
 

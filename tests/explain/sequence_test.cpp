@@ -237,6 +237,18 @@ TEST_CASE("an undo that finds nothing is not told as a second effect", "[sequenc
   CHECK(steps.find("charged") == std::string::npos);
 }
 
+TEST_CASE("a handler that acknowledges last is not blamed for an early acknowledgment", "[sequence]") {
+  const std::vector<Variant> variants = variants_of(R"({"version": 1, "name": "skip", "board": {
+    "shop": {"kind": "producer", "jobs": 1}, "queue": {"kind": "broker"},
+    "worker": {"kind": "worker", "handler": [{"step": "effect", "name": "order"},
+                                             {"step": "effect", "name": "mail", "unless": "order"}, "ack"]}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"}],
+    "goals": {"lost_writes": "none"}})");
+  CHECK(explained(variants.at(0), "lost_writes").headline ==
+        "Job 1 has `order` but lacks `mail`: worker found `order` committed and skipped step `mail`.");
+}
+
 TEST_CASE("a step leads to the line of the scenario that acts in it", "[sequence]") {
   const std::string file = "scenarios/designs/wallet.json";
   const std::string text = read_whole_file(ACKBOARD_SOURCE_DIR "/" + file).value_or("");
