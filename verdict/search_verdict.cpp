@@ -97,6 +97,23 @@ Duration with_reserve(const Margin& margin, const Assumptions& assumed) {
   return std::max(less - less % resolution_at(less), safe >= least ? least : 0s);
 }
 
+// Margins try no races, so they miss the job of the same entity that takes over an expired lock. Beyond that
+// expiry, only the assumed pause is known to be safe.
+void limit_pauses_to_locks(const Board& board, Duration assumed_pause,
+                           std::vector<ExplainedMargin>& margins) {
+  Duration expiry = kEndless;
+  for (const Part& part : board.parts) {
+    for (const BoardStep& step : part.steps) {
+      if (step.key == KeyOf::entity) expiry = std::min(expiry, step.hold);
+    }
+  }
+  for (ExplainedMargin& margin : margins) {
+    if (margin.assumption != &Assumptions::pause || assumed_pause > expiry || margin.safe_up_to < expiry)
+      continue;
+    margin = ExplainedMargin{Margin{margin.assumption, margin.where, assumed_pause}};
+  }
+}
+
 class StagedSearch {
  public:
   StagedSearch(const Variant& variant, SearchOptions options)
@@ -448,6 +465,7 @@ class StagedSearch {
     if (passes() && file_.board.jobs > 2)
       lower_margins(file(), margin_plan_over_time(file_.board, options_, known));
     if (!passes()) judged_.margins.clear();
+    limit_pauses_to_locks(file_.board, options_.assumed(file_.board).pause.value_or(0s), judged_.margins);
     std::stable_sort(
         judged_.margins.begin(), judged_.margins.end(),
         [](const Margin& one, const Margin& other) { return one.safe_up_to < other.safe_up_to; });

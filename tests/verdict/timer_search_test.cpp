@@ -86,6 +86,13 @@ TEST_CASE("a stall that holds a row lock has a margin under long traffic", "[lon
         4 * 24h);
 }
 
+TEST_CASE("the margin of a pause does not reach past the expiry of an entity's lock") {
+  const std::string locked =
+      patched(finding("designs/shared-entities"), R"({"search": {"assume": {"pause": "2 s"}},
+    "board": {"db": {"isolation": "serializable"}}})");
+  CHECK(margin_of(searched(locked, "mutex"), "margin for pause of credit") == 2s);
+}
+
 TEST_CASE("a variant does not pass by having no compensation") {
   for (const char* patch : {"{}", R"({"goals": {"undone": null}})", R"({"variants": {"some": null}})"})
     CHECK(says(failure(saga(patch), "none"), "its `charge` is missing"));
