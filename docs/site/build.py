@@ -51,7 +51,8 @@ def code_block(fence: re.Match[str]) -> str:
     else:
         links = [playground_link(f"Open {file.name} in the playground", file.read_text("utf-8"))
                  for file in scenarios_in(code)]
-    return f"```{LEXERS.get(language, language)}\n{code}```\n" + "".join(f'\n<p class="open">{link}</p>\n' for link in links)
+    lexer = LEXERS.get(language, language)
+    return f"```{lexer}\n{code}```\n" + "".join(f'\n<p class="open">{link}</p>\n' for link in links)
 
 
 class Staging:

@@ -286,7 +286,7 @@ test('text from a link stays text, and a damaged link is reported', () =>
     await page.getByText('The link is damaged').waitFor();
   }));
 
-test('the page opens its demo's failing variant in the playground, which needs less than 1 MB', () =>
+test('the page opens the failing variant of its demo in the playground, which needs less than 1 MB', () =>
   visit(browser, `${server.address}/site/`, {}, async (page, context) => {
     assert.ok(await page.locator('.diagram svg:visible').count() > 0);
     const files = new Set(['playground-worker.js', 'playground-engine.js']);

@@ -69,7 +69,8 @@ def main() -> None:
         os.environ["_X_AMZN_TRACE_ID"] = str(headers["Lambda-Runtime-Trace-Id"])
         try:
             returned = handler(json.loads(event), context)
-            result = returned if isinstance(returned, bytes) else json.dumps(returned, default=decimal_as_float)
+            is_raw = isinstance(returned, bytes)
+            result = returned if is_raw else json.dumps(returned, default=decimal_as_float).encode()
         except Exception as error:
             report(path, error)
         else:
