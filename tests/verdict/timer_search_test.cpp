@@ -30,6 +30,11 @@ std::string failure(const std::string& scenario, const std::string& variant,
   return answer.out;
 }
 
+// The same with the full story, which only JSON has.
+std::string failure_in_full(const std::string& scenario, const std::string& variant) {
+  return failure(scenario, variant, {"--faults", "1", "--format", "json"});
+}
+
 int status_of_search(const std::string& scenario, const std::string& variant) {
   return ackboard_says({"search", "-", "--variant", variant, "--faults", "1"}, scenario).status;
 }
@@ -49,7 +54,7 @@ Duration margin_of(const Variant& variant, const std::string& name) {
 
 TEST_CASE("a race with a scan is found whenever the job arrives") {
   for (const char* variant : {"first", "later"}) {
-    CHECK(says(failure(scan_race(), variant), "has `confirmed`, but lacks `charge`"));
+    CHECK(says(failure_in_full(scan_race(), variant), "has `confirmed`, but lacks `charge`"));
     CHECK(status_of_search(scan_race(R"({"board": {"db": {"isolation": "serializable"}}})"), variant) == 0);
   }
 }
@@ -95,7 +100,7 @@ TEST_CASE("the margin of a pause does not reach past the expiry of an entity's l
 
 TEST_CASE("a variant does not pass by having no compensation") {
   for (const char* patch : {"{}", R"({"goals": {"undone": null}})", R"({"variants": {"some": null}})"})
-    CHECK(says(failure(saga(patch), "none"), "its `charge` is missing"));
+    CHECK(says(failure_in_full(saga(patch), "none"), "its `charge` is missing"));
   CHECK(status_of_search(saga(R"({"goals": {"undone": null}, "variants": {"some": null}})"), "none") == 0);
 }
 
