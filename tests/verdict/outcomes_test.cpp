@@ -158,12 +158,13 @@ TEST_CASE("the jobs of a producer that no outcome mentions must still be applied
 
 TEST_CASE("a failure names the nearest outcome and the difference", "[outcomes]") {
   const std::string extra = "The nearest outcome is `sold`, which does not allow `cancelled`.";
-  check_says({"run", "-", "--format", "json"}, design("outcomes"), 1, extra);
+  check_says({"run", "-"}, design("outcomes"), 1,
+             "in the end, the nearest outcome is `sold`, which does not allow `cancelled`");
   check_says({"explain", "-"}, design("outcomes"), 0, extra);
   check_says({"explain", "-"}, design("outcomes"), 0, "Job 3 ended with `order`, `charge` and `cancelled`");
   check_says({"explain", "-", "--job", "3"}, design("outcomes"), 0, extra);
-  check_says({"explain", "-"}, design("outcomes", R"({"outcomes": {"cancelled": null}})"), 0,
-             "`sold`, which also needs `charge`.");
+  check_says({"run", "-"}, design("outcomes", R"({"outcomes": {"cancelled": null}})"), 1,
+             "the nearest outcome is `sold`, which also needs `charge`");
 }
 
 TEST_CASE("the search finds an order that is paid and cancelled once outcomes forbid it",
@@ -171,10 +172,9 @@ TEST_CASE("the search finds an order that is paid and cancelled once outcomes fo
   check_says({"run", "-"}, design("paid-and-cancelled"), 0, R"(under "outcomes")");
   check_search(design("paid-and-cancelled", R"({"goals": null, "outcomes": {"paid": ["charge", "paid"]}})"),
                0, "whether `cancelled` is missing");
-  check_says({"search", "-", "--faults", "1", "--format", "json"},
-             design("paid-and-cancelled",
-                    R"({"outcomes": {"paid": ["charge", "paid"], "cancelled": ["cancelled"]}})"),
-             1, "The nearest outcome is");
+  check_search(design("paid-and-cancelled",
+                      R"({"outcomes": {"paid": ["charge", "paid"], "cancelled": ["cancelled"]}})"),
+               1, "the nearest outcome is");
 }
 
 TEST_CASE("a realistic checkout passes with and without outcomes, unless it forgets the refund",
