@@ -146,6 +146,28 @@ class KeyEventChooser {
              event_kind(what).category == EventCategory::damage;
     });
     if (!has_cause_) offer_each(entries);
+    offer_crashes_during_work(entries);
+  }
+
+  // A service that crashes drops the requests in progress, and no event of their jobs records that.
+  void offer_crashes_during_work(std::span<const EntryId> entries) {
+    std::map<PartId, EntryId> begun;
+    const auto offer_first_crash = [&](PartId part, EntryId before) {
+      EntryId first = kNoEntry;
+      for (EntryId crash = before; crash != kNoEntry;
+           crash = chronicle_.last_event(What::crashed, part, begun[part], crash)) {
+        if (crash != before) first = crash;
+      }
+      offer(first, EventRank::major);
+    };
+    for (const EntryId id : entries) {
+      const Entry& entry = chronicle_[id];
+      if (entry.what == What::still_busy || entry.what == What::slowed) continue;
+      if (begun.contains(entry.part)) offer_first_crash(entry.part, id);
+      begun.erase(entry.part);
+      if (entry.what == What::work_begun) begun[entry.part] = id;
+    }
+    for (const auto& work : begun) offer_first_crash(work.first, is_about_end_ ? Road::kAtTheEnd : decided_);
   }
 
   void find_missing() {

@@ -215,10 +215,9 @@ test('pairs are searched although the run fails, and both crashes are drawn in o
     assert.equal(await outcome(page), 'fail');
     assert.match(await page.locator('#verdict').textContent(), /own run/);
     assert.equal(await page.locator('#search .pass').count(), 0);
-    for (const section of ['#run', '#search']) {
-      assert.match(await page.locator(`${section} [role=img]`).first().getAttribute('aria-label'),
-                   /delivery 1\. worker to bank: call\. worker: Fault: crashed.*bank: Fault: crashed/);
-    }
+    assert.match(await page.locator('#run [role=img]').first().getAttribute('aria-label'), /worker: Fault: crashed.*bank: Fault: crashed/);
+    // The search finds the same two crashes, and their diagram is not repeated.
+    assert.match(await page.locator('#search').textContent(), /crash worker.*crash bank.*The steps are the same as above/s);
   });
 });
 
