@@ -264,10 +264,17 @@ test('the menu keeps the drafts that templates and links replace', () => playgro
   }
 }));
 
-test('the damage scrolls into view, and results beside invalid text are labelled and inert', () =>
+test('an explanation that fits the pane scrolls into view with its damage', () =>
+  playground(fragment(design()), {viewport: {width: 1280, height: 680}}, async page => {
+    await outcome(page);
+    assert.ok(await page.locator('#results').evaluate(pane => pane.scrollTop) > 0);
+    for (const part of ['figcaption', 'rect.damage:visible']) assert.ok(await isWithin(page, `#search ${part}`, '#results'));
+  }));
+
+test('the first sentence scrolls into a low pane, and results beside invalid text are labelled and inert', () =>
   playground(fragment(design()), {viewport: {width: 1280, height: 400}}, async page => {
     await outcome(page);
-    assert.ok(await isWithin(page, '#search rect.damage:visible', '#results'));
+    assert.ok(await isWithin(page, '#search figcaption', '#results'));
     await replaceText(page, '{');
     assert.equal(await outcome(page), 'error');
     assert.ok(await isWithin(page, '#outdated', '#results'));
