@@ -319,8 +319,10 @@ class KeyEventChooser {
     const bool is_repeat = entry.what == What::sent
                                ? tracks_.is_repeat(*delivery)
                                : entry.what == What::published && tracks_.is_published_again(id);
+    const bool is_replayed =
+        entry.what == What::error_answered && chronicle_[entry.cause].what == What::recognized;
     return std::tuple(entry.what, entry.job, chronicle_.part_of(id).first_replica,
-                      has_subject ? entry.detail : std::uint8_t{is_repeat});
+                      has_subject ? entry.detail : std::uint8_t{is_repeat || is_replayed});
   }
 
   // The offered events, best first. Of those that read the same, one is enough.
