@@ -80,7 +80,8 @@ std::string EventWords::of(const KeyEvent& event, const EventRoute& route) const
 }
 
 std::string EventWords::for_job(const Subject& subject, std::string clause) const {
-  return names_jobs_ && subject.entry.job != kNoJob ? say("{1} for {2}", {clause, subject.job}) : clause;
+  if (names_jobs_ && subject.entry.job != kNoJob) clause = say("{1} for {2}", {clause, subject.job});
+  return clause;
 }
 
 std::uint32_t EventWords::version_at(EntryId id) const {

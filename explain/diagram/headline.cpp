@@ -75,7 +75,7 @@ class Headline {
     }
     tails.insert(tails.end(), {reason_, repeat_, trigger_});
     for (const std::string& tail : tails) {
-      const std::string sentence = say("{1}: {2}", {harm_, tail}) + ".";
+      std::string sentence = say("{1}: {2}", {harm_, tail}) + ".";
       if (!tail.empty() && count_words_in(sentence) <= kMostHeadlineWords) return sentence;
     }
     return first_words(harm_);
@@ -194,22 +194,23 @@ class Headline {
     if (harm_.empty()) harm_ = lack_words(events_.missing);
     if (events_.undo != kNoEntry && track_.standing.effects().any()) return tell_undo();
     if (events_.missing.none() && tell_scan()) return;
-    for (auto event = events_.shown.rbegin(); event != events_.shown.rend(); ++event) {
-      if (const std::string reason = why_no_retry(event->entry); !reason.empty())
-        return void(reason_ = reason);
+    for (std::size_t left = events_.shown.size(); left > 0; --left) {
+      const EntryId id = events_.shown[left - 1].entry;
+      if (const std::string reason = why_no_retry(id); !reason.empty()) return void(reason_ = reason);
     }
   }
 
   // A scan can keep a run from ending, or start a second handler beside the first. Returns whether one did.
   bool tell_scan() {
-    for (auto event = events_.shown.rbegin(); event != events_.shown.rend(); ++event) {
-      const What what = chronicle_[event->entry].what;
-      const std::string& scheduler = chronicle_.part_of(event->entry).name;
+    for (std::size_t left = events_.shown.size(); left > 0; --left) {
+      const EntryId id = events_.shown[left - 1].entry;
+      const What what = chronicle_[id].what;
+      const std::string& scheduler = chronicle_.part_of(id).name;
       if (what == What::scans_futile) {
         harm_ = say("{1}, though {2}", {harm_, scheduler + " " + say(event_kind(what).sentence)});
         return true;
       }
-      if (what == What::selected && is_being_handled(event->entry)) {
+      if (what == What::selected && is_being_handled(id)) {
         reason_ = say("{1} while it was still being handled", {say("{1} published it again", {scheduler})});
         return true;
       }
