@@ -10,7 +10,6 @@
 #include "io/values/goal_text.hpp"
 #include "io/values/value_parts.hpp"
 #include "levels/level/change_rules_reader.hpp"
-#include "levels/level/level.hpp"
 #include "levels/level/tried_answers_reader.hpp"
 #include "sim/report.hpp"
 
@@ -201,9 +200,6 @@ std::optional<AnswerLimit> read_limit(const std::optional<Spot>& spot) {
                     needed_words(*spot, "see", "the level that deals with it")};
   if (const auto misses = needed(*spot, "misses", "the goals that a search can violate"))
     limit.misses = read_kinds(*misses, "measure", measure_kinds());
-  if (!limit.see.empty() && !find_level(limit.see))
-    spot->find("see")->complain("There is no level named " + in_quotes(limit.see) + '.',
-                                nearest_level(limit.see));
   return limit;
 }
 

@@ -50,6 +50,7 @@ class Prover {
     if (checks_design) untouched_can_be_chosen();
     prediction_can_be_right();
     can_be_broken_first();
+    limit_names_a_level();
     only_allowed_changes();
     solution_meets_on_seeds();
     solution_wins_all_stars();
@@ -130,6 +131,17 @@ class Prover {
           !run(board, level_.seed).met ? "It misses a goal without any fault."
           : holds_under_faults(board)  ? "No single fault breaks it."
                                        : "");
+  }
+
+  // The reader does not check this, because every program that reads a scenario would then contain all
+  // levels.
+  void limit_names_a_level() {
+    const std::optional<AnswerLimit>& limit = level_.lesson.debrief.limit;
+    if (!limit || find_level(limit->see)) return;
+    const std::string nearest = nearest_level(limit->see);
+    claim("the debrief's limit names a level",
+          "There is no level named " + in_quotes(limit->see) + '.' +
+              (nearest.empty() ? "" : " Did you mean " + in_quotes(nearest) + '?'));
   }
 
   void only_allowed_changes() {

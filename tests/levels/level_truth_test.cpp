@@ -10,6 +10,7 @@
 #include "io/files/whole_file.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/coverage_words.hpp"
+#include "levels/level/proof.hpp"
 #include "tests/levels/level_samples.hpp"
 #include "verdict/search/scenario_search.hpp"
 
@@ -142,8 +143,12 @@ TEST_CASE("a limit must name a level that exists", "[truth]") {
   const std::string text = sound_level_with(
       R"("source": "A source")",
       R"("source": "A source", "limit": {"misses": ["duplicates"], "why": "So.", "see": "poisson"})");
-  CHECK(told(read_level(text).problems)
-            .ends_with("level.debrief.limit.see: There is no level named \"poisson\". -> poison\n"));
+  ProofOptions options;
+  options.seeds = 1;
+  const Proof proof = prove(read_level(text).level.value(), options);
+  CHECK(std::any_of(proof.claims.begin(), proof.claims.end(), [](const Claim& claim) {
+    return claim.objection == R"(There is no level named "poisson". Did you mean "poison"?)";
+  }));
 }
 
 }  // namespace ackboard::level_truth_test
