@@ -142,7 +142,7 @@ std::string runs_html(const trial::TrialAnswer& answer) {
     html += run_html(answer, *cause.runs.front(),
                      element("p", "Cause: " + cause.text) + list_html(element("h3", "Fix"), cause.fixes));
   if (!html.empty()) return html;
-  const std::string advice = list_html(element("h3", "Fix"), trial::advice_for(answer));
+  std::string advice = list_html(element("h3", "Fix"), trial::advice_for(answer));
   if (const trial::TrialRow* const row = trial::decisive_run(answer)) return run_html(answer, *row, advice);
   if (!answer.is_one_fault) return advice;
   return advice + element("h2", told_row(answer).name) + trace_figure(told_row(answer), *answer.source);

@@ -66,7 +66,7 @@ CASES = [
     trial(r"--database \S+ --enqueue", f"job_queue pg-boss {DATABASE}"),
     trial(r"^DB=|--unfinished ", f"DB={DATABASE}; table_queue"),
     trial(r"--database temporary", "orders_endpoint"),
-    trial(r"--setup ", f"DB={DATABASE}; orders_endpoint"),
+    trial(r"--database (?!temporary).*--setup ", f"DB={DATABASE}; orders_endpoint"),
     trial(r"--listen redis=", "redis 16379; redis_endpoint 6379"),
     trial(r"--effect credit=", "redis 6379; redis_endpoint process.env.REDIS_PORT"),
     Case(r"^ackboard try --all ", before="one_board_per_folder; rm tests/data/real-workers.json", suite="long",

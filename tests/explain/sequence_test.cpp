@@ -51,7 +51,8 @@ void check_agreement(const Sequence& sequence) {
     const std::string action = label.substr(label.starts_with("after ") ? label.find(", ") + 2 : 0);
     if (!is_clean(step) || without_quotes(step).find(action) == std::string::npos) problems.push_back(step);
   }
-  CHECK(problems == Texts{});
+  CAPTURE(problems);
+  CHECK(problems.empty());
   CHECK(steps.size() == sequence.steps.size());
   CHECK(lanes.size() == sequence.lanes.size());
   CHECK(std::is_sorted(sequence.rows.begin(), sequence.rows.end(), [](const auto& one, const auto& other) {
