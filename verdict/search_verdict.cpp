@@ -108,7 +108,7 @@ void limit_pauses_to_locks(const Board& board, Duration assumed_pause,
     }
   }
   for (ExplainedMargin& margin : margins) {
-    if (margin.assumption != &Assumptions::pause || assumed_pause > expiry || margin.safe_up_to < expiry)
+    if (margin.assumption != &Assumptions::pause || margin.safe_up_to < std::max(expiry, assumed_pause))
       continue;
     margin = ExplainedMargin{Margin{margin.assumption, margin.where, assumed_pause}};
   }

@@ -98,6 +98,20 @@ TEST_CASE("the margin of a pause does not reach past the expiry of an entity's l
   CHECK(margin_of(searched(locked, "mutex"), "margin for pause of credit") == 2s);
 }
 
+// The default pause of 135 s outlasts the lock, but the second event comes only with a later retry.
+TEST_CASE("a pause that outlasts an entity's lock does not vouch for a longer one") {
+  const std::string locked = R"({"version": 1, "name": "locked", "board": {
+    "events": {"kind": "producer", "jobs": 1, "entities": 1}, "hooks": {"kind": "broker", "product": "stripe-webhooks"},
+    "app": {"kind": "worker", "concurrency": 4, "handler": [
+      {"step": "claim", "key": "entity", "ttl": "2 min", "on_busy": "wait", "release": "always"},
+      {"step": "fetch", "to": "source"}, {"step": "effect", "name": "status", "does": "set"}, "ack"]},
+    "source": {"kind": "service"}, "db": {"kind": "database"}},
+    "links": [{"from": "events", "to": "hooks", "protocol": "in_process"}, {"from": "hooks", "to": "app", "protocol": "http1"},
+              {"from": "app", "to": "source", "protocol": "http1"}, {"from": "app", "to": "db", "protocol": "sql"}],
+    "goals": {"duplicates": "none", "lost_writes": "none"}, "variants": {"locked": {}}})";
+  CHECK(margin_of(searched(locked, "locked"), "margin for pause of app") == 135s);
+}
+
 TEST_CASE("a variant does not pass by having no compensation") {
   for (const char* patch : {"{}", R"({"goals": {"undone": null}})", R"({"variants": {"some": null}})"})
     CHECK(says(failure_in_full(saga(patch), "none"), "its `charge` is missing"));
