@@ -1,8 +1,7 @@
-// `ackboard try`: the user's own consumer, unchanged, under every single fault.
+// `ackboard try`: the options and the result of a trial, which injects faults into the user's own consumer.
 //
-// A run without faults shows the moments of each job. Then each fault at each of them gets a run of its own,
-// with new ids, and at the end the effects are counted. Nothing is decided by sleeping: a
-// moment that was seen is, and whether the guest is at rest.
+// Fault-free runs show the injection points of a payment, and what it changes at the provider and in the
+// stores. Each fault schedule then gets a run with new payment IDs, whose end state is compared with theirs.
 #pragma once
 
 #include <chrono>
@@ -24,6 +23,14 @@
 
 namespace ackboard::trial {
 
+class Share;  // see try/core/drive/share.hpp
+
+// What belongs to one copy of the consumer alone, while --parallel runs others beside it.
+struct CopyBounds {
+  std::string folder;    // the consumer may write files only here
+  std::string database;  // stands in for the database that the URL names, on the same server
+};
+
 struct TrialOptions {
   std::vector<std::string> command;             // the guest
   std::map<std::string, std::string> settings;  // the text options in try/kinds.hpp, by name
@@ -37,6 +44,9 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
+  std::uint32_t copies = 1;  // --parallel; run_trial() itself runs only one
+  Share* share = nullptr;    // selects the schedules, if the trial is divided
+  std::optional<CopyBounds> copy;
   bool locates = false;  // after the verdict, failures run again to find their lines in the consumer's code
   // Variables for the shell commands of options, such as the address of a temporary database.
   std::vector<std::pair<std::string, std::string>> command_environment;

@@ -21,6 +21,7 @@ class Locator : private SourceContext {
   void end_run();
 
   void add_places(TrialAnswer& answer) const { trial::add_places(answer, runs_); }
+  [[nodiscard]] const std::vector<LocatedRun>& runs() const { return runs_; }
 
  private:
   void add_preloads(Consumer& consumer) const;

@@ -1,5 +1,6 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
 #include "try/core/drive/driver.hpp"
+#include "try/core/drive/share.hpp"
 #include "try/core/drive/stages.hpp"
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/checker.hpp"
@@ -60,6 +61,7 @@ class Runner {
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     locator_.add_places(answer);
     hide_secrets(options_, answer);
+    if (options_.share != nullptr) options_.share->located_runs = locator_.runs();
     if (record != nullptr) *record = judged;
     return answer;
   }

@@ -2,6 +2,7 @@
 
 #include <numeric>
 
+#include "try/core/drive/share.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/secrets.hpp"
 #include "try/verdict.hpp"
@@ -38,15 +39,19 @@ bool went_as_usual(const History& history, const Run& run) {
 }  // namespace
 
 Task<> Stages::run_all() {
+  Share* const share = options.share;
+  if (share != nullptr) share->begin(options, history);
   for (const Stage stage : kStages) {
-    const Plan plan = plan_stage(stage, options, history);
+    const Plan plan =
+        share != nullptr ? share->plan(stage, options, history) : plan_stage(stage, options, history);
     if (!plan.error.empty()) co_return loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
     // On the next day, the consumer may rightly expire the rows of earlier runs.
     if (stage == Stage::next_day && !plan.schedules.empty()) supervisor.closed_runs = history.runs.size();
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
   }
-  if (planned_ == 0 && options.fault.empty()) loop.refuse("--skip leaves no fault to inject");
+  if (planned_ == 0 && options.fault.empty() && share == nullptr)
+    loop.refuse("--skip leaves no fault to inject");
   // Stages were left out because of a failure, so another count must not take it back.
   history.is_counted = counted_runs_ == history.runs.size() && has_counted_failure(options, history);
   co_await waiter.retire_all();
@@ -69,11 +74,16 @@ Task<> Stages::run_plan(const Plan& plan) {
   if (options.fault.empty())
     std::ranges::stable_sort(order, {}, [&](std::size_t each) { return urgency_of(plan.schedules[each]); });
   if (is_serial) planned_ += order.size();
+  std::vector<std::size_t> taken;
   for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {
     options.progress(done_, planned_);
     if (is_serial && options.interrupted()) loop.fail(TrialEnd::interrupted);
     if (is_serial && waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
     const FaultSchedule& schedule = plan.schedules[*next];
+    if (options.share != nullptr && !options.share->takes(schedule)) {
+      if (is_serial) ++done_;
+      continue;
+    }
     if (loop.is_ok()) co_await execute_(schedule, may_reuse_for(schedule));
     std::size_t run = history.runs.back().index;
     if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) {
@@ -84,8 +94,9 @@ Task<> Stages::run_plan(const Plan& plan) {
     }
     co_await repeat_if_missed(run);
     if (!loop.is_ok()) co_return;
-    const auto later = std::count_if(order.begin(), next, [&](std::size_t each) { return each > *next; });
+    const auto later = std::ranges::count_if(taken, [&](std::size_t each) { return each > *next; });
     history.finished.insert(history.finished.end() - later, run);
+    taken.push_back(*next);
     if (is_serial) ++done_;
     if (loop.now() < next_count_at_) continue;
     co_await count();
