@@ -28,7 +28,7 @@ class Share;  // see try/core/drive/share.hpp
 // What belongs to one copy of the consumer alone, while --parallel runs others beside it.
 struct CopyBounds {
   std::string folder;    // the consumer may write files only here
-  std::string database;  // stands in for the database that the URL names, on the same server
+  std::string database;  // the name by which the consumer knows its copy of the database
 };
 
 struct TrialOptions {
