@@ -37,6 +37,10 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 # Compilers and processors differ in whether they fuse a multiplication and an addition. That changes the last bit of a
 # result, and so the fingerprint of a run. For the same reason, never use -march=native or -ffast-math.
 add_compile_options(-ffp-contract=off)
+# Linux on ARM has an unsigned char. The tests run where it is signed, so bytes above 127 must compare as they do there.
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(aarch64|arm)")
+  add_compile_options(-fsigned-char)
+endif()
 
 if(EMSCRIPTEN)
   include(web/packages.cmake)

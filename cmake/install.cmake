@@ -10,6 +10,7 @@ function(ackboard_install_program program meaning)
   install(CODE "
     if(EXISTS [[$<TARGET_FILE:${program}>]])
       execute_process(COMMAND bash [[${PROJECT_SOURCE_DIR}/package/man-page.sh]] [[$<TARGET_FILE:${program}>]] [[${meaning}]]
+                              ${CMAKE_CROSSCOMPILING_EMULATOR}
                       COMMAND gzip -9 -n OUTPUT_FILE [[${page}]] COMMAND_ERROR_IS_FATAL ANY)
     endif()")
   install(FILES "${page}" OPTIONAL DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
@@ -38,6 +39,7 @@ set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "${PROJECT_DESCRIPTION}")
 set(CPACK_PACKAGE_DIRECTORY "${PROJECT_SOURCE_DIR}/build/packages")
 set(CPACK_STRIP_FILES ON)
 if(ACKBOARD_STATIC)
+  configure_file(package/npm/package.json.in package.json @ONLY)  # for package/pack.py
   set(CPACK_GENERATOR TGZ)
   string(TOLOWER "${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PROCESSOR}" system)
   set(CPACK_PACKAGE_FILE_NAME "ackboard-${PROJECT_VERSION}-${system}")

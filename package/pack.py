@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Packs a static Linux program as a wheel and as an npm package, and packs the npm package that depends on that one."""
+"""Packs a static Linux program for pip and npm, or the WebAssembly build as the npm package that selects a program."""
 import argparse
 import base64
 import hashlib
@@ -70,24 +70,34 @@ def pack_wheel(program: Path, machine: str, manifest: dict[str, Any], out: Path)
     print(path.name)
 
 
+def pack_native(folder: Path, manifest: dict[str, Any], staging: Path, out: Path) -> None:
+    cpu, machine = machine_of(folder / "ackboard")
+    strip = shutil.which(f"{machine}-linux-gnu-strip") or "strip"
+    subprocess.run([strip, "-o", staging / "ackboard", folder / "ackboard"], check=True)
+    pack_wheel(staging / "ackboard", machine, manifest, out)
+    shared = {key: manifest[key] for key in ("version", "description", "license")}
+    system = {"os": ["linux"], "cpu": [cpu], "preferUnplugged": True}
+    pack_npm(staging, {"name": f"ackboard-linux-{cpu}", **shared, **system}, out)
+
+
+def pack_portable(folder: Path, manifest: dict[str, Any], staging: Path, out: Path) -> None:
+    shutil.copytree(folder, staging, dirs_exist_ok=True)
+    # npm installs only the dependency whose `os` and `cpu` fit.
+    programs = {f"ackboard-linux-{cpu}": manifest["version"] for cpu, _ in MACHINES.values()}
+    pack_npm(staging, {**manifest, "optionalDependencies": programs}, out)
+
+
 def main() -> None:
+    kinds = {"native": pack_native, "portable": pack_portable}
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=Path, help="such as build/static/ackboard")
-    parser.add_argument("npm", type=Path, help="the folder of the WebAssembly build, such as build/node/npm")
+    parser.add_argument("kind", choices=kinds)
+    parser.add_argument("folder", type=Path, help="such as build/static (native) or build/node/npm (portable)")
     parser.add_argument("out", type=Path, help="the folder for the packages")
     arguments = parser.parse_args()
-    cpu, machine = machine_of(arguments.program)
-    manifest = json.loads((arguments.npm / "package.json").read_text())
+    manifest = json.loads((arguments.folder / "package.json").read_text())
     arguments.out.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory() as native, tempfile.TemporaryDirectory() as portable:
-        program, name = Path(native, "ackboard"), f"ackboard-linux-{cpu}"
-        subprocess.run(["strip", "-o", program, arguments.program], check=True)
-        pack_wheel(program, machine, manifest, arguments.out)
-        shared = {key: manifest[key] for key in ("version", "description", "license")}
-        system = {"os": ["linux"], "cpu": [cpu], "preferUnplugged": True}
-        pack_npm(Path(native), {"name": name, **shared, **system}, arguments.out)
-        shutil.copytree(arguments.npm, portable, dirs_exist_ok=True)
-        pack_npm(Path(portable), {**manifest, "optionalDependencies": {name: manifest["version"]}}, arguments.out)
+    with tempfile.TemporaryDirectory() as staging:
+        kinds[arguments.kind](arguments.folder, manifest, Path(staging), arguments.out)
 
 
 main()
