@@ -16,6 +16,7 @@ ackboard_embed(ackboard_cli node_exercise_files ${lessons}/exercise-*.mjs ${less
 add_executable(ackboard main.cpp)
 ackboard_target(ackboard)
 target_link_libraries(ackboard PRIVATE ackboard_cli $<$<BOOL:${ACKBOARD_STATIC}>:-static>)
+target_compile_definitions(ackboard PRIVATE $<$<BOOL:${ACKBOARD_STATIC}>:ACKBOARD_STATIC>)
 if(TARGET ackboard_api)
   add_dependencies(ackboard ackboard_api)  # `cmake --install` must work once the command is built
 endif()
