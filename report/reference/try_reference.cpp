@@ -1,0 +1,111 @@
+#include "report/reference/try_reference.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "report/reference/scenario_schema.hpp"
+#include "report/reference/value_schema.hpp"
+#include "try/kinds.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::string_view kNeedsOlder = "An [older event](try-provider.md#events). A queue needs `--older`.";
+constexpr std::string_view kNeedsUnorderedOlder = "An older event, and no Kafka, FIFO queue or `--enqueue`.";
+constexpr std::string_view kNeedsBatches = "A queue that can deliver several messages together.";
+constexpr std::string_view kNeedsCustomer =
+    "A payload that [names a customer](try-failures.md#related-payments).";
+
+constexpr auto kTryActions = std::to_array<TryActionEntry>({
+    {"kill", "Kills your process and restarts it."},
+    {"kill the child", "Kills only the child process that does the work, as an out-of-memory kill would.",
+     "A worker pool, such as Celery's."},
+    {"slow kill",
+     "Pauses the first step for up to 6 s, or `--wait`, so that an automatic offset commit can happen. Then "
+     "it kills your process.",
+     "Kafka."},
+    {"sigterm",
+     "Sends SIGTERM to your program, also behind a shell or npm, and delivers another payment. It kills the "
+     "program once that has finished its payments, or has been idle for 3 s or `--wait`."},
+    {"next day",
+     "Kills your process and restarts it with a [clock that is a day ahead](try-failures.md#time).",
+     "libfaketime."},
+    {"cut", "Resets the connection. Your process keeps running."},
+    {"fail",
+     "Returns 503 for an HTTP request, a [database error](try-databases.md#errors), or 451 for a mail. `fail "
+     "after the charge` charges and then returns 504; it is left out if you retry a 503 with the same key."},
+    {"outage", "Fails the request and each of its retries until the redelivery, for at most 5 s.",
+     "A consumer that retries within a delivery, or by a Kafka seek."},
+    {"rate limit", "Returns 429 once for a charge or a lookup. The payment must still happen."},
+    {"decline",
+     "Returns [402](try-failures.md#messages-that-cannot-succeed) for every attempt at the charge."},
+    {"stall", "Charges, then delays the response until you give up or the `--wait` time ends.", "`--wait`."},
+    {"busy", "Returns 409 for a retry, because the first request is still in progress.",
+     "An earlier fault in the same run."},
+    {"twin",
+     "Pauses the first copy and delivers the same payment again. From a queue, the duplicate goes to a "
+     "second process.",
+     "No auto-ack."},
+    {"replica",
+     "Sends the concurrent duplicate of an event to a second process, which defeats in-memory locks.",
+     "`--replicas 2`, the default with `--database` or `--proxy`."},
+    {"second event", "Sends the payment again under another event ID.", "An event with an ID of its own."},
+    {"second event race", "Pauses the payment, and meanwhile sends its second event.",
+     "An event with an ID of its own."},
+    {"republish", "Sends the payment again as a new message, as a publisher's retry does.", "A queue."},
+    {"republish race", "Pauses the payment, and meanwhile sends the publisher's duplicate.",
+     "SQS, Lambda or Celery."},
+    {"early event", "Sends an older event of the payment before the newer one.", kNeedsOlder},
+    {"late event", "Sends the older event after the newer one.", kNeedsOlder},
+    {"replay", "Sends the older event both before and after the newer one.", "An older event, and no queue."},
+    {"early event race", "Pauses the older event, and meanwhile sends the newer one.", kNeedsUnorderedOlder},
+    {"late event race", "Pauses the newer event, and meanwhile sends the older one.", kNeedsUnorderedOlder},
+    {"race", "Pauses the payment while another runs in the same process. Making the other wait is correct."},
+    {"cross race", "Pauses the payment while another runs in a second process.",
+     "No `--replicas 1`. On Kafka, a second partition."},
+    {"related", "Sends two payments of one customer in turn.", kNeedsCustomer},
+    {"related race", "Pauses the payment while another of the same customer runs.", kNeedsCustomer},
+    {"related batch", "Sends two payments of one customer in one batch.", "What `related` and `batch` need."},
+    {"batch", "Queues a duplicate between two new messages.", kNeedsBatches},
+    {"fail in a batch", "Queues four messages together, and fails the middle two.", kNeedsBatches},
+    {"sigterm in a batch", "Queues four messages together, and stops your process at the first.",
+     kNeedsBatches},
+    {"unreadable",
+     "Queues [truncated JSON](try-failures.md#messages-that-cannot-succeed) between two good messages.",
+     "What `batch` needs, and no `--enqueue`."},
+});
+
+// The flag of a member that has no OptionSpec.
+std::string flag_of_member(std::string member, const Json& schema) {
+  if (member == "part") return "";
+  if (member == "command") return "-- COMMAND";
+  if (member == "allow_hosts") return "--allow-host NAME";
+  if (member == "environment") return "--env NAME=VALUE";
+  std::replace(member.begin(), member.end(), '_', '-');
+  return "--" + member + (schema.at("type") == "string" ? " TIME" : " N");
+}
+
+}  // namespace
+
+std::span<const TryActionEntry> try_action_entries() { return kTryActions; }
+
+std::vector<TryOptionEntry> try_option_entries() {
+  const std::vector<trial::OptionSpec> specs = trial::text_options();
+  const Json schema = try_schema();
+  std::vector<TryOptionEntry> entries;
+  for (const auto& member : schema.at("properties").items()) {
+    const std::string& name = member.key();
+    const auto spec =
+        std::find_if(specs.begin(), specs.end(), [&](const auto& each) { return each.name == name; });
+    if (spec == specs.end()) {
+      entries.push_back(
+          {flag_of_member(name, member.value()), name, member.value().at("description").get<std::string>()});
+      continue;
+    }
+    entries.push_back({"--" + name, name, std::string(spec->help) + "."});
+    if (!spec->value_name.empty()) entries.back().flag.append(" ").append(spec->value_name);
+  }
+  return entries;
+}
+
+}  // namespace ackboard
