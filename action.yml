@@ -18,7 +18,7 @@ inputs:
     description: A JSON report of an earlier search. The search then fails only on regressions, or if it does not finish.
     default: ""
   try:
-    description: A settings file. The step then tests your real consumer with `ackboard try` instead of running scenarios. It needs a Linux x86-64 runner.
+    description: A settings file. The step then tests your real consumer with `ackboard try` instead of running scenarios. It needs a Linux runner (x86-64 or ARM64).
     default: ""
 runs:
   using: node24

@@ -29,9 +29,21 @@ function(ackboard_discover target spec)
                        SKIP_REGULAR_EXPRESSION "SKIPPED: .*(in 1 test case.|assertions: - none -)..$")
 endfunction()
 
+# Sets `long` to the label of the slow tests in a folder or script. The label selects a stage of `./dev test --all`.
+function(ackboard_long_label path)
+  set(patterns "^try$" "^try/generated_" "^try/known_" "^(docs/|try/lesson_)" "^try/" "^package/install" ".")
+  set(labels long-try long-generated long-known long-manual long-try-stacks long-packages long)
+  foreach(pattern label IN ZIP_LISTS patterns labels)
+    if(path MATCHES "${pattern}")
+      set(long ${label} PARENT_SCOPE)
+      return()
+    endif()
+  endforeach()
+endfunction()
+
 # ackboard_tests(FOLDER LIBRARY...)
 #
-# Builds a folder as the program ackboard_FOLDER_tests. Its tests get the label FOLDER, or `long` if they are slow.
+# Builds a folder as the program ackboard_FOLDER_tests. Its tests get the label FOLDER, unless they are slow.
 function(ackboard_tests folder)
   set(target ackboard_${folder}_tests)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*/*.cpp)
@@ -44,7 +56,8 @@ function(ackboard_tests folder)
     ackboard_discover(${target} "[picture]" LABELS ${folder} TIMEOUT 900 ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)
   else()
     ackboard_discover(${target} "~[long]" LABELS ${folder} TIMEOUT 300)
-    ackboard_discover(${target} "[long]" LABELS long TIMEOUT 7200)
+    ackboard_long_label(${folder})
+    ackboard_discover(${target} "[long]" LABELS ${long} TIMEOUT 7200)
   endif()
 endfunction()
 
@@ -52,6 +65,10 @@ endfunction()
 #
 # A script that cannot run its test exits with status 77.
 function(ackboard_script_test name label script)
+  if(label MATCHES "^long$")
+    ackboard_long_label(${script})
+    set(label ${long})
+  endif()
   add_test(NAME "${name}" COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/${script}" ${ARGN})
   set_tests_properties("${name}" PROPERTIES LABELS ${label} TIMEOUT 3600 SKIP_RETURN_CODE 77)
 endfunction()

@@ -42,4 +42,4 @@ done
 
 echo "Built with:"
 (cd "$prefix/conda-meta" && printf '  %s\n' {catch2,cli11,imgui,libboost,nlohmann_json,glfw,yaml}-[0-9]*) | sed 's/-[^-]*$//'
-ctest --test-dir "$tree" --output-on-failure --no-tests=error --label-exclude '^long$' --parallel "$(nproc)" "$@"
+ctest --test-dir "$tree" --output-on-failure --no-tests=error --label-exclude '^long' --parallel "$(nproc)" "$@"

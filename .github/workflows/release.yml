@@ -12,6 +12,7 @@ permissions:
 
 jobs:
   packages:
+    strategy: {matrix: {stage: [packages, arm64]}}
     runs-on: ubuntu-latest
     container: debian:12
     timeout-minutes: 90
@@ -19,9 +20,9 @@ jobs:
       - uses: actions/checkout@v6
       - run: bash package/check-tag.sh "$GITHUB_REF_NAME"
       # Builds the packages, installs each into an empty folder and runs it there.
-      - run: bash tests/package/install.sh "$PWD"
+      - run: ./dev test --stage ${{ matrix.stage }}
       - uses: actions/upload-artifact@v7
-        with: {name: packages, path: build/packages, if-no-files-found: error}
+        with: {name: "packages-${{ matrix.stage }}", path: build/packages, if-no-files-found: error}
 
   # The npm package must run on every system with only Node installed.
   npm:
@@ -35,35 +36,54 @@ jobs:
       - uses: actions/setup-node@v6
         with: {node-version: 24}
       - uses: actions/download-artifact@v8
-        with: {name: packages, path: packages}
+        with: {pattern: "packages-*", merge-multiple: true, path: packages}
       - run: |
           npm install --global --offline ./packages/ackboard-[0-9]*.tgz
           ackboard run scenarios/mini-board.json --format json | node tests/package/check_mini_board.cjs
 
+  # The cross-compiled packages must also run without an emulator.
+  arm64:
+    needs: packages
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with: {node-version: 24}
+      - uses: actions/download-artifact@v8
+        with: {pattern: "packages-*", merge-multiple: true, path: packages}
+      - run: |
+          sudo apt-get update
+          sudo apt-get install --yes python3-pip python3-pytest
+          tests/package/arm64.sh packages
+          tests/package/registries.sh packages
+          tests/package/release_commands.sh packages
+
   # npm trusts this workflow by its file name, so there is no token. CONTRIBUTING.md has the setup.
   publish:
-    needs: npm
+    needs: [npm, arm64]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
       id-token: write
     steps:
       - uses: actions/download-artifact@v8
-        with: {name: packages, path: packages}
+        with: {pattern: "packages-*", merge-multiple: true, path: packages}
       # Trusted publishing needs npm 11.5.1 or later, which the current Node 24 has.
       - uses: actions/setup-node@v6
         with: {node-version: 24, check-latest: true, registry-url: "https://registry.npmjs.org"}
       - run: |
-          npm publish ./packages/ackboard-linux-*.tgz
+          npm publish ./packages/ackboard-linux-x64-*.tgz
+          npm publish ./packages/ackboard-linux-arm64-*.tgz
           npm publish ./packages/ackboard-[0-9]*.tgz
 
   pypi:
-    needs: npm
+    needs: [npm, arm64]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
       - uses: actions/download-artifact@v8
-        with: {name: packages, path: packages}
+        with: {pattern: "packages-*", merge-multiple: true, path: packages}
       - run: |
           if [ -n "$TWINE_PASSWORD" ]; then
             pipx run twine upload --username __token__ packages/*.whl
@@ -74,14 +94,14 @@ jobs:
           TWINE_PASSWORD: ${{ secrets.PYPI_TOKEN }}
 
   release:
-    needs: npm
+    needs: [npm, arm64]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
       contents: write
     steps:
       - uses: actions/download-artifact@v8
-        with: {name: packages, path: packages}
+        with: {pattern: "packages-*", merge-multiple: true, path: packages}
       - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes packages/*
         env:
           GH_TOKEN: ${{ github.token }}

@@ -23,6 +23,7 @@ status=0
 "$folder/static/bin/ackboard" try --webhook /webhook --jobs 1 -- python3 examples/webhook_naive.py >/dev/null || status=$?
 ((status == 1))
 
+tests/package/fingerprints.py "$folder/static/bin/ackboard"
 tests/package/release_commands.sh build/packages
 tests/package/registries.sh build/packages
 

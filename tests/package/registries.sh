@@ -26,7 +26,8 @@ use node_modules/.bin/ackboard 2
 grep -q 'does not include' output
 
 rm -r node_modules package.json package-lock.json
-npm install --silent --offline --prefix . "$packages"/ackboard-*.tgz
+tarballs=("$packages"/ackboard-[0-9]*.tgz "$packages/ackboard-linux-$(node -p process.arch)"-*.tgz)
+npm install --silent --offline --prefix . "${tarballs[@]}"
 use node_modules/.bin/ackboard 1
 expect 0 node --test faults.test.cjs
 
@@ -35,7 +36,6 @@ use wheel/bin/ackboard 1
 PATH=$PWD/wheel/bin:$PATH expect 0 /usr/bin/python3 -m pytest test_faults.py
 
 sed -i 's/Idempotency-Key/Comment/' app.py
-tarballs=("$packages"/ackboard-*.tgz)
 ACKBOARD_PACKAGE=$(printf '%s\n' "${tarballs[@]}") INPUT_TRY=trial.json GITHUB_STEP_SUMMARY=summary npm_config_offline=true \
   expect 1 node "$root/package/action.cjs"
 grep -q '^::error ' output

@@ -18,13 +18,14 @@ fi
 
 # Prints the files that the workflow passes to this npm command.
 tarball_of() {
-  sed -n "s/^ .* npm $1 \([^ ]*\)\$/\1/p" "$root/.github/workflows/release.yml" | while read -r pattern; do compgen -G "$pattern"; done
+  sed -n "s/^ .* npm $1 \([^ ]*\)\$/\1/p" "$root/.github/workflows/release.yml" | while read -r pattern; do compgen -G "$pattern" || true; done
 }
 
 tarball=$(tarball_of 'install --global --offline')
 npm install --global --offline --no-audit --no-fund --prefix "$folder/global" "$tarball"
 global/bin/ackboard run "$root/scenarios/mini-board.json" --format json | node "$root/tests/package/check_mini_board.cjs"
 
-# The native package comes first, because the other depends on it.
+# Every package is published. The native ones come first, because the other depends on them.
+[[ $(tarball_of publish | sort) == "$(compgen -G './packages/*.tgz' | sort)" ]]
 published=$(tarball_of publish | xargs -n 1 npm publish --dry-run --offline | xargs)
 [[ $published == "+ ackboard-linux-"*"@$version + ackboard@$version" ]]
