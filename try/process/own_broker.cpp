@@ -94,7 +94,8 @@ std::string why_unreachable(const BrokerAddress& address) {
 // to whoever asks for any, which begin at 32768 or above, and other trials begin their search elsewhere.
 std::uint16_t free_port() {
   constexpr std::uint32_t kFirst = 10'000, kCount = 22'000, kSpread = 7'919;
-  static std::uint32_t next = static_cast<std::uint32_t>(getpid()) * kSpread;
+  static std::uint32_t next = 0;
+  const std::uint32_t start = static_cast<std::uint32_t>(getpid()) * kSpread;
   // Until its program listens there, a port looks free to a trial beside this one. Its twin in UDP says that
   // it is not.
   constexpr std::size_t kMostReserved = 16;
@@ -104,7 +105,7 @@ std::uint16_t free_port() {
   reserved.emplace_back(loop, asio::ip::udp::v4());
   boost::system::error_code taken;
   for (std::uint32_t tries = 0; tries < kCount; ++tries) {
-    const auto port = static_cast<std::uint16_t>(kFirst + next++ % kCount);
+    const auto port = static_cast<std::uint16_t>(kFirst + (start + next++) % kCount);
     tcp::acceptor acceptor(loop, tcp::v4());
     acceptor.bind({asio::ip::address_v4::loopback(), port}, taken);
     if (!taken) reserved.back().bind({asio::ip::address_v4::loopback(), port}, taken);

@@ -16,6 +16,7 @@
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
+#include <sys/un.h>
 #include <sys/utsname.h>
 #include <sys/xattr.h>
 #endif
@@ -78,31 +79,71 @@ struct DescriptorMessage {
   msghdr message{};
 };
 
+// A call that changes a file, with the positions of its arguments, or -1.
+struct FileCall {
+  int number, folder, path, flags = -1;
+};
+constexpr std::array kFileCalls{
+#ifdef __x86_64__
+    FileCall{SYS_open, -1, 0, 1},  FileCall{SYS_creat, -1, 0},    FileCall{SYS_mkdir, -1, 0},
+    FileCall{SYS_unlink, -1, 0},   FileCall{SYS_rename, -1, 1},   FileCall{SYS_link, -1, 1},
+    FileCall{SYS_symlink, -1, 1},
+#endif
+    FileCall{SYS_openat, 0, 1, 2}, FileCall{SYS_mkdirat, 0, 1},   FileCall{SYS_unlinkat, 0, 1},
+    FileCall{SYS_renameat, 2, 3},  FileCall{SYS_renameat2, 2, 3}, FileCall{SYS_linkat, 2, 3},
+    FileCall{SYS_symlinkat, 1, 2}, FileCall{SYS_truncate, -1, 0}, FileCall{SYS_flock, 0, -1}};
+
+constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
+                        kIfAnyBit = BPF_JMP | BPF_JSET | BPF_K, kReturn = BPF_RET | BPF_K;
+constexpr std::uint32_t kArguments = offsetof(seccomp_data, args), kArgumentSize = sizeof(std::uint64_t);
+
+// It has a fixed size, because it is built between fork and exec.
+struct CallFilter {
+  void add(std::initializer_list<sock_filter> more) {
+    for (const sock_filter& each : more) instructions.at(size++) = each;
+  }
+
+  void watch(int number, int flags_argument) {
+    const bool has_flags = flags_argument >= 0;
+    add({{kLoad, 0, 0, offsetof(seccomp_data, nr)},
+         {kIfEqual, 0, static_cast<std::uint8_t>(has_flags ? 3 : 1), static_cast<std::uint32_t>(number)}});
+    if (has_flags)
+      add({{kLoad, 0, 0, kArguments + static_cast<std::uint32_t>(flags_argument) * kArgumentSize},
+           {kIfAnyBit, 0, 1, O_WRONLY | O_RDWR | O_CREAT | O_TRUNC}});
+    add({{kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}});
+  }
+
+  std::array<sock_filter, 96> instructions{};
+  std::uint16_t size = 0;
+};
+
 // Runs between fork and exec.
 // Nobody listens yet when the launcher calls execve(), so the filter knows that call by its environment.
-void install_filter(int channel, bool watches_all, bool watches_sleeps) {
-  constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
-                          kReturn = BPF_RET | BPF_K;
-  constexpr std::uint32_t kArguments = offsetof(seccomp_data, args), kArgumentSize = sizeof(std::uint64_t);
+void install_filter(int channel, bool watches_all, bool watches_sleeps, bool watches_changes) {
   const auto own_environment = static_cast<std::uint32_t>(reinterpret_cast<std::uintptr_t>(environ));
   // A jump gives the instructions to skip if the values are equal, and if they are not.
-  std::array<sock_filter, 15> filter{
-      {{kLoad, 0, 0, offsetof(seccomp_data, arch)},
-       {kIfEqual, 0, 11, kArchitecture},
-       {kLoad, 0, 0, offsetof(seccomp_data, nr)},
-       {kIfEqual, 10, 0, watches_sleeps ? std::uint32_t{SYS_nanosleep} : ~0U},
-       {kIfEqual, 9, 0, watches_sleeps ? std::uint32_t{SYS_clock_nanosleep} : ~0U},
-       {kIfEqual, 8, 0, watches_all ? std::uint32_t{SYS_connect} : ~0U},
-       {kIfEqual, 0, 2, watches_all ? std::uint32_t{SYS_execve} : ~0U},
-       {kLoad, 0, 0, kArguments + 2 * kArgumentSize},
-       {kIfEqual, 4, 5, own_environment},
-       {kIfEqual, 0, 3, SYS_fcntl},
-       {kLoad, 0, 0, kArguments + kArgumentSize},
-       {kIfEqual, 2, 0, F_SETLK},
-       {kIfEqual, 1, 0, F_OFD_SETLK},
-       {kReturn, 0, 0, SECCOMP_RET_ALLOW},
-       {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}}};
-  const sock_fprog program{filter.size(), filter.data()};
+  CallFilter filter;
+  filter.add({{kLoad, 0, 0, offsetof(seccomp_data, arch)},
+              {kIfEqual, 1, 0, kArchitecture},
+              {kReturn, 0, 0, SECCOMP_RET_ALLOW}});
+  if (watches_changes) {
+    filter.watch(SYS_bind, -1);
+    for (const FileCall& call : kFileCalls) filter.watch(call.number, call.flags);
+  }
+  filter.add({{kLoad, 0, 0, offsetof(seccomp_data, nr)},
+              {kIfEqual, 10, 0, watches_sleeps ? std::uint32_t{SYS_nanosleep} : ~0U},
+              {kIfEqual, 9, 0, watches_sleeps ? std::uint32_t{SYS_clock_nanosleep} : ~0U},
+              {kIfEqual, 8, 0, watches_all ? std::uint32_t{SYS_connect} : ~0U},
+              {kIfEqual, 0, 2, watches_all ? std::uint32_t{SYS_execve} : ~0U},
+              {kLoad, 0, 0, kArguments + 2 * kArgumentSize},
+              {kIfEqual, 4, 5, own_environment},
+              {kIfEqual, 0, 3, SYS_fcntl},
+              {kLoad, 0, 0, kArguments + kArgumentSize},
+              {kIfEqual, 2, 0, F_SETLK},
+              {kIfEqual, 1, 0, F_OFD_SETLK},
+              {kReturn, 0, 0, SECCOMP_RET_ALLOW},
+              {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}});
+  const sock_fprog program{filter.size, filter.instructions.data()};
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return;
   const auto listener =
       static_cast<int>(syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER,
@@ -124,22 +165,57 @@ bool read_memory(pid_t thread, std::uint64_t address, void* into, std::size_t si
   return is_read;
 }
 
+std::string path_in_memory(pid_t thread, std::uint64_t address) {
+  std::string path(PATH_MAX, '\0');
+  read_memory(thread, address, path.data(), path.size() - 1);  // the memory may end sooner
+  return path.substr(0, path.find('\0'));
+}
+
+std::string absolute_path(pid_t thread, int folder, const std::string& path) {
+  if (path.starts_with('/')) return path;
+  std::error_code gone;
+  const std::string start = std::filesystem::read_symlink(
+      "/proc/" + std::to_string(thread) + (folder == AT_FDCWD ? "/cwd" : "/fd/" + std::to_string(folder)),
+      gone);
+  return path.empty() || gone ? start : start + "/" + path;
+}
+
+void read_file_call(SystemCall& call, const FileCall& form, const seccomp_data& data) {
+  const int folder = form.folder < 0 ? AT_FDCWD : static_cast<int>(data.args[form.folder]);
+  call.file = absolute_path(call.thread, folder,
+                            form.path < 0 ? "" : path_in_memory(call.thread, data.args[form.path]));
+  call.appends =
+      form.flags >= 0 && (data.args[form.flags] & (O_ACCMODE | O_APPEND | O_TRUNC)) == (O_WRONLY | O_APPEND);
+  if (call.file.starts_with('/')) call.kind = SystemCall::Kind::change_file;
+}
+
+void read_socket_call(SystemCall& call, const seccomp_data& data) {
+  using Kind = SystemCall::Kind;
+  sockaddr_un address{};
+  const std::size_t size = std::min<std::size_t>(static_cast<socklen_t>(data.args[2]), sizeof address - 1);
+  if (!read_memory(call.thread, data.args[1], &address, size)) return;
+  if (address.sun_family == AF_INET || address.sun_family == AF_INET6) {
+    call.kind = data.nr == SYS_bind ? Kind::bind : Kind::connect;
+    std::memcpy(call.server.data(), &address, call.server.capacity());
+  } else if (address.sun_family == AF_UNIX && size > sizeof address.sun_family) {
+    call.kind = Kind::unix_socket;
+    call.file = address.sun_path[0] == '\0' ? "@" + std::string(&address.sun_path[1])
+                                            : absolute_path(call.thread, AT_FDCWD, address.sun_path);
+  }
+}
+
 SystemCall call_of(const seccomp_notif& notice) {
   using Kind = SystemCall::Kind;
   const auto& arguments = notice.data.args;
   SystemCall call{notice.id, Kind::other, static_cast<pid_t>(notice.pid), static_cast<int>(arguments[0])};
-  if (notice.data.nr == SYS_connect) {
-    const std::size_t size =
-        std::min<std::size_t>(static_cast<socklen_t>(arguments[2]), call.server.capacity());
-    const bool is_read = read_memory(call.thread, arguments[1], call.server.data(), size);
-    const int family = call.server.data()->sa_family;
-    if (is_read && (family == AF_INET || family == AF_INET6)) call.kind = Kind::connect;
+  const auto* const file_call = std::ranges::find(kFileCalls, notice.data.nr, &FileCall::number);
+  if (file_call != kFileCalls.end()) {
+    read_file_call(call, *file_call, notice.data);
+  } else if (notice.data.nr == SYS_connect || notice.data.nr == SYS_bind) {
+    read_socket_call(call, notice.data);
   } else if (notice.data.nr == SYS_execve) {
     call.kind = Kind::exec;
-    call.program.resize(PATH_MAX);
-    read_memory(call.thread, arguments[0], call.program.data(),
-                call.program.size() - 1);  // the memory may end sooner
-    call.program.resize(call.program.find('\0'));
+    call.program = path_in_memory(call.thread, arguments[0]);
   } else if (notice.data.nr == SYS_nanosleep || notice.data.nr == SYS_clock_nanosleep) {
     const bool has_clock = notice.data.nr == SYS_clock_nanosleep;
     call.kind = Kind::sleep;
@@ -172,11 +248,11 @@ bool gains_privileges(const std::string& program, pid_t process) {
          (changes_group || getxattr(path.c_str(), "security.capability", nullptr, 0) > 0);
 }
 
-std::function<void()> SystemCallWatch::prepare(bool watches_all, bool watches_sleeps) {
+std::function<void()> SystemCallWatch::prepare(bool watches_all, bool watches_sleeps, bool watches_changes) {
   if (!has_recent_kernel() || socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
     return {};
-  return [channel = channel_[1], watches_all, watches_sleeps] {
-    install_filter(channel, watches_all, watches_sleeps);
+  return [channel = channel_[1], watches_all, watches_sleeps, watches_changes] {
+    install_filter(channel, watches_all, watches_sleeps, watches_changes);
   };
 }
 
@@ -218,7 +294,10 @@ void SystemCallWatch::resume(const SystemCall& call, int error) {
 #else
 
 bool gains_privileges(const std::string& /*program*/, pid_t /*process*/) { return false; }
-std::function<void()> SystemCallWatch::prepare(bool /*watches_all*/, bool /*watches_sleeps*/) { return {}; }
+std::function<void()> SystemCallWatch::prepare(bool /*watches_all*/, bool /*watches_sleeps*/,
+                                               bool /*watches_changes*/) {
+  return {};
+}
 bool SystemCallWatch::start() { return false; }
 Task<std::optional<SystemCall>> SystemCallWatch::next() { co_return std::nullopt; }
 void SystemCallWatch::resume(const SystemCall& /*call*/, int /*error*/) {}

@@ -8,9 +8,20 @@
 
 namespace ackboard::trial {
 
-// A call that has not been executed yet: a change of a file lock, a connect(), an execve() or a sleep.
+// A call that has not been executed yet.
 struct SystemCall {
-  enum class Kind : std::uint8_t { other, write_lock, read_lock, unlock, connect, exec, sleep };
+  enum class Kind : std::uint8_t {
+    other,
+    write_lock,
+    read_lock,
+    unlock,
+    connect,
+    exec,
+    sleep,
+    bind,
+    unix_socket,
+    change_file
+  };
   std::uint64_t id = 0;
   Kind kind = Kind::other;
   pid_t thread = 0;
@@ -19,6 +30,8 @@ struct SystemCall {
   tcp::endpoint server{};
   std::string program{};              // the path to execute
   std::optional<Elapsed> duration{};  // of a sleep, unless it lasts until a fixed time
+  std::string file{};  // the absolute path of a changed file or a Unix socket; "@name" for an abstract socket
+  bool appends = false;  // the file is opened only to append to it
 
   // A path that opens the locked file, and the file's own path.
   [[nodiscard]] std::string handle() const;
@@ -38,7 +51,8 @@ class SystemCallWatch {
 
   // Returns the function that a new process must call before exec. It is empty if the system lacks the
   // feature. Locks are always watched, and `watches_all` adds connect() and execve().
-  std::function<void()> prepare(bool watches_all, bool watches_sleeps);
+  // `watches_changes` adds bind() and the calls that write, create, remove or lock a file.
+  std::function<void()> prepare(bool watches_all, bool watches_sleeps, bool watches_changes);
   // Call this after the launch. Returns false if the process is not watched.
   bool start();
   // Returns nothing when the last watched process has ended. The caller waits until resume().

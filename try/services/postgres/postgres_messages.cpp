@@ -1,5 +1,7 @@
 #include "try/services/postgres/postgres_messages.hpp"
 
+#include <sstream>
+
 #include "try/services/postgres/database_session.hpp"
 
 namespace ackboard::trial {
@@ -31,6 +33,22 @@ PostgresMessage with_shifted_clock(const PostgresMessage& message) {
   PostgresMessage shifted = message_with(message.type, {std::string_view(body).substr(0, body.size() - 1)});
   shifted.bytes.back() = body.back();
   return shifted;
+}
+
+std::string with_database_replaced(const std::string& startup, std::string_view name,
+                                   std::string_view replacement) {
+  constexpr std::uint32_t kCancelRequest = 80877102;
+  if (startup.size() < 8 || read_int32(startup.substr(4)) == kCancelRequest) return startup;
+  std::istringstream parameters(startup.substr(8));
+  std::string body = startup.substr(4, 4), user, database;
+  for (std::string key, value;
+       std::getline(parameters, key, '\0') && std::getline(parameters, value, '\0');) {
+    if (key == "user") user = value;
+    if (key == "database") database = value;
+    if (key != "database") body.append(key).append(1, '\0').append(value) += '\0';
+  }
+  if ((database.empty() ? user : database) != name) return "";
+  return message_with(0, {body + "database", replacement, ""}).bytes.substr(1);
 }
 
 PostgresMessage ErrorRewriter::failing_query(const PostgresMessage& query) {

@@ -20,6 +20,10 @@ struct PostgresMessage {
 PostgresMessage message_with(char type, std::initializer_list<std::string_view> texts);
 // A Query or Parse message, with the database's clock one day ahead.
 PostgresMessage with_shifted_clock(const PostgresMessage& message);
+// A startup message that asks for `replacement` instead of `name`. It is empty if the client wants another
+// database.
+std::string with_database_replaced(const std::string& startup, std::string_view name,
+                                   std::string_view replacement);
 
 // A transaction fails only if the server sees an error. So the proxy sends an invalid query, and replaces the
 // resulting error with one that any query can meet. After a failed Parse, the server skips all until Sync.

@@ -17,6 +17,7 @@ void SqlProxy::attach(const ConsumerPointer& consumer) {
   proxied.host = "127.0.0.1";
   const int port = ports.listen("database", consumer, [this](const auto& each) { return serve(each); });
   proxied.port = port;
+  if (options.copy) proxied.rest.replace(0, proxied.rest.find('?'), "/" + options.copy->database);
   for (const auto& [name, value] : database_variables(proxied)) consumer->variables[name] = value;
   consumer->placeholders["{database}"] = database_url_text(proxied);
   consumer->placeholders["{database_port}"] = std::to_string(port);

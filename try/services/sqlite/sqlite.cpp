@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "try/process/shared_access.hpp"
 #include "try/process/system_calls.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
@@ -27,6 +28,8 @@ constexpr std::array kSqlitePoints{
 // write-ahead log, it locks one byte of the log's index.
 constexpr std::int64_t kReservedByte = 0x40000001, kSharedBytes = 0x40000002, kLogWriterByte = 120,
                        kLastLogReaderByte = 127;
+
+constexpr const char* kUnwatchedCopy = "Ackboard cannot watch which files and servers your consumer uses";
 
 // The index of a write-ahead log counts the commits.
 std::string commit_counter(const SystemCall& call) {
@@ -52,8 +55,10 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     const auto watch = std::make_shared<SystemCallWatch>(loop.io());
-    consumer->before_exec =
-        watch->prepare(consumer->run->is_baseline(), consumer->run->has_error_at(MomentKind::writing));
+    const bool is_copy = options.copy.has_value();
+    consumer->before_exec = watch->prepare(consumer->run->is_baseline() || is_copy,
+                                           consumer->run->has_error_at(MomentKind::writing), is_copy);
+    if (is_copy && !consumer->before_exec) loop.refuse(kUnwatchedCopy);
     if (consumer->before_exec) loop.spawn(serve(watch, consumer));
   }
 
@@ -70,6 +75,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     co_await loop.sleep(Millis(0));  // the process starts after attach()
     const bool is_started = watch->start();
     if (consumer->run->is_baseline()) traits.is_watch_refused = !is_started;
+    if (!is_started && options.copy) loop.refuse(kUnwatchedCopy);
     if (!is_started) co_return;
     const auto writes = std::make_shared<Writes>();
     for (;;) {
@@ -78,7 +84,13 @@ class SqliteWatcher : public Service, private ServiceContext {
       traits.watches_sqlite = true;
       if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread))
         give_up(call->program);
-      if (call->kind == SystemCall::Kind::connect) record_server(call->server, *consumer);
+      const std::string server =
+          call->kind == SystemCall::Kind::connect ? unproxied(call->server, *consumer) : "";
+      if (!server.empty() && consumer->run->is_baseline()) traits.other_servers.insert(server);
+      if (options.copy && leaves_copy(*call, server, *consumer)) {
+        watch->resume(*call, EACCES);
+        continue;
+      }
       if (call->start == kSharedBytes || (call->start >= kLogWriterByte && call->start <= kLastLogReaderByte))
         traits.last_query_at = loop.now();
       if (const int error = error_for(*call, *consumer->run); error != 0) {
@@ -96,6 +108,16 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (job == nullptr) watch->resume(*call);
       if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer));
     }
+  }
+
+  // Ends a copy of --parallel before it touches what other copies can reach.
+  bool leaves_copy(const SystemCall& call, const std::string& unproxied_server, const Consumer& consumer) {
+    const std::string access =
+        !unproxied_server.empty() && ports.network() == nullptr
+            ? "connects to " + unproxied_server + " without a proxy, so its copies would share that server"
+            : shared_access_of(call, options, consumer.port);
+    if (!access.empty() && !consumer.is_dead) loop.refuse("your consumer " + access);
+    return !access.empty();
   }
 
   // The errno for a thread that must find the database locked, or 0.
@@ -187,16 +209,16 @@ class SqliteWatcher : public Service, private ServiceContext {
     return point == MomentKind::written || job->is_in_progress() ? job : nullptr;
   }
 
-  // The same watch shows which servers need --proxy.
-  void record_server(const tcp::endpoint& server, const Consumer& consumer) {
+  // The same watch shows which servers need --proxy. Returns "HOST:PORT" for those.
+  std::string unproxied(const tcp::endpoint& server, const Consumer& consumer) {
     constexpr std::array<std::uint16_t, 3> kResolverPorts{0, 9, 53};  // name lookups connect to these
-    if (std::ranges::count(kResolverPorts, server.port()) > 0) return;
+    if (std::ranges::count(kResolverPorts, server.port()) > 0) return "";
     if (consumer.is_dead || server.port() == consumer.port || ports.is_open_for(consumer, server.port()))
-      return;
+      return "";
     // Some libraries wake their event loop through a connection to a listening socket of their own.
-    if (server.address().is_loopback() && has_connection(server.port(), 0, consumer.group)) return;
+    if (server.address().is_loopback() && has_connection(server.port(), 0, consumer.group)) return "";
     const std::string host = server.address().is_loopback() ? "127.0.0.1" : server.address().to_string();
-    traits.other_servers.insert(host + ":" + std::to_string(server.port()));
+    return host + ":" + std::to_string(server.port());
   }
 
   SqliteReader reader_{folder};
@@ -219,6 +241,7 @@ std::unique_ptr<Service> make_sqlite(const ServiceContext& context) {
   std::string& privileged = context.traits.privileged_program;
   if (!command.empty() && gains_privileges(path_of_program(command.front()), getpid()))
     privileged = std::filesystem::path(command.front()).filename();
+  if (context.options.copy && !privileged.empty()) context.loop.refuse(kUnwatchedCopy);
   return context.options.watches_sqlite && privileged.empty() ? std::make_unique<SqliteWatcher>(context)
                                                               : nullptr;
 }

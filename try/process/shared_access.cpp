@@ -1,0 +1,54 @@
+#include "try/process/shared_access.hpp"
+
+#include <filesystem>
+
+namespace ackboard::trial {
+namespace {
+
+// Devices, the system's name and log services, and what runtimes name after one process.
+constexpr std::array kStatelessStarts{"/proc/",     "/dev/null",     "/dev/zero",          "/dev/tty",
+                                      "/dev/pt",    "/dev/std",      "/dev/fd/",           "/dev/urandom",
+                                      "/dev/log",   "/dev/shm/sem.", "/dev/shm/faketime_", "/dev/shm/pym-",
+                                      "/run/nscd/", "/run/systemd/", "/tmp/hsperfdata_"};
+// The caches of compilers and package managers.
+constexpr std::array kCacheFolders{"/__pycache__/",     "/.npm/",      "/node_modules/.cache/",
+                                   "/.cache/go-build/", "/.cache/uv/", "/bootsnap/"};
+
+bool is_stateless(const std::string& path) {
+  return std::ranges::any_of(kStatelessStarts, [&](const char* each) { return path.starts_with(each); }) ||
+         std::ranges::any_of(kCacheFolders,
+                             [&](const char* each) { return (path + "/").find(each) != std::string::npos; });
+}
+
+// Returns an empty string for a path that copies cannot share state in.
+std::string shared_path(const SystemCall& call, const CopyBounds& copy) {
+  if (call.file.starts_with('@')) return call.file;
+  if (is_stateless(call.file)) return "";
+  std::error_code failed;
+  std::string path = std::filesystem::weakly_canonical(call.file, failed);
+  if (failed) path = call.file;
+  const bool is_log = call.appends && path.ends_with(".log");
+  // Programs create folders that exist already, and nameless files in them.
+  const bool is_harmless = is_log || is_stateless(path) || std::filesystem::is_directory(path, failed);
+  return is_harmless || path.starts_with(copy.folder + "/") ? "" : path;
+}
+
+}  // namespace
+
+std::string shared_access_of(const SystemCall& call, const TrialOptions& options, std::uint16_t port) {
+  using Kind = SystemCall::Kind;
+  if (call.kind == Kind::bind && options.setting("isolate").empty() && call.server.port() != 0 &&
+      call.server.port() != port)
+    return "listens on the fixed port " + std::to_string(call.server.port()) +
+           ". With --isolate, each copy has its own ports";
+  if (call.kind != Kind::change_file && call.kind != Kind::unix_socket) return "";
+  const std::string path = shared_path(call, options.copy.value());
+  if (path.empty()) return "";
+  if (call.kind == Kind::unix_socket)
+    return "uses the Unix socket " + path + ", which its copies would share";
+  return "writes to " + path +
+         ", which its copies would share. Each copy has its own $TMPDIR, and its own SQLite file if a "
+         "variable names that";
+}
+
+}  // namespace ackboard::trial

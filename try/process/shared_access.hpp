@@ -1,0 +1,11 @@
+// Finds the system calls with which one copy of a consumer could affect another.
+#pragma once
+
+#include "try/process/system_calls.hpp"
+
+namespace ackboard::trial {
+
+// Completes "your consumer ...", or is empty if the call stays within the copy. `port` is the consumer's own.
+std::string shared_access_of(const SystemCall& call, const TrialOptions& options, std::uint16_t port);
+
+}  // namespace ackboard::trial
