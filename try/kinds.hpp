@@ -30,6 +30,8 @@ using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda>;
 // Append only: the position numbers a diagram's participant.
 using Services = KindList<Provider, Database, TcpProxy, Sqlite, Smtp>;
 
+inline constexpr int kMostCopies = 32;  // of --parallel
+
 inline constexpr std::array kCommonOptions{
     OptionSpec{"secret", "TEXT", "Sign events with this secret (default: $WEBHOOK_SECRET)",
                "The secret for the Stripe-Signature header of each event.", OptionSpec::Scope::secret},

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "try/core/drive/driver.hpp"
+#include "try/core/drive/share.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
 
@@ -110,9 +111,13 @@ class ScriptedTrial : public Source {
     const FaultSchedule no_faults{workload_of(WorkloadKind::plain, options.jobs_per_run())};
     co_await driver_.execute(recorder.start_run(no_faults));
     history.baseline = baseline_of(options, history);
+    Share* const share = options.share;
+    if (share != nullptr) share->begin(options, history);
     for (const Stage stage : kStages) {
-      const Plan plan = plan_stage(stage, options, history);
+      const Plan plan =
+          share != nullptr ? share->plan(stage, options, history) : plan_stage(stage, options, history);
       for (const FaultSchedule& schedule : plan.schedules) {
+        if (share != nullptr && !share->takes(schedule)) continue;
         co_await driver_.execute(recorder.start_run(schedule));
         history.finished.push_back(history.runs.back().index);
       }

@@ -64,6 +64,8 @@ class SectionReader {
       read_count(member.value, path, 100, options_.jobs);
     } else if (member.name == "replicas") {
       read_count(member.value, path, 2, options_.replicas);
+    } else if (member.name == "parallel") {
+      read_count(member.value, path, kMostCopies, options_.copies);
     } else if (member.name == "part") {
       read_part(member.value, path);
     } else if (member.name == "environment") {
@@ -79,7 +81,7 @@ class SectionReader {
       read_words(member.value, path, member.name == "command" ? options_.command : options_.allowed_hosts);
     } else {
       known.insert(known.end(), {"jobs", "part", "environment", "faults", "wait", "watch", "budget",
-                                 "command", "allow_hosts"});
+                                 "command", "allow_hosts", "parallel"});
       add(member.place, path, "there is no such member", nearest_name(member.name, known));
     }
   }

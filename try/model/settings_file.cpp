@@ -18,6 +18,7 @@ Json settings_of(const TrialOptions& options) {
   for (const auto& [name, value] : options.environment) section["environment"][name] = value;
   if (!options.allowed_hosts.empty()) section["allow_hosts"] = options.allowed_hosts;
   if (options.most_faults > 1) section["faults"] = options.most_faults;
+  if (options.copies > 1) section["parallel"] = options.copies;
   if (options.wait.count() > 0) section["wait"] = std::to_string(options.wait.count()) + " ms";
   if (options.watch != Timeouts::kWatch) section["watch"] = std::to_string(options.watch.count()) + " ms";
   if (options.budget.count() > 0) section["budget"] = std::to_string(options.budget.count()) + " ms";

@@ -6,6 +6,8 @@
 
 namespace ackboard::trial {
 
+inline constexpr const char* kNothingToInject = "--skip leaves no fault to inject";
+
 class Share {
  public:
   virtual ~Share() = default;

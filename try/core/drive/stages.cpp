@@ -50,8 +50,7 @@ Task<> Stages::run_all() {
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
   }
-  if (planned_ == 0 && options.fault.empty() && share == nullptr)
-    loop.refuse("--skip leaves no fault to inject");
+  if (planned_ == 0 && options.fault.empty() && share == nullptr) loop.refuse(kNothingToInject);
   // Stages were left out because of a failure, so another count must not take it back.
   history.is_counted = counted_runs_ == history.runs.size() && has_counted_failure(options, history);
   co_await waiter.retire_all();

@@ -59,7 +59,8 @@ class Pairs {
     for (const Run& run : runs) {
       if (can_extend(run)) extend(run);
     }
-    revealed_.grant(allowed_runs(), found_);
+    // A shard cannot know which of its revealed points the whole trial prefers.
+    revealed_.grant(choices_.options.share != nullptr ? found_.size() : allowed_runs(), found_);
     workloads_.grant(allowed_runs(), found_);
     std::stable_partition(found_.begin(), found_.end(), [](const Candidate& each) {
       return each.schedule.faults.front().moment.job == each.schedule.faults.back().moment.job;

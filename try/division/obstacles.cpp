@@ -1,0 +1,51 @@
+// The options that tie all copies of a consumer to one port, queue or store.
+#include "try/core/judge/effects.hpp"
+#include "try/division/store_copies.hpp"
+#include "try/services/postgres/postgres.hpp"
+#include "try/services/sql/database.hpp"
+#include "try/sql_or_shell.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array<std::pair<const char*, const char*>, 4> kSharedByOption{
+    {{"start", "Ackboard cannot see what a consumer of --start shares with its copies"},
+     {"broker",
+      "the copies would share the queues of --broker. Without that option, each gets its own broker"},
+     {"sqs", "the copies would share the queues of the SQS emulator"},
+     {"enqueue", "the --enqueue command would add all payments to one queue"}}};
+
+std::string shell_obstacle(const TrialOptions& options) {
+  std::vector<EffectCommand> commands = effect_commands(options);
+  for (const char* const option : {"setup", "unfinished"})
+    commands.push_back({option, "", options.setting(option)});
+  for (const EffectCommand& command : commands) {
+    if (!command.script.empty() && !is_plain_sql(command.script) && !is_list_of_sql_files(command.script))
+      return command.title() + " is a shell command, and Ackboard can redirect only SQL to a copy's database";
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string obstacle_to_copies(const TrialOptions& options) {
+#ifndef __linux__
+  return "only Linux shows which files and servers the copies would share";
+#endif
+  for (const auto& [option, reason] : kSharedByOption) {
+    if (!options.setting(option).empty()) return reason;
+  }
+  const bool has_listen = !options.setting("listen").empty();
+  if (options.setting("isolate").empty() && (has_listen || Url(options.setting("webhook")).port))
+    return std::string(has_listen ? "--listen" : "--webhook") +
+           " fixes a port. With --isolate, each copy has its own ports";
+  const std::string database = options.setting("database");
+  if (!database.empty() && database != kTemporaryDatabase && database_kind_of(Url(database)) != &kPostgres)
+    return "Ackboard can copy --database only if it is PostgreSQL";
+  for (const auto& [name, address] : options.pairs("proxy")) {
+    if (!is_redis_proxy(name, address)) return "Ackboard cannot copy the server of --proxy " + name;
+  }
+  return shell_obstacle(options);
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,218 @@
+#include "try/division/parallel.hpp"
+
+#include "try/core/judge/checker.hpp"
+#include "try/core/secrets.hpp"
+#include "try/division/copies.hpp"
+#include "try/division/merge.hpp"
+#include "try/division/store_copies.hpp"
+#include "try/services/provider/live_keys.hpp"
+#include "try/services/sql/prepared_database.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using Say = std::function<void(const std::string&)>;
+
+// Runs the schedules that it is given, whatever the planner would ask for.
+class Rerun : public Shard {
+ public:
+  explicit Rerun(const MergedTrial& merged) : merged_(merged) {}
+
+  void add(const StagedSchedule& wanted) {
+    if (!keys_.insert(key_of(wanted.schedule)).second) return;
+    for (const Run& run : finished_runs(merged_.history)) {
+      if (run.is_reference() && family_of(run) == family_of(wanted.schedule)) add(run);
+    }
+    plans_[wanted.stage].schedules.push_back(wanted.schedule);
+  }
+  void add(const Run& run) { add({merged_.stage_of_run.at(run.index), run}); }
+  [[nodiscard]] bool is_empty() const { return keys_.empty(); }
+
+  void begin(const TrialOptions& options, History& history) override {
+    Shard::begin(options, history);
+    history.traits.has_relay = history.traits.has_relay || merged_.history.traits.has_relay;
+  }
+  Plan plan(Stage stage, const TrialOptions& options, const History& history) override {
+    Shard::plan(stage, options, history);
+    return plans_[stage];
+  }
+
+ private:
+  bool owns(const Family& /*family*/, bool /*is_common*/) override { return true; }
+
+  const MergedTrial& merged_;
+  std::set<ScheduleKey> keys_;
+  std::map<Stage, Plan> plans_;
+};
+
+TrialAnswer run_serially(const TrialOptions& options, const std::string& obstacle, const Say& say) {
+  say("the trial runs serially, because " + without_secrets(options, obstacle) +
+      (obstacle.ends_with('.') ? "" : "."));
+  return run_trial(options);
+}
+
+class ParallelTrial {
+ public:
+  ParallelTrial(TrialOptions options, Say say) : options_(std::move(options)), say_(std::move(say)) {
+    options_.settings["migrate"].clear();
+  }
+
+  TrialAnswer run() {
+    CopyResults copies = run_copies(options_);
+    std::string obstacle = copies.obstacle;
+    if (obstacle.empty()) {
+      shards_ = std::move(copies.shards);
+      obstacle = complete();
+    }
+    const Ending end = options_.interrupted() ? Ending{TrialEnd::interrupted, "", "", ""} : ending();
+    if (!obstacle.empty() && !options_.interrupted()) return run_serially(with_time_left(), obstacle, say_);
+    set_aside_unconfirmed(end);
+    return answer_of(options_, merged_, end);
+  }
+
+ private:
+  using Runs = std::vector<const Run*>;
+
+  // Runs alone what is missing or needs confirmation. Returns why the copies cannot be trusted.
+  std::string complete() {
+    constexpr int kMostReruns = 4;
+    merged_ = merge_shards(options_, shards_, options_.copies);
+    for (int reruns = 0; ending().end == TrialEnd::tried && !options_.interrupted(); ++reruns) {
+      const bool stops = options_.fails_fast && has_counted_failure(options_, merged_.history);
+      const std::vector<Runs> failures = unconfirmed_failures();
+      if (stops && failures.size() < failures_by_cause().size()) break;
+      Rerun rerun(merged_);
+      for (const Runs& runs : failures) {
+        if (!stops || rerun.is_empty()) rerun.add(*runs.front());
+      }
+      if (!stops) add_open_runs(rerun);
+      if (rerun.is_empty()) return doubt_of_copies();
+      if (reruns == kMostReruns) return "your consumer behaves differently in each copy";
+      shards_.push_back(rerun.run(with_time_left()));
+      const std::string refuted = refuted_failure(shards_.back());
+      merged_ = merge_shards(options_, shards_, options_.copies);
+      if (!refuted.empty()) return '"' + refuted + "\" failed beside other copies, but not alone";
+    }
+    return "";
+  }
+
+  // A fault that did not hit may have been too late on a busy machine. Of other doubts, one run is enough.
+  void add_open_runs(Rerun& rerun) const {
+    for (const MissingRun& each : merged_.missing) rerun.add(each.planned);
+    std::set<Doubt> doubts;
+    for (const Run& run : finished_runs(merged_.history)) {
+      const std::optional<TrialRow> row = row_of(options_, merged_.history, run);
+      if (!row || row->outcome != Outcome::inconclusive) continue;
+      if ((doubts.insert(row->doubt).second || row->doubt == Doubt::not_hit) && !ran_alone(run))
+        rerun.add(run);
+    }
+  }
+
+  [[nodiscard]] bool ran_alone(const Run& run) const {
+    return merged_.shard_of_run.at(run.index) >= options_.copies;
+  }
+
+  // The run that the report explains comes first in its list.
+  [[nodiscard]] std::map<std::string, Runs> failures_by_cause() const {
+    const TrialAnswer answer = check_history(options_, merged_.history);
+    std::set<std::string> explained;
+    for (const Cause& cause : causes_of(answer)) explained.insert(cause.runs.front()->name);
+    std::map<std::string, Runs> failures;
+    for (const Run& run : finished_runs(merged_.history)) {
+      const std::optional<TrialRow> row = row_of(options_, merged_.history, run);
+      if (!row || !is_break(row->outcome)) continue;
+      Runs& runs = failures[cause_of_failure(answer, *row).text];
+      runs.insert(explained.contains(row->name) ? runs.begin() : runs.end(), &run);
+    }
+    return failures;
+  }
+
+  [[nodiscard]] std::vector<Runs> unconfirmed_failures() const {
+    std::vector<Runs> open;
+    for (const auto& [cause, runs] : failures_by_cause()) {
+      if (std::ranges::none_of(runs, [this](const Run* run) { return ran_alone(*run); }))
+        open.push_back(runs);
+    }
+    return open;
+  }
+
+  [[nodiscard]] std::string refuted_failure(const ShardResult& alone) const {
+    if (alone.ending.end != TrialEnd::tried) return "";
+    std::set<ScheduleKey> passed;
+    for (std::size_t position = 0; const Run& run : finished_runs(alone.history)) {
+      if (!is_break(alone.outcomes.at(position++).value_or(Outcome::holds))) passed.insert(key_of(run));
+    }
+    for (const Runs& runs : unconfirmed_failures()) {
+      const Run& run = *runs.front();
+      if (passed.contains(key_of(run)))
+        return run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
+    }
+    return "";
+  }
+
+  // These belong to no single run, so no rerun can confirm them.
+  [[nodiscard]] std::string doubt_of_copies() const {
+    const Traits& traits = merged_.history.traits;
+    if (has_counted_failure(options_, merged_.history)) return "";
+    if (traits.replica_fails)
+      return "a second process of your consumer did not start beside the other copies";
+    for (const auto& [doubt, advice] : traits.doubts) {
+      if (!shards_.front().traits_before.at(0).doubts.contains(doubt)) return "beside other copies, " + doubt;
+    }
+    return "";
+  }
+
+  void set_aside_unconfirmed(const Ending& end) {
+    for (const Runs& runs : unconfirmed_failures()) {
+      if (end.end != TrialEnd::tried)
+        say_("a copy failed, but the trial ended before that was confirmed: " +
+             row_of(options_, merged_.history, *runs.front())->name + ".");
+      for (const Run* const run : runs) {
+        merged_.missing.push_back({{merged_.stage_of_run.at(run->index), *run},
+                                   "failed in a copy, and was not confirmed",
+                                   "Remove --parallel."});
+        std::erase(merged_.history.finished, run->index);
+      }
+    }
+  }
+
+  [[nodiscard]] Ending ending() const {
+    for (const ShardResult& shard : shards_) {
+      if (shard.ending.end != TrialEnd::tried) return shard.ending;
+    }
+    return {};
+  }
+
+  [[nodiscard]] TrialOptions with_time_left() const {
+    TrialOptions options = options_;
+    const auto spent = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - start_);
+    if (options.budget > Millis(0)) options.budget = std::max(Millis(1), options.budget - spent);
+    return options;
+  }
+
+  TrialOptions options_;
+  Say say_;
+  std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+  std::vector<ShardResult> shards_;  // the copies, then the reruns
+  MergedTrial merged_;
+};
+
+}  // namespace
+
+TrialAnswer run_parallel_trial(const TrialOptions& options, const Say& say) {
+  if (options.copies == 1 || !options.fault.empty() || !live_key_error(options).empty())
+    return run_trial(options);
+  if (const std::string obstacle = obstacle_to_copies(options); !obstacle.empty())
+    return run_serially(options, obstacle, say);
+  try {
+    const PreparedDatabase database(options);
+    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
+    return ParallelTrial(database.options(), say).run();
+  } catch (const std::exception& error) {
+    return answer_of(options, {},
+                     {TrialEnd::harness_fault, std::string("internal error: ") + error.what(), "", ""});
+  }
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,16 @@
+// --parallel: copies of the consumer run the shards of a trial side by side.
+//
+// Copies still compete for processors and database connections. So the first failure of each cause counts
+// only if it recurs while one consumer runs alone, on the original stores. If in doubt, the trial runs
+// serially.
+#pragma once
+
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// Like run_trial(), with TrialOptions::copies. `say` receives a sentence if the copies' work cannot be used.
+TrialAnswer run_parallel_trial(const TrialOptions& options,
+                               const std::function<void(const std::string&)>& say);
+
+}  // namespace ackboard::trial

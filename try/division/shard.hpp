@@ -1,0 +1,69 @@
+// A shard is a trial of its own that runs only some of the fault schedules. It has its own fault-free runs,
+// and plans from its own history, so shards need not wait for each other.
+//
+// Schedules are divided by family: a fault, the pairs that begin with it and, for a reference run, all faults
+// that are compared with it.
+#pragma once
+
+#include "try/core/drive/share.hpp"
+
+namespace ackboard::trial {
+
+// Identifies a schedule in all shards.
+using ScheduleKey = std::pair<Pace, std::vector<TrialFault>>;
+inline ScheduleKey key_of(const FaultSchedule& schedule) { return {schedule.pace, schedule.faults}; }
+
+using Family = std::pair<Pace, TrialFault>;
+Family family_of(const FaultSchedule& schedule);
+
+struct StagedSchedule {
+  Stage stage = Stage::singles;
+  FaultSchedule schedule;
+};
+
+struct ShardResult {
+  Ending ending;
+  History history;
+  std::map<ScheduleKey, StagedSchedule> opening;  // what its fault-free runs alone plan for the whole trial
+  std::map<ScheduleKey, Stage> taken;
+  std::vector<Traits> traits_before;             // each of kStages that it reached
+  std::vector<std::optional<Outcome>> outcomes;  // of History::finished, as the shard judged them
+  std::vector<LocatedRun> located_runs;
+};
+
+class Shard : public Share {
+ public:
+  ShardResult run(TrialOptions options);
+  // Completes the result, after a trial that had this share in its options.
+  ShardResult finish(const TrialOptions& options, History history, Ending ending);
+
+  void begin(const TrialOptions& options, History& history) override;
+  Plan plan(Stage stage, const TrialOptions& options, const History& history) override;
+  bool takes(const FaultSchedule& schedule) override;
+
+ protected:
+  // `is_common` is false for a family that only this shard's runs have revealed.
+  virtual bool owns(const Family& family, bool is_common) = 0;
+
+ private:
+  ShardResult result_;
+  std::set<Family> common_;
+  Stage stage_ = kStages.front();
+};
+
+// --shard K/N. A family's shard depends on that family alone, so one that only some shards plan moves no
+// other.
+class NumberedShard : public Shard {
+ public:
+  NumberedShard(std::uint32_t number, std::uint32_t count) : number_(number), count_(count) {}
+
+ private:
+  bool owns(const Family& family, bool is_common) override;
+
+  std::uint32_t number_, count_;  // the first shard has the number 1
+};
+
+// Returns nothing for a run without a row.
+std::optional<Outcome> outcome_of_run(const TrialOptions& options, const History& history, const Run& run);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,26 @@
+// Gives each copy of --parallel its own PostgreSQL database, Redis servers and SQLite files. The originals
+// are only read. The guard removes the copies, also if Ackboard is killed.
+#pragma once
+
+#include "try/process/processes.hpp"
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// The longest time for copying one store.
+inline constexpr std::chrono::seconds kCopyTime{60};
+
+// Each function returns the reason why the trial must run serially, or an empty string.
+
+// What the options alone show.
+std::string obstacle_to_copies(const TrialOptions& options);
+
+// These change the options of each copy, whose folder must exist, so that they name its own stores.
+std::string copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
+std::string copy_redis(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
+std::string copy_sqlite(TrialOptions& copy);
+
+// Whether a --proxy leads to Redis, by its name or its URL.
+bool is_redis_proxy(const std::string& name, const std::string& address);
+
+}  // namespace ackboard::trial
