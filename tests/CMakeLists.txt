@@ -73,6 +73,12 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part SlowWorker Leases Records Routes Containers)
     ackboard_script_test("the command try: ${part}" long try/messages.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  foreach(part shards obstacles)
+    ackboard_script_test("a divided trial: ${part}" try try/division.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
+  foreach(part sqlite confirmation postgres cleanup redis rabbitmq isolation)
+    ackboard_script_test("a divided trial: ${part}" long try/division.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
   ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
   # A broken handler for each source, and two correct ones.
   ackboard_script_test("try judges a sample of generated consumers" try try/generated_trials.py

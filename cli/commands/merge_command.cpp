@@ -1,4 +1,4 @@
-// ackboard merge: the answer of a search whose parts were done by several machines.
+// ackboard merge: the result of a search, sweep or trial that several machines have shared.
 #include <algorithm>
 #include <memory>
 #include <ostream>
@@ -8,6 +8,7 @@
 #include "cli/commands/command.hpp"
 #include "cli/commands/search_command.hpp"
 #include "cli/commands/sweep_command.hpp"
+#include "cli/try_merge.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/quoted_text.hpp"
 #include "verdict/search/search_shard.hpp"
@@ -46,6 +47,7 @@ ExitStatus merge_sweep(const MergeArguments& arguments, Console& console) {
 }
 
 ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
+  if (const auto status = merge_trial(arguments, arguments.out.has_value(), console)) return *status;
   if (is_sweep_shard(read_whole_file(arguments.files.front()).value_or("")))
     return merge_sweep(arguments, console);
   PartFile parts;
@@ -72,7 +74,7 @@ ExitStatus merge_parts(const MergeArguments& arguments, Console& console) {
 
 CommandAction declare_merge(CLI::App& app) {
   const auto arguments = std::make_shared<MergeArguments>();
-  app.add_option("PART", arguments->files, "Shard files from --shard of search or sweep, in any order")
+  app.add_option("PART", arguments->files, "Shard files from --shard of search, sweep or try, in any order")
       ->required()
       ->type_name("");
   add_format(app, arguments->format, {Format::text, Format::json});
@@ -80,8 +82,9 @@ CommandAction declare_merge(CLI::App& app) {
       ->type_name("FILE");
   add_gate_options(app, *arguments);
   app.footer(
-      "A shard is one machine's share of a search or sweep. The output and the exit status\n"
-      "are the same as on one machine. Missing shards run here.\n\n"
+      "A shard is one machine's share of a search, sweep or trial. The output and the exit\n"
+      "status are the same as on one machine. Missing shards of a search or sweep run here;\n"
+      "a trial needs all its shards.\n\n"
       "Example:\n"
       "  ackboard search scenarios/mini-board.json --shard 1/2 > part-1\n"
       "  ackboard search scenarios/mini-board.json --shard 2/2 > part-2\n"
@@ -92,6 +95,6 @@ CommandAction declare_merge(CLI::App& app) {
 }  // namespace
 
 extern const Command merge_command;
-const Command merge_command{"merge", "Combine the shards of a distributed search or sweep", declare_merge};
+const Command merge_command{"merge", "Combine the shards of a search, sweep or trial", declare_merge};
 
 }  // namespace ackboard

@@ -6,6 +6,7 @@
 #include "cli/commands/command.hpp"
 #include "cli/input.hpp"
 #include "cli/settings_check.hpp"
+#include "cli/try_merge.hpp"
 
 namespace ackboard {
 namespace {
@@ -30,6 +31,11 @@ CommandAction declare_missing_try(CLI::App& app) {
 
 std::vector<Problem> problems_of_settings(std::string_view /*text*/) {
   return {{{}, "try", "This build does not include `ackboard try`, so it cannot validate its settings.", ""}};
+}
+
+std::optional<ExitStatus> merge_trial(const GateArguments& /*arguments*/, bool /*has_out*/,
+                                      Console& /*plain*/) {
+  return std::nullopt;
 }
 
 extern const Command try_command;

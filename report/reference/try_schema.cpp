@@ -33,6 +33,13 @@ Json try_schema() {
                        {"type", "integer"},
                        {"minimum", 1},
                        {"maximum", 2}};
+  members["parallel"] = {
+      {"description",
+       "The number of copies of your consumer that share the faults. Each has its own stores."},
+      {"type", "integer"},
+      {"minimum", 1},
+      {"maximum", trial::kMostCopies},
+      {"default", 1}};
   members["wait"] =
       words_schema("How long to delay a provider response and to wait for retries, such as \"10 s\".");
   members["watch"] =

@@ -54,35 +54,7 @@ std::string reference_to(const std::string& variable) {
 
 // The words that try one fault again.
 std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
-  const trial::TrialOptions& options = report.options;
-  const trial::Secrets secrets(options);
-  std::string words = "ackboard try";
-  std::vector<std::pair<std::string, std::string>> given;
-  for (const trial::OptionSpec& option : trial::text_options()) {
-    const std::string flag = "--" + std::string(option.name);
-    if (option.scope == trial::OptionSpec::Scope::secret || options.setting(option.name).empty()) continue;
-    if (option.form == trial::OptionSpec::Form::flag) words += " " + flag;
-    if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
-    for (const auto& [name, value] : options.pairs(option.name))
-      given.emplace_back(
-          flag, value.empty() && option.form == trial::OptionSpec::Form::hosts ? name : name + "=" + value);
-  }
-  for (const auto& [name, value] : options.environment) {
-    const bool is_placeholder = value.starts_with('{') && value.ends_with('}') &&
-                                trial::is_pair_name(value.substr(1, value.size() - 2));
-    words += " --env " + shell_word(name + "=") + (is_placeholder ? shell_word(value) : reference_to(name));
-  }
-  if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
-  for (const std::string& host : options.allowed_hosts) given.emplace_back("--allow-host", host);
-  if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
-  if (options.watch > trial::Timeouts::kWatch)
-    given.emplace_back("--watch", std::to_string(options.watch.count()) + "ms");
-  if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
-  for (const auto& [name, value] : given) {
-    if (!value.empty()) words += " " + name + " " + secrets.shell_word(value);
-  }
-  words += " --fault " + shell_word(row.name) + " --";
-  for (const std::string& word : options.command) words += " " + secrets.shell_word(word);
+  const std::string words = report.replay.first + shell_word(row.name) + report.replay.second;
   // Escaping would change the command, so one that cannot be shown as it is gets left out.
   std::string on_one_line = words;
   std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');
@@ -151,6 +123,38 @@ std::string markdown_list(const std::string& title, const std::vector<std::strin
 }
 
 }  // namespace
+
+std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options) {
+  const trial::Secrets secrets(options);
+  std::string words = "ackboard try";
+  std::vector<std::pair<std::string, std::string>> given;
+  for (const trial::OptionSpec& option : trial::text_options()) {
+    const std::string flag = "--" + std::string(option.name);
+    if (option.scope == trial::OptionSpec::Scope::secret || options.setting(option.name).empty()) continue;
+    if (option.form == trial::OptionSpec::Form::flag) words += " " + flag;
+    if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
+    for (const auto& [name, value] : options.pairs(option.name))
+      given.emplace_back(
+          flag, value.empty() && option.form == trial::OptionSpec::Form::hosts ? name : name + "=" + value);
+  }
+  for (const auto& [name, value] : options.environment) {
+    const bool is_placeholder = value.starts_with('{') && value.ends_with('}') &&
+                                trial::is_pair_name(value.substr(1, value.size() - 2));
+    words += " --env " + shell_word(name + "=") + (is_placeholder ? shell_word(value) : reference_to(name));
+  }
+  if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
+  for (const std::string& host : options.allowed_hosts) given.emplace_back("--allow-host", host);
+  if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
+  if (options.watch > trial::Timeouts::kWatch)
+    given.emplace_back("--watch", std::to_string(options.watch.count()) + "ms");
+  if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
+  for (const auto& [name, value] : given) {
+    if (!value.empty()) words += " " + name + " " + secrets.shell_word(value);
+  }
+  std::string command = " --";
+  for (const std::string& word : options.command) command += " " + secrets.shell_word(word);
+  return {words + " --fault ", command};
+}
 
 ExitStatus status_of(const trial::TrialAnswer& answer) {
   switch (answer.end) {

@@ -11,6 +11,9 @@
 
 namespace ackboard {
 
+// The command that repeats one fault, before and after the fault's name. It takes secrets from variables.
+std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options);
+
 struct TrialReport {
   const trial::TrialAnswer& answer;
   const TrialBoard& board;
@@ -18,6 +21,7 @@ struct TrialReport {
   ExitStatus status;
   std::string
       file;  // that a fault is shown at: the scenario, or the program of the guest; "-": there is none
+  std::pair<std::string, std::string> replay = replay_command(options);
 };
 
 ExitStatus status_of(const trial::TrialAnswer& answer);

@@ -1,0 +1,182 @@
+#include "cli/try_input.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <ostream>
+#include <set>
+
+#include "cli/file_conflicts.hpp"
+#include "cli/input.hpp"
+#include "cli/settings_check.hpp"
+#include "io/document/try_settings.hpp"
+#include "io/text/nearest.hpp"
+#include "try/core/judge/effects.hpp"
+#include "try/kinds.hpp"
+#include "try/model/section.hpp"
+#include "try/model/simulated.hpp"
+#include "try/sources/message/captured.hpp"
+#include "try/sources/unsupported.hpp"
+
+namespace ackboard {
+namespace {
+
+// A scenario is no program: neither one that can be run nor a name without an ending that is nowhere here.
+bool is_program(const std::string& word) {
+  if (word == "-") return false;
+  std::error_code none;
+  const std::filesystem::file_status file = std::filesystem::status(word, none);
+  if (!std::filesystem::exists(file)) return std::filesystem::path(word).extension().empty();
+  const auto may_run = std::filesystem::perms::owner_exec;
+  return (file.permissions() & may_run) != std::filesystem::perms::none && !word.ends_with(".json");
+}
+
+// The sources that the options select. A trial needs exactly one.
+std::vector<std::string> selected_sources(const trial::TrialOptions& options) {
+  std::vector<std::string> names;
+  for (const trial::SourceKind* const source : trial::Sources::all()) {
+    if (!options.setting(source->selector.name).empty()) names.emplace_back(source->selector.name);
+  }
+  return names;
+}
+
+// "--webhook URL, --queue NAME", or the same as members of a scenario.
+std::string source_choices(bool as_members = false) {
+  std::string text;
+  for (const trial::SourceKind* const source : trial::Sources::all()) {
+    const std::string name(source->selector.name), value(source->selector.value_name);
+    if (!text.empty()) text += as_members && source == trial::Sources::all().back() ? " and " : ", ";
+    text += as_members ? '"' + name + '"' : "--" + name + " " + value;
+  }
+  return text;
+}
+
+// Whether that part can have a consumer in its place.
+std::vector<Problem> problems_of_part(const ScenarioFile& file, const std::string& part) {
+  const Board& board = file.scenario->variants.front().board;
+  const auto is_it = [&](const Part& each) { return each.drafted == part && each.role != Role::consumer; };
+  if (std::none_of(board.parts.begin(), board.parts.end(), is_it)) return {};
+  const Node root = *parse_document(file.text).root;
+  return {{root.find("try")->find("part")->place, "try.part",
+           "this component runs no handler, so your consumer cannot replace it",
+           trial::only_consumer(board)}};
+}
+
+// "{providr}" in a variable would reach the consumer as it is.
+std::string placeholder_error(const std::string& name, const std::string& value,
+                              const trial::TrialOptions& options) {
+  std::vector<std::string> words{"provider",      "port",      "queue_port", "database",
+                                 "database_port", "smtp_port", "smtps_port", "host"};
+  for (const auto& proxy : options.pairs("proxy"))
+    words.insert(words.end(), {proxy.first, proxy.first + "_port"});
+  const std::vector<std::string_view> known(words.begin(), words.end());
+  for (std::size_t start = 0; (start = value.find('{', start)) != std::string::npos; ++start) {
+    const std::string word = value.substr(start + 1, value.find('}', start) - start - 1);
+    if (std::find(known.begin(), known.end(), word) != known.end()) continue;
+    const std::string nearest = nearest_name(word, known);
+    if (!nearest.empty()) return name + " contains {" + word + "}; did you mean {" + nearest + "}?";
+  }
+  return "";
+}
+
+std::string output_conflict(const TryArguments& arguments) {
+  const std::string &settings = arguments.settings_file, &board = arguments.board_file;
+  if (!settings.empty() && !board.empty() && name_one_regular_file(settings, board))
+    return "--save and --write-board write to the same file; give each its own";
+  for (const ReportTarget& report : arguments.reports) {
+    for (const std::string& file : {settings, board}) {
+      if (!file.empty() && name_one_regular_file(file, report.file))
+        return "a report would overwrite " + file + "; give it its own file";
+    }
+  }
+  return report_file_conflict(arguments.reports, {});
+}
+
+}  // namespace
+
+std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard& board, Console& console) {
+  if (options.command.empty()) return std::nullopt;
+  const std::string path = options.command.front();
+  // A source on the command line overrides the one in the file.
+  const trial::TrialOptions given = options;
+  const bool is_said = !selected_sources(given).empty();
+  const bool may_be_scenario = !is_said || path.ends_with(".json") || path.ends_with(".jsonc");
+  if (!may_be_scenario || is_program(path)) return std::nullopt;
+  options.command.erase(options.command.begin());
+  ScenarioFile file = read_scenario_file(path, {}, console);
+  if (!file.scenario && !is_settings_file(file.text)) {
+    const ExitStatus status = report_problems(file, file.problems, Format::text, console);
+    if (file.text.empty())
+      console.error << "Specify how your consumer receives payments: " << source_choices()
+                    << " or a scenario.\n";
+    return status;
+  }
+  const ParsedDocument document = parse_document(file.text);
+  const Node& root = *document.root;
+  std::vector<Problem> problems = document.problems;
+  if (problems.empty() && (!is_said || root.find("try") != nullptr))
+    problems = trial::read_section(root, options);
+  for (const std::string& name : selected_sources(options)) {
+    if (is_said) options.settings[name] = given.setting(name);
+  }
+  if (problems.empty() && file.scenario) problems = problems_of_part(file, options.part);
+  if (problems.empty() && !is_said && selected_sources(options).size() != 1)
+    problems.push_back(
+        {root.find("try")->place, "try",
+         "specify how your consumer receives payments: set exactly one of " + source_choices(true), ""});
+  if (!problems.empty()) return report_problems(file, problems, Format::text, console);
+  if (!file.scenario) return std::nullopt;
+  options.provider = trial::provider_rules_of(file.scenario->variants.front().board);
+  board.file = std::move(file);
+  return std::nullopt;
+}
+
+std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,
+                                   const TrialBoard& board) {
+  std::vector<std::string> errors = why_reports_are_unwritable(arguments.reports);
+  if (std::string conflict = output_conflict(arguments); !conflict.empty())
+    errors.push_back(std::move(conflict));
+  if (arguments.shards > 0 && !arguments.reports.empty())
+    errors.emplace_back("a shard has no verdict; give --report to ackboard merge");
+  if (options.command.empty() && options.setting("start").empty())
+    errors.emplace_back("give the command that starts your consumer after --, such as -- python3 worker.py");
+  if (std::string error = trial::unsupported_address_error(options); !error.empty())
+    return {std::move(error)};
+  if (selected_sources(options).size() != 1)
+    errors.emplace_back("specify how your consumer receives payments: give exactly one of " +
+                        source_choices() + " or a scenario before --");
+  if (std::string error = trial::missing_id_error(options); !error.empty())
+    errors.push_back(std::move(error));
+  std::set<std::string> effects;
+  for (const trial::EffectCommand& command : trial::effect_commands(options)) {
+    if (command.script.find("{id}") != std::string::npos)
+      errors.push_back(
+          "the " + command.title() +
+          " command runs once for all payments, so it cannot use {id}: make it print each payment "
+          "ID and its " +
+          (command.is_state() ? "value" : "count"));
+    if (!effects.insert(command.name).second) errors.push_back("two effects have the name " + command.name);
+  }
+  for (const auto& [name, value] : options.environment) {
+    const std::string error = placeholder_error(name, value, options);
+    if (!error.empty()) errors.push_back(error);
+  }
+  if (!arguments.board_file.empty()) {
+    const std::string why = why_no_board_at(arguments.board_file, board);
+    if (!why.empty()) errors.push_back(why);
+  }
+  return errors;
+}
+
+std::vector<Problem> problems_of_settings(std::string_view text) {
+  const ParsedDocument document = parse_document(text);
+  if (!document.root || !document.problems.empty()) return document.problems;
+  trial::TrialOptions options;
+  std::vector<Problem> problems = trial::read_section(*document.root, options);
+  // The command line may still add a source.
+  if (selected_sources(options).size() > 1)
+    problems.push_back(
+        {document.root->find("try")->place, "try", "set only one of " + source_choices(true), ""});
+  return problems;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,32 @@
+// The arguments of `ackboard try`: reading its settings file or scenario, and finding errors in them.
+#pragma once
+
+#include "cli/console.hpp"
+#include "cli/report_files.hpp"
+#include "try/model/trial_board.hpp"
+#include "verdict/exit_status.hpp"
+
+namespace ackboard {
+
+struct TryArguments {
+  trial::TrialOptions options;
+  std::string scenario;  // or the first word of the command
+  std::optional<std::uint32_t> jobs, replicas, most_faults, copies;
+  std::uint32_t shard = 0, shards = 0;  // from 1; 0 for a whole trial
+  std::optional<std::chrono::milliseconds> watch;
+  bool writes_diagram = false;  // of the one fault that is tried
+  std::vector<ReportTarget> reports;
+  std::string board_file;        // --write-board
+  std::string settings_file;     // --save
+  std::vector<std::string> all;  // --all
+};
+
+// `ackboard try payments.json -- python3 worker.py`: the first word is a scenario, unless it is a program.
+// Returns a status after it has reported an error.
+std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard& board, Console& console);
+
+// Everything that is wrong with the command line, before anything starts.
+std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,
+                                   const TrialBoard& board);
+
+}  // namespace ackboard

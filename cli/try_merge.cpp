@@ -1,0 +1,96 @@
+#include "cli/try_merge.hpp"
+
+#include "cli/file_conflicts.hpp"
+#include "cli/try_output.hpp"
+#include "io/text/quoted_text.hpp"
+#include "try/division/merge.hpp"
+#include "try/division/shard_file.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard {
+namespace {
+
+using TrialShards = std::map<std::uint32_t, trial::ShardFile>;  // by number
+
+std::string difference_between(const trial::ShardFile& one, const trial::ShardFile& other) {
+  if (one.count != other.count) return "the number of shards";
+  std::map<std::string, std::string> differing;
+  std::ranges::set_symmetric_difference(one.identity, other.identity,
+                                        std::inserter(differing, differing.end()));
+  return differing.empty() ? "" : differing.begin()->first;
+}
+
+// Returns an error that follows the file's name.
+std::string add_trial_shard(const std::string& path, TrialShards& shards) {
+  const std::optional<std::string> text = read_whole_file(path);
+  if (!text) return "cannot be read";
+  trial::ShardFile file;
+  if (std::string error = trial::read_shard_file(*text, ACKBOARD_VERSION, file); !error.empty()) return error;
+  const std::string difference = shards.empty() ? "" : difference_between(shards.begin()->second, file);
+  if (!difference.empty()) return "belongs to another trial: " + difference + " differs";
+  const std::uint32_t number = file.number;
+  return shards.emplace(number, std::move(file)).second ? "" : "repeats shard " + std::to_string(number);
+}
+
+// A missing shard cannot run here, because its consumer and its secrets are elsewhere.
+std::string read_trial_shards(const std::vector<std::string>& paths, TrialShards& shards) {
+  for (const std::string& path : paths) {
+    if (const std::string error = add_trial_shard(path, shards); !error.empty())
+      return in_quotes(path) + " " + error;
+  }
+  const std::uint32_t count = shards.begin()->second.count;
+  for (std::uint32_t number = 1; number <= count; ++number) {
+    if (!shards.contains(number))
+      return "shard " + std::to_string(number) + "/" + std::to_string(count) +
+             " is missing; a trial needs all its shards";
+  }
+  return "";
+}
+
+ExitStatus report_trial_shards(TrialShards& shards, const TryArguments& output, Console& plain) {
+  std::vector<trial::ShardResult> results;
+  results.reserve(shards.size());
+  for (auto& [number, file] : shards) results.push_back(std::move(file.result));
+  const trial::ShardFile& first = shards.begin()->second;
+  trial::TrialAnswer answer =
+      trial::answer_of(first.options, trial::merge_shards(first.options, results, results.size()));
+  TrialBoard board;
+  if (!first.scenario_text.empty())
+    board.file = scenario_of_text(first.consumer_file, first.scenario_text, {});
+  if (board.file && !board.file->scenario) board.file.reset();  // a secret was masked in it
+  compare_with_board(answer, board, first.options);
+  MaskedConsole masked(plain, {});
+  if (answer.rows.empty()) masked.console().error << trial::verdict_line(answer) << '\n';
+  return report_trial(output,
+                      {answer, board, first.options, status_of(answer), first.consumer_file, first.replay},
+                      masked, plain.out);
+}
+
+}  // namespace
+
+std::optional<ExitStatus> merge_trial(const GateArguments& arguments, bool has_out, Console& plain) {
+  const auto is_of_trial = [](const std::string& path) {
+    return trial::is_shard_file(read_whole_file(path).value_or(""));
+  };
+  if (std::ranges::none_of(arguments.files, is_of_trial)) return std::nullopt;
+  const auto refuse = [&](const std::string& why) {
+    return report_bad_input(why, "", arguments.format, plain);
+  };
+  if (has_out || arguments.baseline || arguments.fails_on_regression || arguments.quiet)
+    return refuse("the shards of a trial take only --format and --report");
+  TryArguments output;
+  output.reports = arguments.reports;
+  if (!arguments.is_text())
+    output.reports.push_back(
+        {&*std::ranges::find(report_formats(), ReportKind::json, &ReportFormat::id), "-"});
+  if (const std::string conflict = report_file_conflict(output.reports, arguments.files); !conflict.empty())
+    return refuse(conflict);
+  if (const std::vector<std::string> errors = why_reports_are_unwritable(output.reports); !errors.empty())
+    return worse(refuse(errors.front()), status_of_unwritable(output.reports));
+  TrialShards shards;
+  if (const std::string error = read_trial_shards(arguments.files, shards); !error.empty())
+    return refuse(error);
+  return report_trial_shards(shards, output, plain);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,104 @@
+#include "cli/try_output.hpp"
+
+#include <cstdlib>
+
+#include "cli/input.hpp"
+#include "report/ci/ci_reports.hpp"
+#include "report/trial/try_page.hpp"
+#include "report/trial/try_text.hpp"
+#include "try/model/section.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard {
+namespace {
+
+// `written`: the board's new file, if there is one.
+void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answer, const TrialBoard& board,
+                  const std::string& written, Console& console) {
+  if (answer.rows.empty() && answer.end == trial::TrialEnd::budget_ended)
+    console.error << trial::verdict_line(answer) << " Increase --budget.\n";
+  if (answer.rows.empty()) return;
+  if (arguments.writes_diagram) {
+    console.out << trial_diagram(told_row(answer), *answer.source);
+    return;
+  }
+  std::string text = trial_text(answer, console.out_style);
+  const std::string sentence = board_sentence(answer, board, written);
+  if (!sentence.empty()) text += "\n" + paragraph("", printable(sentence), console.out_style.columns);
+  console.out << text;
+}
+
+std::string trial_report_text(const TrialReport& report, ReportKind kind) {
+  const char* const workspace = std::getenv("GITHUB_WORKSPACE");
+  switch (kind) {
+    case ReportKind::json:
+      return json_of_trial(report);
+    case ReportKind::junit:
+      return junit_report(findings_of(report));
+    case ReportKind::markdown:
+      return markdown_of_trial(report);
+    case ReportKind::github:
+      return github_of_trial(report, workspace == nullptr ? "" : workspace);
+    case ReportKind::csv:
+      return csv_of_trial(report);
+    case ReportKind::html:
+      break;
+  }
+  return html_of_trial(report.answer);
+}
+
+// A scenario is meant to be shared, so its "try" member gets no credentials. Returns an error.
+std::string write_shared_board(const std::string& file, const trial::TrialAnswer& answer,
+                               const TrialBoard& board, const trial::TrialOptions& options,
+                               Console& console) {
+  if (file.empty()) return "";
+  const trial::Secrets secrets(options);
+  trial::TrialOptions shared = options;
+  for (auto& [name, value] : shared.settings) value = secrets.mask(value, trial::Secrets::Text::option);
+  std::string error = write_board(file, answer, board, shared);
+  if (error.empty() && !board.file && trial::section_of(shared, "") != trial::section_of(options, ""))
+    console.error << "note: passwords and tokens are masked in " << printable(file)
+                  << ". To repeat the trial, give those options again or use --save.\n";
+  return error;
+}
+
+}  // namespace
+
+std::string consumer_file(const trial::TrialOptions& options, const TrialBoard& board) {
+  if (board.file) return board.file->file;
+  for (const std::string& word : options.command) {
+    if (word.find('.') != std::string::npos && is_there(word)) return word;
+  }
+  return "-";
+}
+
+void report_ending(const trial::Ending& ending, Console& console) {
+  if (!ending.trouble.empty()) {
+    report_bad_input(ending.trouble, ending.nearest, Format::text, console);
+    if (!ending.output.empty()) console.error << "Last output:\n" << quoted_output(ending.output);
+  }
+}
+
+ExitStatus report_trial(const TryArguments& arguments, const TrialReport& report, MaskedConsole& masked,
+                        std::ostream& plain_out) {
+  Console& console = masked.console();
+  const trial::TrialAnswer& answer = report.answer;
+  report_ending(answer, console);
+  Console beside = console.with_text_beside();
+  const std::string why_no_board =
+      write_shared_board(arguments.board_file, answer, report.board, report.options, console);
+  write_answer(arguments, answer, report.board, why_no_board.empty() ? arguments.board_file : "",
+               fill_standard_output(arguments.reports) ? beside : console);
+  const std::vector<std::string> unwritten = write_reports(
+      arguments.reports, [&](ReportKind kind) { return masked.mask(trial_report_text(report, kind)); },
+      plain_out);
+  for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
+  if (!why_no_board.empty())
+    report_bad_input("--write-board wrote nothing: " + why_no_board, "", Format::text, console);
+  if (!unwritten.empty()) return worse(report.status, ExitStatus::internal_fault);
+  // A missing board must not hide the verdict, but it must not pass unnoticed either.
+  return report.status == ExitStatus::all_met && !why_no_board.empty() ? ExitStatus::bad_input
+                                                                       : report.status;
+}
+
+}  // namespace ackboard
