@@ -62,17 +62,31 @@ TEST_CASE("a duplicate database write gets a deduplication table, not an idempot
 TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment") {
   const std::string advice = working_advice(
       worker_board(R"([{"step": "call", "key": "business_id"}, "ack", "effect"])", crash_after("ack")));
-  CHECK(contains(advice, "send the acknowledgment last"));
-  CHECK_FALSE(contains(advice, "deduplication table"));
+  CHECK(advice.starts_with(R"(In "worker", send the acknowledgment last)"));
+  CHECK(contains(advice, "deduplication table"));  // a crash before the late acknowledgment repeats the write
 }
 
-TEST_CASE("a suggested fix never trades a duplicate for a loss") {
-  std::string board = worker_board(R"(["call", "ack"])", crash_after("call"));
-  const std::string provider = R"("kind": "payment_provider")";
-  board.replace(board.find(provider), provider.size(), R"("kind": "service")");
-  const Answer answer = ackboard_says({"run", "-"}, board);
-  CHECK(answer.status == 1);
-  CHECK_FALSE(contains(answer.out, "Fix:"));
+TEST_CASE("a suggested fix never trades a duplicate for a loss, or a loss for a duplicate") {
+  for (std::string board :
+       {worker_board(R"(["call", "ack"])", crash_after("call")),
+        worker_board(R"(["record", {"step": "call", "requests": 1}, "ack"])", crash_after("record"))}) {
+    const std::string provider = R"("kind": "payment_provider")";
+    board.replace(board.find(provider), provider.size(), R"("kind": "service")");
+    const Answer answer = ackboard_says({"run", "-"}, board);
+    CHECK(answer.status == 1);
+    CHECK_FALSE(contains(answer.out, "Fix:"));
+  }
+}
+
+TEST_CASE("the fix for a run also survives a crash elsewhere, or says that it does not") {
+  const auto explained = [](const std::string& file, const std::string& variant) {
+    return ackboard_says({"explain", source_path(file), "--variant", variant}).out;
+  };
+  const std::string complete = explained("levels/data/nobody-retries.json", "untouched");
+  CHECK(says(complete, R"(Set board.worker.handler to [{"step": "call", "key": "business_id"}, "ack"].)"));
+  CHECK_FALSE(says(complete, "still violates"));
+  CHECK(says(explained("scenarios/designs/sqs-workers.json", "visibility-30-s"),
+             R"(Another crash or lost message still violates "Duplicates")"));
 }
 
 TEST_CASE("no fix is suggested for a violation that no known change removes") {
@@ -107,8 +121,11 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
     for (const Variant& each : read.scenario.value().variants) {
       if (each.name != variant) continue;
       const VerifiedFix fix = fix_for_run(each, 1, {}).value_or(VerifiedFix{});
-      CHECK(fix.evidence.ends_with("every goal passes."));
-      return fix.settings.empty() ? "" : fix.settings.back().path + "=" + fix.settings.back().value;
+      CHECK(contains(fix.evidence, "every goal passes."));
+      std::string settings;
+      for (const FixSetting& change : fix.settings)
+        settings += (settings.empty() ? "" : " ") + change.path + "=" + change.value;
+      return settings;
     }
     return std::string();
   };
@@ -116,11 +133,12 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
   CHECK(contains(advice("webhook-before-the-order", "answers-200"), R"("if_missing": "requeue")"));
   CHECK(advice("offset-passes-work-in-flight", "own-offset") == R"(board.endpoint.commits="lowest_open")");
   CHECK(advice("renewal-has-an-end", "default-limit") == R"(board.worker.max_renewal="never")");
-  CHECK(advice("sender-never-retries", "deploy") == R"(board.github.redrive_every="5 min")");
+  CHECK(advice("sender-never-retries", "deploy") ==
+        R"(board.github.dead_letter_queue=true board.github.redrive_every="5 min")");
   CHECK(advice("function-times-out-in-its-batch", "as-deployed", "board.workflows.idempotency_keys") ==
         "board.endpoint.batch=15");
-  // An idempotency key would pass too, but each full batch would still be killed once.
-  CHECK(advice("function-times-out-in-its-batch", "as-deployed") == "board.endpoint.batch=15");
+  // An idempotency key alone would pass too, but each full batch would still be killed once.
+  CHECK(advice("function-times-out-in-its-batch", "as-deployed").starts_with("board.endpoint.batch=15 "));
   CHECK(advice("marker-released-on-error", "released-crash") ==
         R"(board.endpoint.handler=["begin", "record", {"step": "effect", "name": "credit", "to": "db"}, )"
         R"("commit", "ack"])");

@@ -1,6 +1,7 @@
 #include "verdict/repair/verified_fix.hpp"
 
 #include <algorithm>
+#include <bit>
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
@@ -8,6 +9,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
+#include "sim/search/run_judge.hpp"
 #include "verdict/repair/repair.hpp"
 #include "verdict/repair/traffic_check.hpp"
 #include "verdict/search/recovery.hpp"
@@ -51,11 +53,59 @@ std::string traffic_sentence_with(const std::vector<Remedy>& changes, Variant fi
   return changed ? " " + traffic_sentence(*changed, options) : "";
 }
 
-std::optional<VerifiedFix> suggested_fix(const Variant& variant, const Variant& file,
-                                         const SearchOptions& options) {
-  const std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
-  if (!found) return std::nullopt;
-  const Screening& screening = found->repair.screening;
+SearchOptions with_one_loss_or_crash(SearchOptions options) {
+  options.most_faults = 1;
+  options.kinds = {find_fault_kind("lose"), find_fault_kind("crash")};
+  return options;
+}
+
+// The goals on duplicates and losses that one of these faults violates at the first job.
+MeasureList harms_at_first_job(const Variant& variant, const SearchOptions& faults) {
+  const Variant searched = variant_to_search(variant, false);
+  std::optional<Variant> first = variant_in(searched, scope_of_first(searched.board, 1));
+  if (!first) return {};
+  std::vector<Goal>& goals = first->goals;
+  std::erase_if(goals, [](const Goal& goal) { return !counts_harm(*goal.measure); });
+  if (goals.empty() || goals.size() > kMostSearchedGoals) return {};
+  SearchOptions options = options_for(*first, faults);
+  options.timings = Timings::none;
+  options.most_schedules = 400;
+  options.event_limit = 20'000;
+  const SearchResult result = search(first->board, goals, options);
+  MeasureList harms;
+  for (const Break& found : result.breaks) {
+    // A job is also unapplied if the limit on events has cut its run short.
+    if (found.bit != kUnsettled &&
+        (judge_schedule(first->board, goals, options, found.faults) & kUnsettled) == 0)
+      add_missing(harms, {goals.at(static_cast<std::size_t>(std::countr_zero(found.bit))).measure});
+  }
+  return harms;
+}
+
+// The repair of one run may still duplicate or lose a job when a fault hits elsewhere. This adds the changes
+// that prevent that, if it finds some. Returns the goals that stay violated.
+MeasureList extend_to_other_faults(Repair& repair, const SearchOptions& faults) {
+  MeasureList harms = harms_at_first_job(repair.design.variant, faults);
+  if (harms.empty() || !repair.screening.violated.empty()) return harms;
+  ScreenOptions screen{faults};
+  for (const Goal& goal : repair.design.variant.goals) {
+    if (!counts_harm(*goal.measure) && !goal.measure->name.starts_with("applied"))
+      screen.tolerated_in_search.push_back(goal.measure);
+  }
+  constexpr std::size_t kDesigns = 30;
+  std::optional<QuickRepair> more = quick_repair(repair.design.variant, screen, can_be_set, kDesigns);
+  if (!more || !more->repair.screening.violated_in_run.empty() ||
+      !harms_at_first_job(more->repair.design.variant, faults).empty())
+    return harms;
+  repair.changes.insert(repair.changes.end(), more->repair.changes.begin(), more->repair.changes.end());
+  repair.design = std::move(more->repair.design);
+  repair.reliance = std::move(more->repair.reliance);
+  return {};
+}
+
+std::optional<VerifiedFix> suggested_fix(const QuickRepair& found, const Variant& variant,
+                                         const Variant& file, const SearchOptions& options) {
+  const Screening& screening = found.repair.screening;
   // A change that only moves a pair of faults to another moment passes the screen, which also tries no other
   // phase of a timer.
   if (options.most_faults >= (has_recovery(variant) ? 1 : 2) && screening.violated.empty()) {
@@ -64,7 +114,7 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const Variant& 
     whole.tries_all_jobs = whole.needs_every_goal = false;
     whole.always_counts_work = whole.times_pairs_briefly = screening.first_jobs > 0;
     // The evidence then names the first jobs, and says what the file's own traffic does.
-    const Variant& fixed = found->repair.design.searched;
+    const Variant& fixed = found.repair.design.searched;
     const std::optional<Variant> checked =
         screening.first_jobs > 0 ? variant_in(fixed, scope_of_first(fixed.board, screening.first_jobs))
                                  : fixed;
@@ -77,14 +127,14 @@ std::optional<VerifiedFix> suggested_fix(const Variant& variant, const Variant& 
   const bool is_whole = screening.first_jobs == 0;
   if (!is_whole) tried += " at the first " + number_text(screening.first_jobs) + " jobs";
   const char* passes = is_whole ? "every goal passes." : "the goals on duplicates and losses pass.";
-  VerifiedFix fix{{}, settings_of(found->repair), "Checked by simulating " + tried + " with this change: "};
-  for (const Remedy& change : found->repair.changes) fix.advice.push_back(change.reason);
+  VerifiedFix fix{{}, settings_of(found.repair), "Checked by simulating " + tried + " with this change: "};
+  for (const Remedy& change : found.repair.changes) add_once(fix.advice, change.reason);
   fix.evidence += screening.violated.empty() ? passes
-                                             : "it fixes " + goal_labels(found->fixed) + ", but not " +
+                                             : "it fixes " + goal_labels(found.fixed) + ", but not " +
                                                    goal_labels(screening.violated) + ".";
   if (!is_whole || (options.most_faults == 1 && result.reached_limit) || &variant != &file)
-    fix.evidence += traffic_sentence_with(found->repair.changes, file, options);
-  if (!found->repair.reliance.empty()) fix.evidence += " " + found->repair.reliance;
+    fix.evidence += traffic_sentence_with(found.repair.changes, file, options);
+  if (!found.repair.reliance.empty()) fix.evidence += " " + found.repair.reliance;
   return fix;
 }
 
@@ -103,12 +153,26 @@ std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t see
   options.seed = seed;
   options.most_faults = 0;
   options.stop = context.interrupt;
-  return suggested_fix(variant, variant, options);
+  std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
+  if (!found) return std::nullopt;
+  const SearchOptions faults = with_one_loss_or_crash(options);
+  const MeasureList harms = extend_to_other_faults(found->repair, faults);
+  std::optional<VerifiedFix> fix = suggested_fix(*found, variant, variant, options);
+  if (!fix || harms.empty()) return fix;
+  MeasureList before = harms_at_first_job(variant, faults);
+  add_missing(before, found->fixed);
+  add_missing(before, found->repair.screening.violated);
+  const auto is_new = [&before](const MeasureKind* harm) { return !includes(before, harm); };
+  if (std::any_of(harms.begin(), harms.end(), is_new)) return std::nullopt;
+  fix->evidence +=
+      " Another crash or lost message still violates " + goal_labels(harms) + "; `ackboard search` shows it.";
+  return fix;
 }
 
 std::optional<VerifiedFix> fix_for_search(const Variant& variant, const Variant& file,
                                           const SearchOptions& options) {
-  return suggested_fix(variant, file, options);
+  const std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
+  return found ? suggested_fix(*found, variant, file, options) : std::nullopt;
 }
 
 std::vector<std::string> fix_sentences(const VerifiedFix& fix) {
