@@ -94,8 +94,8 @@ class SequenceBuilder {
     std::string predicate = text.substr(actor.empty() ? 0 : actor.size() + 1);
     const Duration pause = rows_.empty() ? Duration{} : entry.at - rows_.back().at;
     if (is_timed_ && pause >= least_pause_) {
-      text = say("after {1}, {2}", {pause_text(pause), text});
-      predicate = say("after {1}, {2}", {pause_text(pause), predicate});
+      text = say("after a gap of {1}, {2}", {pause_text(pause), text});
+      predicate = say("after a gap of {1}, {2}", {pause_text(pause), predicate});
     }
     rows_.push_back({route.kind, entry.at, event.entry, entry.job, lanes.of(route.from), lanes.of(route.to),
                      with_curly_quotes(predicate), event.mark, route.is_lost});
@@ -106,25 +106,11 @@ class SequenceBuilder {
                        event.mark != RowMark::none});
   }
 
-  // Empty unless the job ended in none of the outcomes that its scenario lists.
-  [[nodiscard]] std::string nearest_outcome_words() const {
-    const Board& board = chronicle_.board();
-    if (harm_.kind != StoryHarm::Kind::end_state || job_ == kNoJob) return {};
-    const Standing& standing = tracks_.of(job_).standing;
-    const EndRules& rules = end_rules_of(board, job_);
-    if (!standing.end().is_wrong || standing.end().conflicting.any() || rules.allowed.empty()) return {};
-    const EndRules::Allowed& nearest = nearest_outcome(rules, standing.effects());
-    const std::string& name = board.outcomes[nearest.outcome].name;
-    const std::string missing = effect_list(board, job_, nearest.effects & ~standing.effects());
-    const std::string extra = effect_list(board, job_, standing.effects() & rules.listed & ~nearest.effects);
-    if (extra.empty()) return say("the nearest outcome is `{1}`, which also needs {2}", {name, missing});
-    if (missing.empty()) return say("the nearest outcome is `{1}`, which does not allow {2}", {name, extra});
-    return say("the nearest outcome is `{1}`, which also needs {2} and does not allow {3}",
-               {name, missing, extra});
-  }
-
   [[nodiscard]] std::string ending_words() const {
-    if (std::string nearest = nearest_outcome_words(); !nearest.empty()) return nearest;
+    if (harm_.kind == StoryHarm::Kind::end_state && job_ != kNoJob) {
+      std::string nearest = nearest_outcome_words(chronicle_.board(), tracks_.of(job_));
+      if (!nearest.empty()) return nearest;
+    }
     if (events_.missing.none()) return harm_.words;
     const std::vector<Effect>& effects = chronicle_.board().effects_of(job_);
     const std::string names = effect_list(chronicle_.board(), job_, events_.missing);

@@ -164,10 +164,25 @@ std::string StoryDraft::clause_text(const Clause& clause, With with, int decimal
   return text;
 }
 
-const char* StoryDraft::joint_before(std::size_t clause) const {
+// A sentence begins with "Then", so that a user's name is never capitalized. Its first clause must therefore
+// be an event that is not earlier than the one before it. The last clause never stands alone.
+std::size_t StoryDraft::end_of_sentence(std::size_t first) const {
+  Time latest{};
+  for (std::size_t at = first; at + 1 < clauses_.size(); ++at) {
+    const Clause& clause = clauses_[at];
+    if (clause.times.empty()) continue;
+    if (at >= first + 3 && clause.joint == nullptr && chronicle_[clause.times.front()].at >= latest)
+      return at;
+    latest = chronicle_[clause.times.back()].at;
+  }
+  return clauses_.size();
+}
+
+const char* StoryDraft::joint_before(std::size_t clause, std::size_t end) const {
   if (clauses_[clause].joint != nullptr) return clauses_[clause].joint;
   if (clause == 1) return later("{1}: {2}");
-  const bool last = clause + 1 == clauses_.size() || clauses_[clause + 1].joint != nullptr;
+  if (clause == end) return later("{1}. Then {2}");
+  const bool last = clause + 1 == end || clauses_[clause + 1].joint != nullptr;
   return last ? later("{1}, and {2}") : later("{1}, {2}");
 }
 
@@ -178,8 +193,12 @@ std::string StoryDraft::text(With with) const {
   }
   const int decimals = decimals_to_tell_apart(std::move(times));
   std::string text = clause_text(clauses_.front(), with, decimals);
-  for (std::size_t at = 1; at < clauses_.size(); ++at)
-    join(text, translated(joint_before(at)), clause_text(clauses_[at], with, decimals));
+  // A pattern stays one sentence, because it must not depend on times.
+  std::size_t end = with == With::all ? end_of_sentence(1) : clauses_.size();
+  for (std::size_t at = 1; at < clauses_.size(); ++at) {
+    join(text, translated(joint_before(at, end)), clause_text(clauses_[at], with, decimals));
+    if (at == end) end = end_of_sentence(at);
+  }
   return text;
 }
 

@@ -104,7 +104,9 @@ class StoryDraft {
   [[nodiscard]] std::string clause_text(const Clause& clause, With with, int decimals) const;
   [[nodiscard]] std::string text(With with) const;
   [[nodiscard]] std::string last_reason() const;
-  [[nodiscard]] const char* joint_before(std::size_t clause) const;
+  // The clause that starts the next sentence, or the number of clauses.
+  [[nodiscard]] std::size_t end_of_sentence(std::size_t first) const;
+  [[nodiscard]] const char* joint_before(std::size_t clause, std::size_t end) const;
 
   const Chronicle& chronicle_;
   std::vector<Clause> clauses_{1};  // the first is the head

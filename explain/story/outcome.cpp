@@ -17,18 +17,6 @@ std::string distinct_effect_words(const Board& board, const std::vector<Effect>&
   return say("effect `{1}` of {2}", {effect.name, board.parts[index(link.client)].drafted});
 }
 
-std::string difference_sentence(const Board& board, JobId job, const EffectSet& standing) {
-  const EndRules& rules = end_rules_of(board, job);
-  const EndRules::Allowed& nearest = nearest_outcome(rules, standing);
-  const std::string& name = board.outcomes[nearest.outcome].name;
-  const std::string missing = effect_list(board, job, nearest.effects & ~standing),
-                    extra = effect_list(board, job, standing & rules.listed & ~nearest.effects);
-  if (extra.empty()) return say("The nearest outcome is `{1}`, which also needs {2}.", {name, missing});
-  if (missing.empty()) return say("The nearest outcome is `{1}`, which does not allow {2}.", {name, extra});
-  return say("The nearest outcome is `{1}`, which also needs {2} and does not allow {3}.",
-             {name, missing, extra});
-}
-
 }  // namespace
 
 std::string effect_list(const Board& board, JobId job, const EffectSet& effects) {
@@ -38,6 +26,21 @@ std::string effect_list(const Board& board, JobId job, const EffectSet& effects)
     if (effects[at]) names.push_back(distinct_effect_words(board, all, all[at]));
   }
   return names.empty() ? std::string() : in_series(names);
+}
+
+std::string nearest_outcome_words(const Board& board, const JobTrack& track) {
+  const EndRules& rules = end_rules_of(board, track.job);
+  const JobEnd& end = track.standing.end();
+  if (!end.is_wrong || end.conflicting.any() || rules.allowed.empty()) return {};
+  const EffectSet& standing = track.standing.effects();
+  const EndRules::Allowed& nearest = nearest_outcome(rules, standing);
+  const std::string& name = board.outcomes[nearest.outcome].name;
+  const std::string missing = effect_list(board, track.job, nearest.effects & ~standing),
+                    extra = effect_list(board, track.job, standing & rules.listed & ~nearest.effects);
+  if (extra.empty()) return say("the nearest outcome is `{1}`, which also needs {2}", {name, missing});
+  if (missing.empty()) return say("the nearest outcome is `{1}`, which does not allow {2}", {name, extra});
+  return say("the nearest outcome is `{1}`, which also needs {2} and does not allow {3}",
+             {name, missing, extra});
 }
 
 std::optional<JobId> job_with_wrong_outcome(const Chronicle& chronicle) {
@@ -72,7 +75,7 @@ Cause tell_wrong_outcome(const Chronicle& chronicle, const JobTrack& track) {
     head.say("{1} ended with none of the listed effects, which is not an allowed outcome", {job});
   }
   Cause cause = tell_detour(chronicle, track, head);
-  cause.sentence += ' ' + difference_sentence(board, track.job, track.standing.effects());
+  cause.sentence += ' ' + capitalized(nearest_outcome_words(board, track)) + '.';
   return cause;
 }
 

@@ -11,6 +11,10 @@ namespace ackboard {
 // "`order` and `charge`". Empty for an empty set.
 std::string effect_list(const Board& board, JobId job, const EffectSet& effects);
 
+// "the nearest outcome is `paid`, which also needs `charge`". Empty unless the job ended in none of the
+// outcomes that its scenario lists.
+std::string nearest_outcome_words(const Board& board, const JobTrack& track);
+
 // The first job that counts in `wrong_outcomes`. A job that could not have ended well later comes before one
 // that could.
 std::optional<JobId> job_with_wrong_outcome(const Chronicle& chronicle);

@@ -46,10 +46,11 @@ TEST_CASE("a try that came to nothing is told between two effects") {
   CHECK(told_patched(kBoard, one_job("", crash_once("after", "effect") +
                                              R"(, {"kind": "crash", "part": "payments", "before": "effect",
                                           "job": 1, "delivery": 2})")) ==
-        Sentences{"Job 1 was charged at 0.151 s and again at 1.315 s: payments crashed at 0.151 s after step "
-                  "`effect` and before step `ack`, the broker delivered it again at 0.158 s, payments "
-                  "crashed at 0.158 s before step `effect`, the broker delivered it a third time at 1.165 s, "
-                  "and nothing remembered the first charge."});
+        Sentences{
+            "Job 1 was charged at 0.151 s and again at 1.315 s: payments crashed at 0.151 s after step "
+            "`effect` and before step `ack`, the broker delivered it again at 0.158 s, and payments crashed "
+            "at 0.158 s before step `effect`. Then the broker delivered it a third time at 1.165 s, "
+            "and nothing remembered the first charge."});
 }
 
 TEST_CASE("a broker crashes before an acknowledgment arrives") {

@@ -23,10 +23,11 @@ TEST_CASE("a lost delivery between two effects is told in its place") {
   CHECK(
       told_patched(kLeaseBoard, R"({"faults": [)" + lose_acknowledgment(1) +
                                     R"(, {"kind": "lose", "what": "delivery", "job": 1, "delivery": 2}]})") ==
-      Sentences{"Job 1 was charged at 0.151 s and again at 60.151 s: its acknowledgment was lost at 0.151 s, "
-                "so its lease expired at 30.0005 s, the broker sent it again at 30.0005 s, its delivery was "
-                "lost at 30.0005 s, so its lease expired at 60.0005 s, the broker delivered it a third time "
-                "at 60.001 s, and nothing remembered the first charge."});
+      Sentences{
+          "Job 1 was charged at 0.151 s and again at 60.151 s: its acknowledgment was lost at 0.151 s, "
+          "so its lease expired at 30.0005 s, the broker sent it again at 30.0005 s, and its delivery was "
+          "lost at 30.0005 s, so its lease expired at 60.0005 s. Then the broker delivered it a third time "
+          "at 60.001 s, and nothing remembered the first charge."});
 }
 
 TEST_CASE("a lease that is shorter than the work gives each copy away") {

@@ -50,7 +50,7 @@ TEST_CASE("explanations use the terms of the product and keep the user's names")
     const Answer answer = ackboard_says({command, "-"}, product_board("sqs-standard"));
     INFO(answer.out << answer.error);
     CHECK(says(answer.out, "it was redelivered after lease crashed"));
-    CHECK(says(answer.out, "after 30 s, the visibility timeout of job 1 expired"));
+    CHECK(says(answer.out, "after a gap of 30 s, the visibility timeout of job 1 expired"));
     CHECK(says(answer.out, "send the delete request after the commit"));
   }
 }
