@@ -1,0 +1,95 @@
+#include "verdict/search/stages/margin_stages.hpp"
+
+#include <algorithm>
+
+#include "verdict/search/chosen_jobs.hpp"
+#include "verdict/search/disruptions.hpp"
+
+namespace ackboard {
+namespace {
+
+// A limit that comes from the traffic can be a little lower at a job that was not tried.
+Duration with_reserve(const Margin& margin, const Assumptions& assumed) {
+  const Duration safe = margin.safe_up_to, least = (assumed.*margin.assumption).value_or(0s);
+  if (margin.limit.faults.empty()) return safe;
+  const Duration less = safe - safe / 10;
+  return std::max(less - less % resolution_at(less), safe >= least ? least : 0s);
+}
+
+// Margins try no races, so they miss the job of the same entity that takes over an expired lock. Beyond that
+// expiry, only the assumed pause is known to be safe.
+void limit_pauses_to_locks(const Board& board, Duration assumed_pause,
+                           std::vector<ExplainedMargin>& margins) {
+  Duration expiry = kEndless;
+  for (const Part& part : board.parts) {
+    for (const BoardStep& step : part.steps) {
+      if (step.key == KeyOf::entity) expiry = std::min(expiry, step.hold);
+    }
+  }
+  for (ExplainedMargin& margin : margins) {
+    if (margin.assumption != &Assumptions::pause || margin.safe_up_to < std::max(expiry, assumed_pause))
+      continue;
+    margin = ExplainedMargin{Margin{margin.assumption, margin.where, assumed_pause}};
+  }
+}
+
+std::vector<Margin> lower_margins(SearchStages& stages, const SearchStage& stage, const MarginPlan& plan) {
+  const Variant& variant = *stage.variant;
+  const std::optional<std::vector<Margin>> margins =
+      find_margins(variant.board, variant.goals, stages.options, plan);
+  const std::size_t known = stages.judged.margins.size();
+  stages.judged.result.exhausted = margins.has_value();
+  if (!margins) return {};
+  stages.judged.margins.resize(margins->size());
+  for (std::size_t at = 0; at < margins->size(); ++at) {
+    const Margin& margin = (*margins)[at];
+    ExplainedMargin& explained = stages.judged.margins[at];
+    explained.safe_up_to = std::min(explained.safe_up_to, margin.safe_up_to);
+    if (at < known && margin.limit.faults == explained.limit.faults) continue;
+    explained = explain_margin(variant, stages.options.seed, margin);
+    if (known > 0 && plan.meetings.empty())
+      explained.safe_up_to = with_reserve(margin, stages.options.assumed(variant.board));
+    explained.arrival = stage.scope.arrival;
+    if (!stage.scope.is_file()) explained.in_scope = stage.variant;
+    // Margins try faults that the other stages do not. One that fails within the assumptions is a
+    // counterexample.
+    const Schedule& faults = margin.limit.faults;
+    if (faults.empty() || faults.back().amount > stages.options.assumed(variant.board).*margin.assumption ||
+        (judge_schedule(variant.board, variant.goals, stages.options, faults) & margin.limit.bit) == 0)
+      continue;
+    stages.judged.result.add(margin.limit);
+    ++stages.judged.result.timings.broken;
+    stages.judged.scope = stage.scope;
+    stages.judged.in_scope = explained.in_scope;
+  }
+  return *margins;
+}
+
+}  // namespace
+
+// Each round can only lower the margins of the round before it.
+void add_margins(SearchStages& stages) {
+  const bool starts_small = stages.size.is_large && stages.first.variant != nullptr;
+  const SearchStage start = starts_small ? stages.first : stages.file();
+  std::vector<Margin> known = lower_margins(stages, start, margin_plan(start.variant->board, stages.options));
+  if (stages.passes() && has_periodic_work(stages.variant.board)) {
+    for (const SearchStage& stage :
+         stages.early_phases.empty() ? std::vector{stages.smallest()} : stages.early_phases) {
+      if (stages.passes())
+        known =
+            lower_margins(stages, stage, margin_plan_at_timers(stage.variant->board, stages.options, known));
+    }
+  }
+  if (stages.passes() && starts_small)
+    known = lower_margins(stages, stages.file(),
+                          margin_plan_of_traffic(stages.variant.board, stages.options, known));
+  if (stages.passes() && stages.variant.board.jobs > 2)
+    lower_margins(stages, stages.file(), margin_plan_over_time(stages.variant.board, stages.options, known));
+  if (!stages.passes()) stages.judged.margins.clear();
+  limit_pauses_to_locks(stages.variant.board, stages.options.assumed(stages.variant.board).pause.value_or(0s),
+                        stages.judged.margins);
+  std::stable_sort(stages.judged.margins.begin(), stages.judged.margins.end(),
+                   [](const Margin& one, const Margin& other) { return one.safe_up_to < other.safe_up_to; });
+}
+
+}  // namespace ackboard
