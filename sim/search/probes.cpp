@@ -36,9 +36,11 @@ class ProbeFinder {
         is_involved_(board.parts.size()),
         simulation_(board) {}
 
-  std::vector<Probe> find(std::span<const Injection> before) {
-    simulation_.reset({.seed = options_.seed});
-    simulation_.inject(before);
+  std::vector<Probe> find(std::span<const Injection> before, Checkpoints* shared = nullptr,
+                          Time from = kStart) {
+    const RunOptions run{.seed = options_.seed, .event_limit = default_event_limit(board_)};
+    simulation_.reset(run);
+    shared != nullptr ? shared->start(simulation_, run, before, {from, 0}) : simulation_.inject(before);
     simulation_.watch(&points_);
     EventQueue<Event>& queue = simulation_.state().queue;
     const bool is_timed = !before.empty() && before.back().point.question == Question::moment;
@@ -261,6 +263,12 @@ Assumption assumption_of(const Injection& fault) {
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
                              std::span<const Injection> before, Situations* seen) {
   return ProbeFinder(board, options, jobs, seen).find(before);
+}
+
+std::vector<Probe> probes_from(const Board& board, const SearchOptions& options, JobId job,
+                               std::span<const Injection> before, Checkpoints& shared, Time from) {
+  const std::vector<JobId> jobs{job};
+  return ProbeFinder(board, options, jobs, nullptr).find(before, &shared, from);
 }
 
 std::vector<Schedule> redrive_probes(const Board& board, const SearchOptions& options) {

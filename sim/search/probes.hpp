@@ -23,6 +23,10 @@ struct Probe {
 // others.
 std::vector<Probe> probes_at(const Board& board, const SearchOptions& options, const std::vector<JobId>& jobs,
                              std::span<const Injection> before = {}, Situations* seen = nullptr);
+// Returns the same faults at one job, and shares the run before `from` between calls. Precondition: `before`
+// is not empty, and its faults are at injection points that come no earlier.
+std::vector<Probe> probes_from(const Board& board, const SearchOptions& options, JobId job,
+                               std::span<const Injection> before, Checkpoints& shared, Time from);
 
 // Each schedule has a fault that leaves a dead letter, and then a redrive whose `amount` is its delay. The
 // fault is a single one, or a handler step that fails at every delivery of a job until its message is

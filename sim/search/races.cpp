@@ -40,7 +40,9 @@ Races::Races(const Board& board, const SearchOptions& options, const JobCycle* c
       longest_pause_(longest_race_pause(board, options)),
       can_race_(board.workers > 1 && longest_pause_ > 0s &&
                 (board.has_entities || std::any_of(board.parts.begin(), board.parts.end(), has_keyed_step))),
-      simulation_(board) {}
+      simulation_(board) {
+  simulation_.remember_draws();
+}
 
 // A commit publishes the key that its transaction recorded.
 bool Races::uses_key(const FaultPoint& point) const {
@@ -84,8 +86,8 @@ bool Races::is_running(const FaultPoint& attempt) const {
 // attempt of that job does while the schedule's last fault holds this one.
 std::vector<Races::Sighting> Races::observe(const Schedule& schedule, const Sighting* held,
                                             std::uint8_t rival_queue) {
-  simulation_.reset({.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)});
-  simulation_.inject(schedule);
+  checkpoints_.start(simulation_, {.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)},
+                     schedule, held != nullptr ? fork_ : Fork{});
   simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
   const Injection last = schedule.empty() ? fault_at_moment({}, 0, kStart, 0s) : schedule.back();
   const bool is_timed = last.point.question == Question::moment;
@@ -179,7 +181,7 @@ bool Races::place_repeat(const Probe& probe, const Visit& visit) {
     if (each.point.question == Question::pausing && !outlast_holds(probe, each, delay, visit)) return false;
     if (delay == last) continue;
     last = delay;
-    if (delay <= options_.assumed(board_).retry_within && !visit(with_duration(schedule, delay)))
+    if (delay <= options_.assumed(board_).retry_within && !visit(with_duration(schedule, delay), {}))
       return false;
   }
   return true;
@@ -193,7 +195,7 @@ bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age
     for (const Duration expired : just_past({step.hold}, 0s, longest_pause_)) {
       if (age + expired > options_.assumed(board_).retry_within) continue;
       const Schedule late = with_duration({probe.fault}, age + expired);
-      if (!visit(with_pause(late, held.point, std::min(expired + 1s, longest_pause_)))) return false;
+      if (!visit(with_pause(late, held.point, std::min(expired + 1s, longest_pause_)), {})) return false;
     }
   }
   return true;
@@ -201,19 +203,21 @@ bool Races::outlast_holds(const Probe& probe, const Sighting& held, Duration age
 
 bool Races::pause_at(const Schedule& schedule, const Sighting& first, std::uint8_t rival_queue,
                      const Visit& visit) {
+  // Each pause that this adds begins at first.at or later, so all its runs are alike until then.
+  fork_ = options_.reuses_episodes ? Fork{first.at, schedule.size()} : Fork{};
   Time judged = kNever;
   for (const Sighting& second :
        observe(with_pause(schedule, first.point, longest_pause_), &first, rival_queue)) {
     if (second.just_after <= first.at) continue;
     const Schedule once = with_pause(schedule, first.point, second.just_after - first.at);
-    if (std::exchange(judged, second.just_after) != second.just_after && !visit(once)) return false;
+    if (std::exchange(judged, second.just_after) != second.just_after && !visit(once, fork_)) return false;
     if (second.point.question != Question::pausing) continue;
     Time resumed = kNever;
     for (const Sighting& third :
          observe(with_pause(once, second.point, longest_pause_), &second, first.point.queue)) {
       if (third.point.question == Question::pausing || third.just_after <= second.at) continue;
       if (std::exchange(resumed, third.just_after) == third.just_after) continue;
-      if (!visit(with_pause(once, second.point, third.just_after - second.at))) return false;
+      if (!visit(with_pause(once, second.point, third.just_after - second.at), fork_)) return false;
     }
   }
   return true;

@@ -22,7 +22,7 @@ Duration longest_race_pause(const Board& board, const SearchOptions& options);
 // Each thread of a search has its own.
 class Races {
  public:
-  using Visit = std::function<bool(const Schedule&)>;
+  using Visit = std::function<bool(const Schedule&, Fork)>;
   // `cycle` may be null.
   Races(const Board& board, const SearchOptions& options, const JobCycle* cycle);
 
@@ -55,6 +55,8 @@ class Races {
   Duration longest_pause_;
   bool can_race_, races_jobs_ = false;
   Simulation simulation_;
+  Checkpoints checkpoints_;
+  Fork fork_;  // at the first pause of the present races
   std::vector<FaultPoint> points_;
   std::vector<Sighting> unpaused_;  // with the present fault alone
 };

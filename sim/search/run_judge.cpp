@@ -50,7 +50,9 @@ std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, co
   if (!faults.empty() && is_moment_of(faults.back().point, Signal::dead_letters_back) &&
       faults.back().at >= later(kStart, board_.until))
     return 0;
-  start(faults, how.last_hits_at);
+  checkpoints_.start(simulation_, run_options(), faults,
+                     how.fork.value_or(Fork{how.last_hits_at, faults.empty() ? 0 : faults.size() - 1}));
+  if (how.fork) run_until(simulation_, how.last_hits_at);  // so that work() does not depend on the fork
   const std::uint64_t first_event = simulation_.state().counters.events;
   simulation_.set_event_limit(std::min(first_event + usual_run_length(board_), event_limit_));
   // Copying and summing up the state takes time too.
@@ -73,35 +75,6 @@ std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, co
   // A fault that is injected late can lose a tie with another event, and a counterexample has to replay.
   const bool may_differ = first_event > 0 && faults.back().point.question == Question::moment;
   return may_differ && missed.value_or(0) != 0 ? judge(faults, {.most_events = how.most_events}) : missed;
-}
-
-// Runs all faults but the last up to that time, from a checkpoint if there is one, and injects the last.
-void RunJudge::start(std::span<const Injection> faults, Time from) {
-  RunOptions options = run_options();
-  for (const Injection& fault : faults) options.has_long_faults |= fault.amount > kLongFault;
-  if (from > kStart) {
-    const std::span<const Injection> earlier = faults.first(faults.size() - 1);
-    Checkpoint& last = checkpoints_.at(options.has_long_faults ? 1 : 0);
-    const bool resumes = last.at <= from && last.before.state.counters.events > 0 &&
-                         std::equal(earlier.begin(), earlier.end(), last.faults.begin(), last.faults.end());
-    if (!resumes || simulation_.has_long_faults() != options.has_long_faults) simulation_.reset(options);
-    if (resumes) simulation_.restore(last.before);
-    if (!resumes || last.at < from) {
-      last.faults.assign(earlier.begin(), earlier.end());
-      last.at = from;
-      simulation_.inject(earlier);
-      simulation_.set_event_limit(event_limit_);
-      while (simulation_.state().queue.has_until(from - 1ns) && simulation_.step()) {
-      }
-      simulation_.save(last.before);
-    }
-    if (last.before.state.counters.events > 0) {
-      simulation_.inject(faults);
-      return simulation_.schedule_injected_moments(earlier.size());
-    }
-  }
-  simulation_.reset(options);
-  simulation_.inject(faults);
 }
 
 // Runs until the board is idle after the last job that a fault names, unless the run ends or takes long.

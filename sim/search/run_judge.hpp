@@ -1,7 +1,6 @@
 // Runs a fault schedule to its end and checks the goals. It recognizes a run that loops.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -9,6 +8,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "sim/search/checkpoints.hpp"
 #include "sim/search/search.hpp"
 #include "sim/simulation.hpp"
 
@@ -55,6 +55,8 @@ class RunJudge {
     // If set, it gets the situation at the first wait after the last fault. False ends the run without a
     // result.
     std::function<bool(std::uint64_t)> is_new{};
+    // If set, the run is shared only up to this fork. No fault after it may be at a moment.
+    std::optional<Fork> fork{};
   };
   // These return nothing if the search was stopped. judge_rest() continues simulation() from its present
   // state.
@@ -86,12 +88,6 @@ class RunJudge {
     std::uint64_t events = 0;  // of one round
     bool has_effects = false;
   };
-  struct Checkpoint {
-    Schedule faults;
-    Time at = kNever;
-    Simulation::Snapshot before;
-  };
-  void start(std::span<const Injection> faults, Time from);
   bool ends_idle(std::span<const Injection> faults);
   bool run_to(std::uint64_t events);
   bool loops_for_ever(std::uint64_t most_events);
@@ -109,7 +105,7 @@ class RunJudge {
   bool judges_settled_;  // a goal says whether a run must finish
   bool may_skip_;        // no goal depends on the number of a loop's rounds
   Simulation simulation_;
-  std::array<Checkpoint, 2> checkpoints_;  // without and with RunOptions::has_long_faults
+  Checkpoints checkpoints_;
   MissedGoals excusable_ = 0;
   std::uint64_t work_ = 0;
   Ending last_ending_ = Ending::drained;

@@ -140,14 +140,17 @@ class TimingSearcher {
     // After a long outage, the slow step is over before it can meet a redelivery.
     if (!task.before.empty() && assumption == &Assumptions::outage && schedule.back().amount > kUsualRestart)
       judge(with_duration(schedule, kUsualRestart), false);
+    const Races::Visit judge_race = [this](const Schedule& race, Fork fork) {
+      return judge(race, false, fork);
+    };
     if (task.before.empty()) {
       Probe probe = task.probe;
       at_ = kStart;
       // Attempts overlap most when the connection is back at once.
       if (assumption == &Assumptions::outage) probe.fault.amount = 0s;
-      races_.for_each_race(probe, [this](const Schedule& race) { return judge(race, false); });
+      races_.for_each_race(probe, judge_race);
     }
-    if (is_last) races_.for_each_race_of_jobs([this](const Schedule& race) { return judge(race, false); });
+    if (is_last) races_.for_each_race_of_jobs(judge_race);
     result_.exhausted = !judge_.ask_to_stop();
     result_.fault = judge_.fault();
     return std::move(result_);
@@ -168,9 +171,9 @@ class TimingSearcher {
   }
 
   // Returns false once the search has been stopped.
-  bool judge(const Schedule& schedule, bool counts_all_goals) {
+  bool judge(const Schedule& schedule, bool counts_all_goals, std::optional<Fork> fork = {}) {
     if (judge_.ask_to_stop()) return false;
-    const std::optional<MissedGoals> judged = judge_.judge(schedule, {.last_hits_at = at_});
+    const std::optional<MissedGoals> judged = judge_.judge(schedule, {.last_hits_at = at_, .fork = fork});
     if (!judged) return false;
     const MissedGoals missed =
         *judged & (counts_all_goals ? ~kEndlessRun : goals_on_harm(goals_, judge_.last_ending()));

@@ -218,7 +218,7 @@ TEST_CASE("two jobs race if they share an entity") {
       "worker": {"workers": 2, "handler": ["begin", {"step": "effect", "does": "set"}, "commit", "ack"]}}})"));
     const SearchOptions options = usual_search(1);
     int races = 0;
-    Races(variant.board, options, nullptr).for_each_race_of_jobs([&races](const Schedule& race) {
+    Races(variant.board, options, nullptr).for_each_race_of_jobs([&races](const Schedule& race, Fork) {
       races += race.front().point.job != race.back().point.job ? 1 : 0;
       return true;
     });

@@ -230,11 +230,16 @@ SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, 
 
 SearchResult search_pairs_at_last_job(const Board& board, const std::vector<Goal>& goals,
                                       const SearchOptions& options) {
+  const JobId last{board.jobs - 1};
+  Checkpoints traffic;
+  Fork fork;  // all pairs share the traffic before the last job's first injection point
   const auto faults_after = [&](const Schedule& before) {
     SearchOptions next = options;
     next.kinds = options.kinds_after(board, before);
     std::vector<Probe> probes;
-    if (!next.kinds.empty()) probes = probes_at(board, next, {JobId{board.jobs - 1}}, before);
+    if (!next.kinds.empty())
+      probes = before.empty() ? probes_at(board, next, {last})
+                              : probes_from(board, next, last, before, traffic, fork.at);
     std::erase_if(probes, [](const Probe& probe) { return !probe.is_searched; });
     return probes;
   };
@@ -242,6 +247,7 @@ SearchResult search_pairs_at_last_job(const Board& board, const std::vector<Goal
   result.depths.emplace_back();
   RunJudge judge(board, goals, options);
   const std::vector<Probe> firsts = faults_after({});
+  if (options.reuses_episodes && !firsts.empty()) fork.at = firsts.front().at;
   if (options.stage) options.stage("pairs", firsts.size());
   for (const Probe& first : firsts) {
     if (!result.breaks.empty() || judge.ask_to_stop()) break;
@@ -250,7 +256,8 @@ SearchResult search_pairs_at_last_job(const Board& board, const std::vector<Goal
       if (judge.work() > most_work) break;
       if (second.fault.point == first.fault.point) continue;
       const Schedule pair{first.fault, second.fault};
-      add_judged(result, board, pair, judge.judge(pair, {.last_hits_at = second.at}).value_or(0), false);
+      add_judged(result, board, pair,
+                 judge.judge(pair, {.last_hits_at = second.at, .fork = fork}).value_or(0), false);
     }
     if (options.progress) options.progress(1);
   }
