@@ -5,11 +5,13 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 
 namespace ackboard {
 namespace {
 
 constexpr std::size_t kMostReservedRows = 4'000'000;
+constexpr std::size_t kDrawsOfJob = 32, kMostRememberedDraws = 65'536;
 constexpr std::size_t kStateAlignment = alignof(std::max_align_t);
 
 std::size_t aligned(std::size_t bytes) {
@@ -118,10 +120,15 @@ void Simulation::seed(std::uint64_t seed) {
 
 Duration Simulation::draw_from(const Delay& delay, const Stream& stream, DrawKey key) {
   if (drawn_.empty()) return draw_delay(delay, stream, key, state_.counters.draws);
-  // The address only chooses a row, so no result depends on it.
+  // Long traffic needs more rows, but only a board that draws latencies pays for them.
+  while (drawn_.size() < std::min(kDrawsOfJob * board_.jobs, kMostRememberedDraws))
+    drawn_.resize(2 * drawn_.size());
+  // The address only chooses a row, so no result depends on it. Consecutive jobs have adjacent rows.
+  static_assert(std::has_single_bit(kRememberedDraws));
   const std::uint64_t mixed =
-      reinterpret_cast<std::uintptr_t>(&delay) * 31 + key.job + key.attempt * 4099ULL + key.use * 521ULL;
-  Drawn& row = drawn_[(mixed * 0x9E3779B97F4A7C15U >> 54U) % kRememberedDraws];
+      reinterpret_cast<std::uintptr_t>(&delay) * 31 + key.attempt * 4099ULL + key.use * 521ULL;
+  Drawn& row =
+      drawn_[static_cast<std::size_t>((mixed * 0x9E3779B97F4A7C15U >> 40U) + key.job) & (drawn_.size() - 1)];
   if (row.delay != &delay || !(row.key == key)) {
     row = {&delay, key};
     row.value = draw_delay(delay, stream, key, row.draws);

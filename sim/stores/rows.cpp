@@ -174,6 +174,10 @@ void Rows::outdate_others(const BoardStep& step) {
   const std::uint64_t row = row_of(step, errand_.delivery);
   for (TransactionRow& other : state_.transactions) {
     if (!other.is_open || other.delivery == errand_.delivery) continue;
+    // An effect's row belongs to one job.
+    if (space_of(row) == kEffectSpace &&
+        simulation_.job_of(other.delivery) != simulation_.job_of(errand_.delivery))
+      continue;
     const std::vector<BoardStep>& steps = steps_of(other.delivery);
     for (std::size_t at = 0; at < steps.size(); ++at) {
       const BoardStep& theirs = steps[at];
