@@ -102,7 +102,16 @@ class SearchCheck {
       });
       is_written = write_counterexample(*arguments_.out, search, context);
     }
-    if (arguments_.is_text() || !arguments_.reports.empty()) find_fixes(search, context);
+    if (interrupted()) search.end = SearchEnd::interrupted;
+    // Confirming a fix can take much longer than finding the counterexample. print() adds the rest.
+    if (arguments_.is_text() && gate_.is_single_file())
+      gate_.console().out << split_search_text(search, gate_.console().out_style).start << std::flush;
+    if (arguments_.is_text() || !arguments_.reports.empty()) {
+      const ProgressLine line(console, [](std::chrono::milliseconds passed) {
+        return "looking for a fix, " + std::to_string(passed / 1s) + " s";
+      });
+      find_fixes(search, context);
+    }
     if (interrupted()) search.end = SearchEnd::interrupted;
     return is_written;
   }
@@ -154,7 +163,8 @@ class SearchCheck {
       has_short_form_ = true;
       out << passed_search_lines(file, style);
     } else {
-      out << (gate_.is_single_file() ? search_text(*file.search, style) : text_among_files(file, style));
+      out << (gate_.is_single_file() ? split_search_text(*file.search, style).rest
+                                     : text_among_files(file, style));
     }
   }
 

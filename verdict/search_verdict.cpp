@@ -46,7 +46,7 @@ void add_coverage(SearchStages& stages) {
 }
 
 JudgedSearch run_stages(SearchStages stages) {
-  if (has_retry_storm(stages)) return std::move(stages.judged);
+  if (fails_in_endless_run(stages) || has_retry_storm(stages)) return std::move(stages.judged);
   // Small boards only speed up the first counterexample of a search that tries every job anyway.
   stages.size.chooses_jobs || (stages.size.is_large && !stages.options.needs_every_goal)
       ? search_large_file(stages)

@@ -160,8 +160,7 @@ std::string hint_text(const VariantSearch& search, const Style& style) {
   return {};
 }
 
-std::string variant_details(const VariantSearch& search, const ScenarioSearch& whole,
-                            std::vector<std::string>& definitions, const Style& style) {
+std::string variant_findings(const VariantSearch& search, const ScenarioSearch& whole, const Style& style) {
   std::string text;
   if (!search.result.exhausted)
     text += paragraph("", "The search is incomplete: " + end_words(search, whole) + ".", style.columns);
@@ -187,7 +186,12 @@ std::string variant_details(const VariantSearch& search, const ScenarioSearch& w
     text += paragraph("", hint, style.columns);
   text += titled_list("This is not a pass, because:", search.doubts, style);
   text += counterexamples_text(search, whole, style) + hint_text(search, style);
-  text += margins_text(search.margins, style);
+  return text + margins_text(search.margins, style);
+}
+
+std::string variant_advice(const VariantSearch& search, std::vector<std::string>& definitions,
+                           const Style& style) {
+  std::string text;
   if (search.fix) text += "\n" + fix_paragraphs(search.fix, style);
   if (!search.broken.empty()) {
     const std::string& name = search.variant->name;
@@ -251,8 +255,13 @@ std::string checked_goals_text(const std::vector<Goal>& all) {
 }
 
 std::string search_text(const ScenarioSearch& search, const Style& style) {
+  const SearchText text = split_search_text(search, style);
+  return text.start + text.rest;
+}
+
+SearchText split_search_text(const ScenarioSearch& search, const Style& style) {
   const bool is_single = search.variants.size() == 1;
-  std::string text, verdict = search.name + ": " + variants_sentence(search);
+  std::string start, text, verdict = search.name + ": " + variants_sentence(search);
   std::vector<std::string> definitions;
   for (const VariantSearch& each : search.variants) {
     const std::string outcome = ": " + outcome_sentence(each, search);
@@ -263,15 +272,17 @@ std::string search_text(const ScenarioSearch& search, const Style& style) {
       text += "\n" + verdict_paragraph(status_of(each, search),
                                        "variant " + variant_title(*each.variant) + outcome, style);
     }
-    text += goals_checked_text(each, style) + variant_details(each, search, definitions, style);
+    text += goals_checked_text(each, style) + variant_findings(each, search, style);
+    if (start.empty() && !each.broken.empty()) start.swap(text);
+    text += variant_advice(each, definitions, style);
   }
-  text = verdict_paragraph(status_of(search), verdict, style) + text +
-         titled_list("Terms:", definitions, style) + titled_list("Limits:", limits_of_search(search), style);
+  (start.empty() ? text : start).insert(0, verdict_paragraph(status_of(search), verdict, style));
+  text += titled_list("Terms:", definitions, style) + titled_list("Limits:", limits_of_search(search), style);
   const std::string written = written_words(search);
   if (!written.empty()) text += "\n" + paragraph("", written, style.columns);
   // A command is copied, so it has a line of its own, however long.
   if (search.written) text += "Run it: ackboard run " + file_word(search.written->file) + "\n";
-  return text;
+  return {start, text};
 }
 
 }  // namespace ackboard

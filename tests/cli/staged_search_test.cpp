@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -78,6 +79,35 @@ TEST_CASE("a search of long traffic ends at a counterexample with one job", "[la
   CHECK(result.at("stopped_early") == true);
   CHECK(result.at("breaks").at(0).at("measure") == "duplicates");
   CHECK(result.at("breaks").at(0).at("first_jobs") == 1);
+}
+
+TEST_CASE("a search ends at a run that never finishes and never repeats a state", "[long]") {
+  const json result = result_of(1, inbox(R"({"board": {"shop": {"jobs": 1},
+    "queue": {"redelivery": "lease", "tries": "unlimited", "dead_letter_queue": null},
+    "worker": {"handler": ["effect"], "handling_time": {"p50": "10 ms", "p99": "50 ms"}}}})"),
+                                {"--budget", "10min"});
+  CHECK(result.at("stopped_early") == true);
+  CHECK(result.at("depths").size() == 1);
+}
+
+TEST_CASE("a search shows its counterexample before the fix") {
+  struct Screen : std::stringbuf {
+    std::string first_shown;
+    int sync() override {
+      if (first_shown.empty()) first_shown = str();
+      return 0;
+    }
+  } screen;
+  std::istringstream in(
+      inbox(R"({"board": {"shop": {"jobs": 1}, "worker": {"handler": ["effect", "ack"]}}})"));
+  std::ostream out(&screen);
+  std::ostringstream error;
+  Console console{.in = in, .out = out, .error = error};
+  CHECK(run_command_line({"search", "-", "--faults", "1"}, console) == ExitStatus::goal_missed);
+  CHECK(contains(screen.first_shown, "Counterexample:"));
+  CHECK_FALSE(contains(screen.first_shown, "Fix:"));
+  CHECK(contains(screen.str(), "Fix:"));
+  CHECK(screen.str().rfind("FAIL:") == 0);
 }
 
 TEST_CASE("a pass on long traffic says what it covered, and is the same on any number of threads",

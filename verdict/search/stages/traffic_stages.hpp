@@ -5,7 +5,8 @@
 
 namespace ackboard {
 
-// If this returns true, `stages.judged` is the result of the whole search.
+// If one of these returns true, `stages.judged` is the result of the whole search.
+bool fails_in_endless_run(SearchStages& stages);
 bool has_retry_storm(SearchStages& stages);
 
 // A search starts with one of these two.
