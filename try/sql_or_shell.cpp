@@ -53,6 +53,17 @@ bool is_plain_sql(std::string_view script) {
          (is_in(kSqlUnlessInstalled) && !is_installed_program(first));
 }
 
+// A semicolon in a string also splits the script, which can only turn the result to false.
+bool is_one_transaction(std::string_view script) {
+  constexpr std::string_view kRowStatements = " select with insert update delete ";
+  std::istringstream statements{std::string(script)};
+  for (std::string statement; std::getline(statements >> std::ws, statement, ';');) {
+    const std::string first = lower_case(statement.substr(0, statement.find_first_of(" \t\r\n")));
+    if (kRowStatements.find(" " + first + " ") == std::string_view::npos) return false;
+  }
+  return is_plain_sql(script);
+}
+
 bool is_list_of_sql_files(std::string_view script) {
   if (script.find_first_of(";|&<>\n") != std::string_view::npos) return false;
   std::size_t files = 0;

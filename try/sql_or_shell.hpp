@@ -6,6 +6,8 @@
 namespace ackboard::trial {
 
 bool is_plain_sql(std::string_view script);
+// Whether the script surely has only queries and changes of rows, so that an error undoes all of it.
+bool is_one_transaction(std::string_view script);
 // "schema.sql seeds/*.sql", with a shell's patterns and quotes.
 bool is_list_of_sql_files(std::string_view script);
 

@@ -5,6 +5,7 @@
 #include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
 #include "try/services/postgres/database_session.hpp"
+#include "try/services/postgres/postgres_scripts.hpp"
 #include "try/services/postgres/postgres_snapshot.hpp"
 #include "try/services/provider/terms.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
@@ -68,6 +69,34 @@ TEST_CASE("PostgreSQL is read on one session, with each kind of password", "[rea
     CHECK(snapshot.lacks({"PostgreSQL", "parts"}));
     CHECK(snapshot.lacks({"PostgreSQL", "late"}) == login.ends_with("wrong@"));
   }
+}
+
+Task<> run_script(PostgresScripts& scripts, std::string script, std::string& output) {
+  const std::optional<std::string> rows = co_await scripts.run(script);
+  output = rows.value_or("left to psql");
+}
+
+TEST_CASE("the SQL of options shares one session, and leaves nothing in it", "[real][state]") {
+  const OwnPostgres postgres;
+  NEEDS_POSTGRES(postgres);
+  Loop loop;
+  const Url url(postgres.url());
+  PostgresScripts scripts(loop, url);
+  const auto run = [&](const std::string& script) {
+    std::string output;
+    loop.spawn(run_script(scripts, script, output));
+    loop.io().restart();
+    loop.io().run();
+    return output;
+  };
+  const std::string backend = run("select pg_backend_pid()");
+  CHECK(run("select 1 as n into kept; INSERT into kept values (2);\n").empty());
+  CHECK(run("select set_config('search_path', 'other', false)") == "other\n");
+  CHECK(run("select n, null, 'a' from kept order by n") == "1||a\n2||a\n");
+  CHECK(run("select pg_backend_pid()") == backend);
+  for (const char* const script : {"delete from kept; select 1 / 0", "delete from kept; commit", "echo 1"})
+    CHECK(run(script) == "left to psql");
+  CHECK(run("select count(*) from kept") == "2\n");
 }
 
 TEST_CASE("each type of Redis key becomes rows, in the database that the consumer selects", "[real][state]") {

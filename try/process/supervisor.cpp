@@ -189,6 +189,12 @@ std::string Supervisor::last_output() const { return output_at_first_exit_.value
 
 Task<std::optional<std::string>> Supervisor::run_command(std::string option, std::string script,
                                                          bool may_fail, Millis limit) {
+  const std::string subject = "the output of the --" + option + " command";
+  const std::optional<std::string> rows = co_await stores.run_sql(script);
+  if (rows) {
+    check_limit(subject, rows->size(), limits::kCommandOutput);
+    co_return rows;
+  }
   const FilePointer output = temporary_file(), errors = temporary_file();
   const Launch command{{"/bin/sh", "-c", as_shell_command(script, options)},
                        options.command_environment,
@@ -206,7 +212,7 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
   kill_group(launched.group);
   guard_.forget(launched.group);
   if (options.interrupted()) loop.fail(TrialEnd::interrupted);
-  check_limit("the output of the --" + option + " command", printed(), limits::kCommandOutput);
+  check_limit(subject, printed(), limits::kCommandOutput);
   if (status != 0 && !may_fail)
     loop.fail(TrialEnd::guest_failed, "the --" + option + " command failed: " + script,
               read_at(errors, 0, kErrorBytes) + (size_of(errors) > kErrorBytes ? "..." : ""));

@@ -29,6 +29,8 @@ class Service {
   [[nodiscard]] virtual std::string baseline_error() const { return ""; }
   // A store adds its tables, or the reason why it cannot. It must only read.
   virtual Task<> read_store(Snapshot& /*snapshot*/) { co_return; }
+  // A database may run the script of an option itself, and return what its command-line client would print.
+  virtual Task<std::optional<std::string>> run_sql(std::string /*script*/) { co_return std::nullopt; }
 };
 
 }  // namespace ackboard::trial

@@ -117,6 +117,14 @@ Task<> StoreWatch::mark(std::string operation) {
   marks_.try_emplace(operation, std::move(snapshot));
 }
 
+Task<std::optional<std::string>> StoreWatch::run_sql(std::string script) {
+  std::optional<std::string> output;
+  for (Service* const service : services_) {
+    if (!output) output = co_await service->run_sql(script);
+  }
+  co_return output;
+}
+
 void StoreWatch::record_catalog() {
   for (const auto& [place, table] : last_.tables) {
     PlaceInfo& info = history.stores.places[place];

@@ -22,6 +22,8 @@ class StoreWatch : private TrialContext {
   Task<bool> end(bool may_fail);
   // In the first run, remembers the stores as they are before this request to the provider.
   Task<> mark(std::string operation);
+  // Returns nothing if no store has run the script.
+  Task<std::optional<std::string>> run_sql(std::string script);
 
  private:
   Task<Snapshot> read();

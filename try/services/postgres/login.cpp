@@ -66,13 +66,17 @@ PostgresLogin::PostgresLogin(const Url& url, std::string nonce)
   password_ = or_variable(password_, "PGPASSWORD");
 }
 
-std::string PostgresLogin::startup_message() const {
+std::string PostgresLogin::startup_message(PostgresSettings settings) const {
   constexpr std::size_t kProtocol3 = 196'608;
   std::string body = int32_bytes(kProtocol3);
-  for (const char* const text :
-       {"user", user_.c_str(), "database", database_.c_str(), "application_name", "ackboard",
-        "client_encoding", "UTF8", "DateStyle", "ISO", "TimeZone", "UTC", ""})
-    body.append(text) += '\0';
+  settings.insert({{"user", user_},
+                   {"database", database_},
+                   {"application_name", "ackboard"},
+                   {"client_encoding", "UTF8"}});
+  for (const auto& [name, value] : settings) {
+    for (const char* const text : {name.c_str(), value.c_str()}) body.append(text) += '\0';
+  }
+  body += '\0';
   return int32_bytes(body.size() + 4) + body;
 }
 

@@ -3,6 +3,7 @@
 // Sources: the PostgreSQL manual, "SASL Authentication", and RFC 7677.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,6 +12,8 @@
 
 namespace ackboard::trial {
 
+using PostgresSettings = std::map<std::string, std::string>;
+
 std::string int32_bytes(std::size_t value);
 
 class PostgresLogin {
@@ -18,7 +21,7 @@ class PostgresLogin {
   // Takes the user and the password from the URL, or else from PGUSER and PGPASSWORD.
   PostgresLogin(const Url& url, std::string nonce);
 
-  [[nodiscard]] std::string startup_message() const;
+  [[nodiscard]] std::string startup_message(PostgresSettings settings) const;
   // The body of the reply to an Authentication message. It is empty if none is due, and nothing if the method
   // is not supported.
   [[nodiscard]] std::optional<std::string> reply_to(std::string_view request) const;

@@ -8,6 +8,7 @@
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/postgres/postgres_messages.hpp"
+#include "try/services/postgres/postgres_scripts.hpp"
 #include "try/services/postgres/postgres_snapshot.hpp"
 #include "try/services/postgres/result_rows.hpp"
 #include "try/services/sql/sql_proxy.hpp"
@@ -91,6 +92,9 @@ class PostgresProxy : public SqlProxy {
   }
 
   Task<> read_store(Snapshot& snapshot) override { return reader_.read(snapshot); }
+  Task<std::optional<std::string>> run_sql(std::string script) override {
+    return scripts_.run(std::move(script));
+  }
 
  protected:
   SqlLinkPointer make_link(ConnectionPointer client) override {
@@ -252,6 +256,7 @@ class PostgresProxy : public SqlProxy {
   }
 
   PostgresReader reader_{loop, url_};
+  PostgresScripts scripts_{loop, url_, options.command_environment};
   std::string certificate_ = folder + "/localhost.pem";
   asio::ssl::context tls_ = make_local_tls(certificate_);
   std::weak_ptr<Consumer> refused_over_tls_;

@@ -1,16 +1,11 @@
 #include "try/services/postgres/postgres_snapshot.hpp"
 
-#include <random>
 #include <sstream>
-
-#include "try/services/postgres/login.hpp"
-#include "try/services/postgres/result_rows.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 constexpr const char* kPostgresStore = "PostgreSQL";
-constexpr const char* kNoServer = "the server did not respond, or sent a row of more than 16 MB";
 
 // A write gives a row a new xmin or ctid, so this changes with the rows and costs far less than reading them.
 std::string version_query(const std::string& source) {
@@ -50,62 +45,19 @@ PlaceInfo info_from_indexes(const std::string& text) {
   return info;
 }
 
-std::string client_message(char type, const std::string& body) {
-  return type + int32_bytes(body.size() + 4) + body;
-}
-
 }  // namespace
-
-Task<> PostgresReader::log_in() {
-  std::random_device random;
-  const PostgresLogin login(url_,
-                            std::to_string(random()) + std::to_string(random()) + std::to_string(random()));
-  co_await connection_.open(url_.host, url_.port.value_or(5432));
-  co_await connection_.send(login.startup_message());
-  while (error_.empty()) {
-    const std::string_view message = connection_.take(postgres_message_size(connection_.pending()));
-    if (message.empty()) {
-      const bool has_more = co_await connection_.receive();
-      if (!has_more) error_ = kNoServer;
-    } else if (message.front() == 'Z') {
-      co_return;
-    } else if (message.front() == 'E') {
-      error_ = error_message(message.substr(5));
-    } else if (message.front() == 'R') {
-      const std::optional<std::string> reply = login.reply_to(message.substr(5));
-      if (!reply) error_ = "the server asks for another authentication than a password";
-      if (reply && !reply->empty()) co_await connection_.send(client_message('p', *reply));
-    }
-  }
-}
-
-Task<> PostgresReader::query(std::string sql, RowHandler on_row) {
-  if (error_.empty()) co_await connection_.send(client_message('Q', sql + '\0'));
-  while (error_.empty()) {
-    const std::string_view message = connection_.take(postgres_message_size(connection_.pending()));
-    if (message.empty()) {
-      const bool has_more = co_await connection_.receive();
-      if (!has_more) error_ = kNoServer;
-      continue;
-    }
-    if (message.front() == 'Z') co_return;
-    if (message.front() == 'E') error_ = error_message(message.substr(5));
-    if (message.front() == 'T') columns_ = column_names(message.substr(5));
-    if (message.front() == 'D' && on_row) on_row(column_values(message.substr(5)));
-  }
-}
 
 Task<> PostgresReader::read_catalog() {
   std::string version;
   const RowHandler on_version = [&](const Row& row) { version = cell_of(row, 1); };
   const std::string begin = kBeginSnapshot + version_query("pg_class");
-  co_await query(begin, on_version);
+  co_await client_.query(begin, on_version);
   if (std::exchange(catalog_version_, version) == version) co_return;
   tables_.clear();
   const RowHandler on_table = [this](const Row& row) {
     tables_[cell_of(row, 0)] = {cell_of(row, 1), info_from_indexes(cell_of(row, 3)), cell_of(row, 2)};
   };
-  co_await query(kCatalogQuery, on_table);
+  co_await client_.query(kCatalogQuery, on_table);
 }
 
 Task<> PostgresReader::find_changed_tables() {
@@ -123,7 +75,7 @@ Task<> PostgresReader::find_changed_tables() {
     if (cell_of(row, 0) == std::to_string(kMostSnapshotRows + 1)) table.unread = kTooLarge;
     if (std::exchange(table.version, cell_of(row, 1)) != cell_of(row, 1)) table.contents = nullptr;
   };
-  co_await query(sql, on_version);
+  co_await client_.query(sql, on_version);
 }
 
 Task<> PostgresReader::read_table(KnownTable& table) {
@@ -132,13 +84,13 @@ Task<> PostgresReader::read_table(KnownTable& table) {
   const RowHandler on_row = [&](const Row& row) {
     if (bytes > kMostSnapshotBytes) return;
     std::string& packed = contents.rows.emplace_back();
-    for (std::size_t i = 0; i < std::min(row.size(), columns_.size()); ++i) {
-      if (const auto& value = row[i]) pack_column(packed, columns_[i], *value);
+    for (std::size_t i = 0; i < std::min(row.size(), client_.columns().size()); ++i) {
+      if (const auto& value = row[i]) pack_column(packed, client_.columns()[i], *value);
     }
     bytes += packed.size();
   };
   const std::string sql = "select * from " + table.source;
-  if (!table.version.empty()) co_await query(sql, on_row);
+  if (!table.version.empty()) co_await client_.query(sql, on_row);
   table.bytes = 0;
   std::size_t all = bytes;
   for (const auto& each : tables_) all += each.second.bytes;
@@ -151,26 +103,25 @@ Task<> PostgresReader::read_table(KnownTable& table) {
 }
 
 Task<> PostgresReader::read_all() {
-  error_.clear();
-  if (!connection_.is_open()) co_await log_in();
+  co_await client_.connect();
   co_await read_catalog();
   co_await find_changed_tables();
   for (auto& each : tables_) {
     if (!each.second.contents && each.second.unread.empty()) co_await read_table(each.second);
   }
   const RowHandler none;
-  co_await query("rollback", none);
-  if (error_.empty()) co_return;
-  connection_.close();
+  co_await client_.query("rollback", none);
+  if (client_.error().empty()) co_return;
+  client_.close();
   catalog_version_.clear();
   tables_.clear();
 }
 
 Task<> PostgresReader::read(Snapshot& snapshot) {
-  const bool was_open = connection_.is_open();
+  const bool was_open = client_.is_open();
   co_await read_all();
-  if (was_open && !error_.empty()) co_await read_all();  // the server may have ended an idle session
-  if (!error_.empty()) snapshot.unread[{kPostgresStore, ""}] = error_;
+  if (was_open && !client_.error().empty()) co_await read_all();  // the server may have ended an idle session
+  if (!client_.error().empty()) snapshot.unread[{kPostgresStore, ""}] = client_.error();
   for (const auto& [name, table] : tables_) {
     if (table.unread.empty()) {
       snapshot.tables[{kPostgresStore, name}] = table.contents;

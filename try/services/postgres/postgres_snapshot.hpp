@@ -1,15 +1,16 @@
 // Reads every table of a PostgreSQL database, in one read-only transaction on a session that stays open.
 #pragma once
 
+#include "try/services/postgres/postgres_client.hpp"
 #include "try/services/snapshot.hpp"
-#include "try/services/store_connection.hpp"
 
 namespace ackboard::trial {
 
 class PostgresReader {
  public:
   // The URL's host must be numeric when read() is called.
-  PostgresReader(Loop& loop, const Url& url) : url_(url), connection_(loop) {}
+  PostgresReader(Loop& loop, const Url& url)
+      : client_(loop, url, {{"DateStyle", "ISO"}, {"TimeZone", "UTC"}}) {}
 
   Task<> read(Snapshot& snapshot);
 
@@ -22,22 +23,17 @@ class PostgresReader {
     std::shared_ptr<const Table> contents{};
     std::size_t bytes = 0;
   };
-  using Row = std::vector<std::optional<std::string_view>>;
-  using RowHandler = std::function<void(const Row&)>;
+  using Row = PostgresClient::Row;
+  using RowHandler = PostgresClient::RowHandler;
 
-  // After a failure, these set error_ and do nothing more.
-  Task<> log_in();
-  Task<> query(std::string sql, RowHandler on_row);
   Task<> read_catalog();
   Task<> find_changed_tables();
   Task<> read_table(KnownTable& table);
   Task<> read_all();
 
-  const Url& url_;
-  StoreConnection connection_;
-  std::vector<std::string> columns_;  // of the current result
+  PostgresClient client_;
   std::map<std::string, KnownTable> tables_;
-  std::string catalog_version_, error_;
+  std::string catalog_version_;
 };
 
 }  // namespace ackboard::trial
