@@ -44,6 +44,10 @@ class Source {
   virtual Task<> until_commit_timer(Job& /*job*/) { co_return; }
   // Ends the redeliveries of a stuck run, so that the consumer can go idle.
   virtual Task<> stop_deliveries() { co_return; }
+  // Whether a run can take over the processes of the run before, provided that one has left no message
+  // behind.
+  [[nodiscard]] virtual bool can_keep_processes() const { return false; }
+  virtual Task<bool> is_clean_after(const Run& /*run*/) { co_return true; }
   // Removes what a run has left behind.
   virtual void reset() {}
   // Whether the connection belongs to a child process whose death the source would not notice.

@@ -5,6 +5,7 @@
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/limits.hpp"
+#include "try/core/plan/points.hpp"
 #include "try/core/secrets.hpp"
 #include "try/kinds.hpp"
 #include "try/locations/locator.hpp"
@@ -244,12 +245,15 @@ class Runner {
     if (loop_.is_ok() && !run.is_stuck) co_await supervisor_.start_totals(run);
   }
 
-  // Only an endpoint that does all its work within a request can serve another run. A worker's connection to
-  // its queue has state, such as delivery tags, and a relay would mix the work of two runs.
+  // Only a consumer whose work ends with its acknowledgment can serve another run. A relay would mix two
+  // runs.
   [[nodiscard]] bool may_keep_process(const Run& run) const {
     const Traits& traits = history_.traits;
-    const bool is_plain = !source_of(options_).has_queue && traits.charges_name_jobs && !traits.has_relay &&
-                          !traits.looks_up_work && !works_after_ack(history_);
+    if (!source_->can_keep_processes() ||
+        (source_of(options_).has_queue && may_depend_on_process_age(history_)))
+      return false;
+    const bool is_plain =
+        traits.charges_name_jobs && !traits.has_relay && !traits.looks_up_work && !works_after_ack(history_);
     return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
            run.is_serial() && run.index >= history_.fault_free_runs && !run.is_stuck && !run.is_next_day &&
            !run.is_duplicating;
@@ -292,8 +296,9 @@ class Runner {
     check_clock(run, *last);
     if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
       co_await waiter_.until_run_has_ended(run);
-      const bool is_counted = co_await supervisor_.end_totals(true);
-      if (is_counted) co_return;
+      bool is_kept = co_await source_->is_clean_after(run);
+      if (is_kept) is_kept = co_await supervisor_.end_totals(true);
+      if (is_kept) co_return;
     }
     supervisor_.set_current(nullptr);
     if (run.is_stuck || run.is_blocked) co_await source_->stop_deliveries();

@@ -186,7 +186,7 @@ void Stages::doubt_replaced_run(const Run& reused, const Run& fresh) {
   const auto is_unexplained = [&](const Job& job) {
     const bool was_hit = reused.hits > 0 && job.number == reused.faults[reused.hits - 1].moment.job;
     return job.attempts > 0 && !job.is_settled &&
-           (!job.is_answered || !(may_reject || was_hit || job.is_wanted_later));
+           (!(job.is_answered || job.first_rejected_at) || !(may_reject || was_hit || job.is_wanted_later));
   };
   if (!reused.is_stuck || fresh.is_stuck || std::ranges::none_of(reused.jobs, is_unexplained)) return;
   traits.doubts["your consumer stopped working after several runs in one process (" + reused.trouble + ")"] =

@@ -213,8 +213,10 @@ Task<> Waiter::until_run_has_ended(const Run& run) {
                         : history.baseline.counts_rows ? Timeouts::kBetweenJobs
                                                        : Millis(0);
   const std::vector<ConsumerPointer> consumers = supervisor_.all();
-  for (const ConsumerPointer& consumer : consumers)
+  for (const ConsumerPointer& consumer : consumers) {
+    if (consumer->is_retired && source_of(options).has_queue) co_await retire(consumer);
     co_await until_idle(consumer, window, Timeouts::kIdleLimit);
+  }
 }
 
 // The grace period ends early for a consumer that is idle and has no payment in progress.
@@ -247,7 +249,8 @@ bool Waiter::may_wait_for_lease(const Job& job) const {
   // These runs have other reasons for a rejection, so they wait only for a lease that is known.
   const Run& run = history.runs[job.run];
   if (run.has_hopeless_job()) return false;
-  if ((run.is_reused || run.is_next_day || run.starts_with(FaultAction::related)) &&
+  const bool may_be_too_old = run.is_reused && (run.hits == 0 || !source_of(options).has_queue);
+  if ((may_be_too_old || run.is_next_day || run.starts_with(FaultAction::related)) &&
       traits.longest_lease <= Timeouts::kShortestLease)
     return false;
   return job.first_rejected_at && loop.since(*job.first_rejected_at) < lease_patience_ && !is_over_budget() &&

@@ -52,6 +52,16 @@ bool repeats_earlier_payment(const Run& run, std::uint32_t payment) {
       run.jobs, [&](const Job& each) { return each.number < payment && steps_taken_by(each) == steps; });
 }
 
+bool may_depend_on_process_age(const History& history) {
+  const std::vector<Job>& jobs = history.runs.at(history.fault_free_runs - 1).jobs;
+  const auto has_other_key = [](const Sight& each) {
+    return !each.key.empty() && each.key.find('{') == std::string::npos;
+  };
+  return jobs.size() < 2 || std::ranges::any_of(jobs.front().sights, has_other_key) ||
+         std::ranges::any_of(
+             jobs, [&](const Job& each) { return steps_taken_by(each) != steps_taken_by(jobs.front()); });
+}
+
 bool follows_write(const InjectionPoint& point) {
   return point.is_inbound && point.kind != MomentKind::delivered;
 }

@@ -26,4 +26,8 @@ bool follows_read(const Run& run, const Moment& moment);
 // After a first fault at a charge: the job's next request for the same operation, if it has the same key.
 std::optional<Moment> retry_with_same_key(const Run& run);
 
+// Whether a process treats its first payments differently, or sends a key that may be a delivery tag or a
+// counter.
+bool may_depend_on_process_age(const History& history);
+
 }  // namespace ackboard::trial

@@ -71,6 +71,16 @@ Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
       co_await loop.changed(Timeouts::kSlowPoll);
       continue;
     }
+    // The broker may begin with either of two processes. The one that gets the first job becomes the current
+    // one.
+    if (job != nullptr && released_->has_two_processes && released_->jobs.front().attempts == 0 &&
+        job->run == released_->index) {
+      if (job->number > 1) {
+        co_await loop.changed();
+        continue;
+      }
+      supervisor.set_current(link->connection->consumer);
+    }
     if (job != nullptr && recorder.run_of(*job).is_serial() && !is_duplicating)
       co_await waiter.until_turn_of(*job, link->connection->consumer);
     if (job != nullptr && job->attempts > kQuickRequeues && waiter.may_wait_for_lease(*job))

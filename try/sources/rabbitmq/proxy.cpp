@@ -36,6 +36,13 @@ std::vector<AmqpLinkPointer> AmqpProxy::links_of(const Consumer& consumer) const
   return links;
 }
 
+bool AmqpProxy::is_at_rest(const Consumer& consumer) const {
+  std::vector<AmqpLinkPointer> links = links_of(consumer);
+  std::erase_if(links, [](const AmqpLinkPointer& link) { return link->is_closing || !link->is_subscribed; });
+  return links.size() == 1 && links[0]->arriving.empty() && links[0]->held.empty() &&
+         links[0]->unacknowledged.empty();
+}
+
 bool AmqpProxy::has_subscription(const Consumer& consumer, pid_t process) const {
   return std::ranges::any_of(links_of(consumer), [&](const AmqpLinkPointer& link) {
     return link->is_subscribed && link->connection->process() == process;

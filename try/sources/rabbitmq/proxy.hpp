@@ -28,6 +28,8 @@ class AmqpProxy : private SourceContext {
   void start_purge();
   Task<> until_quiet();
 
+  // Whether the consumer reads the queue on one connection, and no message is on its way or unacknowledged.
+  [[nodiscard]] bool is_at_rest(const Consumer& consumer) const;
   [[nodiscard]] bool has_subscription(const Consumer& consumer, pid_t process) const;
   [[nodiscard]] const std::string& other_queue() const { return other_queue_; }
 

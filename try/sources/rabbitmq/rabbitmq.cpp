@@ -79,6 +79,8 @@ class RabbitMqSource : public Source, private SourceContext {
   Task<> open(Run& run) override {
     co_await remove_hopeless_retries();
     last_run_ = &run;
+    if (run.is_reused)
+      co_await proxy_.until_quiet();  // the broker must not deal a job to a process that has ended
     co_await until_subscribed(run);
     // A consumer may bind its queue only after it has subscribed.
     if (supervisor.current() && message_property(options, "exchange"))
@@ -107,7 +109,7 @@ class RabbitMqSource : public Source, private SourceContext {
   // The job is in the queue already, and the broker deals jobs out to its consumers in turn.
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
     if (!recorder.run_of(job).has_two_processes) co_return paused;
-    co_return paused == second_ ? supervisor.current() : second_;
+    co_return process_beside(paused);
   }
 
   // The first process loses its broker connection and keeps working, as in a network partition.
@@ -116,6 +118,21 @@ class RabbitMqSource : public Source, private SourceContext {
     job.is_out = false;
     const Condition is_rejected = [&job] { return job.first_rejected_at.has_value(); };
     co_await waiter.hand_over(job, paused, is_rejected);
+  }
+
+  [[nodiscard]] bool can_keep_processes() const override { return !traits.further.works_in_child; }
+
+  Task<bool> is_clean_after(const Run& run) override {
+    const auto may_return = [](const Job& job) { return !job.put_aside.empty(); };
+    if (run.has_hopeless_job() || run.had_ack_timeout || std::ranges::any_of(run.jobs, may_return))
+      co_return false;
+    co_await proxy_.until_quiet();
+    const std::optional<QueueState> state = co_await queue_.client.look_at(queue_.name);
+    const std::vector<ConsumerPointer> consumers = supervisor.all();
+    const auto is_at_rest = [this](const ConsumerPointer& each) { return proxy_.is_at_rest(*each); };
+    // With several subscriptions in one process, the broker's turn would decide which process gets a job.
+    const bool is_empty = state && state->messages == 0 && state->consumers == consumers.size();
+    co_return is_empty&& std::ranges::all_of(consumers, is_at_rest);
   }
 
   Task<> stop_deliveries() override {
@@ -147,14 +164,21 @@ class RabbitMqSource : public Source, private SourceContext {
     proxy_.start_purge();
   }
 
+  [[nodiscard]] ConsumerPointer process_beside(const ConsumerPointer& one) const {
+    for (const ConsumerPointer& other : supervisor.all()) {
+      if (other != one && !other->is_dead) return other;
+    }
+    return nullptr;
+  }
+
   Task<> start_second(Run& run) {
-    second_ = traits.replica_fails ? nullptr : supervisor.start(run);
+    if (supervisor.runs_two()) co_return;
+    const ConsumerPointer second = traits.replica_fails ? nullptr : supervisor.start(run);
     const Elapsed end = loop.now() + Timeouts::kSecondWorker;
-    while (second_ && !second_->is_dead && !second_->is_subscribed && loop.now() < end)
-      co_await loop.changed();
-    traits.replica_fails = !second_ || !second_->is_subscribed;
+    while (second && !second->is_dead && !second->is_subscribed && loop.now() < end) co_await loop.changed();
+    traits.replica_fails = !second || !second->is_subscribed;
     // The broker must have the subscription before the jobs.
-    if (!traits.replica_fails) co_await waiter.until_idle(second_, Timeouts::kAfterJob, Timeouts::kIdleLimit);
+    if (!traits.replica_fails) co_await waiter.until_idle(second, Timeouts::kAfterJob, Timeouts::kIdleLimit);
   }
 
   Task<bool> publish(Run& run, std::vector<Message> messages) {
@@ -282,7 +306,6 @@ class RabbitMqSource : public Source, private SourceContext {
   TestQueue queue_;
   AmqpProxy proxy_;
   std::uint32_t published_ = 0;
-  ConsumerPointer second_;  // in a race between two processes
   const Run* last_run_ = nullptr;
   Millis retry_patience_ = Timeouts::kLease;
 };

@@ -94,6 +94,7 @@ class WebhookSender : public Source, private SourceContext {
 
   Task<> start() override { return worker_.start(); }
   Task<> finish() override { return worker_.finish(); }
+  [[nodiscard]] bool can_keep_processes() const override { return true; }
 
   Task<> open(Run& run) override {
     if (replica_ && replica_->is_dead) replica_ = nullptr;
