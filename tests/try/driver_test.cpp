@@ -131,6 +131,23 @@ TEST_CASE("driver: faults that were thinned out are counted, and can be selected
   CHECK(result_of(correct, "cut before the charge of job 2") == "passes 1");
 }
 
+TEST_CASE(
+    "driver: --fail-fast finds a later kind of fault sooner, and leaves out no run of a passing trial") {
+  const auto faults_in = [](ScriptedTrial::Script script, bool fails_fast) {
+    ScriptedTrial trial(script);
+    trial.options.fails_fast = fails_fast;
+    trial.run();
+    std::multiset<std::string> names;
+    for (const Run& run : finished_runs(trial.history))
+      names.insert(fault_name(run.faults, source_of(trial.options)));
+    return names;
+  };
+  CHECK(faults_in(correct, true) == faults_in(correct, false));
+  const std::multiset<std::string> samples = faults_in(drops_client_errors, true);
+  CHECK(samples.contains("rate limit before the charge of job 1"));
+  CHECK_FALSE(samples.contains("kill at the delivery of job 1"));
+}
+
 TEST_CASE("driver: --fault repeats each run of a whole trial") {
   ScriptedTrial whole(correct);
   const TrialAnswer answer = whole.run();

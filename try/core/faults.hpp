@@ -34,6 +34,7 @@ enum class Processes : std::uint8_t { one, two, two_if_possible };
 // Each stage is planned from the results of the stages before it. The last two leave the most behind in the
 // consumer's stores: timestamps of the future, and a payment that a relay may retry forever.
 enum class Stage : std::uint8_t {
+  samples,  // with --fail-fast, a few faults of later stages
   singles,
   late_errors,
   extras,

@@ -1,25 +1,13 @@
 #include "try/core/drive/stages.hpp"
 
-#include <numeric>
-
 #include "try/core/drive/share.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/plan/order.hpp"
 #include "try/core/secrets.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-// A crash after a write fails most often. Runs with a second process stay together, so that they can share
-// it.
-auto urgency_of(const FaultSchedule& schedule) {
-  const TrialFault fault =
-      schedule.faults.size() == 1 && schedule.pace == Pace::serial ? schedule.faults[0] : TrialFault{};
-  constexpr std::array kAfterWrite{MomentKind::charged, MomentKind::committed, MomentKind::called,
-                                   MomentKind::written, MomentKind::mailed,    MomentKind::acknowledged};
-  return std::tuple(fault.moment.job, schedule.has_two_processes, fault.action != FaultAction::kill,
-                    std::ranges::count(kAfterWrite, fault.moment.kind) == 0);
-}
 
 // The events of a job up to this one. A pool that is already filled needs no new connection.
 std::vector<Moment> path_to(const Moment& last, const Run& run) {
@@ -58,20 +46,17 @@ Task<> Stages::run_all() {
 }
 
 bool Stages::may_reuse_for(const FaultSchedule& schedule) {
-  if (!trusts_reuse_ || schedule.pace != Pace::serial) return false;
+  if (!trusts_reuse_ || schedule.pace != Pace::serial || is_plain_redelivery(schedule, options)) return false;
   const Moment& moment = schedule.faults.front().moment;
+  const bool is_first = !schedule.has_batch() && fresh_jobs_.insert(moment.job).second;
   // A refused SQLite lock needs a watch that only a new process can get.
-  return !fresh_jobs_.insert(moment.job).second && moment.kind != MomentKind::connecting &&
-         !schedule.has_error_at(MomentKind::writing);
+  return !is_first && moment.kind != MomentKind::connecting && !schedule.has_error_at(MomentKind::writing);
 }
 
 // History::finished keeps the planner's order.
 Task<> Stages::run_plan(const Plan& plan) {
   const bool is_serial = plan.schedules.front().pace == Pace::serial;
-  std::vector<std::size_t> order(plan.schedules.size());
-  std::iota(order.begin(), order.end(), 0U);
-  if (options.fault.empty())
-    std::ranges::stable_sort(order, {}, [&](std::size_t each) { return urgency_of(plan.schedules[each]); });
+  const std::vector<std::size_t> order = order_of(plan.schedules, options);
   if (is_serial) planned_ += order.size();
   std::vector<std::size_t> taken;
   for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {

@@ -3,7 +3,7 @@
 #include <tuple>
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/plan/choices.hpp"
+#include "try/core/plan/order.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -52,7 +52,7 @@ class Pairs {
   }
 
   std::vector<Candidate> list() {
-    std::vector<std::reference_wrapper<const Run>> runs = finished_runs(choices_.history);
+    std::vector<std::reference_wrapper<const Run>> runs = runs_in_planned_order(choices_);
     // An error is the most direct way to a point that several faults reveal.
     if (choices_.options.most_faults == 1)
       std::stable_partition(runs.begin(), runs.end(), [](const Run& run) { return run.makes(Move::fail); });

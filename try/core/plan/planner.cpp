@@ -4,7 +4,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/plan/choices.hpp"
+#include "try/core/plan/order.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -71,7 +71,10 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
   const std::string wanted = canonical_fault(options.fault);
   Plan plan;
   if (wanted.empty() && !looks_further(stage, options, history)) return plan;
-  for (auto& [schedule, is_default] : candidates_of(choices, stage)) {
+  const bool has_samples = options.fails_fast && wanted.empty();
+  for (auto& [schedule, is_default] :
+       has_samples&& stage == Stage::samples ? sample_faults(choices) : candidates_of(choices, stage)) {
+    if (has_samples && stage < Stage::pairs && choices.run_of(schedule.faults.front()) != nullptr) continue;
     if (wanted.empty() ? is_default : leads_to(choices, schedule, wanted))
       plan.schedules.push_back(std::move(schedule));
   }

@@ -82,6 +82,8 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
     gaps.push_back(std::string("further kinds of fault") +
                    (has_failed ? ", which follow when these failures are fixed: " : ": ") +
                    listed(omitted.kinds));
+  if (has_failed && choices.options.fails_fast)
+    gaps.emplace_back("the faults after the first failure (remove --fail-fast)");
   if (has_failed) return gaps;
   gaps.emplace_back(has_made(Move::overtake)
                         ? "races that need three payments, or a pause where Ackboard sees no request"

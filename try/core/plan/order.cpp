@@ -1,0 +1,88 @@
+#include "try/core/plan/order.hpp"
+
+#include <numeric>
+#include <tuple>
+
+#include "try/core/judge/checker.hpp"
+#include "try/core/plan/planner.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+bool is_after_write(const TrialFault& fault) {
+  constexpr std::array kAfterWrite{MomentKind::charged, MomentKind::committed, MomentKind::called,
+                                   MomentKind::written, MomentKind::mailed,    MomentKind::acknowledged};
+  return std::ranges::count(kAfterWrite, fault.moment.kind) > 0;
+}
+
+// A crash after a write fails most often. Runs with a second process stay together, so that they can share
+// it.
+auto urgency_of(const FaultSchedule& schedule) {
+  const TrialFault fault =
+      schedule.faults.size() == 1 && schedule.pace == Pace::serial ? schedule.faults[0] : TrialFault{};
+  return std::tuple(fault.moment.job, schedule.has_two_processes, fault.action != FaultAction::kill,
+                    !is_after_write(fault));
+}
+
+// The other moves take seconds, or must know the leases and relays that all the crashes reveal.
+bool can_be_sample(const FaultKind& kind) {
+  return kind.stage < Stage::pairs && kind.processes == Processes::one &&
+         std::ranges::all_of(kind.moves, [](Move move) {
+           return move == Move::none || move == Move::cut || move == Move::fail || move == Move::overtake;
+         });
+}
+
+std::vector<Candidate> all_single_faults(const Choices& choices) {
+  std::vector<Candidate> all;
+  for (const Stage stage : kStages) {
+    if (stage < Stage::pairs) std::ranges::move(candidates_of(choices, stage), std::back_inserter(all));
+  }
+  return all;
+}
+
+}  // namespace
+
+bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& options) {
+  if (schedule.faults.size() != 1) return false;
+  return source_of(options).has_queue
+             ? schedule.starts_with(FaultAction::republish) && options.fails_fast
+             : schedule.faults[0] == TrialFault{FaultAction::cut, {MomentKind::acknowledged}};
+}
+
+std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, const TrialOptions& options) {
+  std::vector<std::size_t> order(schedules.size());
+  std::iota(order.begin(), order.end(), 0U);
+  if (!options.fault.empty()) return order;
+  std::ranges::stable_sort(order, {}, [&](std::size_t each) { return urgency_of(schedules[each]); });
+  std::ranges::stable_partition(
+      order, [&](std::size_t each) { return is_plain_redelivery(schedules[each], options); });
+  return order;
+}
+
+std::vector<Candidate> sample_faults(const Choices& choices) {
+  std::vector<Candidate> samples;
+  std::set<FaultAction> taken;
+  for (Candidate& each : all_single_faults(choices)) {
+    const TrialFault fault = each.schedule.faults.front();
+    if (!each.is_default) continue;
+    const bool is_crash = fault.action == FaultAction::kill && fault.moment.job == 1 && is_after_write(fault);
+    const bool is_telling = fault.action == FaultAction::cut ? is_after_write(fault)
+                                                             : fault.moment.kind != MomentKind::connecting;
+    if (is_crash || is_plain_redelivery(each.schedule, choices.options) ||
+        (can_be_sample(kind_of(fault.action)) && is_telling && taken.insert(fault.action).second))
+      samples.push_back(std::move(each));
+  }
+  return samples;
+}
+
+std::vector<std::reference_wrapper<const Run>> runs_in_planned_order(const Choices& choices) {
+  std::map<std::vector<TrialFault>, std::size_t> ranks;
+  for (const Candidate& each : all_single_faults(choices)) ranks.emplace(each.schedule.faults, ranks.size());
+  std::vector<std::reference_wrapper<const Run>> runs = finished_runs(choices.history);
+  std::ranges::stable_sort(runs, {}, [&](const Run& run) {
+    return ranks.contains(run.faults) ? ranks.at(run.faults) : ranks.size();
+  });
+  return runs;
+}
+
+}  // namespace ackboard::trial
