@@ -31,6 +31,8 @@ class Service {
   virtual Task<> read_store(Snapshot& /*snapshot*/) { co_return; }
   // A database may run the script of an option itself, and return what its command-line client would print.
   virtual Task<std::optional<std::string>> run_sql(std::string /*script*/) { co_return std::nullopt; }
+  // Whether the store reports a request that waits for another one's lock.
+  virtual Task<bool> has_lock_wait() { co_return false; }
 };
 
 }  // namespace ackboard::trial

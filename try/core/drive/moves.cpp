@@ -147,7 +147,7 @@ Task<> Injector::race(Job& job, ConsumerPointer paused) {
     return (other.is_settled && !works_after_ack(history)) ||
            other.sights.size() > 3 * history.baseline.sights.size();
   };
-  if (receiver) co_await waiter_.until_idle(receiver, race_window(), Timeouts::kIdleLimit, is_over);
+  if (receiver) co_await waiter_.until_blocked(receiver, race_window(), is_over);
   if (run.has_two_processes && (!receiver || other.seen.empty() || paused->last_job == &other))
     run.gap = "some races between two processes (the second process did not receive the payment)";
   recorder.trace(run, other.is_settled ? "Payment 1 continues." : "Payment 2 waits, so payment 1 continues.");
@@ -216,7 +216,7 @@ Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPoi
     return (is_accepted() && !works_after_ack(history)) || std::ranges::any_of(job.seen_of_copy, is_in_loop);
   };
   for (const Elapsed since = loop.now(); loop.is_ok();) {
-    co_await waiter_.until_idle(receiver, race_window(), Timeouts::kIdleLimit, is_over);
+    co_await waiter_.until_blocked(receiver, race_window(), is_over);
     if (is_accepted() || receiver->is_dead || !job.first_rejected_at || job.seen_of_copy == before ||
         !waiter_.holds_for_lease(since, true))
       co_return;

@@ -125,6 +125,14 @@ Task<std::optional<std::string>> StoreWatch::run_sql(std::string script) {
   co_return output;
 }
 
+Task<bool> StoreWatch::has_lock_wait() {
+  bool is_waiting = false;
+  for (Service* const service : services_) {
+    if (!is_waiting) is_waiting = co_await service->has_lock_wait();
+  }
+  co_return is_waiting;
+}
+
 void StoreWatch::record_catalog() {
   for (const auto& [place, table] : last_.tables) {
     PlaceInfo& info = history.stores.places[place];

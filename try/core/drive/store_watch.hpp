@@ -24,6 +24,7 @@ class StoreWatch : private TrialContext {
   Task<> mark(std::string operation);
   // Returns nothing if no store has run the script.
   Task<std::optional<std::string>> run_sql(std::string script);
+  Task<bool> has_lock_wait();
 
  private:
   Task<Snapshot> read();

@@ -55,6 +55,31 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
   co_return consumer->is_dead ? Rest::done : Rest::timed_out;
 }
 
+// The run's latest event if that is a query and a store reports a wait, and otherwise an empty string.
+Task<std::string> Waiter::query_behind_lock(const Run& run) {
+  const std::size_t events = run.story.size();
+  const std::optional<Moment> last = events == 0 ? std::nullopt : run.story.back().moment;
+  const bool may_be_relay = traits.has_relay || traits.looks_up_work || works_after_ack(history);
+  if (!last || last->kind != MomentKind::queried || may_be_relay) co_return std::string();
+  const bool is_waiting = co_await supervisor_.stores.has_lock_wait();
+  if (!is_waiting || run.story.size() != events) co_return std::string();
+  co_return run.story.back().request;
+}
+
+// Each query first gets one whole window, because it may have a short lock timeout.
+Task<> Waiter::until_blocked(ConsumerPointer receiver, Millis window, const Condition& is_done) {
+  if (!patient_queries_.empty()) {
+    const Rest rest = co_await until_idle(receiver, Timeouts::kBetweenJobs, Timeouts::kIdleLimit, is_done);
+    if (rest != Rest::idle) co_return;
+    const std::string query = co_await query_behind_lock(*receiver->run);
+    if (patient_queries_.contains(query)) co_return;
+  }
+  const Rest rest = co_await until_idle(receiver, window, Timeouts::kIdleLimit, is_done);
+  if (rest != Rest::idle) co_return;
+  const std::string query = co_await query_behind_lock(*receiver->run);
+  if (!query.empty()) patient_queries_.insert(query);
+}
+
 Millis Waiter::blocked_window() const {
   if (history.runs.size() == 1) return Timeouts::kBlockedInBaseline;
   return std::max(Timeouts::kBlocked, 2 * traits.longest_step);
@@ -174,7 +199,7 @@ Task<> Waiter::hand_over(Job& job, ConsumerPointer paused, const Condition& is_r
   const Condition is_settled = [&job] { return job.is_settled; };
   for (const Elapsed since = loop.now(); is_pending() && loop.since(since) < Timeouts::kHold;) {
     const std::size_t before = run.progress();
-    co_await until_idle(second, blocked_window(), Timeouts::kIdleLimit, is_settled);
+    co_await until_blocked(second, blocked_window(), is_settled);
     if (run.progress() == before && !is_busy() && !holds_for_lease(since, is_rejected())) break;
   }
   loop.spawn(retire(paused));

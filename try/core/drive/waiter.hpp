@@ -20,6 +20,9 @@ class Waiter : private TrialContext {
   // Returns when the consumer has been idle for `window`, when `is_done`, or after `limit`.
   Task<Rest> until_idle(ConsumerPointer consumer, Millis window, Millis limit,
                         const Condition& is_done = kNever);
+  // Like until_idle(), for the receiver of a message while another is paused. A store can confirm that it
+  // waits.
+  Task<> until_blocked(ConsumerPointer receiver, Millis window, const Condition& is_done);
   // A consumer that is idle for this long waits for another party, not for its own next step.
   [[nodiscard]] Millis blocked_window() const;
   // Waits for the events that the job had without faults. Returns true if the consumer went idle instead.
@@ -53,11 +56,13 @@ class Waiter : private TrialContext {
 
  private:
   [[nodiscard]] bool has_usual_events(const Job& job) const;
+  Task<std::string> query_behind_lock(const Run& run);
   Task<bool> until_baseline_effects(const Job& job, ConsumerPointer consumer);
 
   Supervisor& supervisor_;
-  bool is_never_idle_ = false;  // for example, because it polls its queue
-  std::set<JobId> measured_;    // by learn_lease()
+  bool is_never_idle_ = false;             // for example, because it polls its queue
+  std::set<JobId> measured_;               // by learn_lease()
+  std::set<std::string> patient_queries_;  // each has waited for a lock for a whole window
   Millis lease_patience_ = std::max(Timeouts::kLease, options.wait);
 };
 

@@ -96,6 +96,13 @@ class PostgresProxy : public SqlProxy {
     return scripts_.run(std::move(script));
   }
 
+  Task<bool> has_lock_wait() override {
+    const std::string query =
+        "select pid from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'";
+    const std::optional<std::string> rows = co_await scripts_.run(query);
+    co_return !rows.value_or("").empty();
+  }
+
  protected:
   SqlLinkPointer make_link(ConnectionPointer client) override {
     return std::make_shared<PostgresLink>(std::move(client), loop);

@@ -123,7 +123,7 @@ class WebhookSender : public Source, private SourceContext {
       const auto pending = std::make_shared<int>(1);
       loop.spawn(send_once(event_for(job), receiver, pending));
       const Condition is_answered = [&] { return *pending == 0; };
-      co_await waiter.until_idle(receiver, waiter.blocked_window(), Timeouts::kIdleLimit, is_answered);
+      co_await waiter.until_blocked(receiver, waiter.blocked_window(), is_answered);
       if (job.is_settled || !is_answered() || !waiter.holds_for_lease(since, true)) break;
       co_await loop.sleep(Timeouts::kSlowAttempt);
     }
