@@ -1,35 +1,146 @@
-"""Times `ackboard try` against an older build, alternating between them: trials.py OLD NEW [REPEATS]."""
+#!/usr/bin/python3 -B
+"""Times `ackboard try` against an older release, one trial at a time, and counts the starts of the consumer."""
+import argparse
 import os
+import statistics
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
+from typing import NamedTuple
 
-EXAMPLES = Path(__file__).resolve().parents[2] / "examples"
-NAIVE = [sys.executable, str(EXAMPLES / "webhook_naive.py")]
-# The name, the consumer, its exit status, and the target for new time over old time.
-TRIALS = [
-    ("webhook_naive.py", NAIVE, 1, 0.5),
-    ("webhook_mended.py", [sys.executable, str(EXAMPLES / "webhook_mended.py")], 0, 1.0),
-    ("webhook_naive.py, 2 s to start", ["sh", "-c", 'sleep 2; exec "$@"', "sh", *NAIVE], 1, 0.5),
-]
+ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tests/try"))
+import known_trials  # noqa: E402
+from generated import deployment, model, population  # noqa: E402
+from servers import PROGRAM_PATH, NotInstalled, Servers, Site  # noqa: E402
+from trials import existing_path  # noqa: E402
 
-
-def seconds(program: str, consumer: list[str], status: int) -> float:
-    with tempfile.TemporaryDirectory() as folder:
-        start = time.monotonic()
-        command = [program, "try", "--webhook", "/webhook", "--", *consumer]
-        done = subprocess.run(
-            command, env={**os.environ, "SHOP_DB": folder + "/shop.db"}, capture_output=True, text=True, check=False
-        )
-        if done.returncode != status:
-            sys.exit(done.stdout + done.stderr)
-        return time.monotonic() - start
+WATCH_SECONDS, SLOW_START_SECONDS = 3, 2
+PASS, FAIL = 0, 1
+PATH = os.pathsep.join([PROGRAM_PATH.split(os.pathsep)[0], os.path.dirname(sys.executable), PROGRAM_PATH])
 
 
-for name, consumer, status, target in TRIALS:
-    repeats = 1 if consumer[0] == "sh" else int(sys.argv[3]) if len(sys.argv) > 3 else 3
-    pairs = [[seconds(program, consumer, status) for program in sys.argv[1:3]] for _ in range(repeats)]
-    old, new = min(pair[0] for pair in pairs), min(pair[1] for pair in pairs)
-    print(f"{name}: {old:.1f} s, now {new:.1f} s, ratio {new / old:.2f} (target {target})", flush=True)
+def known(name):
+    return lambda site: known_trials.deploy(name, site)
+
+
+def script(path, *options):
+    return lambda site: [*options, "--", "python3", str(ROOT / path)]
+
+
+# Each function returns the arguments of a trial. Older releases need a charge or a named effect.
+PASSING = {
+    "webhook-sqlite": script("examples/webhook_mended.py", "--webhook", "/webhook", "--env", "SHOP_DB=shop.db"),
+    "webhook-postgres": known("inbox"),
+    "webhook-redis": known("lock"),
+    "rabbitmq": script("examples/worker_mended.py", "--queue", "payments"),
+    "kafka": script("tests/try/guests/kafka_worker.py", "--kafka", "payments"),
+    "lambda": known("poison"),
+}
+SLOW = {"slow-webhook": "ledger_endpoint", "slow-rabbitmq": "ledger_worker"}
+
+
+class Cost(NamedTuple):
+    """The cost of a trial until its first failure is printed, or else until its end."""
+    seconds: float
+    starts: int
+    status: int
+
+    def __str__(self):
+        return f"{self.seconds:.1f} s and {self.starts:g} starts"
+
+
+def counting_starts(words, log, delay):
+    """Makes each start of the consumer append one byte to the log."""
+    if "--" not in words:  # Ackboard's own Lambda runtime imports the handler.
+        with open(log.with_name("functions.py"), "a") as module:
+            module.write(f"open({str(log)!r}, 'ab', 0).write(b'.')\n")
+        return words
+    command = words.index("--") + 1
+    wrapper = 'echo >> "$0"; ' + (f"sleep {delay}; " if delay else "") + 'exec "$@"'
+    return [*words[:command], "sh", "-c", wrapper, str(log), *words[command:]]
+
+
+class Benchmark(Servers):
+    def __init__(self, arguments):
+        super().__init__()
+        self.programs, self.handlers = (arguments.older, arguments.program), arguments.handlers
+        self.folder = Path(self.enter_context(tempfile.TemporaryDirectory(prefix="trials-")))
+
+    def measure(self, program, deploy, *options, delay=0, expected=None):
+        with Site(self, self.folder / "trial") as site:
+            log, output, failure = site.folder / "starts.log", "", None
+            log.touch()
+            command = [program, "try", *options, *counting_starts(deploy(site), log, delay)]
+            start = time.monotonic()
+            with subprocess.Popen(command, cwd=site.folder, env={**os.environ, "PATH": PATH}, text=True,
+                                  stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as trial:
+                for line in trial.stdout:
+                    output += line
+                    if not failure and line.startswith("Found: "):
+                        failure = time.monotonic() - start, log.stat().st_size
+            if expected not in (None, trial.returncode):
+                sys.exit(f"{program} exits with status {trial.returncode} instead of {expected}:\n{output}")
+            return Cost(*failure or (time.monotonic() - start, log.stat().st_size), trial.returncode)
+
+    def measure_both(self, *arguments, **settings):
+        return [self.measure(program, *arguments, **settings) for program in self.programs]
+
+    def redelivery(self, name):
+        for case in SLOW.values():
+            old, new = self.measure_both(known(case + ":bug"), "--fail-fast", expected=FAIL)
+            print(f"try, first failure on any {name}, {case}: {new}, older {old} (target 3 starts)", flush=True)
+
+    def generated(self, name):
+        consumer, pairs = deployment.install(self.folder), []
+        for handler in filter(model.violation, (population.generate(1, number) for number in range(self.handlers))):
+            costs = []
+            for program in self.programs:
+                if all(each.status == FAIL for each in costs):
+                    costs.append(self.measure(program, lambda site: deployment.deploy(handler, consumer, site),
+                                              "--fail-fast"))
+            pairs += [costs] if costs[-1].status == FAIL else []
+        if not pairs:
+            sys.exit("no handler fails with both programs; raise --handlers")
+        old, new = (Cost(*map(statistics.median, zip(*costs))) for costs in zip(*pairs))
+        print_row(f"median first failure of {len(pairs)} {name} consumers", old, new, 0.5)
+
+    def slow(self, name):
+        deploy, settings = known(SLOW[name]), {"delay": SLOW_START_SECONDS, "expected": PASS}
+        old, new = self.measure_both(deploy, **settings)
+        print_row(name, old, new, 0.7)
+        divided = self.measure(self.programs[1], deploy, "--parallel", "4", **settings)
+        print_row(name + " with --parallel 4", old, divided, 0.4)
+
+    def passing(self, name):
+        old, new = self.measure_both(PASSING[name], expected=PASS)
+        print_row(name + " without the watch", old, new._replace(seconds=new.seconds - WATCH_SECONDS), 1.5)
+
+
+def print_row(title, old, new, target):
+    print(f"try, {title}: {new}, older {old}, ratio {new.seconds / old.seconds:.2f} (target {target})", flush=True)
+
+
+ROWS = {"redelivery": Benchmark.redelivery, "generated": Benchmark.generated,
+        **dict.fromkeys(SLOW, Benchmark.slow), **dict.fromkeys(PASSING, Benchmark.passing)}
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=existing_path)
+    parser.add_argument("older", type=existing_path)
+    parser.add_argument("--only", choices=ROWS, action="append")
+    parser.add_argument("--handlers", type=int, default=40, help="generated handlers to choose from (default: 40)")
+    arguments = parser.parse_args()
+    with Benchmark(arguments) as benchmark:
+        for name in arguments.only or ROWS:
+            try:
+                ROWS[name](benchmark, name)
+            except NotInstalled as missing:
+                print(f"try, {name}: skipped, because {missing} is not installed", flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -44,6 +44,9 @@ BATCH = ("--kafka", "payments", "--database", "kafka_batch.sql",
          "--payload", json.dumps({"payment_id": "{id}", "customer_id": "cus_{id}", "amount": 999}),
          "--effect", "ledger=select payment_id, count(*) from ledger group by 1",
          "--state", "balance=select coalesce(sum(balance), 0) from wallets", "--", "python3", "kafka_batch.py")
+LEDGER = ("--database", "inbox.sql", "--effect", "ledger=select order_id, count(*) from ledger group by 1",
+          "--", "python3", "ledger.py")
+OUTBOX = ("--webhook", "/webhook", "--database", "outbox.sql", "--", "python3", "outbox.py")
 CELERY = ("--queue", "celery", "--task", "charge", "--", "python3", "celery_ids.py")
 UNAWAITED = ("--lambda", "unawaited.handler")
 TENANT_EVENT = json.dumps({"id": "evt_{id}", "type": "payment_intent.succeeded",
@@ -85,6 +88,10 @@ CASES = {
     "unawaited": Case(UNAWAITED, PASS, says=("only up to nodejs22.x",)),
     "unawaited_on_22": Case((*UNAWAITED, "--function", "Runtime=nodejs22.x"), PASS, never_says=("only up to",)),
     "unawaited_on_24": Case((*UNAWAITED, "--function", "Runtime=nodejs24.x"), FAIL),
+    # Shortcuts that save time.
+    **pair("ledger_endpoint", ("--webhook", "/webhook", *LEDGER), says=("Found: cut before the answer",)),
+    **pair("ledger_worker", ("--queue", "payments", "--env", "QUEUE=payments", *LEDGER), says=("Found: republish",)),
+    **pair("leased_outbox", OUTBOX, says=("charged twice",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),
