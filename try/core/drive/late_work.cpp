@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -21,6 +22,41 @@ bool stores_after_fault(const Run& run) {
     return each.job == run.faults.back().moment.job &&
            (each.kind == MomentKind::committed || each.kind == MomentKind::written ||
             each.kind == MomentKind::called);
+  });
+}
+
+// `usual` and `other` are two payments without faults. Retries may leave their count and their last error.
+bool ends_alike(const PlaceSum& found, const PlaceSum& usual, const PlaceSum& other) {
+  const auto is_alike = [&](const auto& each) {
+    const ColumnSum &column = found.column(each.first), &right = usual.column(each.first);
+    if (has_word(each.first, column.is_number() ? " attempt retry retries tries " : " error ")) return true;
+    return is_same_number(column.filled, right.filled) && is_same_shift(column.days, right.days, 1) &&
+           (right.has_time || right.values != other.column(each.first).values ||
+            column.values == right.values);
+  };
+  return is_same_number(found.added, usual.added) && is_same_number(found.removed, usual.removed) &&
+         std::ranges::all_of(found.columns, is_alike) && std::ranges::all_of(usual.columns, is_alike);
+}
+
+// Whether the stores show that a relay has nothing left to do: each payment's rows, including its
+// bookkeeping, are those of a finished one. A relay that keeps its position in a shared row shows no such
+// thing.
+bool has_finished_rows(const History& history, const Run& run) {
+  const Run& first = history.fault_free();
+  const ChangeSum usual = sum_of_changes(first, {first.jobs.front().id}),
+                  other = sum_of_changes(first, {first.jobs.back().id});
+  const auto is_business = [&](const auto& each) {
+    return role_in(history, history.baseline.stores->rule, each.first, each.second) == PlaceRole::business;
+  };
+  if (usual.empty() || !history.stores.unread.empty() ||
+      !std::ranges::all_of(sum_of_changes(first, {0}), is_business))
+    return false;
+  return std::ranges::all_of(run.jobs, [&](const Job& job) {
+    const ChangeSum found = sum_of_changes(run, {job.id});
+    const auto is_alike = [&](const auto& each) {
+      return ends_alike(sum_at(found, each.first), sum_at(usual, each.first), sum_at(other, each.first));
+    };
+    return !run.owes(job) || (std::ranges::all_of(found, is_alike) && std::ranges::all_of(usual, is_alike));
   });
 }
 
@@ -121,6 +157,10 @@ Task<> LateWork::until_committed(Run& run) {
     const Millis limit =
         traits.has_relay ? Timeouts::kLease : Timeouts::kUnknownRelay + 2 * traits.work_after_ack;
     omits_commits_ = loop.since(since) > limit;
+    // One commit can serve several payments, as when a relay claims two rows at once.
+    if (loop.since(since) < Timeouts::kRetryTimer) continue;
+    co_await supervisor.stores.update();
+    if (has_finished_rows(history, run)) break;
   }
   // A restarted relay repeats commits, so it reaches the usual number before it has finished. It uses no CPU
   // while it waits for a slow database, so only a pause in its events shows the end.
