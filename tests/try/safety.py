@@ -19,7 +19,7 @@ ROOT = Path(__file__).resolve().parents[2]
 CONSUMER = "--", sys.executable, "-S", ROOT / "tests/try/guests/excessive.py"
 HOOK = "--webhook", "/w"
 FAULT = "--fault", "kill after the charge of job 1"
-FORMATS = "json", "junit", "markdown", "github", "csv"
+FORMATS = "json", "junit", "markdown", "github", "csv", "html"
 REPORTS = [f"--report={name}=report.{name}" for name in FORMATS]
 
 
@@ -85,6 +85,18 @@ class Secrets(InFolder):
                       (*HOOK, "--headers", "Authorization: Bearer planted-e")]:
             with self.subTest(words=words):
                 self.check_clean(self.trial(2, *words, *REPORTS, *FAULT, *CONSUMER, "nothing"))
+
+    def test_secrets_from_files_and_decoded_passwords_are_masked(self):
+        inputs = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, inputs)
+        (inputs / "mock.json").write_text('{"GET /session": {"body": {"access_token": "planted-a"}}}')
+        (inputs / "error").write_text("LINE 1: create rol a password 'planted-b';\nusr b IDENTIFIED BY 'planted-c'\n"
+                                      "planted-a planted@d the end\n")
+        output = self.trial(2, *HOOK, *REPORTS, *FAULT, "--mock", f"api.shop.test={inputs}/mock.json",
+                            "--migrate", f"cat {inputs}/error; false mysql://me:planted%40d@localhost/test",
+                            *CONSUMER, "nothing")
+        self.assertIn("the end", output)
+        self.check_clean(output)
 
     def test_an_ordinary_word_as_a_secret_damages_no_report(self):
         self.trial(1, *HOOK, *REPORTS, *FAULT, "--env", "PASSWORD=test", "--env", "A=schema_version",

@@ -5,7 +5,9 @@
 #include <cctype>
 
 #include "io/files/whole_file.hpp"
+#include "io/text/encoding.hpp"
 #include "io/text/shell_words.hpp"
+#include "try/core/limits.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/escaped_match.hpp"
 
@@ -81,6 +83,21 @@ Secrets::Text widest_for_variable(const std::string& name, const std::string& va
   return is_name_or_path ? Secrets::Text::quoted : Secrets::Text::evidence;
 }
 
+// The text of the file in --mock HOST=FILE. It is empty if the mock would not read it either.
+std::string response_file_text(const std::string& name) {
+  const std::string text = read_whole_file(name.substr(name.starts_with('@') ? 1 : 0)).value_or("");
+  return text.size() <= limits::kJsonOption.most ? as_utf8(text) : "";
+}
+
+// An SQL client quotes a statement that fails. If that came from a file, no option has its password.
+void hide_sql_passwords(std::string& output) {
+  for (const Credential& each : credentials_in(output)) {
+    if (!boost::iequals(each.name, "password") || !each.before.ends_with(" '")) continue;
+    const std::string value = each.value.substr(0, each.value.find('\n'));  // the quote may be cut short
+    if (!is_shell_reference(value)) boost::replace_all(output, each.before + value, each.before + "***");
+  }
+}
+
 }  // namespace
 
 Secrets::Secrets(const TrialOptions& options) {
@@ -95,6 +112,8 @@ Secrets::Secrets(const TrialOptions& options) {
     if (options.pairs(name).empty()) add_credentials(credentials_in(value));
     for (const auto& pair : options.pairs(name)) add_credentials(credentials_in(pair.second));
   }
+  for (const auto& mock : options.pairs("mock"))
+    add_credentials(credentials_in(response_file_text(mock.second)));
   add_credentials(private_headers_in(options.setting("headers")));
   add_credentials(random_words_in(options.setting("webhook")));
   add_arguments(options.command);
@@ -242,6 +261,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   };
   hide(answer.trouble);
   hide(answer.output);
+  hide_sql_passwords(answer.output);
   for (auto* const phrases : {&answer.notes, &answer.compared, &answer.ignored})
     std::ranges::for_each(*phrases, hide_evidence);
   std::ranges::for_each(answer.rows, hide_in);

@@ -124,8 +124,11 @@ void add_url_logins(std::string_view text, std::vector<Credential>& found) {
   for (std::size_t at = text.find("://"); at != std::string_view::npos; at = text.find("://", at + 1)) {
     const std::string login(leading_login(text.substr(at + 3)));
     const std::size_t colon = login.find(':');
-    if (colon != std::string::npos)
-      found.push_back({"", login.substr(colon + 1), "://" + login.substr(0, colon + 1)});
+    if (colon != std::string::npos) {
+      const std::string password = login.substr(colon + 1);
+      found.push_back({"", password, "://" + login.substr(0, colon + 1)});
+      if (percent_decoded(password) != password) found.push_back({"", percent_decoded(password)});
+    }
     // A long user name without a password is a key, as in Sentry's DSN.
     const bool is_role =
         text.substr(0, at).ends_with("postgres") || text.substr(0, at).ends_with("postgresql");
@@ -152,6 +155,7 @@ bool is_secret_name(std::string_view name) {
 std::vector<Credential> credentials_in(std::string_view text) {
   std::vector<Credential> found;
   add_url_logins(text, found);
+  bool sets_login = false;
   for (const std::string_view word : name_words_of(text)) {
     const auto at = static_cast<std::size_t>(word.data() - text.data());
     const auto add = [&](std::string_view name, std::string_view value) {
@@ -162,6 +166,12 @@ std::vector<Credential> credentials_in(std::string_view text) {
     if (is_secret_name(word) && !text.substr(0, at).ends_with("//"))
       add(word, value_of_name(word, text.substr(at + word.size())));
     add("password", value_of_password_flag(text, at));
+    // MySQL: IDENTIFIED [WITH plugin] BY 'password'
+    sets_login = sets_login || lower_case(word) == "identified";
+    if (sets_login && lower_case(word) == "by") {
+      add("password", value_of_name(word, text.substr(at + word.size())));
+      sets_login = false;
+    }
     if (has_token_prefix(word)) add("token", leading_value(text.substr(at)));
   }
   return found;

@@ -23,7 +23,7 @@ std::vector<std::string> escapes_of(std::string_view bytes, char32_t code) {
   static const std::multimap<char32_t, std::string> named{
       {'&', "&amp;"},   {'<', "&lt;"}, {'>', "&gt;"},     {'"', "&quot;"}, {'"', "\"\""},
       {'"', R"(\\\")"}, {'\'', "''"},  {'\'', R"('\'')"}, {'\n', "\\n"},   {'\n', " "},
-      {'\r', "\\r"},    {'\t', "\\t"}, {' ', "+"}};
+      {'\r', "\\r"},    {'\t', "\\t"}, {' ', "+"},        {'\'', "&#39;"}};
   std::vector<std::string> escapes{"\\" + std::string(bytes), hex_escape("\\u", code, 4),
                                    "#" + std::to_string(code) + ";", ""};
   for (const char byte : bytes) escapes.back() += hex_escape("%", static_cast<unsigned char>(byte), 2);
