@@ -20,8 +20,16 @@ bool is_stateless(const std::string& path) {
                              [&](const char* each) { return (path + "/").find(each) != std::string::npos; });
 }
 
+// --isolate mounts files of the copy over some of the system's, such as its certificates.
+bool is_covered(const std::string& path, pid_t thread) {
+  const std::string inside = "/proc/" + std::to_string(thread) + "/root" + path;
+  std::error_code failed;
+  return std::filesystem::exists(inside, failed) && !std::filesystem::equivalent(inside, path, failed) &&
+         !failed;
+}
+
 // Returns an empty string for a path that copies cannot share state in.
-std::string shared_path(const SystemCall& call, const CopyBounds& copy) {
+std::string shared_path(const SystemCall& call, const TrialOptions& options) {
   if (call.file.starts_with('@')) return call.file;
   if (is_stateless(call.file)) return "";
   std::error_code failed;
@@ -30,7 +38,9 @@ std::string shared_path(const SystemCall& call, const CopyBounds& copy) {
   const bool is_log = call.appends && path.ends_with(".log");
   // Programs create folders that exist already, and nameless files in them.
   const bool is_harmless = is_log || is_stateless(path) || std::filesystem::is_directory(path, failed);
-  return is_harmless || path.starts_with(copy.folder + "/") ? "" : path;
+  const bool is_own = path.starts_with(options.copy->folder + "/") ||
+                      (!options.setting("isolate").empty() && is_covered(path, call.thread));
+  return is_harmless || is_own ? "" : path;
 }
 
 }  // namespace
@@ -42,7 +52,7 @@ std::string shared_access_of(const SystemCall& call, const TrialOptions& options
     return "listens on the fixed port " + std::to_string(call.server.port()) +
            ". With --isolate, each copy has its own ports";
   if (call.kind != Kind::change_file && call.kind != Kind::unix_socket) return "";
-  const std::string path = shared_path(call, options.copy.value());
+  const std::string path = shared_path(call, options);
   if (path.empty()) return "";
   if (call.kind == Kind::unix_socket)
     return "uses the Unix socket " + path + ", which its copies would share";
