@@ -64,11 +64,12 @@ Task<> Stages::run_plan(const Plan& plan) {
     if (is_serial && options.interrupted()) loop.fail(TrialEnd::interrupted);
     if (is_serial && waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
     const FaultSchedule& schedule = plan.schedules[*next];
+    const bool may_reuse = may_reuse_for(schedule);  // a run in another shard counts too
     if (options.share != nullptr && !options.share->takes(schedule)) {
       if (is_serial) ++done_;
       continue;
     }
-    if (loop.is_ok()) co_await execute_(schedule, may_reuse_for(schedule));
+    if (loop.is_ok()) co_await execute_(schedule, may_reuse);
     std::size_t run = history.runs.back().index;
     if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) {
       const Run& reused = history.runs[run];
