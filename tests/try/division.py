@@ -184,7 +184,8 @@ def redis(site):
     del words[words.index("--effect"):]
     client = [program("redis-cli"), "-p", words[-1].rpartition(":")[2]]
     subprocess.check_output([*client, "set", "script", "lock.py"])
-    run_parallel(site, 0, *QUICK, *words, "--", "sh", "-c", 'exec python3 "$(redis-cli -p $REDIS_PORT get script)"')
+    needs_key = 'exec python3 "$(LD_PRELOAD= redis-cli -p $REDIS_PORT get script)"'  # redis-cli fails with libfaketime.
+    run_parallel(site, 0, *QUICK, *words, "--", "sh", "-c", needs_key)
     assert subprocess.check_output([*client, "keys", "*"]) == b"script\n"
 
 
@@ -206,6 +207,7 @@ def main():
     parts = {each.__name__: each
              for each in (shards, obstacles, sqlite, confirmation, postgres, cleanup, redis, rabbitmq, isolation)}
     signal.signal(signal.SIGINT, signal.default_int_handler)  # The trials would inherit an ignored signal.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
     with tempfile.TemporaryDirectory(prefix="division-") as folder, Servers() as servers:
         os.chmod(folder, 0o755)  # A temporary PostgreSQL runs as another user than root.
         for name in sys.argv[2:]:

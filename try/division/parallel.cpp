@@ -97,12 +97,13 @@ class ParallelTrial {
     return "";
   }
 
-  // A fault that did not hit may have been too late on a busy machine. Of other doubts, one run is enough.
+  // A busy machine can make a fault miss, or stop a run. Of the other doubts, one run each is enough.
   void add_open_runs(Rerun& rerun) const {
     for (const MissingRun& each : merged_.missing) rerun.add(each.planned);
     std::set<Doubt> doubts;
     for (const Run& run : finished_runs(merged_.history)) {
       const std::optional<TrialRow> row = row_of(options_, merged_.history, run);
+      if (!row && run.is_stuck && !ran_alone(run)) rerun.add(run);
       if (!row || row->outcome != Outcome::inconclusive) continue;
       if ((doubts.insert(row->doubt).second || row->doubt == Doubt::not_hit) && !ran_alone(run))
         rerun.add(run);
