@@ -12,8 +12,9 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
   switch (row.doubt) {
     case Doubt::put_off:
       if (!row.harms.contains(Harm::never_accepted))
-        return "If a lease blocks the payment, shorten it to less than 30 s for the trial. If there is no "
-               "lease, treat this as a failure: your consumer will never process the payment.";
+        return "If a lease blocks the payment, shorten it to less than 30 s for the trial, or raise --wait. "
+               "The same holds for a retry delay. If there is no lease or delay, treat this as a failure: "
+               "your consumer will never process the payment.";
       return "If a lease blocks the payment, shorten the lease to less than 30 s for the trial. If there is "
              "no lease, treat this as a failure: your consumer will never accept the payment. Respond to a "
              "duplicate with 2xx.";

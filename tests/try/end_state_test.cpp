@@ -7,6 +7,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/leases.hpp"
 #include "try/services/sqlite/sqlite_snapshot.hpp"
 #include "try/verdict.hpp"
 
@@ -50,6 +51,18 @@ class Shop {
     run.jobs[0].seen[MomentKind::written] = commits;
     history.finished = {run.index};
     return verdict_line(answer());
+  }
+
+  // Payment 1 has executed this, and the wait for a relay to charge it has ended.
+  TrialRow after_waiting(const std::string& sql) {
+    history.traits.has_relay = true;
+    Run& run = add_run({sql, design_.handler});
+    run.faults = {{FaultAction::kill, {MomentKind::requested}}};
+    run.hits = 1;
+    run.jobs[0].charges.clear();
+    run.jobs[0].delay = relay_delay(history, run.jobs[0]);
+    history.finished = {run.index};
+    return answer().rows.at(0);
   }
 
   // The whole handler follows the charge.
@@ -343,6 +356,32 @@ TEST_CASE("a natural order that books twice does not excuse a late event", "[sta
 TEST_CASE("a row of an outbox must not be lost", "[state]") {
   CHECK(Shop({"create table outbox(body)", "insert into outbox values ('{id}')"}).after("") ==
         "payment 1 never written to outbox");
+}
+
+TEST_CASE("a row that waits for its lease or its retry is not lost yet", "[state]") {
+  const auto row = [](const std::string& column, const std::string& status, const std::string& time) {
+    return "insert into outbox(id, status, " + column + ") values ('{id}', '" + status + "', " + time + ")";
+  };
+  const std::string now = "datetime('now')", soon = "datetime('now', '+5 minutes')";
+  Shop shop({"create table outbox(id, status, locked_until, next_attempt_at, claimed_at, updated_at)",
+             row("locked_until", "sent", soon)});
+  const auto outcome = [&](const std::string& sql) { return shop.after_waiting(sql).outcome; };
+  CHECK(shop.after_waiting(row("locked_until", "sending", soon)).found ==
+        "payment 1 never charged; Ackboard waited 0 s, and outbox.locked_until is still in the future");
+  CHECK(outcome(row("next_attempt_at", "failed", "strftime('%s') + 60")) == Outcome::inconclusive);
+  CHECK(outcome(row("locked_until", "new", "datetime('now', '-175 minutes') || '-03'")) ==
+        Outcome::inconclusive);
+  CHECK(outcome(row("claimed_at", "sending", now)) == Outcome::inconclusive);
+
+  CHECK(outcome(row("locked_until", "sending", "datetime('now', '-5 seconds')")) == Outcome::lost);
+  CHECK(outcome(row("locked_until", "sent", soon)) == Outcome::lost);
+  CHECK(outcome(row("next_attempt_at", "dead", soon)) == Outcome::lost);
+  CHECK(outcome(row("updated_at", "sending", now)) == Outcome::lost);
+
+  shop.history.traits.sees_commits = true;  // the SQL now shows whether a claim ever expires
+  CHECK(outcome(row("claimed_at", "sending", now)) == Outcome::lost);
+  shop.history.traits.aged_columns = {"updated_at"};
+  CHECK(outcome(row("updated_at", "sending", now)) == Outcome::inconclusive);
 }
 
 TEST_CASE("the payments of one customer must end as they do in turn", "[state]") {

@@ -34,7 +34,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
                                                 is_wanted_later, seen, seen_of_copy, sights, charges,
                                                 messages, lines, counts, states, mails, uncommitted_messages,
-                                                missed, put_aside, role, is_withheld, account, seeks,
+                                                missed, delay, put_aside, role, is_withheld, account, seeks,
                                                 is_answered)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
@@ -58,7 +58,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, s
                                                 unattributed_requests, longest_step, work_after_ack,
                                                 longest_lease, longest_retry, shared_queue,
                                                 filled_retry_queue, has_proxy, watches_sqlite, unseen_effects,
-                                                other_servers, repeatable_operations, gaps)
+                                                other_servers, repeatable_operations, aged_columns, gaps)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs)
 

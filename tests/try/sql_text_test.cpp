@@ -7,6 +7,20 @@
 
 namespace ackboard::trial::sql_text_test {
 
+TEST_CASE("a condition on a row's age is found, unless the age is known to be short") {
+  const auto columns = [](const std::string& condition) {
+    return columns_with_age("update jobs set tries = tries + 1 where " + condition, 35);
+  };
+  for (const char* const condition :
+       {"since < now() - interval '5 minutes'", "jobs.\"Since\" <= $1", "now() - since > '90 s'::interval",
+        "since + $1 * interval '1 second' < now()", "since < now() - interval 2 hour"})
+    CHECK(columns(condition) == std::vector<std::string>{"since"});
+  for (const char* const condition :
+       {"since < now() - interval '2 seconds'", "since < now() - '500 ms'::interval",
+        "since < now() - interval 5 second", "since > $1", "status <> 'sent'"})
+    CHECK(columns(condition).empty());
+}
+
 TEST_CASE("a list of .sql files is told from SQL and from shell commands") {
   for (const char* const files : {"schema.sql", "db/*.sql  seed.SQL", "'my schema.sql' \"a b.sql\""})
     CHECK(is_list_of_sql_files(files));

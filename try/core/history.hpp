@@ -49,6 +49,7 @@ struct Job {
   std::map<std::string, std::string> states;
   std::uint32_t mails = 0, uncommitted_messages = 0;
   std::set<std::string> missed;        // the effects that it lacked when the wait for them was given up
+  std::string delay;                   // why a relay may have been right to wait at that time
   std::vector<std::string> put_aside;  // the destinations from which it may still return
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
@@ -195,6 +196,7 @@ struct Traits {
   std::string privileged_program;               // such as sudo, which cannot work while SQLite is watched
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
+  std::set<std::string> aged_columns;           // a query selects the rows in which one is long past
   bool replica_fails = false;                   // a second process cannot run beside the first
   bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;

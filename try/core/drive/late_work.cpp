@@ -4,6 +4,7 @@
 
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/expected_state.hpp"
+#include "try/core/judge/leases.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -198,7 +199,12 @@ Task<bool> LateWork::wait(Run& run, bool follows_fault) {
 
 Task<> LateWork::record_missed(Run& run) {
   co_await count_missing(run);
-  for (Job& job : run.jobs) job.missed = missing_effects(history, job);
+  co_await supervisor.stores.update();
+  run.waited = loop.since(std::max(run.start, injector.last_hit_at()));
+  for (Job& job : run.jobs) {
+    job.missed = missing_effects(history, job);
+    job.delay = relay_delay(history, job);
+  }
 }
 
 void LateWork::look_for_relay() {

@@ -18,6 +18,15 @@ bool has_shape(std::string_view text, std::string_view shape) {
   });
 }
 
+// The offset at the end of a timestamp, such as "+02" or "-03:30". Without one, the time counts as UTC.
+double zone_hours(const std::string& timestamp) {
+  const std::size_t sign = timestamp.find_first_of("+-", std::string_view("0000-00-00 00:00").size());
+  const std::string offset = sign == timestamp.npos ? "" : timestamp.substr(sign + 1);
+  if (!has_shape(offset, "00") || offset.size() > std::string_view("00:00").size()) return 0;
+  const double minutes = has_shape(offset, "00:00") ? std::stoi(offset.substr(3)) : 0;
+  return (timestamp[sign] == '-' ? -1 : 1) * (std::stoi(offset.substr(0, 2)) + minutes / 60);
+}
+
 // PostgreSQL writes its type money as "$1,234.50".
 std::optional<double> amount_in(std::string text) {
   if (text.starts_with('$') || text.starts_with("-$"))
@@ -118,7 +127,9 @@ std::optional<double> time_in(const std::string& value, std::int64_t now_s) {
     const auto part = [&](std::size_t at, std::size_t size) { return std::stoi(value.substr(at, size)); };
     const std::chrono::sys_days day = std::chrono::year(part(0, 4)) / part(5, 2) / part(8, 2);
     const double hours = has_shape(value, "0000-00-00?00:00") ? part(11, 2) + part(14, 2) / 60.0 : 12;
-    return static_cast<double>(day.time_since_epoch().count()) * kDaySeconds + hours * kHourSeconds;
+    const int seconds = has_shape(value, "0000-00-00?00:00:00") ? part(17, 2) : 0;
+    return static_cast<double>(day.time_since_epoch().count()) * kDaySeconds +
+           (hours - zone_hours(value)) * kHourSeconds + seconds;
   }
   const double number = amount_in(value).value_or(0);
   for (const double unit : {1.0, 1e3, 1e6, 1e9}) {

@@ -441,22 +441,4 @@ bool writes_to(const Request& request, const StorePlace& place) {
   return false;
 }
 
-std::optional<bool> leaves_expiring_state(const History& history, const Run& run) {
-  std::optional<bool> expires;
-  for (const RowChange& row : run.stores.rows) {
-    const auto job = std::ranges::find_if(run.jobs, [&](const Job& each) {
-      return !each.is_settled && (row.owner == each.id || row.owner == each.account);
-    });
-    if (job == run.jobs.end() || has_word(row.place.name, " log audit history activity attempt ")) continue;
-    for (const auto& [name, value] : row.after) {
-      if (name == kExpiryColumn || time_in(value, run.stores.unix_time_s) ||
-          time_in(value.substr(value.rfind(':') + 1), run.stores.unix_time_s))
-        return true;
-    }
-    if (row.owner != 0) expires = false;
-  }
-  // The lease may be in a store that Ackboard cannot read.
-  return history.stores.unread.empty() && history.traits.other_servers.empty() ? expires : std::nullopt;
-}
-
 }  // namespace ackboard::trial

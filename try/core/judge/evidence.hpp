@@ -46,8 +46,4 @@ void add_evidence(const TrialOptions& options, const History& history, const Run
 // Whether the request names the table, or a key of that form.
 bool writes_to(const Request& request, const StorePlace& place);
 
-// Whether what the run's unsettled payments left in the stores can expire: a key with a lifetime, or a row
-// with a time. Returns nothing if the stores show no trace of them.
-std::optional<bool> leaves_expiring_state(const History& history, const Run& run);
-
 }  // namespace ackboard::trial

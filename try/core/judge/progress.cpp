@@ -4,7 +4,7 @@
 
 #include "try/core/judge/account.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/evidence.hpp"
+#include "try/core/judge/leases.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -98,6 +98,19 @@ void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
     if (place == kRejected && traits.has_dead_letters)
       row.found += " (its message was dead-lettered and not redelivered)";
   }
+}
+
+// Waiting can bring an effect that is missing, but cannot take back one that is wrong.
+void judge_delayed_work(const Run& run, TrialRow& row) {
+  const auto is_delayed = [&](std::uint32_t number) { return !run.jobs.at(number - 1).delay.empty(); };
+  const auto is_final = [](Harm harm) {
+    return harm == Harm::wrong_charge || harm == Harm::unpaid_effect || harm == Harm::reversed_charge;
+  };
+  const auto delayed = std::ranges::find_if(run.jobs, is_delayed, &Job::number);
+  if (row.outcome != Outcome::lost || run.is_stuck || run.reused_key || delayed == run.jobs.end() ||
+      !std::ranges::all_of(row.broken_jobs, is_delayed) || std::ranges::any_of(row.harms, is_final))
+    return;
+  leave_open(row, Doubt::put_off, row.found + "; " + wait_text(run) + ", and " + delayed->delay);
 }
 
 std::string gap_in_reference(const TrialOptions& options, const History& history, const Run& run,
@@ -202,6 +215,7 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
 void judge_progress(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
   if (run.is_stuck) judge_stuck_run(history, run, source, row);
   judge_retries(run, history.traits, row);
+  judge_delayed_work(run, row);
   if (run.is_next_day) doubt_expired_row(history, run, row);
 }
 

@@ -115,6 +115,12 @@ Job* SqlProxy::job_of_commit(const SqlLink& link) {
 void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& query) {
   const bool uses_rows = query.reads || query.writes || query.writes_unseen;
   if (uses_rows) traits.last_query_at = loop.now();
+  constexpr std::size_t kMostAgedColumns = 100, kLongestColumn = 64;
+  const std::chrono::duration<double> patience = std::max(Timeouts::kLease, options.wait);
+  for (const std::string& column : columns_with_age(sql, patience.count())) {
+    if (traits.aged_columns.size() < kMostAgedColumns)
+      traits.aged_columns.insert(column.substr(0, kLongestColumn));
+  }
   traits.further.commits_fail = traits.further.commits_fail || boost::icontains(sql, "serializable");
   if (query.commits && link.empty_since.value_or(lone_writes_) != lone_writes_)
     traits.splits_transactions = true;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cctype>
+#include <sstream>
 
 #include "try/core/limits.hpp"
 
@@ -42,6 +43,27 @@ bool hides_write(const SqlTokens& statement) {
 bool is_sql_name(const std::string& token) {
   return token.front() == '"' ||
          (is_of_word(token.front()) && std::isdigit(static_cast<unsigned char>(token.front())) == 0);
+}
+
+// Recognizes "interval '2 seconds'", "'500 ms'::interval" and "interval 2 second".
+bool has_interval_below(const SqlTokens& statement, double seconds) {
+  bool has_interval = false;
+  for (std::size_t i = 1; i + 1 < statement.size(); ++i) {
+    const bool is_cast =
+        i + 3 < statement.size() && statement[i + 1] == ":" && statement[i + 3] == "interval";
+    if (statement[i - 1] != "interval" && !is_cast) continue;
+    std::istringstream words(boost::erase_all_copy(statement[i], "'") + " " + statement[i + 1]);
+    double number = 0;
+    std::string unit;
+    if (!(words >> number >> unit)) continue;
+    const bool is_scaled = statement[i + 1] == "*" || (i > 1 && statement[i - 2] == "*");
+    const bool is_short = unit.starts_with('s')
+                              ? number < seconds
+                              : (unit == "ms" || unit.starts_with("milli")) && number < 1000 * seconds;
+    if (is_scaled || !is_short) return false;
+    has_interval = true;
+  }
+  return has_interval;
 }
 
 }  // namespace
@@ -95,6 +117,21 @@ Query read_query(std::string_view sql) {
     query.writes_unseen = query.writes_unseen || hides_write(statement);
   }
   return query;
+}
+
+std::vector<std::string> columns_with_age(std::string_view sql, double seconds) {
+  std::vector<std::string> columns;
+  if (sql.find_first_of("<>") == sql.npos) return columns;
+  for (SqlTokens& statement : statements_of(sql)) {
+    statement.emplace_back(";");
+    if (statement.front() == "delete" || has_interval_below(statement, seconds)) continue;
+    for (auto each = std::ranges::find(statement, "where"); statement.end() - each > 3; ++each) {
+      const bool is_bounded =
+          (each[2] == "<" && each[3] != ">") || each[2] == "+" || (*each == "-" && each[2] == ">");
+      if (is_bounded && is_sql_name(each[1])) columns.push_back(boost::erase_all_copy(each[1], "\""));
+    }
+  }
+  return columns;
 }
 
 std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement) {

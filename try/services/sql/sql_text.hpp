@@ -18,6 +18,9 @@ Query read_query(std::string_view sql);
 std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement = false);
 // Whether a DO block commits by itself.
 bool commits_in_block(std::string_view sql);
+// The columns by whose age a condition may select rows, as in "claimed_at < now() - $1", in lower case. An
+// age does not count if the text gives it as an interval of less than `seconds`.
+std::vector<std::string> columns_with_age(std::string_view sql, double seconds);
 
 // The text with a question mark for each string and number, without comments, and on one line.
 std::string without_values(std::string_view sql);
