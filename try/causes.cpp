@@ -38,8 +38,15 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
     return Diagnosis{
         "A declined charge is treated as a success.",
         "After a 402, record the failure or retry, and skip the steps that follow a successful charge."};
+  if (seen.shows(Clue::other_message) && seen.harm == Harm::wrong_state && !seen.has_two_payments())
+    return Diagnosis{
+        "The payment's message has other values than it has without the fault.",
+        "Compute the message from values that no attempt changes, or store them with that change."};
   if (seen.row.harms.contains(Harm::wrong_charge)) {
     if (!seen.was_interrupted() && !seen.has_two_copies()) return diagnosis_of_conflict(seen);
+    if (seen.shows(Clue::one_attempt) && seen.makes(Move::fail))
+      return Diagnosis{"Your consumer goes on with other values after an error.",
+                       std::string(seen.answer.source->advice_on_error)};
     return Diagnosis{"Another attempt for the payment computes another request than the first.",
                      "Compute the request from values that no attempt changes, or store it in the same "
                      "transaction as that change."};

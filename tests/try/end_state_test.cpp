@@ -8,6 +8,7 @@
 #include "tests/support/temporary_folder.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
+#include "try/core/judge/messages.hpp"
 #include "try/services/sqlite/sqlite_snapshot.hpp"
 #include "try/verdict.hpp"
 
@@ -356,6 +357,35 @@ TEST_CASE("a natural order that books twice does not excuse a late event", "[sta
 TEST_CASE("a row of an outbox must not be lost", "[state]") {
   CHECK(Shop({"create table outbox(body)", "insert into outbox values ('{id}')"}).after("") ==
         "payment 1 never written to outbox");
+}
+
+TEST_CASE("a message in an outbox may be repeated, but keeps its type and its price", "[state]") {
+  const auto message = [](const std::string& type, const std::string& amount) {
+    return "insert into outbox values ('{id}', '" + type + "', json_object('amount', " + amount + "));";
+  };
+  Shop shop({"create table outbox(id, event_type, payload)", message("payout.requested", "899")});
+  CHECK(shop.after_repeat().empty());
+  CHECK(shop.after(message("payout.requested", "999")) ==
+        R"(payment 1 left with the wrong outbox.payload.amount ("999" instead of "899"))");
+  CHECK(shop.after(message("order.failed", "899"))
+            .starts_with("payment 1 left with the wrong outbox.event_type"));
+  CHECK(shop.after(message("payout.requested", "899") + message("payout.requested", "0")) ==
+        "unclear: outbox.payload.amount");
+  CHECK(shop.after_decline(message("order.declined", "899")).empty());
+  CHECK(shop.after_decline(message("payout.requested", "899")) ==
+        "payment 1 declined, but written to outbox as if it were paid");
+}
+
+TEST_CASE("a published message may be repeated, but keeps its price", "[state]") {
+  History history;
+  record_message(history.runs.emplace_back().jobs.emplace_back(), "payouts",
+                 R"({"data": {"amount": 9.90, "try": 1}})");
+  Job job;
+  record_message(job, "payouts", R"({"data":{"try":2,"amount":"9.9"}})");
+  record_message(job, "payouts", R"({"type": "delayed"})");
+  CHECK(wrong_message_terms(history, job, "payouts").empty());
+  record_message(job, "payouts", R"({"data": {"amount": 0}})");
+  CHECK(wrong_message_terms(history, job, "payouts") == "amount 0 instead of 9.9");
 }
 
 TEST_CASE("a row that waits for its lease or its retry is not lost yet", "[state]") {

@@ -43,7 +43,8 @@ struct Job {
   std::optional<Elapsed> first_rejected_at;
   std::map<std::string, std::vector<Values>> charges;  // by provider operation, the terms of each execution
   std::map<std::string, std::uint32_t> messages;       // by destination
-  std::vector<Request> requests;                       // the evidence for a cause
+  std::map<std::string, std::vector<Values>> message_terms;  // their distinct amounts and currencies
+  std::vector<Request> requests;                             // the evidence for a cause
   // The latest output of --effects, by the form of each line, and of --effect and --state, by name.
   std::map<std::string, std::uint32_t> lines, counts;
   std::map<std::string, std::string> states;

@@ -8,6 +8,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/core/judge/evidence.hpp"
+#include "try/core/judge/messages.hpp"
 #include "try/core/judge/operations.hpp"
 #include "try/verdict.hpp"
 
@@ -223,6 +224,9 @@ NameSet known_names(const History& history) {
     for (const auto& [operation, executions] : run.jobs.front().charges) {
       names.insert(operation);
       for (const auto& term : executions.front()) names.insert(operation + "." + term.first);
+    }
+    for (const auto& sent : run.jobs.front().message_terms) {
+      for (const auto& term : sent.second.front()) names.insert(kMessageName + ("." + term.first));
     }
   }
   return names;

@@ -113,11 +113,26 @@ class DeclineJudge {
     return means_paid(name) && sum.filled > 0.5 && !tells_of_failure(expected, actual);
   }
 
+  // Whether the outbox got the messages of a success, and one that follows the charge has a type such as
+  // "order.paid". A type such as "order.processed" fits either result.
+  [[nodiscard]] bool announces_success(const ExpectedPlace& expected, const PlaceSum& actual) const {
+    const auto is_of_success = [](const auto& value) {
+      return means_paid(value.first) || has_word(value.first, " succeeded payout shipment fulfillment ");
+    };
+    return is_as_paid(expected, actual) && std::ranges::any_of(expected.columns, [&](const auto& column) {
+             return later_.columns.at(expected.place).contains(column.first) &&
+                    std::ranges::any_of(expected.step.column(column.first).values, is_of_success);
+           });
+  }
+
   void judge(const ExpectedPlace& expected, const PlaceSum& actual, JobId owner, Differences& found) const {
     const StorePlace& place = expected.place;
-    if (!later_.columns.contains(place) || expected.role == PlaceRole::outbox ||
-        expected.role == PlaceRole::doubtful)
+    if (!later_.columns.contains(place) || expected.role == PlaceRole::doubtful) return;
+    if (expected.role == PlaceRole::outbox) {
+      if (announces_success(expected, actual))
+        found.push_back({Difference::Kind::unpaid, true, place, "", "", 1, {owner}});
       return;
+    }
     bool follows_charge = false;
     for (const std::string& name : later_.columns.at(place)) {
       if (!expected.columns.contains(name)) continue;

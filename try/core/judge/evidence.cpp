@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/messages.hpp"
 #include "try/core/judge/operations.hpp"
 #include "try/core/secrets.hpp"
 
@@ -61,10 +62,11 @@ class EvidenceFinder {
         count_of(usual, MomentKind::queried) <= history_.fault_free().jobs.back().requests.size())
       row_.clues[Clue::one_commit];
     inspect_errors();
+    if (has_other_message(differences)) row_.clues[Clue::other_message];
     if (job_.seen_of_copy.contains(MomentKind::acknowledged)) row_.clues[Clue::copy_accepted];
     if (row_.outcome == Outcome::twice) return find_guards();
     if (run_.reused_key) find_shared_key();
-    if (row_.harms.contains(Harm::unpaid_effect) ||
+    if (row_.harms.contains(Harm::unpaid_effect) || row_.clues.contains(Clue::other_message) ||
         (row_.harms.contains(Harm::wrong_charge) && job_.attempts == 1))
       return;
     find_leftovers();
@@ -169,6 +171,9 @@ class EvidenceFinder {
         if (twin != requests.end()) requests.erase(requests.begin(), twin);
         if (requests.size() > 1) compare_keys(*requests[0], *requests[1]);
       }
+      if (difference && difference->harm == Harm::wrong_charge && requests.size() == 1 &&
+          job_.attempts == 1 && !works_after_ack(history_))
+        row_.clues[Clue::one_attempt];
       requests.resize(std::min(requests.size(), kMostRequestsShown));
       for (const Request* const request : requests) show_request(*request);
     }
@@ -228,6 +233,15 @@ class EvidenceFinder {
       return row.place == difference.place && row.owner == job_.id && row.before.empty() &&
              value != row.after.end() && value->second != "0";
     });
+  }
+
+  [[nodiscard]] bool has_other_message(const Differences& differences) const {
+    const auto is_wrong = [this](const std::string& each) {
+      return !wrong_message_terms(history_, job_, each).empty();
+    };
+    return std::ranges::any_of(history_.baseline.destinations, is_wrong) ||
+           (!differences.empty() && differences.front().kind == Difference::Kind::different &&
+            names_queue(differences.front().place.name) && names_price(differences.front().column));
   }
 
   [[nodiscard]] bool has_unique_id(const RowChange& row) const {

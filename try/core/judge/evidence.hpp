@@ -37,6 +37,9 @@ enum class Clue : std::uint8_t {
   last_error,     // the provider's last response was an error; its status
   retried_error,  // that error was not the first one; "delivery" if all came in one delivery
   lost_response,  // the provider executed a request whose response was a 5xx
+  other_message,  // a message was published, or put into an outbox, with another price
+  one_attempt,    // the wrong request was sent once, in the only delivery
+  failed_job,     // a queue library has given the payment's job up; its table
 };
 
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.

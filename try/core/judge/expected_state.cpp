@@ -70,6 +70,16 @@ bool is_marker(const ExpectedPlace& expected, const PlaceInfo& info) {
   return std::ranges::any_of(info.unique, is_id) && std::ranges::none_of(expected.columns, is_data);
 }
 
+// Of a message in an outbox, only its type and its prices are compared. The rest is the relay's bookkeeping.
+void learn_message_column(ExpectedPlace& expected, const Samples& samples, const std::string& column) {
+  const std::string member = column.substr(column.rfind('.') + 1);
+  const bool is_price = names_price(member);
+  const bool is_type = has_word(member, " type topic kind ");
+  if ((is_price || is_type) && !expected.step.column(column).has_id &&
+      agree_on(samples, column, has_same_values) && !has_word(column, " result response output "))
+    expected.columns[column] = {Invariant::value, is_price ? ColumnRole::amount : ColumnRole::status};
+}
+
 class StateLearner {
  public:
   StateLearner(const History& history, ExpectedState& state) : history_(history), state_(state) {}
@@ -135,6 +145,7 @@ class StateLearner {
     const std::optional<bool> said = state_.rule.says(expected.place.name, column);
     const ColumnRole role = role_of_column(expected.place, column);
     const ColumnSum& sum = expected.step.column(column);
+    if (!said && expected.role == PlaceRole::outbox) learn_message_column(expected, samples, column);
     if (said != true && (expected.role == PlaceRole::bookkeeping || expected.role == PlaceRole::outbox))
       return;
     if (sum.has_id && agree_on(samples, column, has_same_values)) expected.id_columns.insert(column);

@@ -7,6 +7,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/declines.hpp"
 #include "try/core/judge/effects.hpp"
+#include "try/core/judge/messages.hpp"
 #include "try/core/judge/operations.hpp"
 #include "try/core/judge/store_comparison.hpp"
 
@@ -139,6 +140,8 @@ class EndStateJudge {
       if (job.account == 0 && run_.owes(job) &&
           (job.missed.contains(destination) || count_of(job.messages, destination) == 0))
         add({Harm::missing_message, "published to " + destination, 0}, &job);
+      if (const std::string terms = wrong_message_terms(history_, job, destination); !terms.empty())
+        add({Harm::wrong_state, "published to " + destination + " wrongly", 0, {}, terms}, &job);
     }
   }
 

@@ -189,6 +189,12 @@ ColumnRole role_of_column(const StorePlace& place, const std::string& column) {
 
 bool names_asset(std::string_view name) { return has_word(name, kAssetWords); }
 bool names_account(std::string_view name) { return has_word(name, kAccountWords); }
+bool names_price(std::string_view member) {
+  const std::vector<std::string> words = words_in(member);
+  return !words.empty() &&
+         (is_listed(words.back(), kMoneyWords) || is_listed(words.back(), " total currency ")) &&
+         !has_word(member, " balance remaining available running stock attempt retry ");
+}
 bool names_lock(std::string_view name) { return has_word(name, kLockWords); }
 bool names_moment(std::string_view column) {
   return has_word(column, " at time timestamp ts created updated modified ");

@@ -31,6 +31,7 @@ ColumnRole role_of_column(const StorePlace& place, const std::string& column);
 
 bool names_asset(std::string_view name);    // something of value that a payment buys, such as credits
 bool names_account(std::string_view name);  // it exists once for each customer
+bool names_price(std::string_view member);  // the amount or currency of one payment, unlike a balance
 bool names_lock(std::string_view name);
 bool names_moment(std::string_view column);       // such as created_at, in whatever format
 bool names_queue(std::string_view name);          // work for later

@@ -60,20 +60,8 @@ Executions without_repeats(const Executions& actual, const Executions& expected)
 }
 
 OperationDifference wrong_terms(const Executions& actual, const Executions& expected) {
-  Values wrong = only_in(actual, expected).at(0), right = only_in(expected, actual).at(0);
-  for (const auto& term : wrong) right.emplace(term.first, "none");
-  std::string text;
-  for (const auto& [name, value] : right) {
-    const std::string& sent = wrong.emplace(name, "none").first->second;
-    if (sent != value)
-      text.append(text.empty() ? "" : ", ")
-          .append(name)
-          .append(" ")
-          .append(sent)
-          .append(" instead of ")
-          .append(value);
-  }
-  return {Harm::wrong_charge, 0, text};
+  return {Harm::wrong_charge, 0,
+          differing_terms(only_in(actual, expected).at(0), only_in(expected, actual).at(0))};
 }
 
 // A later payment of an account may rightly have another price, but not because of a fault.
@@ -179,6 +167,22 @@ bool is_payment_operation(const std::string& operation) {
          has_word(operation,
                   " charge pay payment transfer refund capture order invoice invoiceitem checkout "
                   "transaction subscription bill billing ");
+}
+
+std::string differing_terms(Values wrong, Values right) {
+  for (const auto& term : wrong) right.emplace(term.first, "none");
+  std::string text;
+  for (const auto& [name, value] : right) {
+    const std::string& sent = wrong.emplace(name, "none").first->second;
+    if (sent != value)
+      text.append(text.empty() ? "" : ", ")
+          .append(name)
+          .append(" ")
+          .append(sent)
+          .append(" instead of ")
+          .append(value);
+  }
+  return text;
 }
 
 std::string terms_text(const Values& terms) {

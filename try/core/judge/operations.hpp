@@ -28,5 +28,7 @@ bool reverses_charge(const std::string& operation);
 bool is_payment_operation(const std::string& operation);
 // "amount 999, currency usd".
 std::string terms_text(const Values& terms);
+// "amount 999 instead of 499".
+std::string differing_terms(Values wrong, Values right);
 
 }  // namespace ackboard::trial

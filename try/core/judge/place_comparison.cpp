@@ -162,6 +162,10 @@ class PlaceComparison {
     if (lacks_value(name)) {
       add(sum.values.empty() ? Kind::missing : Kind::different, is_business || actual_.columns.empty(), name,
           values);
+    } else if (expected_.role == PlaceRole::outbox) {  // a repeat is allowed, but its price must be the same
+      const auto is_new = [&](const auto& each) { return usual.times(each.first) == 0; };
+      if (column.role == ColumnRole::amount && std::ranges::any_of(sum.values, is_new))
+        add(Kind::different, false, name, values);
     } else if (std::ranges::any_of(usual.values, [&](const auto& each) {
                  return is_above(sum.times(each.first), each.second);
                })) {

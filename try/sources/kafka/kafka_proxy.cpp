@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "try/core/judge/messages.hpp"
 #include "try/core/net/address.hpp"
 #include "try/process/external.hpp"
 #include "try/sources/kafka/compression.hpp"
@@ -334,10 +335,9 @@ Task<Fields> Proxy::commit(Fields request, ConnectionPointer connection) {
   co_return request;
 }
 
-std::vector<Job*> Proxy::jobs_in(const std::string& records) {
-  const Batch batch = first_batch(records);
+std::vector<Job*> Proxy::jobs_in(const std::vector<Record>& records) {
   std::vector<Job*> jobs;
-  for (const Record& record : decode_records(decompressed(batch.content, batch.codec), batch.count)) {
+  for (const Record& record : records) {
     std::string text = record.value + ' ' + record.key;
     for (const auto& header : record.headers) (text += ' ') += header.second;
     jobs.push_back(recorder.job_named_in(text));
@@ -352,7 +352,9 @@ Task<Fields> Proxy::produce(Fields request, ConnectionPointer connection) {
   const std::vector<PartitionFields> wanted = partitions_in(request);
   for (const PartitionFields& each : wanted) {
     const std::string records = text_at(each.fields, "records"), destination = "the topic " + each.name.first;
-    const std::vector<Job*> jobs = jobs_in(records);
+    const Batch batch = first_batch(records);
+    const std::vector<Record> decoded = decode_records(decompressed(batch.content, batch.codec), batch.count);
+    const std::vector<Job*> jobs = jobs_in(decoded);
     const bool was_retired = consumer.is_retired;
     const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, connection);
     if (!may_pass || consumer.is_retired != was_retired) co_return Fields();
@@ -363,9 +365,10 @@ Task<Fields> Proxy::produce(Fields request, ConnectionPointer connection) {
     const Fields result = co_await log.append(each.name, records, jobs, true);
     const Partition* const partition = co_await log.partition(each.name);
     each.fields = result;
-    for (Job* const job : jobs) {
+    for (std::size_t i = 0; i < jobs.size(); ++i) {
+      Job* const job = jobs[i];
       if (job == nullptr || partition->reader || number_at(result, "error") != 0) continue;
-      ++job->messages[destination];
+      record_message(*job, destination, decoded[i].value);
       if (job->run > 0 && std::ranges::count(history.baseline.destinations, destination) == 0)
         job->put_aside.push_back(destination);
     }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "try/sources/kafka/coordinator.hpp"
+#include "try/sources/kafka/record_batch.hpp"
 #include "try/sources/kafka/run_log.hpp"
 
 namespace ackboard::trial::kafka {
@@ -33,7 +34,7 @@ class Proxy : private SourceContext {
 
   // Fills in the response for one partition, and returns the records in it.
   Task<std::vector<LogEntry*>> fetch_partition(PartitionName name, Fields& fields, ConsumerPointer consumer);
-  std::vector<Job*> jobs_in(const std::string& records);
+  std::vector<Job*> jobs_in(const std::vector<Record>& records);
   [[nodiscard]] Fields own_address(const Connection& connection) const;
 
   Broker& broker_;

@@ -1,4 +1,5 @@
 // The proxy's handling of the consumer's frames: subscriptions, publishes, acknowledgments and transactions.
+#include "try/core/judge/messages.hpp"
 #include "try/sources/rabbitmq/amqp_link.hpp"
 #include "try/sources/rabbitmq/proxy.hpp"
 
@@ -128,7 +129,7 @@ Task<bool> AmqpProxy::publish(AmqpLinkPointer link, const Frame& frame) {
 void AmqpProxy::count_message(const AmqpMessage& message) {
   Job* const job = recorder.job_named_in(message.content);
   if (job == nullptr) return;
-  ++job->messages[message.destination];
+  record_message(*job, message.destination, message.content);
   const auto is_usual = [&](const Job& usual) { return usual.messages.contains(message.destination); };
   if (std::ranges::none_of(history.fault_free().jobs, is_usual))
     job->put_aside.push_back(message.destination);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "try/core/judge/messages.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -255,7 +257,8 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
   for (std::size_t i = 0; response && i < entries.size(); ++i) {
     const Fields result = result_for(*entries[i], *response);
     if (jobs[i] == nullptr || result.is_null()) continue;
-    if (!is_retry) ++jobs[i]->messages["the queue " + exchange.queue];
+    if (!is_retry)
+      record_message(*jobs[i], "the queue " + exchange.queue, text_at(*entries[i], "MessageBody"));
     if (is_retry) queue_.add(text_at(result, "MessageId"), *jobs[i]);
     if (is_retry && !jobs[i]->first_rejected_at) jobs[i]->first_rejected_at = loop.now();
   }

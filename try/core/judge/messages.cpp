@@ -1,0 +1,74 @@
+#include "try/core/judge/messages.hpp"
+
+#include <algorithm>
+
+#include "try/core/judge/effects.hpp"
+#include "try/core/judge/expected_state.hpp"
+#include "try/core/judge/operations.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The members that name a price, at any depth. The lines of an order may come in any order.
+Values prices_in(std::string_view text) {
+  constexpr std::size_t kMostPrices = 20, kLongestPrice = 40;
+  std::multiset<std::pair<std::string, std::string>> members;
+  for (std::size_t end = text.find("\":", 1); end != text.npos && members.size() < kMostPrices;
+       end = text.find("\":", end + 1)) {
+    const std::size_t start = text.rfind('"', end - 1) + 1;
+    const std::string name(text.substr(start, std::min(end - start, kLongestPrice)));
+    if (!names_price(name)) continue;
+    std::string value(text.substr(end + 2, kLongestPrice));
+    value.erase(0, value.find_first_not_of(" \""));
+    value = value.substr(0, value.find_first_of("\",{}[] \r\n"));
+    const std::optional<double> number = number_in(value);
+    if (!value.empty()) members.emplace(name, number ? number_text(*number) : value);
+  }
+  Values prices;
+  for (const auto& [name, value] : members) {
+    std::string& all = prices[name];
+    all.append(all.empty() ? "" : " and ").append(value);
+  }
+  return prices;
+}
+
+std::set<Values> compared_prices(const History& history, const Job& job, const std::string& destination) {
+  std::set<Values> all;
+  if (!job.message_terms.contains(destination)) return all;
+  for (Values terms : job.message_terms.at(destination)) {
+    std::erase_if(terms, [&](const auto& term) {
+      return history.baseline.stores && history.baseline.stores->rule.says(kMessageName, term.first) == false;
+    });
+    all.insert(std::move(terms));
+  }
+  return all;
+}
+
+}  // namespace
+
+void record_message(Job& job, const std::string& destination, std::string_view content) {
+  constexpr std::size_t kMostForms = 20;
+  ++job.messages[destination];
+  std::vector<Values>& forms = job.message_terms[destination];
+  Values prices = prices_in(content);
+  if (forms.size() < kMostForms && std::ranges::count(forms, prices) == 0) forms.push_back(std::move(prices));
+}
+
+// A message with other members is of another kind. An older event or a returning customer may have other
+// prices.
+std::string wrong_message_terms(const History& history, const Job& job, const std::string& destination) {
+  const std::vector<Job>& jobs = history.fault_free().jobs;
+  const std::set<Values> usual = compared_prices(history, jobs.front(), destination);
+  if (history.runs.at(job.run).reference != 0 || usual != compared_prices(history, jobs.back(), destination))
+    return "";
+  const auto name_of = [](const auto& term) { return term.first; };
+  for (const Values& sent : compared_prices(history, job, destination)) {
+    for (const Values& right : usual) {
+      if (!usual.contains(sent) && std::ranges::equal(sent, right, {}, name_of, name_of))
+        return differing_terms(sent, right);
+    }
+  }
+  return "";
+}
+
+}  // namespace ackboard::trial
