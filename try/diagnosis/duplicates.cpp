@@ -140,6 +140,10 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
   if (!seen.was_interrupted() &&
       (seen.makes(Move::overtake) || seen.has(FaultAction::related) || seen.has(FaultAction::related_batch)))
     return diagnosis_of_conflict(seen);
+  if (seen.shows(Clue::one_commit) && !seen.shows(Clue::other_store) && seen.row.faults.size() == 1 &&
+      seen.was_interrupted() && seen.ends_at(MomentKind::committing) && seen.recognizes_redelivery())
+    return Diagnosis{"The rollback did not undo " + seen.effect() + ".",
+                     "Check that the table supports transactions. In MySQL, a MyISAM table does not."};
   if (seen.shows(Clue::unique_record))
     return Diagnosis{"The record in " + seen.text_of(Clue::unique_record) + " does not stop a repeat of " +
                          seen.effect() + ".",

@@ -133,6 +133,10 @@ MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
 
 // The evidence in the stores and the broker, whatever the fault was.
 MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
+  if (seen.shows(Clue::failed_job))
+    return Diagnosis{
+        "The job in " + seen.text_of(Clue::failed_job) + " has failed, and its queue does not retry it.",
+        "Allow the job more attempts, with a delay: attempts in BullMQ, or retryLimit in pg-boss."};
   if (seen.shows(Clue::pending_row))
     return Diagnosis{
         "The payment's row in " + seen.text_of(Clue::pending_row) +

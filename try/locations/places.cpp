@@ -96,6 +96,29 @@ class PlaceFinder {
     return only;
   }
 
+  // If the payment sent some of the requests that fit, the others are the missing ones. Each starts at the
+  // outermost frame that tells it from those.
+  [[nodiscard]] std::vector<StoryLine> omitted_siblings(
+      const TrialRow& row, const std::function<bool(const StoryLine&)>& fits) const {
+    std::set<CodeLocation> sent;
+    for (const StoryLine& line : row.story) {
+      if (line.moment && !line.location.empty() && fits(line) &&
+          std::ranges::count(row.broken_jobs, line.moment->job) > 0 &&
+          std::ranges::count(row.faults, *line.moment, &TrialFault::moment) == 0)
+        sent.insert(line.location);
+    }
+    std::vector<StoryLine> omitted;
+    for (const StoryLine* const step : steps_) {
+      if (sent.empty() || !fits(*step) || sent.contains(step->location)) continue;
+      CodeLocation& frames = omitted.emplace_back(*step).location;
+      const auto own = std::find_if(frames.rbegin(), frames.rend(), [&](const CodeLine& frame) {
+        return std::ranges::count(*sent.begin(), frame) == 0;
+      });
+      if (own != frames.rend() && own != frames.rbegin()) frames.erase(frames.begin(), std::next(own).base());
+    }
+    return omitted;
+  }
+
   // The run's own requests come first. One that it never sent is known from another payment or run.
   void add_effect(TrialRow& row, CodePlace::Role role,
                   const std::function<bool(const StoryLine&)>& fits) const {
@@ -109,6 +132,8 @@ class PlaceFinder {
           std::ranges::none_of(row.places, is_same))
         row.places.push_back({role, line.request, "", line.location});
     };
+    if (role == CodePlace::Role::missing) std::ranges::for_each(omitted_siblings(row, fits), add);
+    if (row.places.size() > before) return;
     std::ranges::for_each(row.story, add);
     if (row.places.size() > before) return;
     for (const StoryLine* const step : steps_) add(*step);

@@ -89,10 +89,14 @@ bool awaits_effect(const TrialOptions& options, const History& history, const Jo
 
 std::string nothing_to_compare(const History& history) {
   std::set<std::string> changed;
-  std::string of_payment;  // a table that got a row with a payment's ID
+  std::string of_payment;  // the table that most likely stores the message: once, and with all its fields
+  std::pair<bool, std::size_t> best;
   for (const RowChange& row : history.fault_free().stores.rows) {
     changed.insert(row.place.name);
-    if (of_payment.empty() && row.owner != 0 && row.before.empty()) of_payment = row.place.name;
+    const std::pair rank(!has_word(row.place.name, " audit log attempt history state "), row.after.size());
+    if (row.owner == 0 || !row.before.empty() || rank <= best) continue;
+    best = rank;
+    of_payment = row.place.name;
   }
   std::string text =
       "there is nothing to count: your consumer sent no write to PAYMENTS_URL or to a host of --mock, "

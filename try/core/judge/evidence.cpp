@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string/replace.hpp>
 #include <sstream>
 
+#include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/messages.hpp"
 #include "try/core/judge/operations.hpp"
@@ -81,16 +83,30 @@ class EvidenceFinder {
     std::istringstream words(
         with_ids_named(text.size() > limit ? without_secrets(options_, text) : text, job_.id));
     std::string line;
-    for (std::string word; words >> word && line.size() <= limit;) line += (line.empty() ? "" : " ") + word;
+    for (std::string word; words >> word && line.size() <= limit;)
+      line += (line.empty() ? "" : " ") + (printable(word) == word ? word : "(binary)");
     if (line.size() <= limit) return line;
     while (limit > 0 && (static_cast<unsigned char>(line[limit]) & 0xC0U) == 0x80U) --limit;
     return line.substr(0, limit) + "...";
   }
 
+  // A value that the rows do not show must not appear in the statement that wrote it.
+  [[nodiscard]] std::string without_secret_columns(std::string text) const {
+    constexpr std::size_t kShortestValue = 6;
+    for (const RowChange& row : run_.stores.rows) {
+      for (const auto& [name, value] : row.after) {
+        if (value.size() >= kShortestValue && value != id_text(job_.id) && boost::contains(text, value) &&
+            may_be_secret(row.place, name))
+          boost::replace_all(text, value, "***");
+      }
+    }
+    return text;
+  }
+
   void show(const std::string& line) { row_.evidence.push_back(line); }
 
   void show_request(const Request& request, const std::string& when = "", const Job* other = nullptr) {
-    std::string text = shortened(request.text, 200);
+    std::string text = shortened(without_secret_columns(request.text), 200);
     if (request.kind == Request::Kind::provider) {
       if (!request.terms.empty()) text += ", " + shortened(terms_text(request.terms), 200);
       text += request.key.empty() ? ", no idempotency key" : ", key " + shortened(request.key, 255);
@@ -335,6 +351,11 @@ class EvidenceFinder {
     if (run_.is_stuck && info_at(history_, row.place).is_key_value && !usual_.contains(row.place) &&
         !row.after.contains(kExpiryColumn) && !has_word(row.place.name, " attempt retry error log "))
       return Clue::lasting_lock;
+    if (row.after.contains("failedReason") && row.after.contains("finishedOn"))
+      return Clue::failed_job;  // BullMQ
+    if (has_word(row.place.name, " pgboss ") && row.after.contains("state") &&
+        row.after.at("state") == "failed")
+      return Clue::failed_job;
     if (job_.is_settled && has_relay &&
         (names_queue(row.place.name) || is_pending || history_.traits.looks_up_work))
       return Clue::pending_row;
