@@ -4,7 +4,11 @@
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/algorithm/string/split.hpp>
+#include <cmath>
+#include <ctime>
 
+#include "try/core/judge/change_sum.hpp"
+#include "try/core/judge/effects.hpp"
 #include "try/core/judge/names.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/credentials.hpp"
@@ -66,6 +70,7 @@ std::optional<ApiEffect> effect_by_name(const std::string& path, const std::stri
   if (has_word(last, " create update set add put delete send and or ")) return std::nullopt;
   const bool reads = (words.size() == 1 && words.front() == "search") ||
                      ((is_method || words.size() > 1) && has_word(words.front(), " get lookup describe ")) ||
+                     (!procedure.empty() && has_word(procedure, " get decrypt encrypt assume ")) ||
                      (is_method && has_word(words.front(), " list info history reply search query scan "));
   return reads ? std::optional(ApiEffect::none) : std::nullopt;
 }
@@ -113,8 +118,6 @@ std::string without_long_segments(const std::string& path) {
   return boost::join(segments, "/");
 }
 
-using Normalizer = std::function<std::string(const std::string&)>;
-
 std::string content_text(const std::string& value) {
   constexpr std::size_t kLongestContent = 60;
   std::string text = without_varying_words(value);
@@ -140,12 +143,52 @@ bool is_own_event_id(const std::string& normalized) {
   return normalized.starts_with("evt_") && (normalized.ends_with("{id}") || normalized.ends_with("{number}"));
 }
 
+// The lengths of months and a shifted clock move a date by a few days, so a period stands for all near it.
+std::string period_text(double days, std::vector<double>& known) {
+  constexpr double kNearDays = 3.5;
+  constexpr std::size_t kMostPeriods = 1'000;
+  const auto near =
+      std::ranges::find_if(known, [&](double each) { return std::abs(each - days) <= kNearDays; });
+  if (near != known.end()) {
+    days = *near;
+  } else if (known.size() < kMostPeriods) {
+    known.push_back(days);
+  }
+  return std::abs(days) <= kNearDays ? "" : number_text(std::round(days)) + " days from now";
+}
+
+// A field that looks like a time, a generated ID or a secret still counts if it is an expiry, a quantity or a
+// recipient. Returns an empty string for any other.
+std::string business_term(const std::string& name, const std::string& text, const TermContext& context) {
+  constexpr double kSecondsPerDay = 86'400;
+  constexpr std::size_t kLongestRecipient = 40;
+  const std::string member = name.substr(name.rfind('.') + 1);
+  if (text.size() > kLongestRecipient || std::ranges::none_of(text, boost::is_digit())) return "";
+  if (has_word(member, " at date until through end expire expiry expiration due renew ")) {
+    const std::time_t now = std::time(nullptr);
+    const std::optional<double> time = time_in(text, now);
+    return time ? period_text((*time - static_cast<double>(now)) / kSecondsPerDay, context.periods) : "";
+  }
+  const bool is_quantity = number_in(text) && role_of_column({}, member) == ColumnRole::amount &&
+                           !has_word(member, " code key pin ");
+  const bool is_recipient = is_content(name) &&
+                            has_word(member, " channel chat room phone user member team role list ") &&
+                            text.find(' ') == text.npos;
+  return is_quantity || is_recipient ? context.normalized(text) : "";
+}
+
 // An API that is not about money has no amounts, so its other fields are compared too.
-void add_content(Values& terms, const std::string& name, const Fields& value, const Normalizer& normalized) {
+void add_content(Values& terms, const std::string& name, const Fields& value, const TermContext& context) {
+  const auto& normalized = context.normalized;
   constexpr std::size_t kLongestFieldName = 120;
   constexpr double kSmallestUnixTime = 1e9;
-  if (name.size() > kLongestFieldName || !is_content(name)) return;
+  if (name.size() > kLongestFieldName) return;
   const std::string text = value.is_structured() ? "" : plain_text(value);
+  if (std::string term = business_term(name, text, context); !term.empty()) {
+    terms.emplace(name, std::move(term));
+    return;
+  }
+  if (!is_content(name)) return;
   // Slack's webhooks take JSON in a field of a form.
   const Fields inner = text.starts_with("{\"") && Fields::accept(text) ? request_fields(text) : Fields();
   if (value.is_structured() || inner.is_object()) {
@@ -153,7 +196,7 @@ void add_content(Values& terms, const std::string& name, const Fields& value, co
       // A body in another format, such as XML, gives names that are no names.
       if (member.key().find_first_of("<\r\n") != std::string::npos) continue;
       add_content(terms, name + (name.empty() ? "" : ".") + without_varying_words(normalized(member.key())),
-                  member.value(), normalized);
+                  member.value(), context);
     }
   } else if (value.is_boolean() || (value.is_number() && value < kSmallestUnixTime)) {
     terms.emplace(name, normalized(text));
@@ -207,18 +250,24 @@ void ApiCall::find_key(const HttpRequest& http, const std::string& key_field) {
     for (const auto& [name, value] : http.fields) consider("the header ", name, value);
     const Fields fields = request_fields(request.body);
     for (const auto& field : fields.items()) consider("the field ", field.key(), plain_text(field.value()));
+    if (!fields.contains("query")) return;
+    for (const char* const parent : {"variables", "variables.input"}) {  // of GraphQL
+      const Fields& members = field_along(fields, parent);
+      for (const auto& field : members.items())
+        consider("the field ", parent + ("." + field.key()), plain_text(field.value()));
+    }
   }
 }
 
-Values ApiCall::terms(const std::function<std::string(const std::string&)>& normalized) const {
+Values ApiCall::terms(const TermContext& context) const {
   Values all = terms_of(request);
-  for (auto& term : all) term.second = normalized(term.second);
+  for (auto& term : all) term.second = context.normalized(term.second);
   if (host.is_provider()) return all;
   if (all.contains(kPathTerm)) all[kPathTerm] = without_long_segments(all[kPathTerm]);
   const Fields list = request.body.starts_with('[') ? Fields::parse(request.body, nullptr, false) : Fields();
   Values content;
-  add_content(content, "", list.is_array() ? list : request_fields(request.body), normalized);
-  add_content(content, "", request_fields(request.query), normalized);
+  add_content(content, "", list.is_array() ? list : request_fields(request.body), context);
+  add_content(content, "", request_fields(request.query), context);
   constexpr std::size_t kMostNamedTerms = 24;
   std::string rest;
   for (const auto& [name, value] : content) {

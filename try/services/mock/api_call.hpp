@@ -8,6 +8,12 @@
 
 namespace ackboard::trial {
 
+// Makes the terms of one payment comparable with those of another.
+struct TermContext {
+  std::function<std::string(const std::string&)> normalized;  // replaces the IDs in a text with placeholders
+  std::vector<double>& periods;  // the days until each date in the trial's earlier requests
+};
+
 struct ApiCall {
   // `product` and `key_field` are the trial's settings for the provider. `names_job` says whether the target
   // or the body has a payment's ID.
@@ -17,8 +23,7 @@ struct ApiCall {
   [[nodiscard]] bool writes() const { return effect != ApiEffect::none; }
   // "GET /users/*", as a response file would name it.
   [[nodiscard]] std::string route_name() const { return request.method + " " + path_form_; }
-  // `normalized` replaces the IDs in a text with placeholders.
-  [[nodiscard]] Values terms(const std::function<std::string(const std::string&)>& normalized) const;
+  [[nodiscard]] Values terms(const TermContext& context) const;
 
   const MockedHost& host;
   ProviderRequest request;

@@ -74,6 +74,8 @@ void OutsideLog::add_call(const ApiCall& call, const ProviderAnswer& answer) {
   if (!call.guessed_key.empty())
     traits.notes.insert("Ackboard assumed that " + host + " deduplicates requests by " + call.guessed_key +
                         R"(. If it does not, set "idempotency_keys": false in its response file.)");
+  if (call.request.method == "DELETE" && call.writes() && answer.status < 400)
+    traits.gaps.insert("a 404 from " + host + " for a repeated DELETE (the mock accepts each one)");
   if (answer.is_key_reused && history.runs.back().is_baseline())
     last_error_ = " Its request " + call.route_name() + " to " + host +
                   " got status 422, because its idempotency key was used for a different request.";

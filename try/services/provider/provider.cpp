@@ -190,14 +190,15 @@ class MockProvider : public Service, private ServiceContext {
 
   // The IDs of the payment and of the objects that were created for it become placeholders.
   Values terms_for(const Job& job, const ApiCall& call) {
-    return call.terms([&](const std::string& given) {
+    const auto normalized = [&](const std::string& given) {
       std::string text =
           with_ids_named(with_ids_named(given, job.id), job.account == 0 ? job.id : job.account);
       for (const auto& object : owners_[job.run]) {
         if (created_.contains(object.first)) boost::replace_all(text, object.first, "{new}");
       }
       return text;
-    });
+    };
+    return call.terms({normalized, periods_});
   }
 
   std::size_t log_write(Job& job, const ApiCall& call) {
@@ -335,6 +336,7 @@ class MockProvider : public Service, private ServiceContext {
   std::map<std::size_t, std::map<std::string, Job*>> owners_;              // by run and object ID
   std::set<std::string> created_;  // the IDs that the provider has made up
   std::map<std::string, Values> terms_of_objects_;
+  std::vector<double> periods_;
   std::set<std::string> polls_;
   std::set<JobId> introduced_;
   std::optional<Events> events_;
