@@ -3,6 +3,7 @@
 
 The consumers name outside hosts, so the script first moves into a network that has only a loopback interface.
 """
+import datetime
 import json
 import os
 import shutil
@@ -89,9 +90,16 @@ class Effects(Trials):
         self.trial(PASS, "kill after the 2nd API call", *MOCK, *caller("two_messages"))
         self.trial(FAIL, "fail before the 2nd API call", *MOCK, *caller("loses_second_message"), says=["shipped"])
 
+    def test_expiries_quantities_and_recipients_are_compared(self):
+        user = mock(**{"GET /users/*": {"body": {"expires_at": str(datetime.date.today()), "tokens": 5}}})
+        self.trial(FAIL, KILL, *user, *caller("extends_licence"), says=["days from now"])
+        self.trial(PASS, "next day after the API call", *user, *caller("sets_expiry"))
+        self.trial(FAIL, KILL, *user, *caller("adds_tokens"), says=["tokens 25"])
+        self.trial(PASS, KILL, *MOCK, *caller("two_channels"), says=["the field variables.idempotencyKey"])
+
     def test_any_field_with_a_wrong_value_fails(self):
         self.trial(FAIL, "fail at the lookup", *MOCK, *caller("hides_failed_lookup"),
-                   says=['payload.remark "nothing found" instead of "0 cards"'])
+                   says=['payload.remark "nothing found" instead of "0 cards"', "other values after an error"])
 
     def test_a_put_may_be_repeated_with_the_same_values(self):
         self.trial(PASS, KILL, *MOCK, *caller("sets_status"))

@@ -2,6 +2,7 @@
 
 With a client command, that program sends the request. It gets the URL, the body and the idempotency key.
 """
+import datetime
 import functools
 import http.server
 import json
@@ -54,6 +55,26 @@ def hides_failed_lookup(order):
     except OSError:
         remark = "nothing found"
     call("PUT", f"/orders/{order}", {"payload": json.dumps({"remark": remark})})
+
+
+def extends_licence(order):
+    expiry = datetime.date.fromisoformat(call("GET", f"/users/{order}")["expires_at"])
+    call("PATCH", f"/users/{order}", {"expires_at": str(expiry + datetime.timedelta(30))})
+
+
+def sets_expiry(order):
+    now = datetime.datetime.now()
+    call("PATCH", f"/users/{order}", {"expires_at": str(now + datetime.timedelta(30)), "updated_at": str(now)})
+
+
+def adds_tokens(order):
+    call("PATCH", f"/users/{order}", {"tokens": call("GET", f"/users/{order}")["tokens"] + 10})
+
+
+def two_channels(order):
+    for channel in "C01234567", "C07654321":
+        call("POST", "/graphql", {"query": "mutation { post }",
+                                  "variables": {"channel": channel, "idempotencyKey": order + channel}})
 
 
 def looks_first(order):
