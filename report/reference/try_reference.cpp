@@ -65,6 +65,8 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "No `--replicas 1`. On Kafka, a second partition."},
     {"related", "Sends two payments of one customer in turn.", kNeedsCustomer},
     {"related race", "Pauses the payment while another of the same customer runs.", kNeedsCustomer},
+    {"related duplicate", "Sends a payment twice, and then another payment of the same customer.",
+     "What `related` needs"},
     {"related batch", "Sends two payments of one customer in one batch.", "What `related` and `batch` need."},
     {"batch", "Queues a duplicate between two new messages.", kNeedsBatches},
     {"fail in a batch", "Queues four messages together, and fails the middle two.", kNeedsBatches},

@@ -200,6 +200,13 @@ constexpr std::array kFaultKinds{
         .processes = Processes::two_if_possible,
         .reference = FaultAction::early_event,
         .skipped_with = FaultAction::late_event},
+    FaultKind{.action = FaultAction::related_duplicate,
+              .words = {"related duplicate", "duplicate, then the customer's next payment", " received ",
+                        " twice, and then another payment of the same customer"},
+              .stage = Stage::unreadable,
+              .workload = WorkloadKind::related_duplicate,
+              .reference = FaultAction::related,
+              .skipped_with = FaultAction::republish},
 };
 
 constexpr bool is_indexed_by_action() {

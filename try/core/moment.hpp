@@ -79,6 +79,7 @@ enum class FaultAction : std::uint8_t {
   republish_race,
   late_event_race,
   early_event_race,
+  related_duplicate,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.

@@ -30,6 +30,11 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments) {
       return {.waves = {in_turn(2)}, .job_count = 2, .shares_account = true};
     case WorkloadKind::related_batch:
       return {.waves = {together(2)}, .job_count = 2, .shares_account = true};
+    case WorkloadKind::related_duplicate:
+      return {.waves = {in_turn(1), in_turn(1), Wave{{Message{2}}}},
+              .job_count = 2,
+              .unusual_wave = 1,
+              .shares_account = true};
     case WorkloadKind::second_event:
       return {.waves = {in_turn(payments), first_payment_as(Form::second_event)},
               .job_count = payments,

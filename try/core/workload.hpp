@@ -63,6 +63,7 @@ enum class WorkloadKind : std::uint8_t {
   pair,
   related,
   related_batch,
+  related_duplicate,
   second_event,
   republished,
   older_alone,

@@ -78,6 +78,8 @@ CASES = {
     # Workloads and errors.
     **pair("two_events_at_once", endpoint("two_events_at_once"), says=("evt_",)),
     **pair("key_by_tenant", endpoint("key_by_tenant", "--payload", TENANT_EVENT, "--account", "tenant_id")),
+    **pair("customer_lock", endpoint("customer_lock", "--fault", "related duplicate after the answer of job 1")),
+    **pair("declined_twice", endpoint("declined_twice", "--fault", "decline before the charge of job 1")),
     **pair("poison", function("poison", "--provider", "stripe"), says=("unreadable",)),
     **pair("rate_limit", function("rate_limit", "--provider", "stripe"), says=("429",)),
     # The behavior of other systems.

@@ -1,12 +1,15 @@
 """Webhook handlers with SQLite or without a store: endpoints.py HANDLER"""
+import collections
 import contextlib
 import sys
 import threading
 import time
+import urllib.error
 
 from shop import BUG, charge, post, serve, sql, transaction
 
 pool = threading.Semaphore(3)  # stands for a pool of three connections
+customer_locks = collections.defaultdict(threading.Lock)
 
 
 def key_by_tenant(event, order):
@@ -22,6 +25,27 @@ def two_events_at_once(event, order):
     if not sql("select 1 from paid where id = ?", order):
         charge(order, event["id"] if BUG else order)
         sql("insert or ignore into paid values (?)", order)
+
+
+def customer_lock(event, order):
+    """Bug: a duplicate returns without releasing its customer's lock."""
+    with contextlib.ExitStack() as held:
+        held.enter_context(customer_locks[event["data"]["object"]["customer"]])
+        if not sql("insert or ignore into credits values (?, 999) returning id", order) and BUG:
+            held.pop_all()
+
+
+def declined_twice(_, order):
+    """Bug: any stored result is taken for a charge, so the duplicate of a declined payment becomes paid."""
+    status = "paid"
+    if not (BUG and sql("select 1 from orders where id = ?", order)):
+        try:
+            charge(order)
+        except urllib.error.HTTPError as error:
+            if error.code != 402:
+                raise
+            status = "declined"
+    sql("insert or replace into orders values (?, ?)", order, status)
 
 
 def two_sellers(_, order):
@@ -102,6 +126,8 @@ def ledger_named_events(event, order):
 
 
 TABLES = {
+    customer_lock: ["credits (id text primary key, amount int)"],
+    declined_twice: ["orders (id text primary key, status text)"],
     key_by_tenant: ["paid (id text primary key)"],
     two_events_at_once: ["paid (id text primary key)"],
     wrong_amount: ["used_coupons (id text primary key)", "prices (id text primary key, amount int)"],

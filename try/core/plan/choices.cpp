@@ -59,6 +59,8 @@ bool Choices::can_send(WorkloadKind workload) const {
       return can_.relates;
     case WorkloadKind::related_batch:
       return can_.relates && batches;
+    case WorkloadKind::related_duplicate:
+      return can_.relates && can_repeat();
     case WorkloadKind::second_event:
       return can_.sends_second_event;
     case WorkloadKind::republished:
@@ -78,6 +80,8 @@ bool Choices::can_send(WorkloadKind workload) const {
   }
   return false;
 }
+
+bool Choices::can_repeat() const { return can_.republishes || !source.has_queue; }
 
 bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
   const ServiceError* const error = point_of(point.moment.kind, source).error_of(kind.error);
@@ -148,6 +152,9 @@ FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
   const bool ends_fresh =
       kind.workload == WorkloadKind::plain && std::ranges::all_of(schedule.faults, spares_last);
   if (!ends_fresh && options.adds_second_job) add_fresh_payment(schedule);
+  // The record of a decline must not pass for the record of a charge when the message comes again.
+  if (schedule.target_role == JobRole::declined && can_repeat())
+    schedule.waves.push_back(schedule.waves.front());
   return schedule;
 }
 

@@ -31,6 +31,8 @@ class Choices {
   const SourceKind& source;
 
  private:
+  // Whether the source can send a message again that the consumer has acknowledged.
+  [[nodiscard]] bool can_repeat() const;
   [[nodiscard]] bool can_make(Move move, const FaultKind& kind, const Point& point) const;
   [[nodiscard]] bool can_fail(const FaultKind& kind, const Point& point) const;
   [[nodiscard]] bool can_send_rival(const FaultKind& kind) const;
