@@ -66,7 +66,7 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"related", "Sends two payments of one customer in turn.", kNeedsCustomer},
     {"related race", "Pauses the payment while another of the same customer runs.", kNeedsCustomer},
     {"related duplicate", "Sends a payment twice, and then another payment of the same customer.",
-     "What `related` needs"},
+     kNeedsCustomer},
     {"related batch", "Sends two payments of one customer in one batch.", "What `related` and `batch` need."},
     {"batch", "Queues a duplicate between two new messages.", kNeedsBatches},
     {"fail in a batch", "Queues four messages together, and fails the middle two.", kNeedsBatches},

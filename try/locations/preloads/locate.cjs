@@ -144,6 +144,29 @@ function rememberStatement(_, statement) {
   if (queued.push({ text, stack: currentOrigin() }) > 100) queued.shift();
 }
 
+/** @param {unknown} sql */
+function logSqlite(sql) {
+  if (typeof sql !== "string") return;
+  fs.writeSync(LOG, JSON.stringify({ ports: [0, 0], text: sql.slice(0, 400), stack: currentOrigin() }) + "\n");
+}
+
+/**
+ * SQLite uses no socket, so its statements are logged when they are run.
+ * @param {any} prototype Of the class for a database in node:sqlite, better-sqlite3 or sqlite3.
+ */
+function watchSqlite(prototype) {
+  const methods = ["exec", "run", "get", "all", "each", "iterate"];
+  for (const method of methods) before(prototype, method, (_, sql) => logSqlite(sql));
+  const { prepare } = prototype;
+  /** @param {any[]} values */
+  prototype.prepare = function (...values) {
+    const statement = Reflect.apply(prepare, this, values);
+    for (const method of methods) ignoringErrors(() => before(statement, method, () => logSqlite(values[0])));
+    return statement;
+  };
+}
+
+const SQLITE_CLIENTS = /\/(better-sqlite3\/lib\/database|sqlite3\/lib\/sqlite3)\.js$/;
 /** The files of clients whose exported class queues statements. */
 const QUEUING_CLIENTS = /\/node_modules\/(pg-pool\/index|pg\/lib\/client|mysql2?\/lib\/(base\/)?(pool|connection))\.js$/i;
 
@@ -157,8 +180,10 @@ function watchClients() {
     const result = Reflect.apply(load, this, [file]);
     for (const method of QUEUING_CLIENTS.test(file) ? ["query", "execute"] : [])
       before(this.exports?.prototype, method, rememberStatement);
+    if (SQLITE_CLIENTS.test(file)) ignoringErrors(() => watchSqlite((this.exports.Database ?? this.exports).prototype));
     return result;
   };
+  ignoringErrors(() => watchSqlite(module.require("node:sqlite").DatabaseSync.prototype));
 }
 
 const hook = createHook({
