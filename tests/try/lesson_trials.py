@@ -22,7 +22,7 @@ NODE_MODULES = ROOT / "tests/try/guests/sdk/node_modules"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg", "--proxy": "redis"}
 DUPLICATE, LOSS = r"charged twice", r"payment 1 never (charged|written)"
 # Each exercise must fail for the reason that its level teaches.
-EXERCISE_FAILURES = {"charged-once": r"ledger: new rows: 0 instead of 1", "the-note-said-done": LOSS,
+EXERCISE_FAILURES = {"charged-once": r"ledger: new rows: 0 instead of 1.* Not done at ", "the-note-said-done": LOSS,
                      "somebody-elses-books": DUPLICATE, "which-number": r"First failure: second event",
                      "the-lost-answer": DUPLICATE, "half-done": r"never sent to /v1/transfers"}
 
