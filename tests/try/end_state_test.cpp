@@ -41,6 +41,9 @@ class Shop {
   std::string after(const std::string& sql) {
     return judged(add_run({sql, design_.handler}), FaultAction::kill);
   }
+  std::string after_race(const std::string& second) {
+    return judged(add_run({design_.handler, second}), FaultAction::race);
+  }
   std::string after_repeat() { return after(design_.handler + ";" + design_.handler); }
 
   // Payment 1 executes this on the next day, with that many commits.
@@ -287,6 +290,16 @@ TEST_CASE("a shared balance is compared by its change, apart from what a start w
   CHECK(shop.after(pay + "insert into boots values (1), (2)").empty());
   CHECK(shop.after_repeat() ==
         "pots.balance changed too much (up by 29.97 instead of 19.98, down by 29.97 instead of 19.98)");
+}
+
+TEST_CASE("two payments must not continue a running balance from the same row", "[state]") {
+  const auto entry = [](const std::string& step) {
+    return "insert into ledger select '{id}', 999, coalesce(max(balance_after), 0) + " + step +
+           " from ledger";
+  };
+  Shop shop({"create table ledger(id, amount, balance_after)", entry("999")});
+  CHECK(shop.after_race(entry("999")).empty());
+  CHECK(shop.after_race(entry("0")) == "ledger.balance_after is wrong (the same for two payments)");
 }
 
 TEST_CASE("the members of a JSON column are compared separately", "[state]") {

@@ -70,6 +70,16 @@ bool is_marker(const ExpectedPlace& expected, const PlaceInfo& info) {
   return std::ranges::any_of(info.unique, is_id) && std::ranges::none_of(expected.columns, is_data);
 }
 
+// Whether each payment adds one row, whose number is a constant step away from that of the payment before.
+bool is_series(const Samples& samples, const std::string& column) {
+  if (samples.size() < 3) return false;
+  const double step = samples[1].column(column).net() - samples[0].column(column).net();
+  return step != 0 && std::ranges::adjacent_find(samples, [&](const PlaceSum& one, const PlaceSum& next) {
+                        return next.added != 1 ||
+                               !is_same_number(next.column(column).net() - one.column(column).net(), step);
+                      }) == samples.end();
+}
+
 // Of a message in an outbox, only its type and its prices are compared. The rest is the relay's bookkeeping.
 void learn_message_column(ExpectedPlace& expected, const Samples& samples, const std::string& column) {
   const std::string member = column.substr(column.rfind('.') + 1);
@@ -162,6 +172,10 @@ class StateLearner {
     if (invariant) expected.columns[column] = {*invariant, role};
     const bool is_generated = sum.has_id || (sum.has_time && sum.days <= 0) || role == ColumnRole::identifier;
     if (is_generated || invariant.value_or(Invariant::presence) != Invariant::presence) return;
+    if ((role == ColumnRole::amount || has_word(column, " number sequence ")) && is_series(samples, column)) {
+      expected.series.insert(column);
+      return;
+    }
     state_.ignored_columns[name] = IgnoredAs::uneven;
     state_.has_uneven_changes = state_.has_uneven_changes || (!invariant && !sum.has_text);
   }

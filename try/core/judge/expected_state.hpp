@@ -25,6 +25,7 @@ struct ExpectedPlace {
   PlaceSum step;                                  // of one payment
   std::map<std::string, ExpectedColumn> columns;  // those that are compared
   std::set<std::string> id_columns;               // those that name the payment, always in the same form
+  std::set<std::string> series{};                 // each new row continues them, as with a running balance
   double payments = 1;      // that `step` stands for; more for the end state of another workload
   bool is_forced = false;   // by --compare
   bool counts_rows = true;  // false if --compare selects only some of its columns

@@ -227,7 +227,7 @@ void doubt_unjudged_run(const Run& run, TrialAnswer& answer) {
   };
   if (run.is_next_day) {
     answer.doubts["on the next day, your consumer did not finish a payment"] =
-        wait_text(run) +
+        wait_text(run) + (run.trouble.empty() ? "" : " (" + run.trouble + ")") +
         ". Check how your consumer handles a message that is a day old. If only the shifted clock stops it, "
         "add --skip \"next day\".";
   } else if (run.account && run.is_stuck && run.exits == 0 && std::ranges::any_of(run.jobs, is_silent)) {

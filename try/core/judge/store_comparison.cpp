@@ -27,6 +27,9 @@ class StoreComparison {
     if (first != run_.jobs.end() && &*first == &job) {
       if (run_.account) compare_account();
       compare_shared();
+      for (const auto& [place, expected] : state_.own) {
+        for (const std::string& column : expected.series) compare_series(expected, column);
+      }
     }
     return std::move(found_);
   }
@@ -187,6 +190,24 @@ class StoreComparison {
     });
     amounts.role = PlaceRole::doubtful;
     keep(compare_place(state_, amounts, all, {payments, payments}), expected, account_owners(run_));
+  }
+
+  // Two payments with the same value have continued from the same row. Beside a shared row, the value may be
+  // only a copy for display.
+  void compare_series(const ExpectedPlace& expected, const std::string& column) {
+    const bool is_clear =
+        expected.is_forced || state_.rule.says(expected.place.name, column) == true ||
+        (state_.shared.empty() && role_of_column(expected.place, column) == ColumnRole::amount);
+    std::map<std::string, JobId> owners;
+    for (const RowChange& row : run_.stores.rows) {
+      if (row.place != expected.place || !row.before.empty() || !row.after.contains(column)) continue;
+      const auto job = std::ranges::find(run_.jobs, row.owner, &Job::id);
+      if (job == run_.jobs.end() || !run_.owes(*job) || has_older_event()) continue;
+      const JobId first = owners.emplace(row.after.at(column), row.owner).first->second;
+      if (first == row.owner) continue;
+      const Difference shared{Kind::different, is_clear, expected.place, column, "the same for two payments"};
+      return keep({shared}, expected, {first, row.owner});
+    }
   }
 
   void compare_shared() {
