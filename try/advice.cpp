@@ -39,6 +39,9 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
              "a day, add --skip \"next day\".";
     case Doubt::not_hit:
       if (!row.found.ends_with("injection point again")) break;
+      if (row.evidence.size() == 1 && row.evidence.front().starts_with("The second process"))
+        return "Check that a second process can start beside the first. If you never run two, add --replicas "
+               "1.";
       return "If your consumer does something only once, such as creating a table, do it before the trial.";
   }
   return "";

@@ -302,6 +302,15 @@ TEST_CASE("two payments must not continue a running balance from the same row", 
   CHECK(shop.after_race(entry("0")) == "ledger.balance_after is wrong (the same for two payments)");
 }
 
+TEST_CASE("two payments must not store the same charge", "[state]") {
+  const std::string insert = "insert into orders select '{id}', 'paid', ",
+                    own = insert + "'ch_' || hex(randomblob(4))";
+  Shop shop({"create table orders(id, status, charge_id)", own});
+  CHECK(shop.after_race(own).empty());
+  CHECK(shop.after_race(insert + "charge_id from orders order by rowid desc limit 1") ==
+        "orders.charge_id is wrong (the same for two payments)");
+}
+
 TEST_CASE("the members of a JSON column are compared separately", "[state]") {
   const auto add = [](const std::string& member) {
     return "update users set data = json_set(data, '$." + member + "', json_extract(data, '$." + member +

@@ -15,6 +15,10 @@ MaybeDiagnosis diagnosis_of_race(const Symptom& seen) {
       "Change a shared value with an update expression such as ADD, or with a condition on its version."};
   const bool is_shared_value =
       seen.shows(Clue::changed_place) ? seen.shows(Clue::shared_value) : seen.row.broken_jobs.empty();
+  if (seen.shows(Clue::shared_value) &&
+      role_of_column({}, seen.text_of(Clue::changed_place)) == ColumnRole::identifier)
+    return Diagnosis{"One payment stores an ID that belongs to another.",
+                     "Keep a payment's data in local variables."};
   if (seen.is_in_store() && is_shared_value && !seen.is_duplicate()) {
     if (seen.shows(Clue::atomic_update)) return std::nullopt;
     return Diagnosis{"Two payments overwrite each other's changes.",

@@ -36,7 +36,7 @@ std::string compared_text(const ExpectedPlace& expected, const PlaceInfo& info) 
     details.push_back("new " + noun + (expected.role == PlaceRole::outbox ? ", at least once" : ""));
   if (expected.counts_rows && expected.step.removed > 0) details.push_back("deleted " + noun);
   for (const auto& [name, column] : expected.columns) {
-    const bool is_implied = expected.step.added > 0 && !expected.series.contains(name) &&
+    const bool is_implied = expected.step.added > 0 && !expected.distinct.contains(name) &&
                             (column.invariant == Invariant::presence || (info.is_key_value && name == "key"));
     if (!is_implied && std::ranges::count(details, without_members(name)) == 0)
       details.push_back(without_members(name));

@@ -80,6 +80,16 @@ bool is_series(const Samples& samples, const std::string& column) {
                       }) == samples.end();
 }
 
+// Whether each payment stores the ID of its own object at the provider.
+bool has_own_object(const Samples& samples, const std::string& column) {
+  std::set<std::string> ids;
+  return samples.size() > 1 && has_word(column, " charge intent transfer refund ") &&
+         std::ranges::all_of(samples, [&](const PlaceSum& each) {
+           const ColumnSum& sum = each.column(column);
+           return sum.has_text && sum.values.size() == 1 && ids.insert(sum.values.begin()->first).second;
+         });
+}
+
 // Of a message in an outbox, only its type and its prices are compared. The rest is the relay's bookkeeping.
 void learn_message_column(ExpectedPlace& expected, const Samples& samples, const std::string& column) {
   const std::string member = column.substr(column.rfind('.') + 1);
@@ -170,10 +180,11 @@ class StateLearner {
     }
     const std::optional<Invariant> invariant = invariant_of(samples, column, role);
     if (invariant) expected.columns[column] = {*invariant, role};
+    if (role == ColumnRole::identifier && has_own_object(samples, column)) expected.distinct.insert(column);
     const bool is_generated = sum.has_id || (sum.has_time && sum.days <= 0) || role == ColumnRole::identifier;
     if (is_generated || invariant.value_or(Invariant::presence) != Invariant::presence) return;
     if ((role == ColumnRole::amount || has_word(column, " number sequence ")) && is_series(samples, column)) {
-      expected.series.insert(column);
+      expected.distinct.insert(column);
       return;
     }
     state_.ignored_columns[name] = IgnoredAs::uneven;

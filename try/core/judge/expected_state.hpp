@@ -25,11 +25,11 @@ struct ExpectedPlace {
   PlaceSum step;                                  // of one payment
   std::map<std::string, ExpectedColumn> columns;  // those that are compared
   std::set<std::string> id_columns;               // those that name the payment, always in the same form
-  std::set<std::string> series{};                 // each new row continues them, as with a running balance
-  double payments = 1;      // that `step` stands for; more for the end state of another workload
-  bool is_forced = false;   // by --compare
-  bool counts_rows = true;  // false if --compare selects only some of its columns
-  bool is_marker = false;   // a row holds nothing but one ID, as a deduplication record does
+  std::set<std::string> distinct{};  // each payment has its own value: a running balance, or a charge's ID
+  double payments = 1;               // that `step` stands for; more for the end state of another workload
+  bool is_forced = false;            // by --compare
+  bool counts_rows = true;           // false if --compare selects only some of its columns
+  bool is_marker = false;            // a row holds nothing but one ID, as a deduplication record does
 };
 
 enum class IgnoredAs : std::uint8_t { bookkeeping, expiring, uneven, option };

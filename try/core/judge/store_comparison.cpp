@@ -28,7 +28,7 @@ class StoreComparison {
       if (run_.account) compare_account();
       compare_shared();
       for (const auto& [place, expected] : state_.own) {
-        for (const std::string& column : expected.series) compare_series(expected, column);
+        for (const std::string& column : expected.distinct) compare_distinct(expected, column);
       }
     }
     return std::move(found_);
@@ -192,15 +192,17 @@ class StoreComparison {
     keep(compare_place(state_, amounts, all, {payments, payments}), expected, account_owners(run_));
   }
 
-  // Two payments with the same value have continued from the same row. Beside a shared row, the value may be
-  // only a copy for display.
-  void compare_series(const ExpectedPlace& expected, const std::string& column) {
-    const bool is_clear =
-        expected.is_forced || state_.rule.says(expected.place.name, column) == true ||
-        (state_.shared.empty() && role_of_column(expected.place, column) == ColumnRole::amount);
+  // Beside a shared row, a running balance may be only a copy for display.
+  void compare_distinct(const ExpectedPlace& expected, const std::string& column) {
+    const ColumnRole role = role_of_column(expected.place, column);
+    const bool is_clear = expected.is_forced || state_.rule.says(expected.place.name, column) == true ||
+                          role == ColumnRole::identifier ||
+                          (role == ColumnRole::amount && state_.shared.empty());
     std::map<std::string, JobId> owners;
     for (const RowChange& row : run_.stores.rows) {
-      if (row.place != expected.place || !row.before.empty() || !row.after.contains(column)) continue;
+      if (row.place != expected.place || !row.after.contains(column) || row.after.at(column).empty() ||
+          (row.before.contains(column) && row.before.at(column) == row.after.at(column)))
+        continue;
       const auto job = std::ranges::find(run_.jobs, row.owner, &Job::id);
       if (job == run_.jobs.end() || !run_.owes(*job) || has_older_event()) continue;
       const JobId first = owners.emplace(row.after.at(column), row.owner).first->second;
