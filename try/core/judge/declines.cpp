@@ -35,6 +35,17 @@ bool tells_of_failure(const ExpectedPlace& expected, const PlaceSum& actual) {
   });
 }
 
+// Whether a column or a value that no success has names a failure, however often the row was written.
+bool names_failure(const ExpectedPlace& expected, const PlaceSum& actual) {
+  return std::ranges::any_of(actual.columns, [&](const auto& column) {
+    return std::ranges::any_of(column.second.values, [&](const auto& value) {
+      return expected.step.column(column.first).times(value.first) == 0 &&
+             has_word(column.first + " " + value.first,
+                      " error failure failed decline declined rejected unpaid false ");
+    });
+  });
+}
+
 class DeclineJudge {
  public:
   DeclineJudge(const History& history, const Run& run, const Job& job, const LaterChanges& later)
@@ -82,7 +93,7 @@ class DeclineJudge {
     const Differences differences = compare_place(state_, expected, actual, {});
     return std::ranges::all_of(
                differences, [](const Difference& each) { return each.kind == Difference::Kind::repeated; }) &&
-           (!differences.empty() || !tells_of_failure(expected, actual));
+           !names_failure(expected, actual) && (!differences.empty() || !tells_of_failure(expected, actual));
   }
 
   // Whether the column alone shows a success: the status "paid", more credits, or a longer subscription.

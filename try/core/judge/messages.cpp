@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "try/core/judge/checker.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/core/judge/expected_state.hpp"
 #include "try/core/judge/operations.hpp"
@@ -32,12 +33,27 @@ Values prices_in(std::string_view text) {
   return prices;
 }
 
+std::set<std::string> values_of_price(const Job& job, const std::string& destination,
+                                      const std::string& name) {
+  std::set<std::string> values;
+  if (!job.message_terms.contains(destination)) return values;
+  for (const Values& terms : job.message_terms.at(destination)) {
+    if (terms.contains(name)) values.insert(terms.at(name));
+  }
+  return values;
+}
+
+// Leaves out the members that differ between payments even without faults.
 std::set<Values> compared_prices(const History& history, const Job& job, const std::string& destination) {
   std::set<Values> all;
   if (!job.message_terms.contains(destination)) return all;
   for (Values terms : job.message_terms.at(destination)) {
     std::erase_if(terms, [&](const auto& term) {
-      return history.baseline.stores && history.baseline.stores->rule.says(kMessageName, term.first) == false;
+      const std::vector<Job>& usual = history.fault_free().jobs;
+      return values_of_price(usual.front(), destination, term.first) !=
+                 values_of_price(usual.back(), destination, term.first) ||
+             (history.baseline.stores &&
+              history.baseline.stores->rule.says(kMessageName, term.first) == false);
     });
     all.insert(std::move(terms));
   }
@@ -54,17 +70,20 @@ void record_message(Job& job, const std::string& destination, std::string_view c
   if (forms.size() < kMostForms && std::ranges::count(forms, prices) == 0) forms.push_back(std::move(prices));
 }
 
-// A message with other members is of another kind. An older event or a returning customer may have other
-// prices.
+// A message with other members is of another kind, unless no usual one came or can still come. An older event
+// or a returning customer may have other prices.
 std::string wrong_message_terms(const History& history, const Job& job, const std::string& destination) {
-  const std::vector<Job>& jobs = history.fault_free().jobs;
-  const std::set<Values> usual = compared_prices(history, jobs.front(), destination);
-  if (history.runs.at(job.run).reference != 0 || usual != compared_prices(history, jobs.back(), destination))
-    return "";
+  const Run& run = history.runs.at(job.run);
+  if (run.reference != 0) return "";
+  const std::set<Values> usual = compared_prices(history, history.fault_free().jobs.front(), destination),
+                         actual = compared_prices(history, job, destination);
+  const bool lacks_usual =
+      job.is_settled && !run.awaits_retry && !history.traits.has_relay && !works_after_ack(history) &&
+      std::ranges::none_of(actual, [&](const Values& each) { return usual.contains(each); });
   const auto name_of = [](const auto& term) { return term.first; };
-  for (const Values& sent : compared_prices(history, job, destination)) {
+  for (const Values& sent : actual) {
     for (const Values& right : usual) {
-      if (!usual.contains(sent) && std::ranges::equal(sent, right, {}, name_of, name_of))
+      if (!usual.contains(sent) && (lacks_usual || std::ranges::equal(sent, right, {}, name_of, name_of)))
         return differing_terms(sent, right);
     }
   }

@@ -195,9 +195,11 @@ class StoreComparison {
   // Beside a shared row, a running balance may be only a copy for display.
   void compare_distinct(const ExpectedPlace& expected, const std::string& column) {
     const ColumnRole role = role_of_column(expected.place, column);
-    const bool is_clear = expected.is_forced || state_.rule.says(expected.place.name, column) == true ||
-                          role == ColumnRole::identifier ||
-                          (role == ColumnRole::amount && state_.shared.empty());
+    const bool has_shared_rows = !state_.shared.empty() || !state_.ignored_shared.empty();
+    const bool is_clear =
+        expected.is_forced || state_.rule.says(expected.place.name, column) == true ||
+        (expected.role != PlaceRole::doubtful &&
+         (role == ColumnRole::identifier || (role == ColumnRole::amount && !has_shared_rows)));
     std::map<std::string, JobId> owners;
     for (const RowChange& row : run_.stores.rows) {
       if (row.place != expected.place || !row.after.contains(column) || row.after.at(column).empty() ||

@@ -153,7 +153,7 @@ FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
       kind.workload == WorkloadKind::plain && std::ranges::all_of(schedule.faults, spares_last);
   if (!ends_fresh && options.adds_second_job) add_fresh_payment(schedule);
   // The record of a decline must not pass for the record of a charge when the message comes again.
-  if (schedule.target_role == JobRole::declined && can_repeat())
+  if (schedule.target_role == JobRole::declined && can_repeat() && !is_in_skip_list(options, "republish"))
     schedule.waves.push_back(schedule.waves.front());
   return schedule;
 }

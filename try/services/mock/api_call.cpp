@@ -167,10 +167,13 @@ std::string business_term(const std::string& name, const std::string& text, cons
   if (has_word(member, " at date until through end expire expiry expiration due renew ")) {
     const std::time_t now = std::time(nullptr);
     const std::optional<double> time = time_in(text, now);
-    return time ? period_text((*time - static_cast<double>(now)) / kSecondsPerDay, context.periods) : "";
+    return time ? period_text((*time - static_cast<double>(now)) / kSecondsPerDay, context.periods[name])
+                : "";
   }
-  const bool is_quantity = number_in(text) && role_of_column({}, member) == ColumnRole::amount &&
-                           !has_word(member, " code key pin ");
+  if (names_moment(member) || (!number_in(text) && time_in(text, 0)) ||
+      has_word(member, " since code key pin card cvc cvv otp password secret "))
+    return "";
+  const bool is_quantity = number_in(text) && role_of_column({}, member) == ColumnRole::amount;
   const bool is_recipient = is_content(name) &&
                             has_word(member, " channel chat room phone user member team role list ") &&
                             text.find(' ') == text.npos;

@@ -11,7 +11,7 @@ namespace ackboard::trial {
 // Makes the terms of one payment comparable with those of another.
 struct TermContext {
   std::function<std::string(const std::string&)> normalized;  // replaces the IDs in a text with placeholders
-  std::vector<double>& periods;  // the days until each date in the trial's earlier requests
+  std::map<std::string, std::vector<double>>& periods;        // by field, the days until its earlier dates
 };
 
 struct ApiCall {

@@ -336,7 +336,7 @@ class MockProvider : public Service, private ServiceContext {
   std::map<std::size_t, std::map<std::string, Job*>> owners_;              // by run and object ID
   std::set<std::string> created_;  // the IDs that the provider has made up
   std::map<std::string, Values> terms_of_objects_;
-  std::vector<double> periods_;
+  std::map<std::string, std::vector<double>> periods_;
   std::set<std::string> polls_;
   std::set<JobId> introduced_;
   std::optional<Events> events_;
