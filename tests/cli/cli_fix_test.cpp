@@ -84,7 +84,7 @@ TEST_CASE("the fix for a run also survives a crash elsewhere, or says that it do
   };
   const std::string complete = explained("levels/data/nobody-retries.json", "untouched");
   CHECK(says(complete, R"(Set board.worker.handler to [{"step": "call", "key": "business_id"}, "ack"].)"));
-  CHECK_FALSE(says(complete, "still violates"));
+  CHECK(says(complete, "also pass with one short crash or lost message"));
   CHECK(says(explained("scenarios/designs/sqs-workers.json", "visibility-30-s"),
              R"(Another crash or lost message still violates "Duplicates")"));
 }

@@ -59,8 +59,13 @@ SearchOptions with_one_loss_or_crash(SearchOptions options) {
   return options;
 }
 
-// The goals on duplicates and losses that one of these faults violates at the first job.
-MeasureList harms_at_first_job(const Variant& variant, const SearchOptions& faults) {
+// The goals on duplicates and losses that single faults violate.
+struct SingleFaultHarms {
+  MeasureList goals;
+  bool is_complete = false;  // false: the faults may violate other goals too
+};
+
+SingleFaultHarms harms_at_first_job(const Variant& variant, const SearchOptions& faults) {
   const Variant searched = variant_to_search(variant, false);
   std::optional<Variant> first = variant_in(searched, scope_of_first(searched.board, 1));
   if (!first) return {};
@@ -72,21 +77,26 @@ MeasureList harms_at_first_job(const Variant& variant, const SearchOptions& faul
   options.most_schedules = 400;
   options.event_limit = 20'000;
   const SearchResult result = search(first->board, goals, options);
-  MeasureList harms;
+  SingleFaultHarms harms{{}, result.exhausted && result.fault.empty()};
   for (const Break& found : result.breaks) {
-    // A job is also unapplied if the limit on events has cut its run short.
-    if (found.bit != kUnsettled &&
-        (judge_schedule(first->board, goals, options, found.faults) & kUnsettled) == 0)
-      add_missing(harms, {goals.at(static_cast<std::size_t>(std::countr_zero(found.bit))).measure});
+    const auto at = static_cast<std::size_t>(std::countr_zero(found.bit));
+    // A run that was cut short may still apply a missing effect, but it cannot take back a duplicate.
+    if (at < goals.size() &&
+        (goals[at].measure->told_by == ToldBy::duplicate ||
+         (judge_schedule(first->board, goals, options, found.faults) & kUnsettled) == 0)) {
+      add_missing(harms.goals, {goals[at].measure});
+    } else {
+      harms.is_complete = false;
+    }
   }
   return harms;
 }
 
 // The repair of one run may still duplicate or lose a job when a fault hits elsewhere. This adds the changes
 // that prevent that, if it finds some. Returns the goals that stay violated.
-MeasureList extend_to_other_faults(Repair& repair, const SearchOptions& faults) {
-  MeasureList harms = harms_at_first_job(repair.design.variant, faults);
-  if (harms.empty() || !repair.screening.violated.empty()) return harms;
+SingleFaultHarms extend_to_other_faults(Repair& repair, const SearchOptions& faults) {
+  SingleFaultHarms harms = harms_at_first_job(repair.design.variant, faults);
+  if (harms.goals.empty() || !repair.screening.violated.empty()) return harms;
   ScreenOptions screen{faults};
   for (const Goal& goal : repair.design.variant.goals) {
     if (!counts_harm(*goal.measure) && !goal.measure->name.starts_with("applied"))
@@ -94,13 +104,25 @@ MeasureList extend_to_other_faults(Repair& repair, const SearchOptions& faults) 
   }
   constexpr std::size_t kDesigns = 30;
   std::optional<QuickRepair> more = quick_repair(repair.design.variant, screen, can_be_set, kDesigns);
-  if (!more || !more->repair.screening.violated_in_run.empty() ||
-      !harms_at_first_job(more->repair.design.variant, faults).empty())
-    return harms;
+  if (!more || !more->repair.screening.violated_in_run.empty()) return harms;
+  for (const MeasureKind* measure : more->repair.screening.violated) {
+    if (!includes(screen.tolerated_in_search, measure)) return harms;
+  }
+  SingleFaultHarms left = harms_at_first_job(more->repair.design.variant, faults);
+  if (!left.goals.empty()) return harms;
   repair.changes.insert(repair.changes.end(), more->repair.changes.begin(), more->repair.changes.end());
   repair.design = std::move(more->repair.design);
   repair.reliance = std::move(more->repair.reliance);
-  return {};
+  return left;
+}
+
+std::string other_faults_sentence(const SingleFaultHarms& harms) {
+  if (!harms.goals.empty())
+    return "Another crash or lost message still violates " + goal_labels(harms.goals) +
+           "; `ackboard search` shows it.";
+  return harms.is_complete ? "The goals on duplicates and losses also pass with one short crash or lost "
+                             "message at the first job."
+                           : "Other faults were not all checked; `ackboard search` tries them.";
 }
 
 std::optional<VerifiedFix> suggested_fix(const QuickRepair& found, const Variant& variant,
@@ -156,16 +178,15 @@ std::optional<VerifiedFix> fix_for_run(const Variant& variant, std::uint64_t see
   std::optional<QuickRepair> found = quick_repair(variant, {options, true}, can_be_set);
   if (!found) return std::nullopt;
   const SearchOptions faults = with_one_loss_or_crash(options);
-  const MeasureList harms = extend_to_other_faults(found->repair, faults);
+  const SingleFaultHarms harms = extend_to_other_faults(found->repair, faults);
   std::optional<VerifiedFix> fix = suggested_fix(*found, variant, variant, options);
-  if (!fix || harms.empty()) return fix;
-  MeasureList before = harms_at_first_job(variant, faults);
+  if (fix) fix->evidence += " " + other_faults_sentence(harms);
+  if (!fix || harms.goals.empty()) return fix;
+  MeasureList before = harms_at_first_job(variant, faults).goals;
   add_missing(before, found->fixed);
   add_missing(before, found->repair.screening.violated);
   const auto is_new = [&before](const MeasureKind* harm) { return !includes(before, harm); };
-  if (std::any_of(harms.begin(), harms.end(), is_new)) return std::nullopt;
-  fix->evidence +=
-      " Another crash or lost message still violates " + goal_labels(harms) + "; `ackboard search` shows it.";
+  if (std::any_of(harms.goals.begin(), harms.goals.end(), is_new)) return std::nullopt;
   return fix;
 }
 
