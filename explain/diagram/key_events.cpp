@@ -358,9 +358,15 @@ class KeyEventChooser {
     return rows;
   }
 
+  // The headline names the effects that followed an undo, so earlier retries must not take their rows.
   void take_best() {
+    std::vector<EntryId> events = distinct_events();
+    std::stable_partition(events.begin(), events.end(), [this](EntryId id) {
+      return ranks_.at(id) == EventRank::essential ||
+             (result_.undo != kNoEntry && id > result_.undo && chronicle_[id].what == What::applied);
+    });
     std::set<EntryId> taken;
-    for (const EntryId id : distinct_events()) {
+    for (const EntryId id : events) {
       const std::size_t room = ranks_.at(id) == EventRank::context ? kMostSequenceSteps : kMostSequenceRows;
       taken.insert(id);
       if (rows_of(taken).size() + std::size_t{result_.has_ending} > room) taken.erase(id);

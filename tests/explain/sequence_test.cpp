@@ -91,6 +91,12 @@ void check_shipped(Sequence sequence, const Variant& variant) {
   INFO(sequence.headline);
   CHECK(has_mark(sequence, RowMark::damage));
   CHECK(sequence_figure(sequence, 328).width <= 328 * 4 / 3);
+  if (sequence.headline.ends_with("` anyway.")) {  // the steps show the late effect that the headline blames
+    const std::size_t end = sequence.headline.rfind('`'), start = sequence.headline.rfind('`', end - 1);
+    const std::string effect = sequence.headline.substr(start, end + 1 - start);
+    CHECK(std::any_of(sequence.steps.begin(), sequence.steps.end(),
+                      [&](const SequenceStep& step) { return step.text.find(effect) != std::string::npos; }));
+  }
   locate_steps(sequence, variant.document);
   for (const SequenceStep& step : sequence.steps) CHECK(step.place.line > 0);
 }
