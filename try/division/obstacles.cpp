@@ -1,4 +1,9 @@
 // The options that tie all copies of a consumer to one port, queue or store.
+#include <glob.h>
+
+#include <sstream>
+
+#include "io/files/whole_file.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/division/store_copies.hpp"
 #include "try/services/postgres/postgres.hpp"
@@ -15,11 +20,28 @@ constexpr std::array<std::pair<const char*, const char*>, 4> kSharedByOption{
      {"sqs", "the copies would share the queues of the SQS emulator"},
      {"enqueue", "the --enqueue command would add all payments to one queue"}}};
 
+// A command of psql, such as \connect, can leave the copy's database. So may a file that is not found.
+bool may_have_client_command(const std::string& files) {
+  std::istringstream patterns(files);
+  bool may_have = false;
+  for (std::string pattern; patterns >> pattern;) {
+    glob_t found{};
+    may_have = glob(pattern.c_str(), 0, nullptr, &found) != 0 || may_have;
+    for (const char* const path : std::span(found.gl_pathv, found.gl_pathc))
+      may_have = may_have || read_whole_file(path).value_or("").find('\\') != std::string::npos;
+    globfree(&found);
+  }
+  return may_have;
+}
+
 std::string shell_obstacle(const TrialOptions& options) {
   std::vector<EffectCommand> commands = effect_commands(options);
   for (const char* const option : {"setup", "unfinished"})
     commands.push_back({option, "", options.setting(option)});
   for (const EffectCommand& command : commands) {
+    if (is_list_of_sql_files(command.script) && may_have_client_command(command.script))
+      return "the files of " + command.title() +
+             " may have commands for psql, which can leave a copy's database";
     if (!command.script.empty() && !is_plain_sql(command.script) && !is_list_of_sql_files(command.script))
       return command.title() + " is a shell command, and Ackboard can redirect only SQL to a copy's database";
   }

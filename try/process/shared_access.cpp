@@ -29,16 +29,17 @@ bool is_covered(const std::string& path, pid_t thread) {
 }
 
 // Returns an empty string for a path that copies cannot share state in.
-std::string shared_path(const SystemCall& call, const TrialOptions& options) {
-  if (call.file.starts_with('@')) return call.file;
-  if (is_stateless(call.file)) return "";
+std::string shared_path(const std::string& file, const SystemCall& call, const TrialOptions& options) {
+  if (file.empty() || file.starts_with('@')) return file;
+  if (is_stateless(file)) return "";
   std::error_code failed;
-  std::string path = std::filesystem::weakly_canonical(call.file, failed);
-  if (failed) path = call.file;
+  std::string path = std::filesystem::weakly_canonical(file, failed);
+  if (failed) path = file;
   const bool is_log = call.appends && path.ends_with(".log");
   // Programs create folders that exist already, and nameless files in them.
-  const bool is_harmless = is_log || is_stateless(path) || std::filesystem::is_directory(path, failed);
-  const bool is_own = path.starts_with(options.copy->folder + "/") ||
+  const bool is_harmless =
+      is_log || is_stateless(path) || (call.creates && std::filesystem::is_directory(path, failed));
+  const bool is_own = (path + "/").starts_with(options.copy->folder + "/") ||
                       (!options.setting("isolate").empty() && is_covered(path, call.thread));
   return is_harmless || is_own ? "" : path;
 }
@@ -52,7 +53,8 @@ std::string shared_access_of(const SystemCall& call, const TrialOptions& options
     return "listens on the fixed port " + std::to_string(call.server.port()) +
            ". With --isolate, each copy has its own ports";
   if (call.kind != Kind::change_file && call.kind != Kind::unix_socket) return "";
-  const std::string path = shared_path(call, options);
+  std::string path = shared_path(call.file, call, options);
+  if (path.empty()) path = shared_path(call.source, call, options);
   if (path.empty()) return "";
   if (call.kind == Kind::unix_socket)
     return "uses the Unix socket " + path + ", which its copies would share";

@@ -82,16 +82,28 @@ struct DescriptorMessage {
 // A call that changes a file, with the positions of its arguments, or -1.
 struct FileCall {
   int number, folder, path, flags = -1;
+  int source_folder = -1, source = -1;
 };
 constexpr std::array kFileCalls{
 #ifdef __x86_64__
-    FileCall{SYS_open, -1, 0, 1},  FileCall{SYS_creat, -1, 0},    FileCall{SYS_mkdir, -1, 0},
-    FileCall{SYS_unlink, -1, 0},   FileCall{SYS_rename, -1, 1},   FileCall{SYS_link, -1, 1},
+    FileCall{SYS_open, -1, 0, 1},
+    FileCall{SYS_creat, -1, 0},
+    FileCall{SYS_mkdir, -1, 0},
+    FileCall{SYS_unlink, -1, 0},
+    FileCall{SYS_rmdir, -1, 0},
+    FileCall{SYS_rename, -1, 1, -1, -1, 0},
+    FileCall{SYS_link, -1, 1, -1, -1, 0},
     FileCall{SYS_symlink, -1, 1},
 #endif
-    FileCall{SYS_openat, 0, 1, 2}, FileCall{SYS_mkdirat, 0, 1},   FileCall{SYS_unlinkat, 0, 1},
-    FileCall{SYS_renameat, 2, 3},  FileCall{SYS_renameat2, 2, 3}, FileCall{SYS_linkat, 2, 3},
-    FileCall{SYS_symlinkat, 1, 2}, FileCall{SYS_truncate, -1, 0}, FileCall{SYS_flock, 0, -1}};
+    FileCall{SYS_openat, 0, 1, 2},
+    FileCall{SYS_mkdirat, 0, 1},
+    FileCall{SYS_unlinkat, 0, 1},
+    FileCall{SYS_renameat, 2, 3, -1, 0, 1},
+    FileCall{SYS_renameat2, 2, 3, -1, 0, 1},
+    FileCall{SYS_linkat, 2, 3, -1, 0, 1},
+    FileCall{SYS_symlinkat, 1, 2},
+    FileCall{SYS_truncate, -1, 0},
+    FileCall{SYS_flock, 0, -1}};
 
 constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
                         kIfAnyBit = BPF_JMP | BPF_JSET | BPF_K, kReturn = BPF_RET | BPF_K;
@@ -181,9 +193,16 @@ std::string absolute_path(pid_t thread, int folder, const std::string& path) {
 }
 
 void read_file_call(SystemCall& call, const FileCall& form, const seccomp_data& data) {
-  const int folder = form.folder < 0 ? AT_FDCWD : static_cast<int>(data.args[form.folder]);
-  call.file = absolute_path(call.thread, folder,
-                            form.path < 0 ? "" : path_in_memory(call.thread, data.args[form.path]));
+  const auto path_at = [&](int folder, int path) {
+    return absolute_path(call.thread, folder < 0 ? AT_FDCWD : static_cast<int>(data.args[folder]),
+                         path < 0 ? "" : path_in_memory(call.thread, data.args[path]));
+  };
+  call.file = path_at(form.folder, form.path);
+  if (form.source >= 0) call.source = path_at(form.source_folder, form.source);
+  call.creates = form.flags >= 0 || form.number == SYS_mkdirat;
+#ifdef SYS_mkdir
+  call.creates = call.creates || form.number == SYS_mkdir;
+#endif
   call.appends =
       form.flags >= 0 && (data.args[form.flags] & (O_ACCMODE | O_APPEND | O_TRUNC)) == (O_WRONLY | O_APPEND);
   if (call.file.starts_with('/')) call.kind = SystemCall::Kind::change_file;

@@ -31,6 +31,8 @@ struct SystemCall {
   std::string program{};              // the path to execute
   std::optional<Elapsed> duration{};  // of a sleep, unless it lasts until a fixed time
   std::string file{};  // the absolute path of a changed file or a Unix socket; "@name" for an abstract socket
+  std::string source{};  // the old path of a file that is renamed or linked
+  bool creates = false;  // the call is open() or mkdir(), which leave an existing folder as it is
   bool appends = false;  // the file is opened only to append to it
 
   // A path that opens the locked file, and the file's own path.
