@@ -164,6 +164,17 @@ void mask_quotations(ShardFile& file, const Secrets& secrets) {
     mask(line.crossing.what);
   };
   std::ranges::for_each(file.options.command, mask);
+  // The planner and the judge need the names in these options.
+  const std::set<std::string> parsed{"account", "compare", "event", "provider", "skip", "trigger"};
+  for (auto& [option, text] : file.options.settings) {
+    auto pairs = file.options.pairs(option);
+    if (!pairs.empty()) text.clear();
+    if (!parsed.contains(option)) mask(text);
+    for (auto& [name, value] : pairs) {
+      mask(value);
+      file.options.add_pair(option, (name + "=").append(value));
+    }
+  }
   for (LocatedRun& run : file.result.located_runs) std::ranges::for_each(run.story, mask_line);
   for (Run& run : file.result.history.runs) {
     mask(run.response);
@@ -179,13 +190,12 @@ bool is_script(const std::string& word) {
 }
 
 // Any variable may be a secret. A remainder tells most values apart, and is too short to reveal one.
-std::string portable_form(const std::string& value) {
-  constexpr std::size_t kShortestPort = 4, kRemainders = 251;
-  const bool is_port =
-      value.size() >= kShortestPort && value.find_first_not_of("0123456789") == std::string::npos;
-  return is_port || value.find_first_of("/.:") != std::string::npos
-             ? "local"
-             : std::to_string(std::stoul(checksum_of(value)) % kRemainders);
+std::string portable_form(const std::string& name, const std::string& value) {
+  constexpr std::size_t kRemainders = 251;
+  const bool is_local = boost::icontains(name, "port") || boost::icontains(name, "host") ||
+                        value.ends_with(".db") || boost::contains(value, ".sqlite") ||
+                        boost::contains(value, "/") || Url("://" + value).port > 0;
+  return is_local ? "local" : std::to_string(std::stoul(checksum_of(value)) % kRemainders);
 }
 
 }  // namespace
@@ -232,9 +242,9 @@ std::map<std::string, std::string> identity_of(const TrialOptions& options) {
   }
   for (const auto& [name, value] : options.environment)
     identity["--env " + name] = portable_form(
-        secrets.mask(value, Secrets::Text::rendered) == value && !is_secret_name(name) ? value : "");
+        name, secrets.mask(value, Secrets::Text::rendered) == value && !is_secret_name(name) ? value : "");
   for (const std::string& word : options.command) {
-    identity["the command"] += portable_form(secrets.mask(word, Secrets::Text::rendered)) + " ";
+    identity["the command"] += portable_form("", secrets.mask(word, Secrets::Text::rendered)) + " ";
     if (is_script(word))
       identity["the consumer's code"] += checksum_of(read_whole_file(word).value_or("")) + " ";
   }
