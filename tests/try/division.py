@@ -79,7 +79,7 @@ def shards(site):
 
     with concurrent.futures.ThreadPoolExecutor() as pool:
         serial = pool.submit(run, site, 1, "try", *reports("serial"), *words)
-        other = pool.submit(run, site, 0, "try", "--shard", "2/2", "--strict", *words)
+        other = pool.submit(run, site, 0, "try", "--shard", "2/2", "--env", "LEASE_MS=2000", *words)
         parts = write_shards(site, 2, *words)
     assert_same(serial.result()[0], run(site, 1, "merge", *reversed(parts), *reports("merged"))[0])
     for each in FORMATS:
@@ -89,7 +89,7 @@ def shards(site):
     text = (site.folder / "part-2").read_text()
     assert secret not in text and "$API_TOKEN" in text
     for content, error in ((text[:-100], "truncated"), (text.replace(" 0 ", " 1 ", 1), "damaged"), ("", "not a shard"),
-                           (other.result()[0], "--strict differs")):
+                           (other.result()[0], "--env LEASE_MS differs")):
         (site.folder / "bad").write_text(content)
         assert error in run(site, 2, "merge", "part-1", "bad")[1]
     assert "shard 2/2 is missing" in run(site, 2, "merge", "part-1")[1]
@@ -100,6 +100,9 @@ def shards(site):
 def obstacles(site):
     """Each consumer exits after its one action, which ends the serial trial at once."""
     port = reserve_port(site)
+    program("psql")
+    (site.folder / "spool").touch()
+    (site.folder / "seed.sql").write_text("\\connect other")
 
     def python(code):
         return "--", "python3", "-Sc", "from _socket import *; " + code
@@ -109,6 +112,8 @@ def obstacles(site):
             (("--listen", "provider=" + port, "--", "true"), "--listen fixes a port"),
             (("--proxy", "mongo=127.0.0.1:" + port, "--", "true"), "cannot copy the server of --proxy mongo"),
             (("--", "sh", "-c", "echo $TMPDIR >> state"), f"writes to {site.folder}/state"),
+            (("--", "sh", "-c", "touch $TMPDIR/own; mv spool $TMPDIR/"), f"writes to {site.folder}/spool"),
+            (("--database", f"postgres://127.0.0.1:{port}/test", "--setup", "seed.sql", "--", "true"), "for psql"),
             (("--", "mkdir", "lock"), f"writes to {site.folder}/lock"),
             (python(f"socket().connect_ex(('127.0.0.1', {port}))"), f"connects to 127.0.0.1:{port}"),
             (python(f"socket().bind(('127.0.0.1', {port}))"), "listens on the fixed port " + port),
@@ -133,9 +138,17 @@ def confirmation(site):
     assert_same(run(site, 1, "try", *QUICK, *NAIVE)[0], run_parallel(site, 1, *QUICK, *NAIVE))
     assert "FAIL" in run_parallel(site, 1, "--fail-fast", *QUICK, *NAIVE)
     only_copies_fail = 'case $TMPDIR in */tmp) exec python3 "$0"_mended.py;; *) exec python3 "$0"_naive.py;; esac'
-    errors = run(site, 0, "try", "--parallel", "2", *QUICK, "--env", "SHOP_DB=shop.db", *NAIVE[:3],
-                 "sh", "-c", only_copies_fail, f"{EXAMPLES}/webhook")[1]
-    assert "failed beside other copies, but not alone" in errors, errors
+    out, errors = run(site, 3, "try", "--parallel", "2", *QUICK, "--env", "SHOP_DB=shop.db", *NAIVE[:3],
+                      "sh", "-c", only_copies_fail, f"{EXAMPLES}/webhook")
+    assert "failed beside other copies, but not alone" in errors and "failed in a copy" in out, errors
+
+
+def lease(site):
+    """Only a crash or an error reveals the lease, and only a duplicate that outlasts it charges twice."""
+    words = (*QUICK, "--skip", "cut,kill after,kill at,kill before the answer,second,late,early,replay",
+             "--env", "SHOP_DB=shop.db", *NAIVE[:-1], f"{Path(__file__).resolve().parent}/known/unfenced_lease.py")
+    for text in (run_parallel(site, 1, *words), run(site, 1, "merge", *write_shards(site, 3, *words))[0]):
+        assert re.search(r"twin before the charge.*twice", text), text
 
 
 def postgres(site):
@@ -204,8 +217,8 @@ def isolation(site):
 
 
 def main():
-    parts = {each.__name__: each
-             for each in (shards, obstacles, sqlite, confirmation, postgres, cleanup, redis, rabbitmq, isolation)}
+    parts = {each.__name__: each for each in (shards, obstacles, sqlite, confirmation, lease, postgres, cleanup, redis,
+                                              rabbitmq, isolation)}
     signal.signal(signal.SIGINT, signal.default_int_handler)  # The trials would inherit an ignored signal.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with tempfile.TemporaryDirectory(prefix="division-") as folder, Servers() as servers:

@@ -26,6 +26,8 @@ struct CopySignals {
   // A failure has made this many of the last stages needless.
   std::atomic<std::size_t> needless_stages{0};
   std::atomic<std::size_t> done{0}, planned{0};  // by the copy that is furthest ahead
+  std::atomic<std::size_t> lease_ms{0};
+  std::atomic<bool> has_relay{false};
 };
 static_assert(std::atomic<std::size_t>::is_always_lock_free);
 
@@ -54,8 +56,16 @@ class ClaimingShard : public Shard {
   }
 
  private:
+  void exchange_lessons() {
+    const Lessons own = lessons_of(live_traits());
+    raise_to(signals_.lease_ms, static_cast<std::size_t>(own.lease.count()));
+    if (own.has_relay) signals_.has_relay = true;
+    teach(live_traits(), {Millis(signals_.lease_ms.load()), signals_.has_relay});
+  }
+
   // Only one process can create a folder.
   bool owns(const Family& family, bool /*is_common*/) override {
+    exchange_lessons();
     if (stages_left_ <= signals_.needless_stages) return false;
     const auto& [pace, fault] = family;
     std::string claim = folder_ + "/claim";

@@ -32,6 +32,32 @@ void add_knowledge(T& known, const T& more, const T& initial = {}) {
   }
 }
 
+bool depends_on_lease(const Run& run) {
+  return run.is_stuck || run.makes(Move::redeliver) || run.makes(Move::send_rival);
+}
+
+// A relay that has not committed its work may repeat it.
+bool lacks_relay_commit(const History& history, const Run& run) {
+  const auto commits = [](const Job& job) {
+    return count_of(job.seen, MomentKind::committed) + count_of(job.seen_of_copy, MomentKind::committed);
+  };
+  return run.is_serial() && std::ranges::any_of(run.jobs, [&](const Job& job) {
+           return run.owes(job) && commits(job) < commits(history.fault_free().jobs.back());
+         });
+}
+
+const Traits& traits_of_shard(const ShardResult& shard, std::size_t stage) {
+  return stage < shard.traits_before.size() ? shard.traits_before[stage] : shard.history.traits;
+}
+
+constexpr auto kAfterSingles =
+    static_cast<std::size_t>(std::ranges::find(kStages, Stage::singles) - kStages.begin()) + 1;
+
+Lessons lessons_before(const ShardResult& shard, const Run& run) {
+  return shard.learns_alone ? lessons_of(traits_of_shard(shard, kAfterSingles))
+                            : shard.taken.at(key_of(run)).known;
+}
+
 class Merger {
  public:
   Merger(const TrialOptions& options, std::span<const ShardResult> shards, std::size_t first_rerun)
@@ -85,10 +111,12 @@ class Merger {
     for (const std::size_t run : shard.history.finished) history_.finished.push_back(run + offset);
     for (std::size_t position = 0; const Run& run : finished_runs(history_)) {
       const std::optional<Outcome> own = shard.outcomes.at(position++);
+      const TakenSchedule& taken = shard.taken.at(key_of(run));
+      const bool fails = own && is_break(*own);
+      if (!taken.is_owned && !fails) continue;
       ShardRun& known = runs_[key_of(run)];
       if (known.fails && number < first_rerun_) continue;
-      known = {run.index, shard.taken.at(key_of(run)), own && is_break(*own),
-               own != outcome_of_run(options_, history_, run)};
+      known = {run.index, taken.stage, fails, own != outcome_of_run(options_, history_, run)};
     }
   }
 
@@ -110,9 +138,7 @@ class Merger {
 
   [[nodiscard]] Traits traits_before(std::size_t stage) const {
     Traits traits;
-    for (const ShardResult& shard : shards_)
-      add_knowledge(traits,
-                    stage < shard.traits_before.size() ? shard.traits_before[stage] : shard.history.traits);
+    for (const ShardResult& shard : shards_) add_knowledge(traits, traits_of_shard(shard, stage));
     return traits;
   }
 
@@ -146,6 +172,24 @@ class Merger {
     }
   }
 
+  // Whether the undivided trial would have waited longer in this run.
+  [[nodiscard]] bool was_impatient(const ShardRun& taken) const {
+    const Run& run = history_.runs[taken.index];
+    const ShardResult& shard = shards_[merged_.shard_of_run[taken.index]];
+    if (all_traits_.has_relay && run.gave_up_early) return true;
+    if (taken.fails && !run.is_stuck) return false;
+    const Millis known = lessons_before(shard, run).lease;
+    const auto missed = [&](Millis least) { return lessons_.lease > least && known <= least; };
+    if (depends_on_lease(run) &&
+        (missed(Timeouts::kShortestLease) || (!shard.learns_alone && missed(Millis(0)))))
+      return true;
+    // After one such wait has ended too soon, the shard waits for no commit again.
+    return lessons_.has_relay && lacks_relay_commit(history_, run) &&
+           std::ranges::any_of(finished_runs(shard.history), [&](const Run& each) {
+             return !lessons_before(shard, each).has_relay && lacks_relay_commit(history_, each);
+           });
+  }
+
   void require(const StagedSchedule& planned) {
     const ScheduleKey key = key_of(planned.schedule);
     if (!required_.insert(key).second) return;
@@ -159,9 +203,10 @@ class Merger {
                                  "cannot be judged, because the fault-free runs of the shards differ",
                                  "Give each shard the same consumer and the same data. If a column depends "
                                  "on the machine, add --compare \"not TABLE.COLUMN\"."});
-    } else if (all_traits_.has_relay && history_.runs[found->second.index].gave_up_early) {
-      merged_.missing.push_back({planned, "did not wait for a background task that another shard discovered",
-                                 "Add --wait with the interval of that task, such as --wait 30s."});
+    } else if (was_impatient(found->second)) {
+      merged_.missing.push_back(
+          {planned, "did not wait for a lease or a background task that another shard discovered",
+           "Use --parallel instead of --shard, because its copies share what they discover."});
     } else {
       history_.finished.push_back(found->second.index);
       merged_.stage_of_run[found->second.index] = planned.stage;
@@ -172,6 +217,7 @@ class Merger {
   std::span<const ShardResult> shards_;
   std::size_t first_rerun_;
   Traits all_traits_ = traits_before(kStages.size());
+  Lessons lessons_ = lessons_of(traits_before(kAfterSingles));
   MergedTrial merged_;
   History& history_ = merged_.history;
   std::map<ScheduleKey, ShardRun> runs_;

@@ -31,7 +31,7 @@ class Rerun : public Shard {
 
   void begin(const TrialOptions& options, History& history) override {
     Shard::begin(options, history);
-    history.traits.has_relay = history.traits.has_relay || merged_.history.traits.has_relay;
+    teach(history.traits, lessons_of(merged_.history.traits));
   }
   Plan plan(Stage stage, const TrialOptions& options, const History& history) override {
     Shard::plan(stage, options, history);
@@ -66,7 +66,11 @@ class ParallelTrial {
       obstacle = complete();
     }
     const Ending end = options_.interrupted() ? Ending{TrialEnd::interrupted, "", "", ""} : ending();
-    if (!obstacle.empty() && !options_.interrupted()) return run_serially(with_time_left(), obstacle, say_);
+    if (!obstacle.empty() && !options_.interrupted()) {
+      TrialAnswer answer = run_serially(with_time_left(), obstacle, say_);
+      if (first_failure(answer) == nullptr) answer.doubts.merge(doubts_);
+      return answer;
+    }
     set_aside_unconfirmed(end);
     return answer_of(options_, merged_, end);
   }
@@ -138,18 +142,24 @@ class ParallelTrial {
     return open;
   }
 
-  [[nodiscard]] std::string refuted_failure(const ShardResult& alone) const {
+  // Returns its name. A busy machine does not excuse a duplicate charge, so that leaves a doubt.
+  std::string refuted_failure(const ShardResult& alone) {
     if (alone.ending.end != TrialEnd::tried) return "";
     std::set<ScheduleKey> passed;
     for (std::size_t position = 0; const Run& run : finished_runs(alone.history)) {
       if (!is_break(alone.outcomes.at(position++).value_or(Outcome::holds))) passed.insert(key_of(run));
     }
+    std::string name;
     for (const Runs& runs : unconfirmed_failures()) {
       const Run& run = *runs.front();
-      if (passed.contains(key_of(run)))
-        return run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
+      if (!passed.contains(key_of(run))) continue;
+      const TrialRow row = row_of(options_, merged_.history, run).value();
+      name = run.is_serial() ? row.name : kCrowdName;
+      if (row.harms.contains(Harm::duplicate_charge))
+        doubts_['"' + name + "\" failed in a copy (" + without_secrets(options_, row.found) +
+                ") and passed alone"] = "Look for a race, or for a timeout that expires on a busy machine.";
     }
-    return "";
+    return name;
   }
 
   // These belong to no single run, so no rerun can confirm them.
@@ -197,6 +207,7 @@ class ParallelTrial {
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::vector<ShardResult> shards_;  // the copies, then the reruns
   MergedTrial merged_;
+  std::map<std::string, std::string> doubts_;  // for the serial trial
 };
 
 }  // namespace

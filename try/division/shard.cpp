@@ -3,6 +3,20 @@
 #include "try/core/judge/checker.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+// A crash or an error leaves a lease behind, or work for a relay.
+bool teaches_lessons(const FaultSchedule& schedule) {
+  return schedule.pace == Pace::serial && schedule.faults.size() == 1 && schedule.faults[0].moment.job == 1 &&
+         (schedule.starts_with(FaultAction::kill) || schedule.starts_with(FaultAction::fail));
+}
+
+}  // namespace
+
+void teach(Traits& traits, const Lessons& lessons) {
+  traits.longest_lease = std::max(traits.longest_lease, lessons.lease);
+  traits.has_relay = traits.has_relay || lessons.has_relay;
+}
 
 Family family_of(const FaultSchedule& schedule) {
   const TrialFault first = schedule.faults.empty() ? TrialFault{} : schedule.faults.front();
@@ -34,6 +48,8 @@ ShardResult Shard::finish(const TrialOptions& options, History history, Ending e
 }
 
 void Shard::begin(const TrialOptions& options, History& history) {
+  traits_ = &history.traits;
+  result_.learns_alone = learns_alone();
   for (const Stage stage : kStages) {
     for (const FaultSchedule& schedule : plan_stage(stage, options, history).schedules) {
       result_.opening.emplace(key_of(schedule), StagedSchedule{stage, schedule});
@@ -50,8 +66,9 @@ Plan Shard::plan(Stage stage, const TrialOptions& options, const History& histor
 
 bool Shard::takes(const FaultSchedule& schedule) {
   const Family family = family_of(schedule);
-  if (!owns(family, common_.contains(family))) return false;
-  result_.taken.emplace(key_of(schedule), stage_);
+  const bool is_owned = owns(family, common_.contains(family));
+  if (!is_owned && !(learns_alone() && teaches_lessons(schedule))) return false;
+  result_.taken.emplace(key_of(schedule), TakenSchedule{stage_, lessons_of(*traits_), is_owned});
   return true;
 }
 

@@ -21,11 +21,26 @@ struct StagedSchedule {
   FaultSchedule schedule;
 };
 
+// What earlier faults have taught about waiting. A run without that knowledge can miss a failure.
+struct Lessons {
+  Millis lease{0};
+  bool has_relay = false;
+};
+inline Lessons lessons_of(const Traits& traits) { return {traits.longest_lease, traits.has_relay}; }
+void teach(Traits& traits, const Lessons& lessons);
+
+struct TakenSchedule {
+  Stage stage = Stage::singles;
+  Lessons known;         // when its run began
+  bool is_owned = true;  // otherwise the shard ran it only to learn from it, and ran none of its pairs
+};
+
 struct ShardResult {
   Ending ending;
   History history;
   std::map<ScheduleKey, StagedSchedule> opening;  // what its fault-free runs alone plan for the whole trial
-  std::map<ScheduleKey, Stage> taken;
+  std::map<ScheduleKey, TakenSchedule> taken;
+  bool learns_alone = false;  // it ran all faults that teach Lessons, in the order of the undivided trial
   std::vector<Traits> traits_before;             // each of kStages that it reached
   std::vector<std::optional<Outcome>> outcomes;  // of History::finished, as the shard judged them
   std::vector<LocatedRun> located_runs;
@@ -44,8 +59,11 @@ class Shard : public Share {
  protected:
   // `is_common` is false for a family that only this shard's runs have revealed.
   virtual bool owns(const Family& family, bool is_common) = 0;
+  [[nodiscard]] virtual bool learns_alone() const { return false; }
+  Traits& live_traits() { return *traits_; }
 
  private:
+  Traits* traits_ = nullptr;
   ShardResult result_;
   std::set<Family> common_;
   Stage stage_ = kStages.front();
@@ -59,6 +77,7 @@ class NumberedShard : public Shard {
 
  private:
   bool owns(const Family& family, bool is_common) override;
+  [[nodiscard]] bool learns_alone() const override { return true; }
 
   std::uint32_t number_, count_;  // the first shard has the number 1
 };
