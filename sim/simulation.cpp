@@ -125,8 +125,8 @@ Duration Simulation::draw_from(const Delay& delay, const Stream& stream, DrawKey
     drawn_.resize(2 * drawn_.size());
   // The address only chooses a row, so no result depends on it. Consecutive jobs have adjacent rows.
   static_assert(std::has_single_bit(kRememberedDraws));
-  const std::uint64_t mixed =
-      reinterpret_cast<std::uintptr_t>(&delay) * 31 + key.attempt * 4099ULL + key.use * 521ULL;
+  const std::uint64_t mixed = reinterpret_cast<std::uintptr_t>(&delay) * 31 + key.attempt * 4099ULL +
+                              key.use * 521ULL + (key.job >> 32U) * 8191;
   Drawn& row =
       drawn_[static_cast<std::size_t>((mixed * 0x9E3779B97F4A7C15U >> 40U) + key.job) & (drawn_.size() - 1)];
   if (row.delay != &delay || !(row.key == key)) {
