@@ -45,7 +45,8 @@ void add_coverage(SearchStages& stages) {
   stages.judged.doubts = doubts_about_coverage(stages.variant, stages.options, reach);
 }
 
-JudgedSearch run_stages(SearchStages stages) {
+JudgedSearch run_stages(const Variant& variant, const SearchOptions& options) {
+  SearchStages stages(variant, options);
   if (fails_in_endless_run(stages) || has_retry_storm(stages)) return std::move(stages.judged);
   // Small boards only speed up the first counterexample of a search that tries every job anyway.
   stages.size.chooses_jobs || (stages.size.is_large && !stages.options.needs_every_goal)
@@ -72,7 +73,7 @@ JudgedSearch run_stages(SearchStages stages) {
 
 JudgedSearch judge_search(const Variant& variant, const SearchOptions& given) {
   const SearchOptions options = options_for(variant, given);
-  return has_open_values(variant) ? judge_open(variant, options) : run_stages({variant, options});
+  return has_open_values(variant) ? judge_open(variant, options) : run_stages(variant, options);
 }
 
 JudgedSearch judge_retry_storm(const Variant& variant, const SearchOptions& options) {

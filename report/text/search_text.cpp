@@ -179,9 +179,9 @@ std::string variant_findings(const VariantSearch& search, const ScenarioSearch& 
         style.columns);
   }
   if (search.coverage.stopped_early && !search.broken.empty())
-    text +=
-        paragraph("", "The search is large, so it ended at this counterexample. Other goals may fail too.",
-                  style.columns);
+    text += paragraph(
+        "", "A complete search takes long, so it ended at this counterexample. Other goals may fail too.",
+        style.columns);
   if (const std::string hint = missing_faults_words(search, whole); !hint.empty())
     text += paragraph("", hint, style.columns);
   text += titled_list("This is not a pass, because:", search.doubts, style);

@@ -1,4 +1,7 @@
 // A search that shares work between runs, against one that simulates each schedule from its start.
+// episodes_test.cpp compares the races of boards whose jobs are all alike.
+#include <algorithm>
+
 #include "sim/search/races.hpp"
 #include "tests/sim/search/search_text.hpp"
 #include "tests/support/catch.hpp"
@@ -29,6 +32,22 @@ std::string text_of_races(const Board& board, const std::vector<Goal>& goals, co
   return text + judge.fault();
 }
 
+void compare_second_faults(const Board& board, const SearchOptions& options) {
+  const JobId last{board.jobs - 1};
+  std::vector<Probe> firsts = probes_at(board, options, {last});
+  std::erase_if(firsts, [](const Probe& probe) { return !probe.is_searched; });
+  const auto is_same = [](const Probe& one, const Probe& other) {
+    return one.fault == other.fault && one.at == other.at;
+  };
+  Checkpoints shared;
+  for (const Probe& first : firsts) {
+    const Schedule before{first.fault};
+    const std::vector<Probe> plain = probes_at(board, options, {last}, before);
+    const std::vector<Probe> forked = probes_from(board, options, last, before, shared, firsts.front().at);
+    CHECK(std::equal(plain.begin(), plain.end(), forked.begin(), forked.end(), is_same));
+  }
+}
+
 // Returns the number of forked races.
 std::uint64_t compare(const Board& board, const std::vector<Goal>& goals, SearchOptions options) {
   std::uint64_t forks = 0;
@@ -42,6 +61,7 @@ std::uint64_t compare(const Board& board, const std::vector<Goal>& goals, Search
   const std::string difference = first_difference(text(true), plain);
   INFO(difference);
   CHECK(difference.empty());
+  compare_second_faults(board, options);
   return forks;
 }
 
@@ -63,8 +83,10 @@ void compare_on_random_boards(std::uint64_t first, std::uint64_t last) {
 
 }  // namespace
 
+TEST_CASE("sharing runs changes no race and no pair on a few boards") { compare_on_random_boards(1, 5); }
+
 TEST_CASE("sharing runs changes no race and no pair on random boards", "[large]") {
-  compare_on_random_boards(1, 40);
+  compare_on_random_boards(6, 40);
 }
 
 TEST_CASE("sharing runs changes no race and no pair on many more boards", "[long]") {

@@ -86,7 +86,8 @@ SearchResult search_traffic(SearchStages& stages, const SearchStage& stage, cons
 // itself.
 bool fails_in_endless_run(SearchStages& stages) {
   const SearchOptions& options = stages.options;
-  if (!stages.size.is_endless || stages.size.is_large || options.tries_all_jobs || options.needs_every_goal)
+  if (options.most_faults == 0 || !stages.size.is_endless || stages.size.is_large || options.tries_all_jobs ||
+      options.needs_every_goal)
     return false;
   RunJudge judge(stages.variant.board, stages.variant.goals, options);
   judge.judge({}, {.most_events = kEventsToFindLoop});
