@@ -9,6 +9,9 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr const char* kDifferentPlans =
+    "The shards planned different faults. Give each the same consumer and the same data, or remove --shard.";
+
 // Knowledge only grows: a flag leaves its initial value, a set gains members, and a duration gets longer.
 template <class T>
 void add_knowledge(T& known, const T& more, const T& initial = {}) {
@@ -170,6 +173,20 @@ class Merger {
         if (!shards_[first].opening.contains(key)) require(planned);
       }
     }
+    for (const ShardResult& shard : shards_) {
+      if (!shard.learns_alone) continue;  // copies have one consumer and the same data
+      compare_openings(shard, shards_[first]);
+      compare_openings(shards_[first], shard);
+    }
+  }
+
+  // A shard that lacks a step has tested another handler. Only a pool's connections come and go by chance.
+  void compare_openings(const ShardResult& one, const ShardResult& other) {
+    for (const auto& [key, planned] : one.opening) {
+      if (merged_.missing.empty() && !other.opening.contains(key) &&
+          family_of(planned.schedule).second.moment.kind != MomentKind::connecting)
+        merged_.missing.push_back({planned, "was not planned by every shard", kDifferentPlans});
+    }
   }
 
   // Whether the undivided trial would have waited longer in this run.
@@ -195,9 +212,7 @@ class Merger {
     if (!required_.insert(key).second) return;
     const auto found = runs_.find(key);
     if (found == runs_.end()) {
-      merged_.missing.push_back({planned, "was run by no shard",
-                                 "The shards planned different faults. Give each the same consumer and the "
-                                 "same data, or remove --shard."});
+      merged_.missing.push_back({planned, "was run by no shard", kDifferentPlans});
     } else if (found->second.is_disputed) {
       merged_.missing.push_back({planned,
                                  "cannot be judged, because the fault-free runs of the shards differ",
