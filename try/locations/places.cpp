@@ -38,7 +38,11 @@ void skip_wrappers(std::vector<LocatedRun>& runs) {
 std::vector<StorePlace> changed_tables(const TrialRow& row) {
   const auto clue = row.clues.find(Clue::changed_place);
   if (clue == row.clues.end()) return {};
-  return {{"", clue->second.substr(0, clue->second.rfind('.'))}, {"", clue->second}};
+  const std::string& name = clue->second;
+  std::vector<StorePlace> tables{{"", name}};
+  for (std::size_t dot = name.find('.'); dot != name.npos; dot = name.find('.', dot + 1))
+    tables.push_back({"", name.substr(0, dot)});
+  return tables;
 }
 
 bool writes_table(const StoryLine& line, const StorePlace& table) {
@@ -155,10 +159,12 @@ class PlaceFinder {
     // A shared value that is too small has lost an update, which was written all the same.
     Role of_write = role_of(Harm::duplicate_effect, Harm::missing_effect);
     if (of_write == Role::missing && row.clues.contains(Clue::shared_value)) of_write = Role::wrong;
-    for (const StorePlace& table : changed_tables(row)) {
-      if (has_any({Harm::duplicate_effect, Harm::missing_effect, Harm::wrong_state, Harm::unpaid_effect}))
-        add_effect(row, of_write, [&](const StoryLine& line) { return writes_table(line, table); });
-    }
+    const std::vector<StorePlace> tables = changed_tables(row);
+    if (has_any({Harm::duplicate_effect, Harm::missing_effect, Harm::wrong_state, Harm::unpaid_effect}))
+      add_effect(row, of_write, [&](const StoryLine& line) {
+        return std::ranges::any_of(tables,
+                                   [&](const StorePlace& table) { return writes_table(line, table); });
+      });
     if (has_any({Harm::duplicate_mail, Harm::missing_mail}))
       add_effect(row, role_of(Harm::duplicate_mail, Harm::missing_mail),
                  [](const StoryLine& line) { return is_of_kind(line, MomentKind::mailing); });
