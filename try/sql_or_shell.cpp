@@ -60,6 +60,8 @@ bool is_one_transaction(std::string_view script) {
   for (std::string statement; std::getline(statements >> std::ws, statement, ';');) {
     const std::string first = lower_case(statement.substr(0, statement.find_first_of(" \t\r\n")));
     if (kRowStatements.find(" " + first + " ") == std::string_view::npos) return false;
+    // Before version 15, psql prints only the last result.
+    if ((first == "select" || first == "with") && !(statements >> std::ws).eof()) return false;
   }
   return is_plain_sql(script);
 }

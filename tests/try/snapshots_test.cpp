@@ -90,11 +90,13 @@ TEST_CASE("the SQL of options shares one session, and leaves nothing in it", "[r
     return output;
   };
   const std::string backend = run("select pg_backend_pid()");
-  CHECK(run("select 1 as n into kept; INSERT into kept values (2);\n").empty());
+  CHECK(run("select 1 as n into kept").empty());
+  CHECK(run("update kept set n = 2; INSERT into kept values (1);\n").empty());
   CHECK(run("select set_config('search_path', 'other', false)") == "other\n");
   CHECK(run("select n, null, 'a' from kept order by n") == "1||a\n2||a\n");
   CHECK(run("select pg_backend_pid()") == backend);
-  for (const char* const script : {"delete from kept; select 1 / 0", "delete from kept; commit", "echo 1"})
+  for (const char* const script :
+       {"delete from kept; select 1 / 0", "delete from kept; commit", "select 1; select 2", "echo 1"})
     CHECK(run(script) == "left to psql");
   CHECK(run("select count(*) from kept") == "2\n");
 }

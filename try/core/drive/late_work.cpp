@@ -39,6 +39,15 @@ bool ends_alike(const PlaceSum& found, const PlaceSum& usual, const PlaceSum& ot
          std::ranges::all_of(found.columns, is_alike) && std::ranges::all_of(usual.columns, is_alike);
 }
 
+// A row that is only claimed can look like a finished one, but no commit has followed its work.
+bool ends_with_commit(const Job& job) {
+  const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(), [](const Sight& each) {
+    return each.kind != MomentKind::delivered && each.kind != MomentKind::acknowledged &&
+           each.kind != MomentKind::settled;
+  });
+  return last != job.sights.rend() && last->kind == MomentKind::committed;
+}
+
 // Whether the stores show that a relay has nothing left to do: each payment's rows, including its
 // bookkeeping, are those of a finished one. A relay that keeps its position in a shared row shows no such
 // thing.
@@ -57,7 +66,8 @@ bool has_finished_rows(const History& history, const Run& run) {
     const auto is_alike = [&](const auto& each) {
       return ends_alike(sum_at(found, each.first), sum_at(usual, each.first), sum_at(other, each.first));
     };
-    return !run.owes(job) || (std::ranges::all_of(found, is_alike) && std::ranges::all_of(usual, is_alike));
+    return !run.owes(job) || (ends_with_commit(job) && std::ranges::all_of(found, is_alike) &&
+                              std::ranges::all_of(usual, is_alike));
   });
 }
 

@@ -249,8 +249,10 @@ class Runner {
   // runs.
   [[nodiscard]] bool may_keep_process(const Run& run) const {
     const Traits& traits = history_.traits;
+    // A new connection may be set up by other code than the first one.
+    const bool has_reconnected = run.makes(Move::cut) && run.exits == 0;
     if (!source_->can_keep_processes() ||
-        (source_of(options_).has_queue && may_depend_on_process_age(history_)))
+        (source_of(options_).has_queue && (has_reconnected || may_depend_on_process_age(history_))))
       return false;
     const bool is_plain =
         traits.charges_name_jobs && !traits.has_relay && !traits.looks_up_work && !works_after_ack(history_);

@@ -63,7 +63,10 @@ Task<std::string> Waiter::query_behind_lock(const Run& run) {
   if (!last || last->kind != MomentKind::queried || may_be_relay) co_return std::string();
   const bool is_waiting = co_await supervisor_.stores.has_lock_wait();
   if (!is_waiting || run.story.size() != events) co_return std::string();
-  co_return run.story.back().request;
+  // One statement can have a timeout at only one of its places in the handler.
+  const Job& job = run.jobs.at(last->job - 1);
+  const std::uint32_t place = run.is_duplicating ? count_of(job.seen_of_copy, last->kind) : last->count;
+  co_return std::to_string(place) + " " + run.story.back().request;
 }
 
 // Each query first gets one whole window, because it may have a short lock timeout.
@@ -199,7 +202,7 @@ Task<> Waiter::hand_over(Job& job, ConsumerPointer paused, const Condition& is_r
   const Condition is_settled = [&job] { return job.is_settled; };
   for (const Elapsed since = loop.now(); is_pending() && loop.since(since) < Timeouts::kHold;) {
     const std::size_t before = run.progress();
-    co_await until_blocked(second, blocked_window(), is_settled);
+    co_await until_idle(second, blocked_window(), Timeouts::kIdleLimit, is_settled);
     if (run.progress() == before && !is_busy() && !holds_for_lease(since, is_rejected())) break;
   }
   loop.spawn(retire(paused));

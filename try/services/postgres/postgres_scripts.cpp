@@ -11,7 +11,7 @@ namespace ackboard::trial {
 
 PostgresScripts::PostgresScripts(Loop& loop, const Url& url,
                                  const std::vector<std::pair<std::string, std::string>>& environment)
-    : loop_(loop), client_(loop, url, {{"lock_timeout", "100ms"}, {"statement_timeout", "1s"}}) {
+    : loop_(loop), client_(loop, url, {{"statement_timeout", "1s"}}) {
   // These can change the search path or the output, and only psql reads them.
   constexpr std::array kVariables{"PGOPTIONS", "PGSERVICE", "PGTZ", "PGDATESTYLE", "PGCLIENTENCODING"};
   const PostgresSettings given(environment.begin(), environment.end());

@@ -170,7 +170,7 @@ class LambdaSource : public Source, private SourceContext {
     const Elapsed end = loop.now() + Timeouts::kIdleLimit;
     for (std::size_t before = 0; !has_ended() && before != run.progress() && loop.now() < end;) {
       before = run.progress();
-      co_await waiter.until_blocked(second, waiter.blocked_window(), has_ended);
+      co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, has_ended);
     }
   }
 
