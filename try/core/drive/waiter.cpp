@@ -33,6 +33,12 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
     while (!is_done() && loop.since(since) < blind) co_await loop.changed(Timeouts::kFastPoll);
     co_return is_done() ? Rest::done : Rest::timed_out;
   }
+  // A relay that polls is never idle for a long window, so its pauses since the last event add up.
+  const Run& run = *consumer->run;
+  const bool adds_pauses =
+      traits.looks_up_work && !run.is_baseline() && !run.is_duplicating && !run.is_stalled;
+  std::size_t events = run.progress();
+  Elapsed pauses{0};
   for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end;
        step = Timeouts::kCpuSample) {
     const auto left = std::chrono::ceil<Millis>(since + window - loop.now());
@@ -46,10 +52,13 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
     since += std::max<Elapsed>(loop.now() - due - Timeouts::kCpuSample, Elapsed(0));
     if (now.is_running || is_being_served(*consumer) || supervisor_.is_probing ||
         std::max(now.work, before.work) - std::min(now.work, before.work) > noise) {
+      if (adds_pauses && loop.since(since) >= Timeouts::kAfterJob) pauses += loop.now() - since;
       since = loop.now();
       before = now;
     }
-    if (loop.now() - since >= window) co_return Rest::idle;
+    if (adds_pauses && std::exchange(events, run.progress()) != run.progress()) pauses = Elapsed(0);
+    const Elapsed pause = loop.now() - since;
+    if (pause >= window || (pause >= Timeouts::kAfterJob && pauses + pause >= window)) co_return Rest::idle;
   }
   is_never_idle_ = is_never_idle_ || (consumer->run->is_baseline() && !consumer->is_dead);
   co_return consumer->is_dead ? Rest::done : Rest::timed_out;
