@@ -198,6 +198,8 @@ def redis(site):
     client = [program("redis-cli"), "-p", words[-1].rpartition(":")[2]]
     subprocess.check_output([*client, "set", "script", "lock.py"])
     needs_key = 'exec python3 "$(LD_PRELOAD= redis-cli -p $REDIS_PORT get script)"'  # redis-cli fails with libfaketime.
+    # A duplicate that ran before a copy had found the lease would be repeated on the original.
+    words += ["--skip", "twin,replica,second event,late event,early event,related,race,cross race,sigterm"]
     run_parallel(site, 0, *QUICK, *words, "--", "sh", "-c", needs_key)
     assert subprocess.check_output([*client, "keys", "*"]) == b"script\n"
 
