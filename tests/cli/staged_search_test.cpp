@@ -81,11 +81,14 @@ TEST_CASE("a search of long traffic ends at a counterexample with one job", "[la
   CHECK(result.at("breaks").at(0).at("first_jobs") == 1);
 }
 
-TEST_CASE("a search ends at a run that never finishes and never repeats a state", "[long]") {
-  const json result = result_of(1, inbox(R"({"board": {"shop": {"jobs": 1},
-    "queue": {"redelivery": "lease", "tries": "unlimited", "dead_letter_queue": null},
-    "worker": {"handler": ["effect"], "handling_time": {"p50": "10 ms", "p99": "50 ms"}}}})"),
-                                {"--budget", "10min"});
+TEST_CASE("a search ends at a failing run that never finishes and is no simple loop", "[long]") {
+  // Without an ack, the call is repeated for ever. With a key, it has an effect each time the key expires.
+  const std::string key = GENERATE("none", "business_id");
+  const std::string patch = R"({"board": {"shop": {"jobs": 1}, "shipping": {"handler": [
+    {"step": "call", "name": "parcel", "to": "carrier", "key": ")" +
+                            key + R"("}]}}})";
+  const json result = result_of(1, patched(finding("outcomes/checkout"), patch),
+                                {"--variant", "correct", "--budget", "10min"});
   CHECK(result.at("stopped_early") == true);
   CHECK(result.at("depths").size() == 1);
 }

@@ -15,7 +15,7 @@ namespace ackboard {
 namespace {
 
 constexpr std::uint64_t kEventsOfStormAtOneJob = 300'000, kEventsOfStorm = 9'000'000;
-constexpr std::uint64_t kEventsToFindLoop = 1'000'000;
+constexpr std::uint64_t kEventsOfCostlyRun = 1'000'000;
 constexpr std::uint64_t kSchedulesOfFirstJobs = 60'000;
 
 // A board's races and other timings are the same for any number of faults, so they are searched once.
@@ -81,17 +81,17 @@ SearchResult search_traffic(SearchStages& stages, const SearchStage& stage, cons
 
 }  // namespace
 
-// An endless run that never repeats a state, as with random latencies, takes millions of events with each
-// fault. If it violates a goal without any, that counterexample is enough. A large search ends there by
-// itself.
+// Random latencies or expiring keys keep an endless run from settling into a loop, so it takes millions of
+// events with each fault. If it violates a goal without any, that counterexample is enough. A large search
+// ends there by itself.
 bool fails_in_endless_run(SearchStages& stages) {
   const SearchOptions& options = stages.options;
   if (options.most_faults == 0 || !stages.size.is_endless || stages.size.is_large || options.tries_all_jobs ||
       options.needs_every_goal)
     return false;
   RunJudge judge(stages.variant.board, stages.variant.goals, options);
-  judge.judge({}, {.most_events = kEventsToFindLoop});
-  if (judge.work() < kEventsToFindLoop) return false;
+  judge.judge({});
+  if (judge.work() < kEventsOfCostlyRun) return false;
   JudgedSearch before = stages.judged;
   if (stages.judge(stages.file(), with_faults_up_to(0, options)).breaks.empty()) {
     stages.judged = std::move(before);
