@@ -10,9 +10,9 @@ ROOT = Path(__file__).resolve().parents[2]
 
 def lines_of(command, file):
     # Some variants miss their goals, so the exit status says nothing here.
-    result = subprocess.run([*command, "run", ROOT / file, "--format", "json"], stdout=subprocess.PIPE)
+    result = subprocess.run([*command, "run", ROOT / file, "--format", "json"], capture_output=True, text=True)
     if not result.stdout:
-        sys.exit(f"{file}: no report, and status {result.returncode}")
+        sys.exit(f"{file}: no report, and status {result.returncode}\n{result.stderr}")
     for variant in json.loads(result.stdout)["files"][0]["variants"]:
         yield f"{file} {variant['name']} {variant['fingerprint']} {variant['unseed']}"
 

@@ -24,6 +24,7 @@ status=0
 ((status == 1))
 
 tests/package/fingerprints.py "$folder/static/bin/ackboard"
+tests/package/name_services.sh "$folder/static/bin/ackboard" || (($? == 77))
 tests/package/release_commands.sh build/packages
 tests/package/registries.sh build/packages
 
