@@ -73,9 +73,11 @@ jobs:
       - uses: actions/setup-node@v6
         with: {node-version: 24, check-latest: true, registry-url: "https://registry.npmjs.org"}
       - run: |
-          npm publish ./packages/ackboard-linux-x64-*.tgz
-          npm publish ./packages/ackboard-linux-arm64-*.tgz
-          npm publish ./packages/ackboard-[0-9]*.tgz
+          # A rerun skips the packages that an earlier attempt published.
+          exists() { [ -n "$(npm view "$1@${GITHUB_REF_NAME#v}" version 2>/dev/null)" ]; }
+          exists ackboard-linux-x64 || npm publish ./packages/ackboard-linux-x64-*.tgz
+          exists ackboard-linux-arm64 || npm publish ./packages/ackboard-linux-arm64-*.tgz
+          exists ackboard || npm publish ./packages/ackboard-[0-9]*.tgz
 
   pypi:
     needs: [npm, arm64]
