@@ -2,6 +2,7 @@
 // type.
 #include "tests/fuzz/wire/wire_harness.hpp"
 #include "try/services/postgres/database_session.hpp"
+#include "try/services/postgres/postgres_messages.hpp"
 #include "try/services/postgres/result_rows.hpp"
 
 namespace ackboard::trial {
@@ -28,6 +29,10 @@ void fuzz_wire(std::string_view bytes) {
     check_sql(session.sql_of(message.front(), body));
     session.asks_for_commit(message.front(), body);
     session.tells_of_commit(message.front(), body);
+    const PostgresMessage shifted =
+        with_shifted_clock(message_with(message.front() == 'P' ? 'P' : 'Q', {body}));
+    require_property(read_int32(shifted.bytes.substr(1)) + 1 == shifted.bytes.size(),
+                     "a changed query has its new size");
     binary_ids_in(body);
     column_names(body);
     column_values(body);

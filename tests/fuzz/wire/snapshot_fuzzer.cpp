@@ -1,0 +1,46 @@
+// Reads two snapshots of a table and compares them. The byte 0xFE separates the snapshots, and 0xFF their
+// rows. The first byte chooses a type of Redis key, or an SQL table with or without a primary key.
+#include <array>
+
+#include "tests/fuzz/wire/wire_harness.hpp"
+#include "try/services/proxy/redis_tables.hpp"
+#include "try/services/proxy/resp.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kRedisTypes{"string", "hash", "set", "list", "zset", "stream"};
+
+// A row is a key, a space, and then a Redis reply or the value of a column.
+Snapshot snapshot_of(std::string_view bytes, std::size_t form) {
+  Table table;
+  if (form == kRedisTypes.size()) table.info.key = {"id"};
+  while (!bytes.empty()) {
+    std::string_view value = take_until(bytes, '\xFF');
+    const std::string key(take_until(value, ' '));
+    if (form >= kRedisTypes.size()) {
+      pack_column(table.rows.emplace_back(), "id", key);
+      pack_column(table.rows.back(), "data", value);
+    } else if (const std::size_t size = resp_size(value); size != 0) {
+      redis_key_form(key);
+      add_redis_rows(table, kRedisTypes.at(form), key, value.substr(0, size));
+    }
+  }
+  Snapshot snapshot;
+  snapshot.tables[{"store", "table"}] = sorted_table(std::move(table));
+  return snapshot;
+}
+
+}  // namespace
+
+void fuzz_wire(std::string_view bytes) {
+  if (bytes.empty()) return;
+  const std::size_t form = static_cast<unsigned char>(bytes.front()) % (kRedisTypes.size() + 2);
+  bytes.remove_prefix(1);
+  const Snapshot before = snapshot_of(take_until(bytes, '\xFE'), form), after = snapshot_of(bytes, form);
+  const bool is_same = before.tables.begin()->second->rows == after.tables.begin()->second->rows;
+  require_property(changes_between(before, after, {123'456'789}).empty() == is_same,
+                   "there are changes exactly if the rows differ");
+}
+
+}  // namespace ackboard::trial
