@@ -45,7 +45,7 @@ std::string source_choices(bool as_members = false) {
   for (const trial::SourceKind* const source : trial::Sources::all()) {
     const std::string name(source->selector.name), value(source->selector.value_name);
     if (!text.empty()) text += as_members && source == trial::Sources::all().back() ? " and " : ", ";
-    text += as_members ? '"' + name + '"' : "--" + name + " " + value;
+    text += as_members ? '"' + name + '"' : ("--" + name + " ").append(value);
   }
   return text;
 }
@@ -73,7 +73,8 @@ std::string placeholder_error(const std::string& name, const std::string& value,
     const std::string word = value.substr(start + 1, value.find('}', start) - start - 1);
     if (std::find(known.begin(), known.end(), word) != known.end()) continue;
     const std::string nearest = nearest_name(word, known);
-    if (!nearest.empty()) return name + " contains {" + word + "}; did you mean {" + nearest + "}?";
+    if (!nearest.empty())
+      return (name + " contains {").append(word).append("}; did you mean {").append(nearest).append("}?");
   }
   return "";
 }

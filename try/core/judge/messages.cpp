@@ -53,7 +53,7 @@ std::set<Values> compared_prices(const History& history, const Job& job, const s
       return values_of_price(usual.front(), destination, term.first) !=
                  values_of_price(usual.back(), destination, term.first) ||
              (history.baseline.stores &&
-              history.baseline.stores->rule.says(kMessageName, term.first) == false);
+              !history.baseline.stores->rule.says(kMessageName, term.first).value_or(true));
     });
     all.insert(std::move(terms));
   }

@@ -54,8 +54,8 @@ std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, c
   std::iota(order.begin(), order.end(), 0U);
   if (!options.fault.empty()) return order;
   std::ranges::stable_sort(order, {}, [&](std::size_t each) { return urgency_of(schedules[each]); });
-  std::ranges::stable_partition(
-      order, [&](std::size_t each) { return is_plain_redelivery(schedules[each], options); });
+  std::stable_partition(order.begin(), order.end(),
+                        [&](std::size_t each) { return is_plain_redelivery(schedules[each], options); });
   return order;
 }
 
