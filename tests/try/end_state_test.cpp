@@ -218,6 +218,16 @@ TEST_CASE("the name and the amounts of a table decide whether a repeated row fai
         "payment 1 written to belege twice");  // the event's amount
 }
 
+TEST_CASE("a history that holds the payment's amount under any name is not ignored", "[state]") {
+  const auto repeated = [](const std::string& value) {
+    return Shop({"create table payment_history(id, value)",
+                 "insert into payment_history values ('{id}', " + value + ")"})
+        .after_repeat();
+  };
+  CHECK(repeated("999") == "payment 1 written to payment_history twice");
+  CHECK(repeated("200").empty());
+}
+
 TEST_CASE("a repeated event is a question, unless every redelivery adds one", "[state]") {
   Shop shop({"create table event(name, data)", "insert into event values ('order_placed', '{id}')"});
   shop.after_repeat();

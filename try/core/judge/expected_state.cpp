@@ -100,9 +100,58 @@ void learn_message_column(ExpectedPlace& expected, const Samples& samples, const
     expected.columns[column] = {Invariant::value, is_price ? ColumnRole::amount : ColumnRole::status};
 }
 
+// A number that equals one in the message or in a charge is an amount, whatever its column is called.
+class PaymentNumbers {
+ public:
+  PaymentNumbers(const TrialOptions& options, const Job& job) {
+    constexpr const char* kAmountOfBuiltInEvents = "999";
+    const std::string payload = payload_of(options, job.id);
+    words_ =
+        " " + (payload.empty() ? options.setting("objects") + " " + kAmountOfBuiltInEvents : payload) + " ";
+    for (const auto& each : job.charges) words_.append(terms_text(each.second.front())) += ' ';
+    std::ranges::replace_if(
+        words_, [](char each) { return std::string_view("\":,=&}\n").find(each) != std::string_view::npos; },
+        ' ');
+  }
+
+  [[nodiscard]] bool include(const ColumnSum& column) const {
+    constexpr double kSmallestAmount = 10;
+    const double size = std::abs(column.net());
+    return size >= kSmallestAmount && words_.find(" " + number_text(size) + " ") != std::string::npos;
+  }
+
+ private:
+  std::string words_;
+};
+
+PlaceRole role_by_contents(const History& history, const CompareRule& rule, const StorePlace& place,
+                           const PlaceSum& sum, bool has_unnamed_amount) {
+  if (const std::optional<bool> said = rule.says(place.name))
+    return *said ? PlaceRole::business : PlaceRole::bookkeeping;
+  // An amount inside JSON is mostly a copy of the message.
+  const bool has_amounts = std::ranges::any_of(sum.columns, [&](const auto& column) {
+    return column.second.is_number() &&
+           (column.first.find('.') == std::string::npos || names_asset(place.name)) &&
+           role_of_column(place, column.first) == ColumnRole::amount;
+  });
+  const bool becomes_paid = std::ranges::any_of(sum.columns, [&](const auto& column) {
+    return column.first.find('.') == std::string::npos &&
+           role_of_column(place, column.first) != ColumnRole::bookkeeping &&
+           std::ranges::any_of(column.second.values, [](const auto& value) {
+             return words_in(value.first).size() == 1 && means_paid(value.first);
+           });
+  });
+  const std::vector<std::string> words = words_in(place.name);
+  const bool is_subject =
+      sum.has_prepared_row ||
+      (becomes_paid && !words.empty() && has_word(words.back(), " job task session request claim lease "));
+  return role_of_place(place, info_at(history, place), {has_amounts || has_unnamed_amount, is_subject});
+}
+
 class StateLearner {
  public:
-  StateLearner(const History& history, ExpectedState& state) : history_(history), state_(state) {}
+  StateLearner(const History& history, const PaymentNumbers& numbers, ExpectedState& state)
+      : history_(history), numbers_(numbers), state_(state) {}
 
   void learn(const std::vector<ChangeSum>& sums, std::map<StorePlace, ExpectedPlace>& compared,
              std::map<StorePlace, IgnoredAs>& ignored) {
@@ -113,7 +162,9 @@ class StateLearner {
     for (const auto& [place, changes] : all) {
       Samples samples;
       for (const ChangeSum& sum : sums) samples.push_back(sum_at(sum, place));
-      ExpectedPlace expected{place, role_in(history_, state_.rule, place, changes), samples.back(), {}, {}};
+      const PlaceRole role =
+          role_by_contents(history_, state_.rule, place, changes, has_unnamed_amount(place, samples.back()));
+      ExpectedPlace expected{place, role, samples.back(), {}, {}};
       if (const std::optional<IgnoredAs> reason = learn_place(expected, samples)) {
         ignored[place] = *reason;
       } else {
@@ -123,6 +174,13 @@ class StateLearner {
   }
 
  private:
+  [[nodiscard]] bool has_unnamed_amount(const StorePlace& place, const PlaceSum& step) const {
+    return std::ranges::any_of(step.columns, [&](const auto& column) {
+      return column.first.find('.') == std::string::npos && numbers_.include(column.second) &&
+             role_of_column(place, column.first) == ColumnRole::unnamed;
+    });
+  }
+
   // Returns the reason if the place cannot be compared.
   std::optional<IgnoredAs> learn_place(ExpectedPlace& expected, const Samples& samples) {
     const std::optional<bool> said = state_.rule.says(expected.place.name);
@@ -192,26 +250,16 @@ class StateLearner {
   }
 
   const History& history_;
+  const PaymentNumbers& numbers_;
   ExpectedState& state_;
 };
 
-// A number that equals one in the message or in a charge is an amount, whatever its column is called.
-void find_unnamed_amounts(const TrialOptions& options, const Job& job, ExpectedState& state) {
-  constexpr double kSmallestAmount = 10;
-  constexpr const char* kAmountOfBuiltInEvents = "999";
-  const std::string payload = payload_of(options, job.id);
-  std::string numbers =
-      " " + (payload.empty() ? options.setting("objects") + " " + kAmountOfBuiltInEvents : payload) + " ";
-  for (const auto& each : job.charges) numbers.append(terms_text(each.second.front())) += ' ';
-  std::ranges::replace_if(
-      numbers, [](char each) { return std::string_view("\":,=&}\n").find(each) != std::string_view::npos; },
-      ' ');
+void find_unnamed_amounts(const PaymentNumbers& numbers, ExpectedState& state) {
   for (auto* const places : {&state.own, &state.shared}) {
     for (auto& [place, expected] : *places) {
       for (auto& [name, column] : expected.columns) {
-        const double size = std::abs(expected.step.column(name).net());
         if (column.role != ColumnRole::unnamed || column.invariant != Invariant::change ||
-            size < kSmallestAmount || numbers.find(" " + number_text(size) + " ") == std::string::npos)
+            !numbers.include(expected.step.column(name)))
           continue;
         column.role = ColumnRole::amount;
         expected.is_marker = false;
@@ -249,26 +297,7 @@ bool is_comparable(const History& history, const ExpectedPlace& expected) {
 
 PlaceRole role_in(const History& history, const CompareRule& rule, const StorePlace& place,
                   const PlaceSum& sum) {
-  if (const std::optional<bool> said = rule.says(place.name))
-    return *said ? PlaceRole::business : PlaceRole::bookkeeping;
-  // An amount inside JSON is mostly a copy of the message.
-  const bool has_amounts = std::ranges::any_of(sum.columns, [&](const auto& column) {
-    return column.second.is_number() &&
-           (column.first.find('.') == std::string::npos || names_asset(place.name)) &&
-           role_of_column(place, column.first) == ColumnRole::amount;
-  });
-  const bool becomes_paid = std::ranges::any_of(sum.columns, [&](const auto& column) {
-    return column.first.find('.') == std::string::npos &&
-           role_of_column(place, column.first) != ColumnRole::bookkeeping &&
-           std::ranges::any_of(column.second.values, [](const auto& value) {
-             return words_in(value.first).size() == 1 && means_paid(value.first);
-           });
-  });
-  const std::vector<std::string> words = words_in(place.name);
-  const bool is_subject =
-      sum.has_prepared_row ||
-      (becomes_paid && !words.empty() && has_word(words.back(), " job task session request claim lease "));
-  return role_of_place(place, info_at(history, place), {has_amounts, is_subject});
+  return role_by_contents(history, rule, place, sum, false);
 }
 
 bool is_same_shift(double days, double expected_days, double payments) {
@@ -294,11 +323,12 @@ ExpectedState expected_state_of(const TrialOptions& options, const History& hist
     for (const auto& [place, sum] : sum_of_changes(run, {0}))
       step[place].add(sum, 1 / std::max(payments, 1.0));
   }
-  StateLearner learner(history, state);
+  const PaymentNumbers numbers(options, history.fault_free().jobs.back());
+  StateLearner learner(history, numbers, state);
   learner.learn(own, state.own, state.ignored_own);
   // One run cannot tell what each payment adds to a shared row from what the consumer writes when it starts.
   if (shared.size() > 1) learner.learn(shared, state.shared, state.ignored_shared);
-  find_unnamed_amounts(options, history.fault_free().jobs.back(), state);
+  find_unnamed_amounts(numbers, state);
   note_vanished_places(history, state);
   return state;
 }
