@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/case_conv.hpp>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/evidence.hpp"
 #include "try/core/judge/expected_state.hpp"
 
 namespace ackboard::trial {
@@ -57,6 +58,16 @@ std::string delay_in(const History& history, const RowChange& row, std::int64_t 
   return "";
 }
 
+// The lock at which the payment's latest delivery ended, if it has one.
+const RowChange* refused_lock_of(const History& history, const Run& run, const Job& job) {
+  const auto lock = std::ranges::find_if(run.stores.rows, [&](const RowChange& row) {
+    return row.owner == job.id && !row.after.empty() && info_at(history, row.place).is_key_value &&
+           names_lock(row.place.name) && !job.requests.empty() && job.requests.back().delivery > 1 &&
+           writes_to(job.requests.back(), row.place);
+  });
+  return lock == run.stores.rows.end() ? nullptr : &*lock;
+}
+
 }  // namespace
 
 std::optional<bool> leaves_expiring_state(const History& history, const Run& run) {
@@ -66,6 +77,9 @@ std::optional<bool> leaves_expiring_state(const History& history, const Run& run
       return !each.is_settled && (row.owner == each.id || row.owner == each.account);
     });
     if (job == run.jobs.end() || has_word(row.place.name, " log audit history activity attempt ")) continue;
+    if (const RowChange* const lock = refused_lock_of(history, run, *job);
+        lock != nullptr && lock->place.store != row.place.store)
+      continue;  // a time in another store cannot end that lock
     for (const auto& [name, value] : row.after) {
       if (name == kExpiryColumn || time_in(value, run.stores.unix_time_s) ||
           time_in(value.substr(value.rfind(':') + 1), run.stores.unix_time_s))
