@@ -205,14 +205,22 @@ Task<> Waiter::hand_over(Job& job, ConsumerPointer paused, const Condition& is_r
   loop.notify();
   const std::uint32_t attempts = job.attempts;
   const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
-  const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.now() < end; };
-  while (is_pending() && job.attempts == attempts) co_await loop.changed();
+  // A copy that finds a lease may acknowledge its message and publish a retry, which can outlast the lease.
+  const bool retries_return =
+      !options.fault.empty() || std::ranges::any_of(history.runs, [](const Run& each) {
+        return std::ranges::any_of(each.jobs, &Job::is_retry);
+      });
+  const auto will_retry = [&] { return retries_return && !job.put_aside.empty(); };
+  const Condition is_settled = [&] { return job.is_settled && !will_retry(); };
+  const auto is_pending = [&] { return second && !second->is_dead && !is_settled() && loop.now() < end; };
+  while (is_pending() && !job.is_settled && job.attempts == attempts) co_await loop.changed();
   run.has_lost_replica = !job.is_settled && job.attempts == attempts;
-  const Condition is_settled = [&job] { return job.is_settled; };
   for (const Elapsed since = loop.now(); is_pending() && loop.since(since) < Timeouts::kHold;) {
     const std::size_t before = run.progress();
     co_await until_idle(second, blocked_window(), Timeouts::kIdleLimit, is_settled);
-    if (run.progress() == before && !is_busy() && !holds_for_lease(since, is_rejected())) break;
+    if (run.progress() == before && !is_busy() && !job.is_retry && !will_retry() &&
+        !holds_for_lease(since, is_rejected()))
+      break;
   }
   loop.spawn(retire(paused));
 }
