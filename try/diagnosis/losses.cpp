@@ -16,6 +16,11 @@ bool acknowledges_early(const TrialAnswer& answer) {
          (answer.uses_celery || std::none_of(answer.sights.begin(), acknowledgment, is_write));
 }
 
+std::ptrdiff_t commits_of(const TrialAnswer& answer) {
+  return std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) +
+         std::ranges::count(answer.sights, MomentKind::written, &Sight::kind);
+}
+
 std::string advice_on_loss(const TrialAnswer& answer) {
   return answer.advice_on_loss.empty() ? std::string(answer.source->advice_on_loss) : answer.advice_on_loss;
 }
@@ -36,8 +41,12 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
     return Diagnosis{"An unreadable message holds up the messages behind it.",
                      "Dead-letter a message that cannot be read, and go on."};
   if (!seen.row.harms.contains(Harm::no_recovery))
-    return Diagnosis{"The redelivery of a finished payment is rejected.",
-                     "Treat a duplicate as a success, so that it is not delivered again."};
+    return Diagnosis{
+        "The redelivery of a finished payment is rejected.",
+        std::string("Treat a duplicate as a success, so that it is not delivered again.") +
+            (commits_of(seen.answer) > 1 ? " That is safe only if the deduplication record and the effect "
+                                           "are in one transaction, and your consumer commits several times."
+                                         : "")};
   if (seen.shows(Clue::kept_record) && seen.shows(Clue::others_go_on) && seen.row.was_redelivered)
     return Diagnosis{"The row in " + seen.text_of(Clue::kept_record) +
                          " is committed before the work, and makes each redelivery fail.",
