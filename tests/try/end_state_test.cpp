@@ -495,6 +495,15 @@ TEST_CASE("a declined payment fails only with the changes of a success", "[state
         "payment 1 declined, but written to stock.units as if it were paid");
 }
 
+TEST_CASE("a decline that is recorded at each delivery is no success", "[state]") {
+  const auto row = [](const std::string& success) {
+    return "insert into payments values ('{id}', 999, " + success + ");";
+  };
+  Shop shop({"create table payments(id, amount, success)", row("1")});
+  CHECK(shop.after_decline(row("0") + row("0")).empty());
+  CHECK(shop.after_decline(row("1") + row("1")).starts_with("payment 1 declined, but written to payments"));
+}
+
 TEST_CASE("a trial that compares nothing, or cannot read a table, does not pass", "[state]") {
   Shop shop({"create table processed_events(id)", "insert into processed_events values ('{id}')"});
   shop.history.stores.unread[{"shop.db", "ledger"}] = kTooLarge;

@@ -206,10 +206,11 @@ Task<> Waiter::hand_over(Job& job, ConsumerPointer paused, const Condition& is_r
   const std::uint32_t attempts = job.attempts;
   const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
   // A copy that finds a lease may acknowledge its message and publish a retry, which can outlast the lease.
-  const bool retries_return =
-      !options.fault.empty() || std::ranges::any_of(history.runs, [](const Run& each) {
-        return std::ranges::any_of(each.jobs, &Job::is_retry);
-      });
+  // Only a whole trial has the earlier runs that show whether such a message comes back.
+  const bool retries_return = !options.fault.empty() || options.share != nullptr ||
+                              std::ranges::any_of(history.runs, [](const Run& each) {
+                                return std::ranges::any_of(each.jobs, &Job::is_retry);
+                              });
   const auto will_retry = [&] { return retries_return && !job.put_aside.empty(); };
   const Condition is_settled = [&] { return job.is_settled && !will_retry(); };
   const auto is_pending = [&] { return second && !second->is_dead && !is_settled() && loop.now() < end; };

@@ -39,9 +39,12 @@ bool tells_of_failure(const ExpectedPlace& expected, const PlaceSum& actual) {
 bool names_failure(const ExpectedPlace& expected, const PlaceSum& actual) {
   return std::ranges::any_of(actual.columns, [&](const auto& column) {
     return std::ranges::any_of(column.second.values, [&](const auto& value) {
-      return expected.step.column(column.first).times(value.first) == 0 &&
-             has_word(column.first + " " + value.first,
-                      " error failure failed decline declined rejected unpaid false ");
+      const ColumnSum& usual = expected.step.column(column.first);
+      const bool is_no =
+          (value.first == "f" || value.first == "0") && usual.times("t") + usual.times("1") > 0;
+      return usual.times(value.first) == 0 &&
+             (is_no || has_word(column.first + " " + value.first,
+                                " error failure failed decline declined rejected unpaid false "));
     });
   });
 }

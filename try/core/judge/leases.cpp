@@ -78,8 +78,9 @@ std::optional<bool> leaves_expiring_state(const History& history, const Run& run
     });
     if (job == run.jobs.end() || has_word(row.place.name, " log audit history activity attempt ")) continue;
     if (const RowChange* const lock = refused_lock_of(history, run, *job);
-        lock != nullptr && lock->place.store != row.place.store)
-      continue;  // a time in another store cannot end that lock
+        lock != nullptr && lock->place.store != row.place.store &&
+        delay_in(history, row, run.stores.unix_time_s).empty())
+      continue;  // a mere timestamp in another store does not end that lock
     for (const auto& [name, value] : row.after) {
       if (name == kExpiryColumn || time_in(value, run.stores.unix_time_s) ||
           time_in(value.substr(value.rfind(':') + 1), run.stores.unix_time_s))
