@@ -10,6 +10,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "try/core/judge/expected_state.hpp"
+#include "try/core/judge/names.hpp"
 #include "try/core/url.hpp"
 #include "try/division/members.hpp"
 #include "try/kinds.hpp"
@@ -192,7 +193,7 @@ bool is_script(const std::string& word) {
 // Any variable may be a secret. A remainder tells most values apart, and is too short to reveal one.
 std::string portable_form(const std::string& name, const std::string& value) {
   constexpr std::size_t kRemainders = 251;
-  const bool is_local = boost::icontains(name, "port") || boost::icontains(name, "host") ||
+  const bool is_local = has_word(name, " port host hostname pgport pghost addr address file path ") ||
                         value.ends_with(".db") || boost::contains(value, ".sqlite") ||
                         boost::contains(value, "/") || Url("://" + value).port > 0;
   return is_local ? "local" : std::to_string(std::stoul(checksum_of(value)) % kRemainders);
@@ -243,8 +244,10 @@ std::map<std::string, std::string> identity_of(const TrialOptions& options) {
   for (const auto& [name, value] : options.environment)
     identity["--env " + name] = portable_form(
         name, secrets.mask(value, Secrets::Text::rendered) == value && !is_secret_name(name) ? value : "");
-  for (const std::string& word : options.command) {
-    identity["the command"] += portable_form("", secrets.mask(word, Secrets::Text::rendered)) + " ";
+  for (std::string flag; const std::string& word : options.command) {
+    if (word.starts_with("--")) flag = word.substr(0, word.find('='));
+    identity["the command"] += portable_form(flag, secrets.mask(word, Secrets::Text::rendered)) + " ";
+    if (word != flag) flag.clear();
     if (is_script(word))
       identity["the consumer's code"] += checksum_of(read_whole_file(word).value_or("")) + " ";
   }
