@@ -62,6 +62,9 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
 // The last delivery got an error, and none followed.
 Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   const std::string retry(seen.answer.source->advice_on_error);
+  if (seen.answer.uses_celery && seen.ends_at(MomentKind::published))
+    return {"The task is acknowledged, although the message that it published was lost.",
+            "Check that broker_transport_options has confirm_publish, which Celery leaves off by default."};
   if (seen.answer.uses_celery)
     return {"Celery does not retry a task that raises an error.",
             "Set autoretry_for on the task, or call self.retry()."};

@@ -87,6 +87,9 @@ CASES = {
     **{"gives_up:" + way: Case(kafka("gives_up"), FAIL, says=("outage before",)) for way in ("seek", "loop")},
     **pair("dated_key", kafka("dated_key"), says=("next day after the charge",)),
     **pair("celery_ids", CELERY, says=("charged twice",)),
+    "celery_ids:unconfirmed": Case(
+        ("--fault", "fail before the charge of job 1, then cut at the publish of job 1", *CELERY), FAIL,
+        says=("confirm_publish",), never_says=("autoretry_for",)),
     "unawaited": Case(UNAWAITED, PASS, says=("only up to nodejs22.x",)),
     "unawaited_on_22": Case((*UNAWAITED, "--function", "Runtime=nodejs22.x"), PASS, never_says=("only up to",)),
     "unawaited_on_24": Case((*UNAWAITED, "--function", "Runtime=nodejs24.x"), FAIL),
