@@ -51,6 +51,7 @@ void AmqpProxy::take_frame(const AmqpLinkPointer& link, const Frame& frame) {
 
 bool AmqpProxy::holds_duplicate(const AmqpLink& link, const Run& run) {
   const Job* const duplicated = &run.jobs[run.faults[run.hits - 1].moment.job - 1];
+  if (!duplicated->put_aside.empty()) return true;  // its retry joins the end of the queue
   return std::ranges::any_of(link.held, [&](const AmqpMessage& message) {
     return recorder.job_named_in(message.content) == duplicated;
   });
