@@ -93,7 +93,7 @@ void check_shipped(Sequence sequence, const Variant& variant) {
   CHECK(sequence_figure(sequence, 328).width <= 328 * 4 / 3);
   if (sequence.headline.ends_with("` anyway.")) {  // the steps show the late effect that the headline blames
     const std::size_t end = sequence.headline.rfind('`'), start = sequence.headline.rfind('`', end - 1);
-    const std::string effect = sequence.headline.substr(start, end + 1 - start);
+    const std::string effect = sequence.headline.substr(start + 1, end - start - 1);  // "charged" counts too
     CHECK(std::any_of(sequence.steps.begin(), sequence.steps.end(),
                       [&](const SequenceStep& step) { return step.text.find(effect) != std::string::npos; }));
   }
