@@ -164,13 +164,13 @@ std::string business_term(const std::string& name, const std::string& text, cons
   constexpr std::size_t kLongestRecipient = 40;
   const std::string member = name.substr(name.rfind('.') + 1);
   if (text.size() > kLongestRecipient || std::ranges::none_of(text, boost::is_digit())) return "";
+  const std::time_t now = std::time(nullptr);
+  const std::optional<double> time = time_in(text, now);
   if (has_word(member, " at date until through end expire expiry expiration due renew ")) {
-    const std::time_t now = std::time(nullptr);
-    const std::optional<double> time = time_in(text, now);
     return time ? period_text((*time - static_cast<double>(now)) / kSecondsPerDay, context.periods[name])
                 : "";
   }
-  if (names_moment(member) || (!number_in(text) && time_in(text, 0)) ||
+  if (names_moment(member) || (!number_in(text) && time) ||
       has_word(member, " since code key pin card cvc cvv otp password secret "))
     return "";
   const bool is_quantity = number_in(text) && role_of_column({}, member) == ColumnRole::amount;
