@@ -21,6 +21,8 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
     case Doubt::still_waits:
       if (!row.faults.empty() && row.faults.front().action == FaultAction::decline)
         return "Look for a lock or a wait that a declined charge leaves behind.";
+      if (row.exhausts_pool)
+        return "Look for a handler that takes a second connection from the pool while it holds the first.";
       if (source.selector.name != "enqueue")
         return "Shorten the retry delay to less than 30 s for the trial.";
       return "Shorten the queue's retry delay and locks for the trial, or outlast them, such as with --wait "
