@@ -47,7 +47,13 @@ test('the search of the manual finds flags, messages and the beginnings of words
       const pages = await search(page, query);
       assert.ok(pages.includes(wanted), `${query}: ${pages}`);
     }
-    assert.ok((await search(page, '--faults')).length < (await search(page, 'faults')).length);
+    // The theme shows only the first results until the reader scrolls, but it counts all matching pages.
+    const matches = async query => {
+      await search(page, query);
+      return parseInt(await page.locator('.md-search-result__meta').textContent(), 10);
+    };
+    const [flag, word] = [await matches('--faults'), await matches('faults')];
+    assert.ok(flag < word, `${flag} pages for the flag, and ${word} for the word`);
     await search(page, 'fail: Duplicates');
     assert.ok(await page.locator('.md-search-result mark').count() > 0);
   }));
