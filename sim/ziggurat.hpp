@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "sim/inlining.hpp"
 #include "sim/ziggurat_tables.hpp"
 
 namespace ackboard {
@@ -21,7 +22,7 @@ double exp_of_minus(double x);
 // One exponential of mean 1. `bits(i)` gives 64 uniform bits for i = 0, 1, 2, ...; more than one is asked for
 // only when a candidate is rejected, in one of 90 cases. `draws` grows by the number asked for.
 template <class Bits>
-double exponential_from(Bits bits, std::uint64_t& draws) {
+ACKBOARD_INLINE inline double exponential_from(Bits bits, std::uint64_t& draws) {
   double beyond = 0.0;  // the distribution has no memory: what lies beyond the last edge is one more of it
   for (std::uint32_t drawn = 0;;) {
     const std::uint64_t candidate = bits(drawn++);
