@@ -95,13 +95,18 @@ class Benchmark(Servers):
 
     def generated(self, name):
         consumer, pairs = deployment.install(self.folder), []
-        for handler in filter(model.violation, (population.generate(1, number) for number in range(self.handlers))):
+        for number in range(self.handlers):
+            handler = population.generate(1, number)
+            if not model.violation(handler):
+                continue
             costs = []
             for program in self.programs:
                 if all(each.status == FAIL for each in costs):
                     costs.append(self.measure(program, lambda site: deployment.deploy(handler, consumer, site),
                                               "--fail-fast"))
-            pairs += [costs] if costs[-1].status == FAIL else []
+            both_fail = costs[-1].status == FAIL
+            pairs += [costs] if both_fail else []
+            print(f"handler {number}:", f"{costs[1]}, older {costs[0]}" if both_fail else "left out", file=sys.stderr)
         if not pairs:
             sys.exit("no handler fails with both programs; raise --handlers")
         old, new = (Cost(*map(statistics.median, zip(*costs))) for costs in zip(*pairs))
