@@ -172,12 +172,19 @@ test('the keyboard reaches Fix and Apply, and undoes the fix', () => playground(
 
 test('a cancelled search is no pass, and the next edit is checked', () =>
   playground(fragment(design(kSafe).replace('"jobs": 2', '"jobs": 100000')), {}, async page => {
-    await page.getByText('Trying every single fault').waitFor();
+    await page.getByText('Trying single faults').waitFor();
     await page.locator('#count', {hasText: /\d/}).waitFor();
     await press(page, 'Cancel');
     assert.equal(await outcome(page), 'inconclusive');
     await replaceText(page, design());
     assert.equal(await outcome(page), 'fail');
+  }));
+
+test('long traffic shows the result of the default search before every job is tried', () =>
+  playground(fragment(readFileSync(join(root, 'scenarios/idempotent-consumer.json'), 'utf8')) + '&variant=id-check', {}, async page => {
+    await page.getByText('The default search passes. Trying single faults at more jobs').waitFor({timeout: 120_000});
+    await press(page, 'Cancel');
+    assert.equal(await outcome(page), 'inconclusive');
   }));
 
 test('a failing run is no pass, although the search passes', () =>

@@ -107,18 +107,26 @@ export class Checker {
     return undecided && {state: 'inconclusive', ...undecided};
   }
 
-  /** Single faults come first because they find most failures sooner. @param {Draft} draft @param {string} prefix */
+  /**
+   * Single faults come first because they find most failures sooner. On long traffic, the preview and the default search
+   * try them at chosen jobs. The other jobs can take minutes, so they come last.
+   * @param {Draft} draft @param {string} prefix
+   */
   async #search(draft, prefix) {
-    const singles = await this.#searchWithCount(draft, 1, prefix + 'Trying every single fault…');
-    if (singles.outcome === 'fail') return singles;
-    const soFar = singles.outcome === 'pass' ? 'The single faults that were tried pass. ' : '';
-    return this.#searchWithCount(draft, kMostFaults, `${prefix}${soFar}Trying pairs of faults…`);
+    const preview = await this.#searchWithCount('preview', draft, 1, prefix + 'Trying single faults…');
+    if (preview.outcome === 'fail') return preview;
+    const soFar = preview.outcome === 'pass' ? 'The single faults that were tried pass. ' : '';
+    const pairs = await this.#searchWithCount('search', draft, kMostFaults, `${prefix}${soFar}Trying pairs of faults…`);
+    if (pairs.outcome === 'fail' || !preview.chosen_jobs) return pairs;
+    const verdict = pairs.outcome === 'pass' ? 'The default search passes. ' : '';
+    const singles = await this.#searchWithCount('search', draft, 1, `${prefix}${verdict}Trying single faults at more jobs…`);
+    return singles.outcome === 'fail' ? singles : pairs;
   }
 
-  /** @param {Draft} draft @param {number} faults @param {string} status */
-  #searchWithCount(draft, faults, status) {
+  /** @param {'preview' | 'search'} call @param {Draft} draft @param {number} faults @param {string} status */
+  #searchWithCount(call, draft, faults, status) {
     showStatus('busy', status, 'cancel');
-    return this.#simulator.call('search', draft, faults, ({stage, done}) => {
+    return this.#simulator.call(call, draft, faults, ({stage, done}) => {
       byId('count').textContent = `${stage && stage + ': '}${done.toLocaleString('en')}`;
     });
   }

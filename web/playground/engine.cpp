@@ -133,6 +133,7 @@ Json search_result(const Scenario& scenario, const SearchPolicy& policy) {
   return {{"outcome", outcome_name(conclusion_of(searched))},
           {"verdict", verdict_words(searched, search)},
           {"covered", covered_text(searched, search.options)},
+          {"chosen_jobs", searched.coverage.chosen_jobs},
           {"board_html", board_figure_html(searched.stated->board, diagrams)},
           {"html", search_result_html(search, "ackboard search FILE")}};
 }
@@ -189,7 +190,8 @@ Json result_of_call(std::string_view call, const std::string& text, const std::s
   const ScenarioFile file = scenario_of_text("scenario.json", text, read);
   if (!file.scenario) return problems_json(file.file, file.problems);
   if (call == "run") return run_result(file, variant);
-  const SearchPolicy policy{.most_faults = faults, .takes_all_variants = true};
+  const SearchPolicy policy{
+      .most_faults = faults, .takes_all_variants = true, .always_counts_work = call == "preview"};
   return call == "fix" ? fix_result(file, policy) : search_result(*file.scenario, policy);
 }
 
