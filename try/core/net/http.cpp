@@ -85,13 +85,6 @@ Task<bool> write_answer_to(Stream& socket, const HttpAnswer& answer, bool keep_a
 
 }  // namespace
 
-std::string HttpRequest::field(std::string_view name) const {
-  for (const auto& [each, value] : fields) {
-    if (boost::beast::iequals({each.data(), each.size()}, {name.data(), name.size()})) return value;
-  }
-  return "";
-}
-
 Task<std::optional<HttpRequest>> read_request(tcp::socket& socket, HttpRest& rest) {
   return read_request_from(socket, rest);
 }

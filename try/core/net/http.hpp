@@ -1,4 +1,4 @@
-// HTTP as a trial needs it: requests of the guest to the provider's mock, and events to the guest.
+// HTTP as a trial needs it: the consumer's requests to the mocks, and the events that it receives.
 #pragma once
 
 #include <memory>
@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "try/core/net/http_request.hpp"
 #include "try/core/net/loop.hpp"
 
 namespace boost::asio::ssl {
@@ -17,15 +18,6 @@ class stream;
 namespace ackboard::trial {
 
 using TlsStream = asio::ssl::stream<tcp::socket&>;
-
-struct HttpRequest {
-  std::string method, target, body;
-  std::vector<std::pair<std::string, std::string>> fields;
-  bool keep_alive = true;
-
-  // Of the first field of that name, in whatever case; else empty.
-  [[nodiscard]] std::string field(std::string_view name) const;
-};
 
 struct HttpAnswer {
   int status = 200;
@@ -42,7 +34,7 @@ Task<bool> write_answer(tcp::socket& socket, const HttpAnswer& answer, bool keep
 Task<std::optional<HttpRequest>> read_request(TlsStream& stream, HttpRest& rest);
 Task<bool> write_answer(TlsStream& stream, const HttpAnswer& answer, bool keep_alive);
 
-// An event to the guest, and its answer.
+// Sends an event to the consumer.
 Task<bool> write_request(tcp::socket& socket, const HttpRequest& request);
 // Skips interim responses, such as 103 Early Hints. A response to HEAD has no body.
 Task<std::optional<HttpAnswer>> read_answer(tcp::socket& socket, bool is_for_head = false);

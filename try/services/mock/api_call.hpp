@@ -2,7 +2,7 @@
 #pragma once
 
 #include "try/core/facts.hpp"
-#include "try/core/net/http.hpp"
+#include "try/core/net/http_request.hpp"
 #include "try/services/mock/mocked_host.hpp"
 #include "try/services/provider/provider_request.hpp"
 
