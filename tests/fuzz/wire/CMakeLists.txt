@@ -6,13 +6,27 @@ set(shared try/core/limits.cpp io/text/layout.cpp io/text/unit_text.cpp io/text/
            io/text/say.cpp io/text/quoted_text.cpp io/text/spelling.cpp)
 list(TRANSFORM shared PREPEND "${PROJECT_SOURCE_DIR}/")
 ackboard_library(wire_harness SOURCES wire_harness.cpp ${shared} LINK ackboard_headers Boost::headers)
+# The mocks read response files, for which they need all of `io`.
+ackboard_library(wire_harness_with_io SOURCES wire_harness.cpp "${PROJECT_SOURCE_DIR}/try/core/limits.cpp"
+                 LINK ackboard_io Boost::headers)
 add_custom_target(ackboard_wire_fuzzers)
 
-# The further arguments are the parser's files in try/.
+# The further arguments are the parser's files in try/. HARNESS names another library than ackboard_wire_harness.
+# The test starts from the files in seeds/SUBJECT, if there are any.
 function(ackboard_wire_fuzzer subject)
-  list(TRANSFORM ARGN PREPEND "${PROJECT_SOURCE_DIR}/try/")
-  ackboard_fuzzer(${subject} ackboard_wire_harness "-dict=${CMAKE_CURRENT_SOURCE_DIR}/words.dict")
-  target_sources(ackboard_fuzz_${subject} PRIVATE ${ARGN})
+  cmake_parse_arguments(ARG "" HARNESS "" ${ARGN})
+  if(NOT ARG_HARNESS)
+    set(ARG_HARNESS ackboard_wire_harness)
+  endif()
+  set(flags "-dict=${CMAKE_CURRENT_SOURCE_DIR}/words.dict")
+  file(GLOB seeds CONFIGURE_DEPENDS seeds/${subject}/*)
+  if(seeds)
+    list(JOIN seeds "," seeds)
+    list(APPEND flags "-seed_inputs=${seeds}")  # libFuzzer would write into a folder
+  endif()
+  ackboard_fuzzer(${subject} ${ARG_HARNESS} ${flags})
+  list(TRANSFORM ARG_UNPARSED_ARGUMENTS PREPEND "${PROJECT_SOURCE_DIR}/try/")
+  target_sources(ackboard_fuzz_${subject} PRIVATE ${ARG_UNPARSED_ARGUMENTS})
   add_dependencies(ackboard_wire_fuzzers ackboard_fuzz_${subject})
 endfunction()
 
@@ -21,8 +35,21 @@ ackboard_wire_fuzzer(compression sources/kafka/compression.cpp sources/kafka/kaf
 target_link_libraries(ackboard_fuzz_compression PRIVATE ${ackboard_codecs})
 ackboard_wire_fuzzer(dns services/mock/dns_message.cpp)
 ackboard_wire_fuzzer(kafka sources/kafka/kafka_wire.cpp sources/kafka/record_batch.cpp services/provider/fields.cpp)
+ackboard_wire_fuzzer(location locations/location_log.cpp)
 ackboard_wire_fuzzer(login services/mysql/mysql_login.cpp services/mysql/mysql_wire.cpp services/postgres/login.cpp core/url.cpp)
 target_link_libraries(ackboard_fuzz_login PRIVATE OpenSSL::Crypto)
+ackboard_wire_fuzzer(mock HARNESS ackboard_wire_harness_with_io
+                     services/mock/api_call.cpp services/mock/api_objects.cpp services/mock/mocked_host.cpp
+                     services/mock/response_file.cpp services/provider/fields.cpp services/provider/object_changes.cpp
+                     services/provider/object_query.cpp services/provider/object_store.cpp
+                     services/provider/provider_book.cpp services/provider/stripe_objects.cpp services/provider/terms.cpp
+                     core/job_ids.cpp core/judge/change_sum.cpp core/judge/effects.cpp core/judge/names.cpp
+                     core/net/http_request.cpp core/url.cpp secrets/credentials.cpp)
+if(TARGET ackboard_try)  # a newer clang++ builds it, and a file can be embedded only once
+  target_link_libraries(ackboard_fuzz_mock PRIVATE ackboard_try)
+else()
+  ackboard_embed(ackboard_fuzz_mock provider_files "${PROJECT_SOURCE_DIR}/try/services/provider/stripe_objects.json")
+endif()
 ackboard_wire_fuzzer(mysql services/mysql/mysql_wire.cpp services/mysql/mysql_response.cpp
                      services/mysql/mysql_session.cpp services/sql/sql_text.cpp)
 ackboard_wire_fuzzer(postgres services/postgres/database_session.cpp services/postgres/result_rows.cpp
@@ -31,3 +58,4 @@ ackboard_wire_fuzzer(provider services/provider/fields.cpp services/provider/obj
 ackboard_wire_fuzzer(redis services/proxy/resp.cpp)
 ackboard_wire_fuzzer(smtp services/smtp/smtp_session.cpp)
 ackboard_wire_fuzzer(snapshot services/snapshot.cpp services/proxy/redis_tables.cpp services/proxy/resp.cpp core/job_ids.cpp)
+ackboard_wire_fuzzer(url core/url.cpp)

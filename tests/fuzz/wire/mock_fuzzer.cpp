@@ -1,0 +1,61 @@
+// Sends the same requests to the mock provider and to two hosts of --mock. Each request has three lines: its
+// method and target, one header, and its body.
+#include "tests/fuzz/wire/wire_harness.hpp"
+#include "try/core/limits.hpp"
+#include "try/services/mock/api_objects.hpp"
+#include "try/services/provider/provider_book.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr JobId kFuzzedJob = 123'456'789;
+
+HttpRequest take_request(std::string_view& bytes) {
+  std::string_view start = take_until(bytes, '\n'), header = take_until(bytes, '\n');
+  HttpRequest request;
+  request.method = take_until(start, ' ');
+  request.target = start.empty() ? "/" : start;
+  const std::string_view name = take_until(header, ':');
+  request.fields.emplace_back(name, header);
+  request.body = take_until(bytes, '\n');
+  check_json_limits("the body", request.body);  // as read_request() does
+  return request;
+}
+
+MockedHost host_with_response_file() {
+  MockRoute route{"", "/orders**"};
+  route.body = R"({"id": "{new}", "all": "{created}", "text": "{path.2} of {request.user.name}"})";
+  route.is_json = true;
+  route.headers.emplace_back("Location", "/orders/{request.order}");
+  return {.name = "shop.example", .key_field = "metadata.order", .routes = {route}};
+}
+
+void check_host(const MockedHost& host, std::string_view bytes) {
+  std::map<std::string, std::vector<double>> periods;
+  const TermContext context{[](const std::string& text) { return with_ids_named(text, kFuzzedJob); },
+                            periods};
+  ProviderBook book;
+  ApiObjects objects;
+  while (!bytes.empty()) {
+    const HttpRequest http = take_request(bytes);
+    const bool names_job = (http.target + http.body).find(std::to_string(kFuzzedJob)) != std::string::npos;
+    const ApiCall call(host, http, Product::any, "", names_job);
+    require_property(call.writes() || call.request.key.empty(), "only a write has an idempotency key");
+    static_cast<void>(call.terms(context));
+    const ProviderAnswer answer =
+        host.is_provider() ? book.answer(call.request) : objects.execute(call, kFuzzedJob, "1001");
+    require_property(Fields::accept(answer.body), "a response is valid JSON");
+    for (const auto& header : answer.headers)
+      require_property(header.second.find_first_of("\r\n") == std::string::npos, "a header has one line");
+  }
+}
+
+}  // namespace
+
+void fuzz_wire(std::string_view bytes) {
+  check_host({}, bytes);
+  check_host({"api.example"}, bytes);
+  check_host(host_with_response_file(), bytes);
+}
+
+}  // namespace ackboard::trial
