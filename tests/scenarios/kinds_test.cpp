@@ -104,9 +104,11 @@ TEST_CASE("every kind is shown in a scenario") {
   CHECK(missing_in(texts_under("scenarios", ".json")) == std::string());
 }
 
-TEST_CASE("every kind is named in a test") {
-  INFO("Add a test to tests/ that shows what it does.");
-  CHECK(missing_in(texts_under("tests", "_test.cpp")) == std::string());
+// Tests of a parser, a report or `try` use the same words without running the kind, so they do not count.
+TEST_CASE("every kind is named in a test of the simulation or the search") {
+  INFO("Add a test to tests/sim or tests/verdict that shows what it does.");
+  CHECK(missing_in(texts_under("tests/sim", "_test.cpp") + texts_under("tests/verdict", "_test.cpp")) ==
+        std::string());
 }
 
 }  // namespace ackboard::kinds_test

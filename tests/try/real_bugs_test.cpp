@@ -120,6 +120,18 @@ TEST_CASE_METHOD(Servers, "one fault exposes each real bug, with its cause", "[r
   }
 }
 
+TEST_CASE("the default plan finds a real bug and passes its correction", "[real][bugs]") {
+  NEEDS(python_with_pika() + " --version");
+  TrialOptions broken = endpoint("wallet_key", "broken"), correct = endpoint("wallet_key", "correct");
+  broken.fails_fast = correct.fails_fast = true;
+  const std::vector<Cause> causes = causes_of(run_trial(broken));
+  REQUIRE_FALSE(causes.empty());
+  CHECK(has(causes.front().text, "taken for a duplicate"));
+  const std::string verdict = verdict_of(correct);
+  INFO(verdict);
+  CHECK(verdict.starts_with("PASS"));
+}
+
 TEST_CASE_METHOD(Servers, "a whole trial fails each real bug and passes its correction",
                  "[long][real][bugs]") {
   NEEDS_ALL_SERVERS();
