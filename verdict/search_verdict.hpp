@@ -23,7 +23,7 @@ struct Coverage {
   std::uint32_t timed_jobs = 0;    // on the largest board with timed pairs
   bool has_pairs_at_last_job = false;
   bool hit_work_limit = false;  // see Reach
-  bool stopped_early = false;   // a counterexample ended a large search before it had checked the other goals
+  bool stopped_early = false;   // a counterexample ended the search before it had checked the other goals
 };
 
 // web/background_search.cpp sends this from a Worker to the page, so add there what the player shows.
@@ -50,10 +50,10 @@ SearchOptions options_for(const Variant& variant, SearchOptions options);
 // Runs the stages that docs/search.md describes, up to the first that does not pass. These options change
 // them:
 // - tries_all_jobs: every single fault and pair on the file's traffic, however many there are;
-// - tries_all_timings: timed pairs without pruning and without a limit on work;
+// - tries_all_timings: no pruning or limit on work for timed pairs, recoveries and disruptions;
 // - always_counts_work: chosen jobs on a large board, even if it has under kMostSchedulesInFull schedules;
 // - times_pairs_briefly: a pipeline gets no more work for timed pairs than one service;
-// - needs_every_goal: a large search goes on after a counterexample, so that it hides no other.
+// - needs_every_goal: the search does not stop early at a counterexample, except in a retry storm.
 //
 // Precondition: `variant` comes from variant_to_search(). Counterexamples refer to the board of
 // searched_variant().
