@@ -79,6 +79,9 @@ TEST_CASE("an action changes the object itself, and only in a state that allows 
   CHECK(client.error_of("/v1/refunds", "amount=4&charge=" + charge) == "400 ");
   CHECK(client.post("/v1/refunds", "charge=" + charge).at("amount") == 2);
   CHECK(client.error_of("/v1/refunds", "charge=" + charge) == "400 charge_already_refunded");
+  const std::string half_of_the_range = "charge=ch_unknown&amount=5000000000000000000";
+  CHECK(client.error_of("/v1/refunds", half_of_the_range) == "200 ");
+  CHECK(client.error_of("/v1/refunds", half_of_the_range) == "400 ");
 
   const std::string invoice = "/v1/invoices/" + text_at(client.post("/v1/invoices", "customer=cus_1"), "id");
   CHECK(client.post(invoice + "/finalize").at("status") == "open");

@@ -298,13 +298,16 @@ ProviderAnswer ObjectStore::refund(const Call& call) {
     return provider_error(400, "The charge " + id + " is already refunded.",
                           {{"code", "charge_already_refunded"}});
   const auto before = charge.fields["amount_refunded"].get<std::int64_t>();
-  const std::int64_t left = charge.fields["amount"].get<std::int64_t>() - before;
+  std::int64_t left = 0, total = 0;
+  const bool has_rest = !__builtin_sub_overflow(charge.fields["amount"].get<std::int64_t>(), before, &left);
   const auto amount = call.parameters.value("amount", left);
+  if (!has_rest || __builtin_add_overflow(before, amount, &total))
+    return provider_error(400, "The amount is out of range.", {{"param", "amount"}});
   // The amount of an assumed charge is unknown, so only a refund without an amount exhausts it.
   if (amount > left && !charge.is_assumed)
     return provider_error(400, "The refund is larger than the rest of the charge.", {{"param", "amount"}});
   charge.actions.insert("refund");
-  charge.fields["amount_refunded"] = before + amount;
+  charge.fields["amount_refunded"] = total;
   charge.fields["refunded"] = charge.is_assumed ? !call.parameters.contains("amount") : amount == left;
   Fields fields = call.route.type->blank;
   assign(fields, call);
