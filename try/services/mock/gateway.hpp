@@ -2,6 +2,7 @@
 // connections that a preload or the private network's DNS has sent to it. It never connects to anything.
 #pragma once
 
+#include "try/core/net/http.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/services/mock/outside_log.hpp"
 #include "try/services/service.hpp"
