@@ -24,6 +24,12 @@ Task<bool> drops_client_errors(ScriptedTrial& trial, Job& job, Form /*form*/) {
   co_return status != 0 && status < 500;
 }
 
+Task<bool> gives_up_after_one_retry(ScriptedTrial& trial, Job& job, Form form) {
+  const bool is_done = co_await correct(trial, job, form);
+  if (!is_done) co_await correct(trial, job, form);
+  co_return true;
+}
+
 Task<bool> drops_all_after_unreadable(ScriptedTrial& trial, Job& job, Form form) {
   trial.memory = trial.memory || form == Form::unreadable;
   if (trial.memory) co_return true;
@@ -146,6 +152,9 @@ TEST_CASE(
   const std::multiset<std::string> samples = faults_in(drops_client_errors, true);
   CHECK(samples.contains("rate limit before the charge of job 1"));
   CHECK_FALSE(samples.contains("kill at the delivery of job 1"));
+  const std::multiset<std::string> dependent = faults_in(gives_up_after_one_retry, true);
+  CHECK(dependent.contains("outage before the charge of job 1"));
+  CHECK_FALSE(dependent.contains("kill at the delivery of job 1"));
 }
 
 TEST_CASE("driver: --fault repeats each run of a whole trial") {

@@ -32,6 +32,12 @@ bool can_be_sample(const FaultKind& kind) {
          });
 }
 
+// Each call to a provider has its own error handling.
+bool is_failed_call(const TrialFault& fault) {
+  constexpr std::array kFailures{FaultAction::cut, FaultAction::fail, FaultAction::outage};
+  return fault.moment.kind == MomentKind::requested && std::ranges::count(kFailures, fault.action) > 0;
+}
+
 std::vector<Candidate> all_single_faults(const Choices& choices) {
   std::vector<Candidate> all;
   for (const Stage stage : kStages) {
@@ -65,10 +71,11 @@ std::vector<Candidate> sample_faults(const Choices& choices) {
   for (Candidate& each : all_single_faults(choices)) {
     const TrialFault fault = each.schedule.faults.front();
     if (!each.is_default) continue;
-    const bool is_crash = fault.action == FaultAction::kill && fault.moment.job == 1 && is_after_write(fault);
+    const bool is_crash = fault.action == FaultAction::kill && is_after_write(fault);
     const bool is_telling = fault.action == FaultAction::cut ? is_after_write(fault)
                                                              : fault.moment.kind != MomentKind::connecting;
-    if (is_crash || is_plain_redelivery(each.schedule, choices.options) ||
+    if ((fault.moment.job == 1 && (is_crash || is_failed_call(fault))) ||
+        is_plain_redelivery(each.schedule, choices.options) ||
         (can_be_sample(kind_of(fault.action)) && is_telling && taken.insert(fault.action).second))
       samples.push_back(std::move(each));
   }

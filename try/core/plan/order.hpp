@@ -12,7 +12,8 @@ bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& opti
 // The indexes of one stage's schedules, in the order in which to run them.
 std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, const TrialOptions& options);
 
-// A plain redelivery, the first payment's crashes after a write, and one fault of each other kind.
+// A plain redelivery, the first payment's crashes after a write and failed calls, and one fault of each other
+// kind.
 std::vector<Candidate> sample_faults(const Choices& choices);
 
 // The finished runs in the order that they would have without samples.
