@@ -36,12 +36,6 @@ Task<> Stages::run_all() {
     // On the next day, the consumer may rightly expire the rows of earlier runs.
     if (stage == Stage::next_day && !plan.schedules.empty()) supervisor.closed_runs = history.runs.size();
     if (!plan.schedules.empty()) co_await run_plan(plan);
-    // Some kinds depend on a sample: an outage needs an error that was retried. Shards plan a stage only
-    // once.
-    if (stage == Stage::samples && share == nullptr && goes_on()) {
-      const Plan dependent = plan_stage(stage, options, history);
-      if (!dependent.schedules.empty()) co_await run_plan(dependent);
-    }
     if (!goes_on()) break;
   }
   if (planned_ == 0 && options.fault.empty() && share == nullptr) loop.refuse(kNothingToInject);

@@ -72,8 +72,9 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
   Plan plan;
   if (wanted.empty() && !looks_further(stage, options, history)) return plan;
   const bool has_samples = options.fails_fast && wanted.empty();
+  const bool takes_samples = has_samples && stage < Stage::singles;
   for (auto& [schedule, is_default] :
-       has_samples&& stage == Stage::samples ? sample_faults(choices) : candidates_of(choices, stage)) {
+       takes_samples ? sample_faults(choices) : candidates_of(choices, stage)) {
     if (has_samples && stage < Stage::pairs && choices.run_of(schedule.faults.front()) != nullptr) continue;
     if (wanted.empty() ? is_default : leads_to(choices, schedule, wanted))
       plan.schedules.push_back(std::move(schedule));
