@@ -101,6 +101,10 @@ struct SavedTrial {
 // Everything in a result that does not depend on timing.
 Names results_of(const TrialAnswer& answer) {
   Names results = answer.not_tested;
+  // The number of possible pairs follows from the events after each fault, which can vary.
+  for (std::string& each : results) {
+    if (const std::size_t at = each.find(" pairs of faults (add"); at != each.npos) each.erase(0, at);
+  }
   for (const TrialRow* const row : runs_of(answer)) results.push_back(row->name + ": " + row->found);
   return results;
 }
