@@ -266,7 +266,7 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
   const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
   CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
   CHECK(answer.rows.at(0).found.starts_with("payment 1 still waits for its retry; Ackboard waited"));
-  CHECK(answer.notes.at(0).starts_with("Messages from this trial remain in $QUEUE.retry"));
+  CHECK(answer.notes.at(0).starts_with("Messages from this trial remain in retry_with_new_key.retry"));
 }
 
 TEST_CASE("a worker that never subscribes gets no verdict", "[people][rabbitmq][long][real]") {
