@@ -146,6 +146,11 @@ std::optional<WrongTotal> check_total(const Chronicle& chronicle, const TotalRep
 
 void TotalReplay::read(const Entry& entry) {
   const What what = entry.what;
+  // A compensation can read again in the same delivery.
+  if (what == What::rolled_back)
+    std::for_each(reads_.lower_bound({entry.message, entry.delivery, 0}),
+                  reads_.lower_bound({entry.message, entry.delivery + 1, 0}),
+                  [](auto& each) { each.second.is_used = false; });
   const bool is_about_total = amounts_of(what) != 0 || what == What::total_read ||
                               what == What::update_lost || what == What::effect_done;
   if (!is_about_total || !has_total(*board_, entry.job, entry.detail)) return;

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "explain/story/story.hpp"
+#include "explain/story/totals.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/simulation.hpp"
 #include "tests/support/catch.hpp"
@@ -158,6 +159,27 @@ void check_random_boards(std::uint64_t first, std::uint64_t end) {
 }
 
 }  // namespace
+
+TEST_CASE("a compensation after a rollback overwrites a total from its own read") {
+  const ReadResult read = read_scenario(R"({"version": 1, "name": "debits", "board": {
+    "users": {"kind": "users", "jobs": 3, "entities": 1, "amount": -40, "opening": 100}, "queue": {"kind": "broker"},
+    "worker": {"kind": "worker", "handler": ["effect", "ack"]}, "db": {"kind": "database"}},
+    "links": [{"from": "users", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "db", "protocol": "sql"}]})",
+                                        {});
+  REQUIRE(read.scenario);
+  TotalReplay replay(read.scenario->variants.front().board);
+  const auto happens = [&](std::uint32_t job, std::initializer_list<What> events) {
+    for (const What what : events)
+      replay.read({.what = what, .job = JobId{job}, .message = MessageId{job}, .delivery = 1});
+  };
+  happens(0, {What::total_read, What::effect_done, What::rolled_back});
+  happens(1, {What::applied});
+  happens(0, {What::total_read});  // 60
+  happens(2, {What::applied});
+  happens(0, {What::undone_again, What::update_lost});
+  CHECK(replay.value(JobId{0}, 0) == 100);
+}
 
 TEST_CASE("random boards with recovery balance their books and are explained") {
   check_random_boards(0, 600);
