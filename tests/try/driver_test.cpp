@@ -152,6 +152,7 @@ TEST_CASE(
   const std::multiset<std::string> samples = faults_in(drops_client_errors, true);
   CHECK(samples.contains("rate limit before the charge of job 1"));
   CHECK_FALSE(samples.contains("kill at the delivery of job 1"));
+  CHECK_FALSE(samples.contains("fail before the charge of job 3"));
   const std::multiset<std::string> dependent = faults_in(gives_up_after_one_retry, true);
   CHECK(dependent.contains("outage before the charge of job 1"));
   CHECK_FALSE(dependent.contains("kill at the delivery of job 1"));

@@ -370,7 +370,7 @@ TEST_CASE_METHOD(Shop, "a retry after the response is awaited, although kills ha
   options.settings["smtp"] = "true";
   options.settings["skip"] = "twin, cut at, cut after, cut before the answer";
   const Names lost = names_of(trial("mail_in_background"), Outcome::lost);
-  CHECK(lost.size() >= 3);  // after three failed waits, a trial stops waiting for hopeless work
+  CHECK(lost.size() >= 3);  // only --exhaustive also kills before the mail of job 2
   for (const std::string& fault : lost) CHECK(fault.starts_with("kill"));
 }
 

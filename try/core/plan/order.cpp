@@ -74,9 +74,10 @@ std::vector<Candidate> sample_faults(const Choices& choices) {
     const bool is_crash = fault.action == FaultAction::kill && is_after_write(fault);
     const bool is_telling = fault.action == FaultAction::cut ? is_after_write(fault)
                                                              : fault.moment.kind != MomentKind::connecting;
-    if ((fault.moment.job == 1 && (is_crash || is_failed_call(fault))) ||
-        is_plain_redelivery(each.schedule, choices.options) ||
-        (can_be_sample(kind_of(fault.action)) && is_telling && taken.insert(fault.action).second))
+    const bool is_first_of_kind =
+        can_be_sample(kind_of(fault.action)) && is_telling && taken.insert(fault.action).second;
+    if (is_first_of_kind || is_plain_redelivery(each.schedule, choices.options) ||
+        (fault.moment.job == 1 && (is_crash || is_failed_call(fault))))
       samples.push_back(std::move(each));
   }
   return samples;
