@@ -20,5 +20,5 @@ const threadSeconds = () => parseInt(readFileSync('/proc/thread-self/schedstat',
 
 const start = threadSeconds();
 const {variant} = call('run', wanted);
-const {outcome} = call('preview', variant);
+const {outcome} = call('search', variant);
 console.log(JSON.stringify({variant, outcome, seconds: threadSeconds() - start}));

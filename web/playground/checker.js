@@ -1,4 +1,4 @@
-// Checks a draft in stages: a run, a search of single faults, and then the command's default search of pairs.
+// Checks a draft in stages: a run, single faults, the command's default search, and the single faults that those left out.
 // If the selected variant passes, the other variants follow.
 import {byId, scrollToDamage, showFix, showOutdated, showRun, showSearch, showStatus} from './results.js';
 import {Cancelled, Simulator} from './simulator.js';
@@ -117,7 +117,7 @@ export class Checker {
     if (preview.outcome === 'fail') return preview;
     const soFar = preview.outcome === 'pass' ? 'The single faults that were tried pass. ' : '';
     const pairs = await this.#searchWithCount('search', draft, kMostFaults, `${prefix}${soFar}Trying pairs of faults…`);
-    if (pairs.outcome === 'fail' || !preview.chosen_jobs) return pairs;
+    if (pairs.outcome === 'fail' || (preview.outcome === 'pass' && !preview.may_skip_jobs)) return pairs;
     const verdict = pairs.outcome === 'pass' ? 'The default search passes. ' : '';
     const singles = await this.#searchWithCount('search', draft, 1, `${prefix}${verdict}Trying single faults at more jobs…`);
     return singles.outcome === 'fail' ? singles : pairs;

@@ -133,7 +133,7 @@ Json search_result(const Scenario& scenario, const SearchPolicy& policy) {
   return {{"outcome", outcome_name(conclusion_of(searched))},
           {"verdict", verdict_words(searched, search)},
           {"covered", covered_text(searched, search.options)},
-          {"chosen_jobs", searched.coverage.chosen_jobs},
+          {"may_skip_jobs", searched.coverage.chosen_jobs > 0 || searched.coverage.jobs_at_once > 0},
           {"board_html", board_figure_html(searched.stated->board, diagrams)},
           {"html", search_result_html(search, "ackboard search FILE")}};
 }
