@@ -3,6 +3,7 @@
 #include <limits>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -63,6 +64,25 @@ std::vector<Values> rows_owned_by(const Job& job, const Run& run) {
     if (row.owner == job.id) rows.push_back(row.after);
   }
   return rows;
+}
+
+// What the run has added to business data that names no payment. A heartbeat changes none of it.
+std::map<std::string, double> shared_totals(const TrialOptions& options, const History& history,
+                                            const Run& run) {
+  const CompareRule rule(options.setting("compare"));
+  std::map<std::string, double> totals;
+  for (const auto& [place, sum] : sum_of_changes(run, {0})) {
+    const PlaceRole role = role_in(history, rule, place, sum);
+    if (role == PlaceRole::business && sum.added > 0) totals[place.name] = sum.added;
+    for (const auto& [name, column] : sum.columns) {
+      const bool is_amount =
+          role != PlaceRole::bookkeeping && role_of_column(place, name) == ColumnRole::amount;
+      if (column.is_number() &&
+          rule.says(place.name, name).value_or(is_amount || rule.says(place.name) == true))
+        totals[place.name + "." + name] = column.net();
+    }
+  }
+  return totals;
 }
 
 // Whether more attempts at a job that cannot succeed would show nothing new.
@@ -195,13 +215,16 @@ Task<> Driver::watch(Run& run) {
     co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
 }
 
-// A SQLite commit names no payment, but the rows that it changes do.
+// A SQLite commit names no payment, but most rows that it changes do. A shared total, such as the stock,
+// counts as work for the last payment.
 Task<> Driver::look_for_late_rows(Run& run) {
   std::map<JobId, std::vector<Values>> before;
   for (const Job& job : run.jobs) before[job.id] = rows_owned_by(job, run);
+  const std::map<std::string, double> totals = shared_totals(options, history, run);
   co_await supervisor.stores.update();
   for (Job& job : run.jobs) {
-    if (rows_owned_by(job, run) == before.at(job.id)) continue;
+    const bool changes_totals = &job == &run.jobs.back() && shared_totals(options, history, run) != totals;
+    if (rows_owned_by(job, run) == before.at(job.id) && !changes_totals) continue;
     traits.rows_come_late = true;
     job.last_seen_at = loop.now();
   }
