@@ -90,7 +90,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
                        $<TARGET_FILE:ackboard> --seed 5709 58 123 172)
   ackboard_script_test("try finds a lock without expiry, and a lease that a retry outlasts" long try/generated_trials.py
                        $<TARGET_FILE:ackboard> --seed 6529 44 193)
-  ackboard_script_test("try finds a stock that changes on a timer" long try/generated_trials.py $<TARGET_FILE:ackboard> 140)
+  ackboard_script_test("try finds a stock that changes on a timer, in each store" long try/generated_trials.py
+                       $<TARGET_FILE:ackboard> 140 1524 7372)
   ackboard_script_test("try judges a sample of known consumers" try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)

@@ -222,6 +222,10 @@ TEST_CASE("business data that changes unevenly without faults prevents a pass", 
   CHECK(verdict_line(random.answer()).starts_with("INCONCLUSIVE: even without a fault, pot.balance"));
   const Shop late({"create table orders(id)", "insert into orders select '{id}' where {process} = 701"});
   CHECK(verdict_line(late.answer()).starts_with("INCONCLUSIVE: even without a fault, orders"));
+  const Shop skips_a_run(
+      {"create table orders(id); create table pot(balance); insert into pot values (0)",
+       "insert into orders values ('{id}'); update pot set balance = balance + 5 where {process} <> 702"});
+  CHECK(verdict_line(skips_a_run.answer()).starts_with("INCONCLUSIVE: even without a fault, pot.balance"));
 }
 
 TEST_CASE("a natural order that books twice does not excuse a late event", "[state]") {

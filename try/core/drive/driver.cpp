@@ -133,6 +133,7 @@ Task<RunEnd> Driver::send_waves(Run& run) {
       co_await send(run, rival);  // the point did not come, but the workload needs its other message
     }
     if (!loop.is_ok() || run.is_stuck || run.awaits_retry) co_return RunEnd::stopped;
+    if (has_late_totals_) co_await until_totals_are_due();
     const bool is_prelude =
         index == 0 && wave.messages.front().form == Form::older && !run.makes(Move::send_rival);
     if (is_prelude || (!run.is_serial() && !traits.charges_name_jobs)) continue;
@@ -205,7 +206,9 @@ Task<> Driver::watch(Run& run) {
   for (const Job& job : run.jobs) end = std::max(end, job.settled_at + std::max(options.watch, options.wait));
   run.is_watched = true;
   const std::size_t events = run.moments.size();
-  if (loop.now() < end) co_await supervisor.stores.update();
+  if (loop.now() >= end) co_return;
+  co_await supervisor.stores.update();
+  const std::map<std::string, double> totals = shared_totals(options, history, run);
   while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) {
     co_await loop.sleep(std::min(Timeouts::kAfterFirstJob, std::chrono::ceil<Millis>(end - loop.now())));
     if (!traits.sqlite_files.empty()) co_await look_for_late_rows(run);
@@ -213,18 +216,26 @@ Task<> Driver::watch(Run& run) {
   const ConsumerPointer consumer = supervisor.current();
   if (consumer && run.moments.size() > events)
     co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
+  co_await supervisor.stores.update();
+  has_late_totals_ = shared_totals(options, history, run) != totals;
 }
 
-// A SQLite commit names no payment, but most rows that it changes do. A shared total, such as the stock,
-// counts as work for the last payment.
+// No event of a payment shows when such work is done, so each wave gets the whole watch.
+Task<> Driver::until_totals_are_due() {
+  const ConsumerPointer consumer = supervisor.current();
+  if (!consumer) co_return;
+  const Elapsed end = loop.now() + std::max(options.watch, options.wait);
+  while (loop.is_ok() && !consumer->is_dead && loop.now() < end) co_await loop.changed(end - loop.now());
+  co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
+}
+
+// A SQLite commit names no payment, but the rows that it changes do.
 Task<> Driver::look_for_late_rows(Run& run) {
   std::map<JobId, std::vector<Values>> before;
   for (const Job& job : run.jobs) before[job.id] = rows_owned_by(job, run);
-  const std::map<std::string, double> totals = shared_totals(options, history, run);
   co_await supervisor.stores.update();
   for (Job& job : run.jobs) {
-    const bool changes_totals = &job == &run.jobs.back() && shared_totals(options, history, run) != totals;
-    if (rows_owned_by(job, run) == before.at(job.id) && !changes_totals) continue;
+    if (rows_owned_by(job, run) == before.at(job.id)) continue;
     traits.rows_come_late = true;
     job.last_seen_at = loop.now();
   }

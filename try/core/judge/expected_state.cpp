@@ -209,7 +209,9 @@ class StateLearner {
     if (!has_even_rows) state_.uneven.insert(name);
     const auto is_amount = [](const auto& each) { return each.second.role == ColumnRole::amount; };
     if (!has_even_rows || expected.step.added > 0 || std::ranges::any_of(expected.columns, is_amount)) return;
-    for (const auto& [column, sum] : samples.front().columns) {
+    PlaceSum all;
+    for (const PlaceSum& each : samples) all.add(each, 1);
+    for (const auto& [column, sum] : all.columns) {
       const ColumnRole role = role_of_column(expected.place, column);
       const bool matters = (role == ColumnRole::amount && sum.is_number()) ||
                            (role == ColumnRole::status && samples.front().has_prepared_row);
