@@ -66,19 +66,18 @@ std::vector<Values> rows_owned_by(const Job& job, const Run& run) {
   return rows;
 }
 
-// What the run has added to business data that names no payment. A heartbeat changes none of it.
+// What the run has added to data that names no payment, without timestamps and bookkeeping.
 std::map<std::string, double> shared_totals(const TrialOptions& options, const History& history,
                                             const Run& run) {
   const CompareRule rule(options.setting("compare"));
   std::map<std::string, double> totals;
   for (const auto& [place, sum] : sum_of_changes(run, {0})) {
     const PlaceRole role = role_in(history, rule, place, sum);
-    if (role == PlaceRole::business && sum.added > 0) totals[place.name] = sum.added;
+    const bool is_data = role == PlaceRole::business || role == PlaceRole::unnamed;
+    if (is_data && sum.added > 0) totals[place.name] = sum.added;
     for (const auto& [name, column] : sum.columns) {
-      const bool is_amount =
-          role != PlaceRole::bookkeeping && role_of_column(place, name) == ColumnRole::amount;
-      if (column.is_number() &&
-          rule.says(place.name, name).value_or(is_amount || rule.says(place.name) == true))
+      const bool matters = is_data && role_of_column(place, name) != ColumnRole::bookkeeping;
+      if (column.is_number() && rule.says(place.name, name).value_or(matters))
         totals[place.name + "." + name] = column.net();
     }
   }
