@@ -95,7 +95,7 @@ class Benchmark(Servers):
 
     def generated(self, name):
         consumer, pairs = deployment.install(self.folder), []
-        for number in range(self.handlers):
+        for number in self.handlers:
             handler = population.generate(1, number)
             if not model.violation(handler):
                 continue
@@ -108,7 +108,7 @@ class Benchmark(Servers):
             pairs += [costs] if both_fail else []
             print(f"handler {number}:", f"{costs[1]}, older {costs[0]}" if both_fail else "left out", file=sys.stderr)
         if not pairs:
-            sys.exit("no handler fails with both programs; raise --handlers")
+            sys.exit("no handler fails with both programs; choose others with --handlers")
         old, new = (Cost(*map(statistics.median, zip(*costs))) for costs in zip(*pairs))
         print_row(f"median first failure of {len(pairs)} {name} consumers", old, new, 0.5)
 
@@ -137,7 +137,8 @@ def main():
     parser.add_argument("program", type=existing_path)
     parser.add_argument("older", type=existing_path)
     parser.add_argument("--only", choices=ROWS, action="append")
-    parser.add_argument("--handlers", type=int, default=40, help="generated handlers to choose from (default: 40)")
+    parser.add_argument("--handlers", type=int, nargs="+", default=range(40), metavar="NUMBER",
+                        help="generated handlers to choose from (default: the first 40)")
     arguments = parser.parse_args()
     with Benchmark(arguments) as benchmark:
         for name in arguments.only or ROWS:
