@@ -1,5 +1,6 @@
 #include "try/core/drive/driver.hpp"
 
+#include <cmath>
 #include <limits>
 
 #include "try/core/judge/checker.hpp"
@@ -66,22 +67,24 @@ std::vector<Values> rows_owned_by(const Job& job, const Run& run) {
   return rows;
 }
 
-// What the run has added to data that names no payment, without timestamps and bookkeeping.
-std::map<std::string, double> shared_totals(const TrialOptions& options, const History& history,
-                                            const Run& run) {
+// The run's changes of rows that name no payment, without bookkeeping and timestamps of the present.
+using SharedChanges = std::map<StorePlace, std::vector<double>>;
+SharedChanges shared_changes(const TrialOptions& options, const History& history, const Run& run) {
   const CompareRule rule(options.setting("compare"));
-  std::map<std::string, double> totals;
+  SharedChanges changes;
   for (const auto& [place, sum] : sum_of_changes(run, {0})) {
     const PlaceRole role = role_in(history, rule, place, sum);
-    const bool is_data = role == PlaceRole::business || role == PlaceRole::unnamed;
-    if (is_data && sum.added > 0) totals[place.name] = sum.added;
+    const bool is_data = role != PlaceRole::bookkeeping && role != PlaceRole::outbox;
+    if (is_data && sum.added + sum.removed > 0) changes[place] = {sum.added, sum.removed};
     for (const auto& [name, column] : sum.columns) {
       const bool matters = is_data && role_of_column(place, name) != ColumnRole::bookkeeping;
-      if (column.is_number() && rule.says(place.name, name).value_or(matters))
-        totals[place.name + "." + name] = column.net();
+      if (!rule.says(place.name, name).value_or(matters) || (column.has_time && column.days < 1)) continue;
+      std::vector<double>& figures = changes[place];
+      figures.insert(figures.end(), {column.gain, column.loss, std::round(column.days)});
+      for (const auto& [value, rows] : column.values) figures.push_back(rows);
     }
   }
-  return totals;
+  return changes;
 }
 
 // Whether more attempts at a job that cannot succeed would show nothing new.
@@ -132,13 +135,14 @@ Task<RunEnd> Driver::send_waves(Run& run) {
       co_await send(run, rival);  // the point did not come, but the workload needs its other message
     }
     if (!loop.is_ok() || run.is_stuck || run.awaits_retry) co_return RunEnd::stopped;
-    if (has_late_totals_) co_await until_totals_are_due();
     const bool is_prelude =
         index == 0 && wave.messages.front().form == Form::older && !run.makes(Move::send_rival);
-    if (is_prelude || (!run.is_serial() && !traits.charges_name_jobs)) continue;
-    const bool is_complete = co_await late_work_.wait(run, run.hits > hits);
+    const bool awaits_work = !is_prelude && (run.is_serial() || traits.charges_name_jobs);
+    bool is_complete = true;
+    if (awaits_work) is_complete = co_await late_work_.wait(run, run.hits > hits);
+    co_await until_shared_rows_are_due(run);
     if (!is_complete) co_return RunEnd::incomplete;
-    if (spares_fresh_payment(history, run)) break;
+    if (awaits_work && spares_fresh_payment(history, run)) break;
   }
   co_return run.is_blocked ? RunEnd::stopped : RunEnd::finished;
 }
@@ -207,7 +211,7 @@ Task<> Driver::watch(Run& run) {
   const std::size_t events = run.moments.size();
   if (loop.now() >= end) co_return;
   co_await supervisor.stores.update();
-  const std::map<std::string, double> totals = shared_totals(options, history, run);
+  SharedChanges before = shared_changes(options, history, run);
   while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) {
     co_await loop.sleep(std::min(Timeouts::kAfterFirstJob, std::chrono::ceil<Millis>(end - loop.now())));
     if (!traits.sqlite_files.empty()) co_await look_for_late_rows(run);
@@ -216,16 +220,30 @@ Task<> Driver::watch(Run& run) {
   if (consumer && run.moments.size() > events)
     co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
   co_await supervisor.stores.update();
-  has_late_totals_ = shared_totals(options, history, run) != totals;
+  for (const auto& [place, figures] : shared_changes(options, history, run)) {
+    if (before[place] != figures) late_places_.insert(place);
+  }
 }
 
-// No event of a payment shows when such work is done, so each wave gets the whole watch.
-Task<> Driver::until_totals_are_due() {
-  const ConsumerPointer consumer = supervisor.current();
-  if (!consumer) co_return;
-  const Elapsed end = loop.now() + std::max(options.watch, options.wait);
-  while (loop.is_ok() && !consumer->is_dead && loop.now() < end) co_await loop.changed(end - loop.now());
-  co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
+// No event of a payment shows when such work is done, so each wave and each new process gets the whole watch.
+// The fault-free runs tell such work from a periodic task, whose changes are not compared.
+Task<> Driver::until_shared_rows_are_due(Run& run) {
+  const auto is_awaited = [&](const StorePlace& place) {
+    return run.index < history.fault_free_runs || history.baseline.stores->shared.contains(place);
+  };
+  if (std::ranges::none_of(late_places_, is_awaited)) co_return;
+  const Millis time = std::max(options.watch, options.wait);
+  if (run.is_blocked) {  // a new process would only meet the hopeless message again
+    co_await loop.sleep(time);
+    co_return;
+  }
+  ConsumerPointer consumer;
+  for (Elapsed since = loop.now(); loop.since(since) < time;) {
+    const bool goes_on = co_await waiter.tick(run);
+    if (!goes_on) co_return;
+    if (std::exchange(consumer, supervisor.current()) != supervisor.current()) since = loop.now();
+  }
+  if (consumer) co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
 }
 
 // A SQLite commit names no payment, but the rows that it changes do.

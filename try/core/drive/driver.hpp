@@ -27,13 +27,13 @@ class Driver : private SourceContext {
   Task<> send(Run& run, const Wave& wave);
   Task<> stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending);
   Task<> watch(Run& run);
-  Task<> until_totals_are_due();
+  Task<> until_shared_rows_are_due(Run& run);
   Task<> look_for_late_rows(Run& run);
   Task<> record_wait(Run& run);
 
   Source& source_;
   LateWork& late_work_;
-  bool has_late_totals_ = false;  // a shared total, such as the stock, changed during the watch
+  std::set<StorePlace> late_places_;  // whose shared rows, such as the stock, changed during the watch
 };
 
 }  // namespace ackboard::trial

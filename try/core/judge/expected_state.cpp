@@ -209,12 +209,15 @@ class StateLearner {
     if (!has_even_rows) state_.uneven.insert(name);
     const auto is_amount = [](const auto& each) { return each.second.role == ColumnRole::amount; };
     if (!has_even_rows || expected.step.added > 0 || std::ranges::any_of(expected.columns, is_amount)) return;
-    PlaceSum all;
-    for (const PlaceSum& each : samples) all.add(each, 1);
-    for (const auto& [column, sum] : all.columns) {
+    for (const PlaceSum& sample : samples) note_uneven_columns(expected, sample);
+  }
+
+  void note_uneven_columns(const ExpectedPlace& expected, const PlaceSum& sample) {
+    const std::string& name = expected.place.name;
+    for (const auto& [column, sum] : sample.columns) {
       const ColumnRole role = role_of_column(expected.place, column);
       const bool matters = (role == ColumnRole::amount && sum.is_number()) ||
-                           (role == ColumnRole::status && samples.front().has_prepared_row);
+                           (role == ColumnRole::status && sample.has_prepared_row);
       if (!matters || expected.columns.contains(column) || state_.rule.says(name, column) == false) continue;
       state_.uneven.insert((name + '.').append(column));
       state_.has_uneven_changes = true;
