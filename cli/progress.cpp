@@ -9,6 +9,7 @@
 #include <system_error>
 #include <utility>
 
+#include "io/fork_lock.hpp"
 #include "verdict/exit_status.hpp"
 
 namespace ackboard {
@@ -28,12 +29,18 @@ ProgressLine::ProgressLine(const Console& console, Text text)
   if (console.progress == ProgressShown::never) return;
   try {
     writer_ = std::thread([this, shown = console.progress, columns = console.error_style.columns] {
+      std::unique_lock lock(fork_lock());
+      started_ = true;
+      changed_.notify_one();
       if (shown == ProgressShown::in_place) {
-        redraw_until_stopped(columns);
+        redraw_until_stopped(lock, columns);
       } else {
-        add_lines_until_stopped();
+        add_lines_until_stopped(lock);
       }
     });
+    // A thread takes locks while it starts, so the caller must not fork before that is over.
+    std::unique_lock lock(fork_lock());
+    changed_.wait(lock, [this] { return started_; });
   } catch (const std::system_error&) {
     // No thread to be had: the work goes on without a line.
   }
@@ -42,7 +49,7 @@ ProgressLine::ProgressLine(const Console& console, Text text)
 ProgressLine::~ProgressLine() {
   if (!writer_.joinable()) return;
   {
-    const std::lock_guard lock(mutex_);
+    const std::lock_guard lock(fork_lock());
     stopped_ = true;
   }
   changed_.notify_one();
@@ -50,7 +57,7 @@ ProgressLine::~ProgressLine() {
 }
 
 void ProgressLine::announce(const std::string& line) {
-  const std::lock_guard lock(mutex_);
+  const std::lock_guard lock(fork_lock());
   if (shown_ != ProgressShown::never)
     stream_ << (shown_ == ProgressShown::in_place ? kEraseLine : "") << line << std::endl;
 }
@@ -59,8 +66,7 @@ std::chrono::milliseconds ProgressLine::passed() const {
   return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now() - start_);
 }
 
-void ProgressLine::redraw_until_stopped(std::size_t columns) {
-  std::unique_lock lock(mutex_);
+void ProgressLine::redraw_until_stopped(std::unique_lock<std::mutex>& lock, std::size_t columns) {
   if (changed_.wait_for(lock, kPatience, [this] { return stopped_; })) return;
   do {
     stream_ << kEraseLine << fitted_progress(text_(passed()), columns) << std::flush;
@@ -68,8 +74,7 @@ void ProgressLine::redraw_until_stopped(std::size_t columns) {
   stream_ << kEraseLine << std::flush;
 }
 
-void ProgressLine::add_lines_until_stopped() {
-  std::unique_lock lock(mutex_);
+void ProgressLine::add_lines_until_stopped(std::unique_lock<std::mutex>& lock) {
   while (!changed_.wait_for(lock, pause_between_lines(passed()), [this] { return stopped_; })) {
     stream_ << text_(passed()) << std::endl;
   }

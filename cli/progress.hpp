@@ -39,16 +39,15 @@ class ProgressLine {
  private:
   using Clock = std::chrono::steady_clock;
 
-  void redraw_until_stopped(std::size_t columns);
-  void add_lines_until_stopped();
+  void redraw_until_stopped(std::unique_lock<std::mutex>& lock, std::size_t columns);
+  void add_lines_until_stopped(std::unique_lock<std::mutex>& lock);
   [[nodiscard]] std::chrono::milliseconds passed() const;
 
   std::ostream& stream_;
   Text text_;
   ProgressShown shown_;
   Clock::time_point start_ = Clock::now();
-  bool stopped_ = false;  // guarded by mutex_
-  std::mutex mutex_;
+  bool started_ = false, stopped_ = false;  // guarded by fork_lock()
   std::condition_variable changed_;
   std::thread writer_;
 };

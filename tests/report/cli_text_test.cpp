@@ -1,11 +1,15 @@
 // Problems, progress and plain text on a terminal.
+#include <sys/wait.h>
+
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <iostream>
 #include <sstream>
 #include <thread>
 
 #include "cli/progress.hpp"
+#include "io/fork_lock.hpp"
 #include "io/text/layout.hpp"
 #include "report/text/problems_text.hpp"
 #include "tests/support/catch.hpp"
@@ -117,6 +121,24 @@ TEST_CASE("a log gets a line of progress every 5 seconds, and after minutes less
   CHECK(pause_between_lines(0ms) == 5s);
   CHECK(pause_between_lines(2min) == 12s);
   CHECK(pause_between_lines(10h) == 1min);
+}
+
+TEST_CASE("a child process is not forked while the progress thread is at work") {
+  std::ostringstream terminal;
+  std::atomic<bool> has_begun{false}, is_at_work{false};
+  const ProgressLine line(watched(terminal), [&](std::chrono::milliseconds) {
+    is_at_work = true;
+    has_begun = true;
+    std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    is_at_work = false;
+    return std::string("working");
+  });
+  while (!has_begun) std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  const pid_t child = fork_while_others_sleep();
+  if (child == 0) _exit(is_at_work ? 1 : 0);
+  int status = -1;
+  REQUIRE(waitpid(child, &status, 0) == child);
+  CHECK(status == 0);
 }
 
 }  // namespace ackboard::testing::cli_text_test

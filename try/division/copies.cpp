@@ -13,6 +13,7 @@
 #include <fstream>
 #include <thread>
 
+#include "io/fork_lock.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/division/shard_file.hpp"
 #include "try/division/store_copies.hpp"
@@ -106,7 +107,7 @@ bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignal
 
 // The copy dies with its parent, and its own guard then removes what it has started.
 pid_t start_copy_process(const TrialOptions& options, const ProcessGuard& guard, CopySignals& signals) {
-  const pid_t parent = getpid(), child = fork();
+  const pid_t parent = getpid(), child = fork_while_others_sleep();
   if (child != 0) return child;
   setsid();
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGALRM}) std::signal(signal, SIG_DFL);

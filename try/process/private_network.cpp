@@ -22,6 +22,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "io/fork_lock.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -141,7 +143,7 @@ void PrivateNetwork::start_keeper() {
   if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0)
     return fail("create a socket", errno);
   channel_ = ends[0];
-  keeper_ = fork();
+  keeper_ = fork_while_others_sleep();
   if (keeper_ == 0) keep_namespaces(ends[1]);
   close(ends[1]);
   receive_keeper_reply(channel_);
@@ -181,7 +183,7 @@ void PrivateNetwork::try_entering() {
     if ((namespaces_.at(i++) = open(path.c_str(), O_RDONLY | O_CLOEXEC)) < 0)
       return fail("open a namespace", errno);
   }
-  const pid_t child = fork();
+  const pid_t child = fork_while_others_sleep();
   if (child == 0) {
     close(STDERR_FILENO);
     enter();

@@ -18,6 +18,8 @@
 #include <stdexcept>
 #include <string_view>
 
+#include "io/fork_lock.hpp"
+
 extern char** environ;
 
 namespace ackboard::trial {
@@ -89,7 +91,7 @@ template <class Then>
 pid_t start_heir(int& pipe, int kept, Then then) {
   std::array<int, 2> ends{};
   if (::pipe(ends.data()) != 0) throw std::runtime_error("cannot create a pipe");
-  const pid_t process = fork();
+  const pid_t process = fork_while_others_sleep();
   if (process < 0) throw std::runtime_error("cannot start a process");
   if (process == 0) {
     setsid();
@@ -210,7 +212,7 @@ Launched launch(const Launch& what, const ProcessGuard& guard) {
   std::array<int, 2> report{};
   if (::pipe(report.data()) != 0) return {-1, errno};
   for (const int end : report) fcntl(end, F_SETFD, FD_CLOEXEC);
-  const pid_t parent = getpid(), child = fork();
+  const pid_t parent = getpid(), child = fork_while_others_sleep();
   if (child == 0)
     become(what, const_cast<char**>(words.data()), const_cast<char**>(variables.data()), guard.pipe(),
            report[1], parent);
