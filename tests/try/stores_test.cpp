@@ -369,8 +369,9 @@ TEST_CASE_METHOD(Shop, "a retry after the response is awaited, although kills ha
   options.jobs = 2;
   options.settings["smtp"] = "true";
   options.settings["skip"] = "twin, cut at, cut after, cut before the answer";
+  options.settings["exhaustive"] = "true";
   const Names lost = names_of(trial("mail_in_background"), Outcome::lost);
-  CHECK(lost.size() >= 3);  // only --exhaustive also kills before the mail of job 2
+  CHECK(lost.size() >= 4);  // after three failed waits, a trial stops waiting for hopeless work
   for (const std::string& fault : lost) CHECK(fault.starts_with("kill"));
 }
 
