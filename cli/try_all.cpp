@@ -25,6 +25,12 @@ std::string_view outcome_text(trial::Outcome outcome) {
   return kTexts.at(static_cast<std::size_t>(outcome));
 }
 
+std::string real_outcome_text(const trial::TrialRow& row) {
+  if (row.outcome == trial::Outcome::inconclusive && row.doubt != trial::Doubt::not_hit)
+    return "inconclusive (" + printable(row.found) + ")";
+  return std::string(outcome_text(row.outcome));
+}
+
 // How the same faults ended on both sides.
 class BothColumns {
  public:
@@ -36,7 +42,7 @@ class BothColumns {
       ++real_[outcome];
       ++simulated_[*simulated[row]];
       if (outcome == *simulated[row]) continue;
-      differences_ += "\n    " + answer.rows[row].name + ": " + std::string(outcome_text(outcome)) +
+      differences_ += "\n    " + answer.rows[row].name + ": " + real_outcome_text(answer.rows[row]) +
                       ", but simulated " + std::string(outcome_text(*simulated[row]));
     }
   }

@@ -82,3 +82,16 @@ TEST_CASE("boards take each fault as workers did that do the same steps on real 
   }
   CHECK(boards >= 40);
 }
+
+TEST_CASE("a board with a step that the built-in worker lacks is left out") {
+  const ackboard::ReadResult read = ackboard::read_scenario(R"({"version": 1, "name": "claim",
+    "board": {"shop": {"kind": "users", "jobs": 1}, "queue": {"kind": "broker"}, "redis": {"kind": "cache"},
+              "worker": {"kind": "worker", "handler": [{"step": "claim", "ttl": "1 h"}, "effect", "ack"]}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "redis", "protocol": "resp"}]})",
+                                                            {});
+  REQUIRE(read.scenario);
+  CHECK(own_worker_of(read.scenario->variants.front().board, "/nowhere", {}).why_not ==
+        "the handler has the step claim");
+}

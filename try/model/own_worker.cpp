@@ -62,6 +62,12 @@ std::string why_not(const Board& board, const Part& part) {
   if (std::none_of(part.steps.begin(), part.steps.end(),
                    [](const BoardStep& step) { return has_effect(step.role); }))
     return "the handler has no effect";
+  const std::string_view program = own_worker_files().front().text;
+  for (const BoardStep& step : part.steps) {
+    const std::string name(step.kind->name);
+    if (program.find("def " + name + "(self, step)") == program.npos)
+      return "the handler has the step " + name;
+  }
   return "";
 }
 

@@ -77,7 +77,7 @@ class Attempt:
             run("begin immediate")
 
     def check(self, step):
-        found = run("select result from records where id = ?", self.key_of(step))
+        found = run("select result from dedup_records where id = ?", self.key_of(step))
         if not self.is_open and IS_POSTGRES:
             store.rollback()  # it has only looked
         if found and (found[0][0] or not SAVES_RESULTS):
@@ -85,12 +85,12 @@ class Attempt:
 
     def record(self, step):
         key = self.key_of(step)
-        is_new = self.write("insert into records(id) values (?) on conflict do nothing", key) > 0
-        if not is_new and (not SAVES_RESULTS or run("select result from records where id = ?", key)[0][0]):
+        is_new = self.write("insert into dedup_records(id) values (?) on conflict do nothing", key) > 0
+        if not is_new and (not SAVES_RESULTS or run("select result from dedup_records where id = ?", key)[0][0]):
             raise Repeat
 
     def save_result(self, step):
-        self.write("update records set result = 'charged' where id = ?", self.job)
+        self.write("update dedup_records set result = 'charged' where id = ?", self.job)
 
     def effect(self, step):
         # What is set is there once, however often; what is added is there each time.
@@ -169,7 +169,7 @@ channel = connect_to_broker()
 store = connect()
 if IS_POSTGRES:
     run("create schema if not exists ackboard_try")
-for table in ("records(id varchar(60) primary key, result varchar(60))", "effects(id varchar(60), name varchar(60), once varchar(60), unique(name, once))"):
+for table in ("dedup_records(id varchar(60) primary key, result varchar(60))", "effects(id varchar(60), name varchar(60), once varchar(60), unique(name, once))"):
     run("create table if not exists " + table)
 store.commit()
 while True:
