@@ -135,7 +135,8 @@ class ScriptedTrial : public Source {
   Ports ports_{shared_};
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
-  Driver driver_{context_, *this, late_work_};
+  LateRows late_rows_{context_, false};
+  Driver driver_{context_, *this, late_work_, late_rows_};
 };
 
 }  // namespace ackboard::trial

@@ -1,10 +1,8 @@
 #include "try/core/drive/driver.hpp"
 
-#include <cmath>
 #include <limits>
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -59,34 +57,6 @@ bool spares_fresh_payment(const History& history, const Run& run) {
   return run.is_blocked && (run.jobs.at(run.target - 1).attempts > 1 || run.exits > 0);
 }
 
-std::vector<Values> rows_owned_by(const Job& job, const Run& run) {
-  std::vector<Values> rows;
-  for (const RowChange& row : run.stores.rows) {
-    if (row.owner == job.id) rows.push_back(row.after);
-  }
-  return rows;
-}
-
-// The run's changes of rows that name no payment, without bookkeeping and timestamps of the present.
-using SharedChanges = std::map<StorePlace, std::vector<double>>;
-SharedChanges shared_changes(const TrialOptions& options, const History& history, const Run& run) {
-  const CompareRule rule(options.setting("compare"));
-  SharedChanges changes;
-  for (const auto& [place, sum] : sum_of_changes(run, {0})) {
-    const PlaceRole role = role_in(history, rule, place, sum);
-    const bool is_data = role != PlaceRole::bookkeeping && role != PlaceRole::outbox;
-    if (is_data && sum.added + sum.removed > 0) changes[place] = {sum.added, sum.removed};
-    for (const auto& [name, column] : sum.columns) {
-      const bool matters = is_data && role_of_column(place, name) != ColumnRole::bookkeeping;
-      if (!rule.says(place.name, name).value_or(matters) || (column.has_time && column.days < 1)) continue;
-      std::vector<double>& figures = changes[place];
-      figures.insert(figures.end(), {column.gain, column.loss, std::round(column.days)});
-      for (const auto& [value, rows] : column.values) figures.push_back(rows);
-    }
-  }
-  return changes;
-}
-
 // Whether more attempts at a job that cannot succeed would show nothing new.
 bool has_retried_enough(const Run& run, const Job& job, Millis time) {
   if (run.exits > 1 || job.attempts > kMostAttempts || refusals_of(job) > kMostAttempts) return true;
@@ -117,7 +87,7 @@ Task<RunEnd> Driver::execute(Run& run) {
     if (run.is_baseline() && traits.has_store()) co_await loop.sleep(Timeouts::kWarmUp);
     end = co_await send_waves(run);
   }
-  if (run.is_baseline() && end == RunEnd::finished) co_await watch(run);
+  if (run.is_baseline() && end == RunEnd::finished) co_await late_rows_.watch(run);
   if (run.is_stuck || run.awaits_retry) co_await record_wait(run);
   co_return end;
 }
@@ -140,7 +110,7 @@ Task<RunEnd> Driver::send_waves(Run& run) {
     const bool awaits_work = !is_prelude && (run.is_serial() || traits.charges_name_jobs);
     bool is_complete = true;
     if (awaits_work) is_complete = co_await late_work_.wait(run, run.hits > hits);
-    co_await until_shared_rows_are_due(run);
+    co_await late_rows_.until_due(run);
     if (!is_complete) co_return RunEnd::incomplete;
     if (awaits_work && spares_fresh_payment(history, run)) break;
   }
@@ -200,61 +170,6 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
       loop.notify();
     }
     co_await loop.sleep(Timeouts::kFastPoll);
-  }
-}
-
-// Later runs wait after an acknowledgment only for as long as this one shows work.
-Task<> Driver::watch(Run& run) {
-  Elapsed end{0};
-  for (const Job& job : run.jobs) end = std::max(end, job.settled_at + std::max(options.watch, options.wait));
-  run.is_watched = true;
-  const std::size_t events = run.moments.size();
-  if (loop.now() >= end) co_return;
-  co_await supervisor.stores.update();
-  SharedChanges before = shared_changes(options, history, run);
-  while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) {
-    co_await loop.sleep(std::min(Timeouts::kAfterFirstJob, std::chrono::ceil<Millis>(end - loop.now())));
-    if (!traits.sqlite_files.empty()) co_await look_for_late_rows(run);
-  }
-  const ConsumerPointer consumer = supervisor.current();
-  if (consumer && run.moments.size() > events)
-    co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
-  co_await supervisor.stores.update();
-  for (const auto& [place, figures] : shared_changes(options, history, run)) {
-    if (before[place] != figures) late_places_.insert(place);
-  }
-}
-
-// No event of a payment shows when such work is done, so each wave and each new process gets the whole watch.
-// The fault-free runs tell such work from a periodic task, whose changes are not compared.
-Task<> Driver::until_shared_rows_are_due(Run& run) {
-  const auto is_awaited = [&](const StorePlace& place) {
-    return run.index < history.fault_free_runs || history.baseline.stores->shared.contains(place);
-  };
-  if (std::ranges::none_of(late_places_, is_awaited)) co_return;
-  const Millis time = std::max(options.watch, options.wait);
-  if (run.is_blocked) {  // a new process would only meet the hopeless message again
-    co_await loop.sleep(time);
-    co_return;
-  }
-  ConsumerPointer consumer;
-  for (Elapsed since = loop.now(); loop.since(since) < time;) {
-    const bool goes_on = co_await waiter.tick(run);
-    if (!goes_on) co_return;
-    if (std::exchange(consumer, supervisor.current()) != supervisor.current()) since = loop.now();
-  }
-  if (consumer) co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
-}
-
-// A SQLite commit names no payment, but the rows that it changes do.
-Task<> Driver::look_for_late_rows(Run& run) {
-  std::map<JobId, std::vector<Values>> before;
-  for (const Job& job : run.jobs) before[job.id] = rows_owned_by(job, run);
-  co_await supervisor.stores.update();
-  for (Job& job : run.jobs) {
-    if (rows_owned_by(job, run) == before.at(job.id)) continue;
-    traits.rows_come_late = true;
-    job.last_seen_at = loop.now();
   }
 }
 

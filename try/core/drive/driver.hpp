@@ -1,6 +1,7 @@
 // Sends the workload of one run through a source, wave by wave, and decides when the run is over.
 #pragma once
 
+#include "try/core/drive/late_rows.hpp"
 #include "try/core/drive/late_work.hpp"
 
 namespace ackboard::trial {
@@ -13,8 +14,8 @@ enum class RunEnd : std::uint8_t {
 
 class Driver : private SourceContext {
  public:
-  Driver(const SourceContext& context, Source& source, LateWork& late_work)
-      : SourceContext(context), source_(source), late_work_(late_work) {}
+  Driver(const SourceContext& context, Source& source, LateWork& late_work, LateRows& late_rows)
+      : SourceContext(context), source_(source), late_work_(late_work), late_rows_(late_rows) {}
 
   Task<RunEnd> execute(Run& run);
   // Accepts the charges that were declined, and lets a relay make them, so that none is left for the next
@@ -26,14 +27,11 @@ class Driver : private SourceContext {
   void begin_wave(Run& run, std::size_t index);
   Task<> send(Run& run, const Wave& wave);
   Task<> stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending);
-  Task<> watch(Run& run);
-  Task<> until_shared_rows_are_due(Run& run);
-  Task<> look_for_late_rows(Run& run);
   Task<> record_wait(Run& run);
 
   Source& source_;
   LateWork& late_work_;
-  std::set<StorePlace> late_places_;  // whose shared rows, such as the stock, changed during the watch
+  LateRows& late_rows_;
 };
 
 }  // namespace ackboard::trial

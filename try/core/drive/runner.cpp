@@ -17,11 +17,19 @@
 namespace ackboard::trial {
 namespace {
 
+// What a trial must know before its first run. One that learns it later begins again, once for each member.
+struct Foreknowledge {
+  std::string privileged_program;  // such as sudo, which cannot work while SQLite is watched
+  LateColumns late_columns;
+
+  friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
+};
+
 class Runner {
  public:
-  Runner(const TrialOptions& options, const std::string& privileged_program)
-      : options_(options), source_(source_of(options).make(context_)) {
-    history_.traits.privileged_program = privileged_program;
+  Runner(const TrialOptions& options, Foreknowledge known)
+      : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
+    history_.traits.privileged_program = known_.privileged_program;
     injector_.set_source(*source_);
     const Events events = events_of(options);
     const bool has_queue = source_of(options).has_queue;
@@ -67,7 +75,9 @@ class Runner {
     return answer;
   }
 
-  [[nodiscard]] const std::string& privileged_program() const { return history_.traits.privileged_program; }
+  [[nodiscard]] Foreknowledge knowledge() const {
+    return {history_.traits.privileged_program, known_.late_columns};
+  }
 
  private:
   void attach(const ConsumerPointer& consumer) {
@@ -119,6 +129,10 @@ class Runner {
     co_await source_->start();
     try {
       if (loop_.is_ok()) co_await run_baseline();
+      if (loop_.is_ok() && known_.late_columns.empty()) {
+        known_.late_columns = late_rows_.relevant();
+        if (!known_.late_columns.empty()) loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
+      }
       if (loop_.is_ok()) co_await stages_.run_all();
     } catch (const LimitExceeded& excess) {
       abort_at_limit(excess);
@@ -311,6 +325,7 @@ class Runner {
   }
 
   const TrialOptions& options_;
+  Foreknowledge known_;
   ProcessGuard guard_;  // first, so that its process inherits no socket
   Loop loop_;
   bool is_over_limit_ = false;
@@ -324,9 +339,10 @@ class Runner {
   Ports ports_{shared_};
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
+  LateRows late_rows_{context_, known_.late_columns};
   Locator locator_{context_};
   std::unique_ptr<Source> source_;
-  Driver driver_{context_, *source_, late_work_};
+  Driver driver_{context_, *source_, late_work_, late_rows_};
   std::optional<History> judged_;  // as it was before the cleanup
   std::vector<std::unique_ptr<Service>> services_;
   Stages stages_{context_, late_work_, [this](const FaultSchedule& schedule, bool may_reuse) {
@@ -340,13 +356,12 @@ TrialAnswer run_trial(const TrialOptions& options, History* record) {
   try {
     const PreparedDatabase database(options);
     if (database.ending().end != TrialEnd::tried) return database.failed_answer();
-    // A program such as sudo ends the first attempt. The second one does not watch SQLite.
-    for (std::string privileged_program;;) {
-      Runner runner(database.options(), privileged_program);
-      const bool is_known = !runner.privileged_program().empty();
+    for (Foreknowledge known;;) {
+      Runner runner(database.options(), known);
+      known = runner.knowledge();
       TrialAnswer answer = runner.execute(record);
-      if (is_known || runner.privileged_program().empty()) return answer;
-      privileged_program = runner.privileged_program();
+      if (runner.knowledge() == known) return answer;
+      known = runner.knowledge();
     }
   } catch (const std::exception& error) {
     TrialAnswer answer;
