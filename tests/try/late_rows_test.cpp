@@ -10,14 +10,14 @@ namespace ackboard::trial::late_rows_test {
 using Settings = std::map<std::string, std::string>;
 
 void check_verdict(const std::string& expected, const std::string& design, const Settings& settings = {},
-                   const std::string& fault = "", std::chrono::seconds watch = std::chrono::seconds(2)) {
+                   const std::string& fault = "") {
   const TemporaryFolder folder;
   TrialOptions options;
   options.command = {python_with_pika(), guest_program("late_rows.py"), design, folder.file("shop.db")};
   options.settings.insert(settings.begin(), settings.end());
   if (!settings.contains("queue")) options.settings["webhook"] = "/webhook";
   options.jobs = 1;
-  options.watch = watch;
+  options.watch = std::chrono::seconds(2);
   options.fault = fault;
   options.fails_fast = fault.empty();
   const TrialAnswer answer = run_trial(options);
@@ -29,13 +29,14 @@ TEST_CASE("a crash loses the write of a timer, whatever its column holds", "[lon
   NEEDS(python_with_pika() + " --version");
   const std::string crash = "kill after the answer of job 1";
   check_verdict("FAIL", "stock", {}, crash);
-  check_verdict("FAIL", "timestamp", {}, crash);
-  check_verdict("INCONCLUSIVE", "unnamed_sum", {}, crash);  // the table may be bookkeeping
+  // These columns may be bookkeeping.
+  check_verdict("INCONCLUSIVE", "timestamp", {}, crash);
+  check_verdict("INCONCLUSIVE", "unnamed_sum", {}, crash);
 }
 
 TEST_CASE("a crash between two late commits is found", "[long][real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
-  check_verdict("FAIL", "two_commits");
+  check_verdict("FAIL", "two_commits", {}, "kill after the 2nd SQLite commit of job 1");
   const OwnPostgres postgres;
   NEEDS_POSTGRES(postgres);
   check_verdict("FAIL", "two_commits", {{"database", postgres.url()}});
@@ -47,12 +48,14 @@ TEST_CASE("a projector with one late commit passes, and so does a heartbeat", "[
   check_verdict("PASS", "heartbeat");
 }
 
-TEST_CASE("a worker is not blamed for the time that its next message waits for late rows", "[long][real]") {
+TEST_CASE("the late commits of a queue worker are injection points too", "[long][real]") {
   NEEDS_RABBITMQ();
   const OwnBroker broker([] { return false; });
-  check_verdict("PASS", "one_commit",
-                {{"queue", "payments"}, {"broker", url_through(broker.address(), broker.address().port)}},
-                "cut before the acknowledgment of job 1", std::chrono::seconds(16));
+  const Settings queue{{"queue", "payments"},
+                       {"broker", url_through(broker.address(), broker.address().port)}};
+  const std::string crash = "kill after the 2nd SQLite commit of job 1";
+  check_verdict("FAIL", "two_commits", queue, crash);
+  check_verdict("PASS", "one_commit", queue, crash);
 }
 
 }  // namespace ackboard::trial::late_rows_test

@@ -67,7 +67,7 @@ class ParallelTrial {
     }
     const Ending end = options_.interrupted() ? Ending{TrialEnd::interrupted, "", "", ""} : ending();
     if (!obstacle.empty() && !options_.interrupted()) {
-      TrialAnswer answer = run_serially(with_time_left(), obstacle, say_);
+      TrialAnswer answer = run_serially(with_time_left(options_, start_), obstacle, say_);
       if (first_failure(answer) == nullptr) answer.doubts.merge(doubts_);
       return answer;
     }
@@ -93,7 +93,7 @@ class ParallelTrial {
       if (!stops) add_open_runs(rerun);
       if (rerun.is_empty()) return doubt_of_copies();
       if (reruns == kMostReruns) return "your consumer behaves differently in each copy";
-      shards_.push_back(rerun.run(with_time_left()));
+      shards_.push_back(rerun.run(with_time_left(options_, start_)));
       const std::string refuted = refuted_failure(shards_.back());
       merged_ = merge_shards(options_, shards_, options_.copies);
       if (!refuted.empty()) return '"' + refuted + "\" failed beside other copies, but not alone";
@@ -193,13 +193,6 @@ class ParallelTrial {
       if (shard.ending.end != TrialEnd::tried) return shard.ending;
     }
     return {};
-  }
-
-  [[nodiscard]] TrialOptions with_time_left() const {
-    TrialOptions options = options_;
-    const auto spent = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - start_);
-    if (options.budget > Millis(0)) options.budget = std::max(Millis(1), options.budget - spent);
-    return options;
   }
 
   TrialOptions options_;

@@ -81,6 +81,7 @@ void mark_if_blocked(Run& run) {
 
 Task<RunEnd> Driver::execute(Run& run) {
   run.reference = latest_reference(history, run);
+  late_rows_.pace(run);
   RunEnd end = RunEnd::stopped;
   co_await source_.open(run);
   if (loop.is_ok() && !run.is_stuck) {

@@ -41,48 +41,106 @@ bool may_hold_data(const History& history, const CompareRule& rule, const LateCo
                 role_of_column(column.place, column.name) != ColumnRole::bookkeeping);
 }
 
+bool ends_with_ack(const Job& job) {
+  return job.sights.empty() || job.sights.back().kind == MomentKind::settled;
+}
+
+// Whether the late commits of earlier payments may have been counted for a later one.
+bool has_displaced_commits(const Run& run) {
+  const auto commits = [](const Job& job) {
+    return count_of(job.seen, MomentKind::committed) + count_of(job.seen, MomentKind::written);
+  };
+  return std::ranges::any_of(run.jobs, [&](const Job& job) {
+    return !ends_with_ack(job) && commits(job) > commits(run.jobs.front());
+  });
+}
+
 }  // namespace
 
-LateRows::LateRows(const SourceContext& context, LateColumns known)
-    : SourceContext(context), known_(std::move(known)) {
-  if (known_.empty()) return;
-  traits.rows_come_late = true;
-  traits.work_after_ack = watch_time() / 2;  // waits last twice as long
+// The later fault-free runs provide no injection points, and need no pacing.
+void LateRows::pace(Run& run) const {
+  if (!is_paced_ || run.has_race() || (run.faults.empty() && !run.is_baseline())) return;
+  const std::vector<Wave> waves = std::exchange(run.waves, {});
+  const Wave& unusual = waves.at(run.unusual_wave);
+  for (const Wave& wave : waves) {
+    if (&wave == &unusual) run.unusual_wave = run.waves.size();
+    if (wave.is_batch) {
+      run.waves.push_back(wave);
+    } else {
+      for (const Message& message : wave.messages) run.waves.push_back({{message}});
+    }
+  }
+}
+
+Task<> LateRows::until_due(Run& run) {
+  const bool is_learning = !run.is_baseline() && run.index < history.fault_free_runs;
+  const bool has_shared_change = has_periodic_data_ || std::ranges::any_of(changed_, &LateColumn::is_shared);
+  if (!is_paced_ && !(is_learning && has_shared_change)) co_return;
+  // The run with fewer payments lasts longer, so that a periodic counter cannot grow evenly with the
+  // payments.
+  if (is_learning && run.job_count < history.runs[run.index - 1].job_count) co_await outlast_timers(run);
+  Job* const job = run.is_baseline() ? run.current() : nullptr;
+  if (job == nullptr) co_return co_await outlast_timers(run);
+  // A timer is no step of the handler, and must not prolong the source's wait for the next payment.
+  const Millis longest_step = traits.longest_step;
+  const Elapsed last_seen_at = job->last_seen_at;
+  co_await outlast_timers(run);
+  traits.longest_step = longest_step;
+  if (job != &run.jobs.back()) job->last_seen_at = last_seen_at;
+}
+
+// No event marks the end of such work, so the wait begins again with each fault and each new process.
+Task<> LateRows::outlast_timers(Run& run) {
+  if (run.is_blocked) {  // a new process would only meet the hopeless message again
+    co_await loop.sleep(watch_time());
+    co_return;
+  }
+  ConsumerPointer consumer;
+  std::size_t hits = run.hits;
+  for (Elapsed since = loop.now(); loop.since(since) < watch_time();) {
+    const bool goes_on = co_await waiter.tick(run);
+    if (!goes_on) co_return;
+    if (consumer != supervisor.current() || hits != run.hits || run.is_duplicating || run.is_stalled)
+      since = loop.now();
+    consumer = supervisor.current();
+    hits = run.hits;
+  }
+  if (consumer) co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
 }
 
 // Later runs wait after an acknowledgment only for as long as this one shows work.
 Task<> LateRows::watch(Run& run) {
+  run.is_watched = true;
+  if (is_paced_) {
+    if (!ends_with_ack(run.jobs.front())) co_return;
+    traits.rows_come_late = true;
+    traits.gaps.emplace("crashes between the writes of a background task that name no payment");
+    co_return;
+  }
   Elapsed end{0};
   for (const Job& job : run.jobs) end = std::max(end, job.settled_at + watch_time());
-  run.is_watched = true;
   const std::size_t events = run.moments.size();
-  if (loop.now() >= end) co_return;
+  if (loop.now() >= end && !has_displaced_commits(run)) co_return;
   co_await supervisor.stores.update();
+  const ChangeSum before = sum_of_changes(run, {0});
+  const bool began_earlier = has_displaced_commits(run);
+  if (began_earlier && !traits.sqlite_files.empty())
+    changed_ = differing_columns({}, sum_of_changes(run, {run.jobs.front().id}), false);
   while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) {
     co_await loop.sleep(std::min(Timeouts::kAfterFirstJob, std::chrono::ceil<Millis>(end - loop.now())));
-    if (!traits.sqlite_files.empty()) co_await look(run);
+    if (!traits.sqlite_files.empty()) co_await look_at_own_rows(run);
   }
   const ConsumerPointer consumer = supervisor.current();
   if (consumer && run.moments.size() > events)
     co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
-  co_await look(run);
+  co_await learn_shared_rows(run, before, began_earlier);
 }
 
-Task<> LateRows::look(Run& run) {
+// A SQLite commit names no payment, but the rows that it changes do.
+Task<> LateRows::look_at_own_rows(Run& run) {
   std::map<JobId, ChangeSum> before;
-  before[0] = sum_of_changes(run, {0});
   for (const Job& job : run.jobs) before[job.id] = sum_of_changes(run, {job.id});
   co_await supervisor.stores.update();
-  const ChangeSum shared = sum_of_changes(run, {0});
-  const CompareRule rule(options.setting("compare"));
-  for (const LateColumn& column : differing_columns(before.at(0), shared, true)) {
-    changed_.insert(column);
-    // An undone change, such as a released reservation, is in no fault-free end state.
-    if (!has_change_in(shared, column) && may_hold_data(history, rule, column, before.at(0)))
-      known_.insert(column);
-  }
-  if (traits.sqlite_files.empty()) co_return;
-  // A SQLite commit names no payment, but the rows that it changes do.
   for (Job& job : run.jobs) {
     LateColumns own = differing_columns(before.at(job.id), sum_of_changes(run, {job.id}), false);
     if (own.empty()) continue;
@@ -92,31 +150,33 @@ Task<> LateRows::look(Run& run) {
   }
 }
 
-LateColumns LateRows::relevant() const {
-  LateColumns columns = known_;
-  for (const LateColumn& column : changed_) {
-    if (is_compared_column(*history.baseline.stores, column)) columns.insert(column);
+// A column that changes again in a second watch belongs to a periodic task.
+Task<> LateRows::learn_shared_rows(Run& run, const ChangeSum& before, bool began_earlier) {
+  co_await supervisor.stores.update();
+  const ChangeSum after = sum_of_changes(run, {0});
+  LateColumns late = differing_columns(before, after, true);
+  if (late.empty() && began_earlier) changed_.merge(differing_columns({}, after, true));
+  if (late.empty()) co_return;
+  const std::uint32_t last_delivered =
+      std::exchange(run.last_delivered, 0);  // its commits count for no payment
+  co_await outlast_timers(run);
+  run.last_delivered = last_delivered;
+  co_await supervisor.stores.update();
+  const CompareRule rule(options.setting("compare"));
+  for (const LateColumn& column : differing_columns(after, sum_of_changes(run, {0}), true)) {
+    late.erase(column);
+    has_periodic_data_ = has_periodic_data_ || may_hold_data(history, rule, column, after);
   }
-  return columns;
+  undoes_change_ = std::ranges::any_of(late, [&](const LateColumn& column) {
+    return !has_change_in(after, column) && may_hold_data(history, rule, column, before);
+  });
+  changed_.merge(late);
 }
 
-// No payment's rows show when shared ones are done, so each wave and each new process gets the whole watch.
-Task<> LateRows::until_due(Run& run) {
-  if (run.is_baseline()) co_return;
-  const bool is_learning =
-      run.index < history.fault_free_runs && std::ranges::any_of(changed_, &LateColumn::is_shared);
-  if (!is_learning && std::ranges::none_of(relevant(), &LateColumn::is_shared)) co_return;
-  if (run.is_blocked) {  // a new process would only meet the hopeless message again
-    co_await loop.sleep(watch_time());
-    co_return;
-  }
-  ConsumerPointer consumer;
-  for (Elapsed since = loop.now(); loop.since(since) < watch_time();) {
-    const bool goes_on = co_await waiter.tick(run);
-    if (!goes_on) co_return;
-    if (std::exchange(consumer, supervisor.current()) != supervisor.current()) since = loop.now();
-  }
-  if (consumer) co_await waiter.until_idle(consumer, Timeouts::kAfterFirstJob, Timeouts::kIdleLimit);
+bool LateRows::needs_pacing() const {
+  return undoes_change_ || std::ranges::any_of(changed_, [this](const LateColumn& column) {
+           return is_compared_column(*history.baseline.stores, column);
+         });
 }
 
 }  // namespace ackboard::trial

@@ -2,6 +2,7 @@
 // change to its payment: a shared row such as the stock, or any row in SQLite.
 #pragma once
 
+#include "try/core/judge/change_sum.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial {
@@ -18,22 +19,27 @@ using LateColumns = std::set<LateColumn>;
 
 class LateRows : private SourceContext {
  public:
-  // With `known` columns, each payment gets the time for its late work before the next one is sent. The late
+  // In a paced trial, each payment gets the time for its late work before the next one is sent. The late
   // commits then count for that payment, and become injection points.
-  LateRows(const SourceContext& context, LateColumns known);
+  LateRows(const SourceContext& context, bool is_paced) : SourceContext(context), is_paced_(is_paced) {}
 
-  // Call this at the end of the first run.
-  Task<> watch(Run& run);
+  // Call these before a run, after each of its waves, and at the end of the first run.
+  void pace(Run& run) const;
   Task<> until_due(Run& run);
-  // The late columns that a verdict depends on. Call this after the fault-free runs, which tell them from
-  // those of a periodic task.
-  [[nodiscard]] LateColumns relevant() const;
+  Task<> watch(Run& run);
+  // Whether a verdict depends on late rows. Call this after the fault-free runs.
+  [[nodiscard]] bool needs_pacing() const;
 
  private:
-  Task<> look(Run& run);
+  Task<> outlast_timers(Run& run);
+  Task<> look_at_own_rows(Run& run);
+  Task<> learn_shared_rows(Run& run, const ChangeSum& before, bool began_earlier);
   [[nodiscard]] Millis watch_time() const { return std::max(options.watch, options.wait); }
 
-  LateColumns known_, changed_;
+  bool is_paced_;
+  bool undoes_change_ = false;      // such as a reservation, which is therefore in no fault-free end state
+  bool has_periodic_data_ = false;  // the fault-free runs must show its changes, so that they are ignored
+  LateColumns changed_;
 };
 
 }  // namespace ackboard::trial

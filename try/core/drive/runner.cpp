@@ -17,10 +17,10 @@
 namespace ackboard::trial {
 namespace {
 
-// What a trial must know before its first run. One that learns it later begins again, once for each member.
+// Facts that change how a trial runs. A trial that discovers one of them begins again.
 struct Foreknowledge {
   std::string privileged_program;  // such as sudo, which cannot work while SQLite is watched
-  LateColumns late_columns;
+  bool has_late_rows = false;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
 };
@@ -76,7 +76,7 @@ class Runner {
   }
 
   [[nodiscard]] Foreknowledge knowledge() const {
-    return {history_.traits.privileged_program, known_.late_columns};
+    return {history_.traits.privileged_program, known_.has_late_rows};
   }
 
  private:
@@ -129,9 +129,9 @@ class Runner {
     co_await source_->start();
     try {
       if (loop_.is_ok()) co_await run_baseline();
-      if (loop_.is_ok() && known_.late_columns.empty()) {
-        known_.late_columns = late_rows_.relevant();
-        if (!known_.late_columns.empty()) loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
+      if (loop_.is_ok() && late_rows_.needs_pacing()) {
+        known_.has_late_rows = true;
+        loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
       }
       if (loop_.is_ok()) co_await stages_.run_all();
     } catch (const LimitExceeded& excess) {
@@ -339,7 +339,7 @@ class Runner {
   Ports ports_{shared_};
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
   LateWork late_work_{context_};
-  LateRows late_rows_{context_, known_.late_columns};
+  LateRows late_rows_{context_, known_.has_late_rows};
   Locator locator_{context_};
   std::unique_ptr<Source> source_;
   Driver driver_{context_, *source_, late_work_, late_rows_};
@@ -356,8 +356,10 @@ TrialAnswer run_trial(const TrialOptions& options, History* record) {
   try {
     const PreparedDatabase database(options);
     if (database.ending().end != TrialEnd::tried) return database.failed_answer();
+    const auto start = std::chrono::steady_clock::now();
     for (Foreknowledge known;;) {
-      Runner runner(database.options(), known);
+      const TrialOptions attempt = with_time_left(database.options(), start);
+      Runner runner(attempt, known);
       known = runner.knowledge();
       TrialAnswer answer = runner.execute(record);
       if (runner.knowledge() == known) return answer;

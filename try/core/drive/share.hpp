@@ -8,6 +8,13 @@ namespace ackboard::trial {
 
 inline constexpr const char* kNothingToInject = "--skip leaves no fault to inject";
 
+// The options for a further trial within the budget that began at `start`.
+inline TrialOptions with_time_left(TrialOptions options, std::chrono::steady_clock::time_point start) {
+  const auto spent = std::chrono::duration_cast<Millis>(std::chrono::steady_clock::now() - start);
+  if (options.budget > Millis(0)) options.budget = std::max(Millis(1), options.budget - spent);
+  return options;
+}
+
 class Share {
  public:
   virtual ~Share() = default;

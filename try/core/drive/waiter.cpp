@@ -35,8 +35,8 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
   }
   // A relay that polls is never idle for a long window, so its pauses since the last event add up.
   const Run& run = *consumer->run;
-  const bool may_poll = traits.rows_come_late || (traits.looks_up_work && !run.is_baseline());
-  const bool adds_pauses = may_poll && !run.is_duplicating && !run.is_stalled;
+  const bool adds_pauses =
+      traits.looks_up_work && !run.is_baseline() && !run.is_duplicating && !run.is_stalled;
   std::size_t events = run.progress();
   Elapsed pauses{0};
   for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end;

@@ -103,7 +103,8 @@ Job* SqlProxy::job_of_commit(const SqlLink& link) {
   const std::string& last_write = link.transaction().last_write();
   if (link.transaction().has_changed_rows()) {
     // A write that recurs before the first job is a heartbeat, or the maintenance of a job queue.
-    if (current == nullptr && link.run().is_baseline()) early_writes_.insert(last_write);
+    if (current == nullptr && link.run().is_baseline() && !link.run().is_watched)
+      early_writes_.insert(last_write);
     return early_writes_.count(last_write) > 1 ? nullptr : current;
   }
   const bool is_in_progress = current != nullptr && current->is_in_progress();

@@ -217,12 +217,6 @@ class RabbitMqSource : public Source, private SourceContext {
     retry_patience_ = 2 * Timeouts::kQueueHop;
   }
 
-  // The proxy holds the next job while a settled one may still have work to do.
-  [[nodiscard]] Millis longest_hold(const Run& run) const {
-    if (!traits.rows_come_late || std::ranges::any_of(run.jobs, &Job::is_in_progress)) return Millis(0);
-    return 2 * (traits.work_after_ack + Timeouts::kIdleLimit);
-  }
-
   Task<> until_settled(Run& run) {
     const Millis patience = run.is_baseline() ? Timeouts::kBaselineProgress : Timeouts::kProgress;
     const bool kills_child = run.makes(Move::kill_child);
@@ -237,7 +231,7 @@ class RabbitMqSource : public Source, private SourceContext {
     for (Elapsed since = loop.now(); loop.is_ok() && !are_all_settled(run) && !run.is_stuck;) {
       const ConsumerPointer consumer = co_await supervisor.running(run);
       if (std::exchange(progress, progress_of(run)) != progress_of(run) || run.is_stalled) since = loop.now();
-      const Millis idle = loop.since(since) - longest_hold(run);
+      const Millis idle = loop.since(since);
       if (consumer && idle > std::max(Timeouts::kHeartbeat, 2 * waiter.blocked_window()) &&
           proxy_.close_abandoned(*consumer))
         continue;
