@@ -1,5 +1,5 @@
-// A child of fork() inherits the locks that other threads hold, and nobody releases them there. The C library
-// protects its own allocator against that, but a replacement such as that of ASan may not.
+// A child of fork() inherits the locks that other threads hold, and no thread releases them there. The C
+// library protects its own allocator against that, but a replacement such as that of ASan may not.
 #pragma once
 
 #include <unistd.h>

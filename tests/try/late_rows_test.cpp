@@ -42,7 +42,7 @@ TEST_CASE("a crash between two late commits is found", "[long][real]") {
   check_verdict("FAIL", "two_commits", {{"database", postgres.url()}});
 }
 
-TEST_CASE("a projector with one late commit passes, and so does a heartbeat", "[long][real]") {
+TEST_CASE("a relay with one late commit passes, and so does a heartbeat", "[long][real]") {
   NEEDS(python_with_pika() + " --version");
   check_verdict("PASS", "one_commit");
   check_verdict("PASS", "heartbeat");

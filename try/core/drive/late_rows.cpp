@@ -55,11 +55,21 @@ bool has_displaced_commits(const Run& run) {
   });
 }
 
+bool starts_at_late_point(const History& history, const Run& run) {
+  if (run.faults.empty()) return false;
+  const Moment& point = run.faults.front().moment;
+  const std::vector<Moment>& usual = history.fault_free().moments;
+  const auto found = std::ranges::find(usual, point);
+  return found != usual.end() && found > std::ranges::find(usual, Moment{MomentKind::settled, point.job, 1});
+}
+
 }  // namespace
 
-// The later fault-free runs provide no injection points, and need no pacing.
+// Other runs keep their waves: the next message must be there to overtake a payment, to meet a shutdown, or
+// to cover a skipped message with its acknowledgment.
 void LateRows::pace(Run& run) const {
-  if (!is_paced_ || run.has_race() || (run.faults.empty() && !run.is_baseline())) return;
+  if (!is_paced_ || run.has_race() || run.makes(Move::terminate)) return;
+  if (!run.is_baseline() && !starts_at_late_point(history, run)) return;
   const std::vector<Wave> waves = std::exchange(run.waves, {});
   const Wave& unusual = waves.at(run.unusual_wave);
   for (const Wave& wave : waves) {
@@ -74,11 +84,13 @@ void LateRows::pace(Run& run) const {
 
 Task<> LateRows::until_due(Run& run) {
   const bool is_learning = !run.is_baseline() && run.index < history.fault_free_runs;
-  const bool has_shared_change = has_periodic_data_ || std::ranges::any_of(changed_, &LateColumn::is_shared);
+  const bool has_shared_change = !periodic_.empty() || std::ranges::any_of(changed_, &LateColumn::is_shared);
   if (!is_paced_ && !(is_learning && has_shared_change)) co_return;
   // The run with fewer payments lasts longer, so that a periodic counter cannot grow evenly with the
   // payments.
-  if (is_learning && run.job_count < history.runs[run.index - 1].job_count) co_await outlast_timers(run);
+  const bool follows_paced_run = is_paced_ && run.index == 1;
+  if (is_learning && !follows_paced_run && run.job_count < history.runs[run.index - 1].job_count)
+    co_await outlast_timers(run);
   Job* const job = run.is_baseline() ? run.current() : nullptr;
   if (job == nullptr) co_return co_await outlast_timers(run);
   // A timer is no step of the handler, and must not prolong the source's wait for the next payment.
@@ -86,10 +98,11 @@ Task<> LateRows::until_due(Run& run) {
   const Elapsed last_seen_at = job->last_seen_at;
   co_await outlast_timers(run);
   traits.longest_step = longest_step;
-  if (job != &run.jobs.back()) job->last_seen_at = last_seen_at;
+  longest_delay_ = std::max(longest_delay_, job->work_after_ack());
+  job->last_seen_at = last_seen_at;
 }
 
-// No event marks the end of such work, so the wait begins again with each fault and each new process.
+// No event marks the end of late work, so the wait begins again with each fault and each new process.
 Task<> LateRows::outlast_timers(Run& run) {
   if (run.is_blocked) {  // a new process would only meet the hopeless message again
     co_await loop.sleep(watch_time());
@@ -112,9 +125,10 @@ Task<> LateRows::outlast_timers(Run& run) {
 Task<> LateRows::watch(Run& run) {
   run.is_watched = true;
   if (is_paced_) {
+    traits.work_after_ack = std::max(traits.work_after_ack, longest_delay_);
     if (!ends_with_ack(run.jobs.front())) co_return;
     traits.rows_come_late = true;
-    traits.gaps.emplace("crashes between the writes of a background task that name no payment");
+    traits.gaps.emplace("crashes between background writes that contain no payment ID");
     co_return;
   }
   Elapsed end{0};
@@ -124,8 +138,6 @@ Task<> LateRows::watch(Run& run) {
   co_await supervisor.stores.update();
   const ChangeSum before = sum_of_changes(run, {0});
   const bool began_earlier = has_displaced_commits(run);
-  if (began_earlier && !traits.sqlite_files.empty())
-    changed_ = differing_columns({}, sum_of_changes(run, {run.jobs.front().id}), false);
   while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) {
     co_await loop.sleep(std::min(Timeouts::kAfterFirstJob, std::chrono::ceil<Millis>(end - loop.now())));
     if (!traits.sqlite_files.empty()) co_await look_at_own_rows(run);
@@ -155,17 +167,21 @@ Task<> LateRows::learn_shared_rows(Run& run, const ChangeSum& before, bool began
   co_await supervisor.stores.update();
   const ChangeSum after = sum_of_changes(run, {0});
   LateColumns late = differing_columns(before, after, true);
-  if (late.empty() && began_earlier) changed_.merge(differing_columns({}, after, true));
+  if (late.empty() && began_earlier) {
+    changed_.merge(differing_columns({}, after, true));
+    if (!traits.sqlite_files.empty())
+      changed_.merge(differing_columns({}, sum_of_changes(run, {run.jobs.front().id}), false));
+  }
   if (late.empty()) co_return;
-  const std::uint32_t last_delivered =
-      std::exchange(run.last_delivered, 0);  // its commits count for no payment
+  // Commits during the second watch count for no payment.
+  const std::uint32_t last_delivered = std::exchange(run.last_delivered, 0);
   co_await outlast_timers(run);
   run.last_delivered = last_delivered;
   co_await supervisor.stores.update();
   const CompareRule rule(options.setting("compare"));
   for (const LateColumn& column : differing_columns(after, sum_of_changes(run, {0}), true)) {
     late.erase(column);
-    has_periodic_data_ = has_periodic_data_ || may_hold_data(history, rule, column, after);
+    if (may_hold_data(history, rule, column, after)) periodic_.insert(column);
   }
   undoes_change_ = std::ranges::any_of(late, [&](const LateColumn& column) {
     return !has_change_in(after, column) && may_hold_data(history, rule, column, before);
@@ -174,9 +190,11 @@ Task<> LateRows::learn_shared_rows(Run& run, const ChangeSum& before, bool began
 }
 
 bool LateRows::needs_pacing() const {
-  return undoes_change_ || std::ranges::any_of(changed_, [this](const LateColumn& column) {
-           return is_compared_column(*history.baseline.stores, column);
-         });
+  const auto is_compared = [this](const LateColumn& column) {
+    return is_compared_column(*history.baseline.stores, column);
+  };
+  return undoes_change_ || std::ranges::any_of(changed_, is_compared) ||
+         std::ranges::any_of(periodic_, is_compared);
 }
 
 }  // namespace ackboard::trial

@@ -37,9 +37,10 @@ class LateRows : private SourceContext {
   [[nodiscard]] Millis watch_time() const { return std::max(options.watch, options.wait); }
 
   bool is_paced_;
-  bool undoes_change_ = false;      // such as a reservation, which is therefore in no fault-free end state
-  bool has_periodic_data_ = false;  // the fault-free runs must show its changes, so that they are ignored
+  bool undoes_change_ = false;  // a timer reverts a change, so no fault-free end state shows it
   LateColumns changed_;
+  LateColumns periodic_;  // these are ignored only if the fault-free runs show that they change unevenly
+  Millis longest_delay_{0};
 };
 
 }  // namespace ackboard::trial

@@ -19,7 +19,7 @@ namespace {
 
 // Facts that change how a trial runs. A trial that discovers one of them begins again.
 struct Foreknowledge {
-  std::string privileged_program;  // such as sudo, which cannot work while SQLite is watched
+  std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
   bool has_late_rows = false;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
