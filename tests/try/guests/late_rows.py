@@ -96,6 +96,7 @@ class Webhook(BaseHTTPRequestHandler):
 def consume():
     import pika
     channel = pika.BlockingConnection(pika.URLParameters(os.environ["AMQP_URL"])).channel()
+    channel.queue_declare("payments", durable=True)
     for method, _, body in channel.consume("payments"):
         with suppress(ValueError):
             handle(json.loads(body)["id"])
