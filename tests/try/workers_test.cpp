@@ -252,10 +252,19 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.environment = {{"QUEUE", options.settings["queue"]}};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 28);
-    // The broker gives both payments to the readers of the first command.
-    CHECK(std::ranges::any_of(answer.not_tested,
-                              [](const std::string& gap) { return gap.starts_with("some races"); }));
+    // A cut may end the forked reader. Only then does a race's second payment reach the second command.
+    Names held = names_of(answer, Outcome::holds);
+    CHECK(held.size() == answer.rows.size());
+    const std::size_t cross_races =
+        std::erase_if(held, [](const std::string& name) { return name.starts_with("cross race"); });
+    CHECK(held.size() == 28);
+    const auto is_missed_race = [](const std::string& gap) { return gap.starts_with("some races"); };
+    CHECK(std::ranges::any_of(answer.not_tested, is_missed_race) == (cross_races < 2));
+  }
+  SECTION("does not pass a cross race when the readers of one command get both payments") {
+    const TrialRow row = row_under("two_readers", "cross race after the charge of job 1");
+    CHECK(row.outcome == Outcome::inconclusive);
+    CHECK(row.found.find("the second process did not receive the payment") != std::string::npos);
   }
   SECTION("loses the job of a child that is killed alone, unless it gives that back") {
     options.command = {python_with_pika(), guest_program("worker.py"), "child_is_written_off"};
