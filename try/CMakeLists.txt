@@ -2,6 +2,8 @@
 ackboard_library(try LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers SQLite::SQLite3
                  OPTIMIZE $<$<CONFIG:Release>:-Og>)
 target_link_libraries(ackboard_try PRIVATE ${ackboard_codecs})
+# Many indices depend on what a consumer does. One that is out of range must abort, not decide a verdict.
+target_compile_definitions(ackboard_try PRIVATE _GLIBCXX_ASSERTIONS)
 target_include_directories(ackboard_try SYSTEM PRIVATE ${ackboard_codec_headers})
 ackboard_embed(ackboard_try own_worker_files model/steps_worker.py)
 ackboard_embed(ackboard_try source_files sources/*/*.py sources/*/*.cjs)

@@ -24,6 +24,12 @@ Task<bool> drops_client_errors(ScriptedTrial& trial, Job& job, Form /*form*/) {
   co_return status != 0 && status < 500;
 }
 
+Task<bool> requeues_after_one_retry(ScriptedTrial& trial, Job& job, Form form) {
+  bool is_done = co_await correct(trial, job, form);
+  if (!is_done) is_done = co_await correct(trial, job, form);
+  co_return is_done;
+}
+
 Task<bool> gives_up_after_one_retry(ScriptedTrial& trial, Job& job, Form form) {
   const bool is_done = co_await correct(trial, job, form);
   if (!is_done) co_await correct(trial, job, form);
@@ -212,6 +218,22 @@ TEST_CASE("driver: a payment must survive a 429") {
 TEST_CASE("driver: a point that only an error reveals gets faults too") {
   CHECK(result_of(loses_retry) ==
         "fails fail before the charge of job 1, then cut at the publish of job 1: payment 1 never charged");
+}
+
+TEST_CASE("driver: an error can hit a job that the fault-free run does not have") {
+  const bool retries_itself = GENERATE(false, true);
+  ScriptedTrial trial(retries_itself ? requeues_after_one_retry : correct);
+  trial.options.jobs = 1;
+  trial.options.most_faults = 2;
+  trial.run();
+  REQUIRE(trial.history.fault_free().jobs.size() == 2);
+  const auto run = std::ranges::find_if(trial.history.runs, [](const Run& each) {
+    return each.starts_with(FaultAction::batch) &&
+           each.faults.back() == TrialFault{FaultAction::fail, {MomentKind::requested, 3, 1}};
+  });
+  REQUIRE(run != trial.history.runs.end());
+  CHECK(run->has_hit());
+  CHECK(run->absorbed_error == retries_itself);
 }
 
 TEST_CASE("driver: retrying a declined or unreadable message is a policy, but losing its neighbors is not") {

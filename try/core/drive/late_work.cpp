@@ -78,7 +78,7 @@ bool LateWork::absorbs_error(const Run& run) const {
   const auto [action, moment] = run.faults.back();
   const ConsumerPointer hit = injector.last_hit();
   return (action == FaultAction::cut || is_error(action)) && hit && !hit->is_dead &&
-         run.jobs[moment.job - 1].attempts <= history.fault_free().jobs[moment.job - 1].attempts;
+         run.jobs[moment.job - 1].attempts <= fault_free_job(history, moment.job).attempts;
 }
 
 // How long to wait for the next missing effect.

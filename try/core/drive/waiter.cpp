@@ -99,7 +99,7 @@ Millis Waiter::blocked_window() const {
 
 // The events of a duplicate count only after the first process has ended.
 bool Waiter::has_usual_events(const Job& job) const {
-  const Job& usual = history.fault_free().jobs[std::min(job.number, history.fault_free().job_count) - 1];
+  const Job& usual = fault_free_job(history, job.number);
   // A consumer that works after its acknowledgment may do so again for each copy.
   if ((job.attempts > usual.attempts || !job.seen_of_copy.empty()) && works_after_ack(history)) return false;
   const auto is_complete = [&](const std::map<MomentKind, std::uint32_t>& seen) {

@@ -74,7 +74,7 @@ bool changes_key(const Run& run) {
 bool retries_request(const History& history, const Run& run) {
   const auto [action, moment] = run.faults.front();
   if (action != FaultAction::cut || moment.kind != MomentKind::requested || !run.has_hit()) return false;
-  const Job &job = run.jobs[moment.job - 1], &usual = history.fault_free().jobs[moment.job - 1];
+  const Job &job = run.jobs[moment.job - 1], &usual = fault_free_job(history, moment.job);
   return job.attempts == 1 && job.seen.at(moment.kind) > usual.seen.at(moment.kind);
 }
 
@@ -85,6 +85,11 @@ std::vector<std::reference_wrapper<const Run>> finished_runs(const History& hist
   runs.reserve(history.finished.size());
   for (const std::size_t run : history.finished) runs.emplace_back(history.runs[run]);
   return runs;
+}
+
+const Job& fault_free_job(const History& history, std::uint32_t number) {
+  const std::vector<Job>& jobs = history.fault_free().jobs;
+  return jobs.at(std::min<std::size_t>(number, jobs.size()) - 1);
 }
 
 bool has_concurrent_run(const History& history) {

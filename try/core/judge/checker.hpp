@@ -24,6 +24,8 @@ Baseline baseline_of(const TrialOptions& options, const History& history);
 std::string baseline_error(const History& history);
 
 std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history);
+// The job to compare with. A run can have more jobs than the fault-free one, whose last job then stands in.
+const Job& fault_free_job(const History& history, std::uint32_t number);
 bool has_concurrent_run(const History& history);
 bool works_after_ack(const History& history);
 // Whether a fresh payment lacks a step of the fault-free run. A source must not rescue such a payment with a

@@ -200,9 +200,7 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
   const auto last = std::find_if(run.moments.rbegin(), run.moments.rend(), [&](const Moment& each) {
     return each.job == job.number && party_at(each.kind) != Party::source;
   });
-  const std::vector<Job>& usual_jobs = history.fault_free().jobs;
-  const std::uint32_t usual =
-      count_of(usual_jobs.at(std::min<std::size_t>(job.number, usual_jobs.size()) - 1).seen, wanted.kind);
+  const std::uint32_t usual = count_of(fault_free_job(history, job.number).seen, wanted.kind);
   return "Events at \"" + std::string(point_of(wanted.kind, source).name) + "\" for " + job.name() + ": " +
          std::to_string(count_of(job.seen, wanted.kind)) + " instead of " + std::to_string(usual) + ". " +
          (job.attempts == 0            ? "The payment was never delivered."
