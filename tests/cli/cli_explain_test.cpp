@@ -117,15 +117,15 @@ TEST_CASE("the options --seed and --set change what is explained, as in a run") 
 }
 
 TEST_CASE("an interrupt ends an explanation with what was told, and says so") {
-  const Answer answer =
-      shell_says("timeout --foreground --signal INT 1 \"$ACKBOARD\" explain '" + mini_board() +
-                 "' --set board.users.jobs=2000000 --set faults=[]; echo status $?");
+  // An event cannot be interrupted, and jobs that arrive at once are all published in one event.
+  const std::string explain =
+      "\"$ACKBOARD\" explain '" + mini_board() +
+      "' --set board.users.jobs=2000000 --set board.users.arrivals='\"every 1 s\"' --set faults=[]";
+  const Answer answer = shell_says("timeout --foreground --signal INT 1 " + explain + "; echo status $?");
   INFO(answer.out);
   CHECK(contains(answer.out, "INTERRUPTED: the explanation is incomplete.\n"));
   CHECK(contains(answer.out, "status 124\n"));  // timeout's own: it had to interrupt
-  const Answer status =
-      shell_says("timeout --foreground --preserve-status --signal INT 1 \"$ACKBOARD\" explain '" +
-                 mini_board() + "' --set board.users.jobs=2000000 --set faults=[]");
+  const Answer status = shell_says("timeout --foreground --preserve-status --signal INT 1 " + explain);
   CHECK(status.status == 130);
 }
 
