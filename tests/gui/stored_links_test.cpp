@@ -74,4 +74,18 @@ TEST_CASE("the stored playground links give their scenarios byte for byte", "[li
   }
 }
 
+TEST_CASE("the stored links with entities and outcomes keep their text and still fail", "[player][links]") {
+  const std::vector<std::string> codes = stored_codes("85360020"),
+                                 names{"link-wallet.json", "link-saga.json"},
+                                 variants{"read-then-write", "confirm-always"};
+  for (std::size_t at = 0; at < names.size(); ++at) {
+    const SharedScenario shared = decode_scenario(codes.at(at)).shared.value_or(SharedScenario{});
+    CHECK(shared.text == testing::file_text(testing::source_path("tests/compat/85360020/in/" + names[at])));
+    Driver driver;
+    const Playback& run = opened(driver, codes[at]);
+    CHECK(run.variant().name == variants[at]);
+    CHECK_FALSE(run.report().met);
+  }
+}
+
 }  // namespace ackboard::stored_links_test
