@@ -4,20 +4,23 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <chrono>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
 #include <string>
 
+#include "explain/playback/playback.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/report.hpp"
+#include "sim/search/search.hpp"
 #include "sim/simulation.hpp"
 
 namespace {
 
 using namespace ackboard;
 
-Board board_of(const std::string& file, const std::string& variant, const std::string& jobs = {}) {
+Variant variant_of(const std::string& file, const std::string& variant, const std::string& jobs = {}) {
   std::ifstream input(std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/" + file);
   const std::string text{std::istreambuf_iterator<char>(input), {}};
   ReadOptions options;
@@ -25,7 +28,11 @@ Board board_of(const std::string& file, const std::string& variant, const std::s
   if (!jobs.empty()) options.set.emplace_back("board.users.jobs", jobs);
   ReadResult result = read_scenario(text, options);
   if (!result.scenario) std::abort();
-  return result.scenario->variants.front().board;
+  return result.scenario->variants.front();
+}
+
+Board board_of(const std::string& file, const std::string& variant, const std::string& jobs = {}) {
+  return variant_of(file, variant, jobs).board;
 }
 
 // Runs the board again and again on one Simulation; an item is an event, `runs` counts runs a second.
@@ -50,6 +57,30 @@ void mini_board_id_check_with_fingerprint(benchmark::State& state) {
 }
 void big_board(benchmark::State& state) {
   run_again(state, board_of("idempotent-consumer.json", "every-delivery"), Keep::tally);
+}
+
+// The player's jump to another moment of a run.
+void big_board_jump(benchmark::State& state) {
+  Playback playback(variant_of("idempotent-consumer.json", "every-delivery"), 1);
+  std::size_t position = 0;
+  for (auto _ : state) {
+    position = (position + 7'919) % playback.size();
+    benchmark::DoNotOptimize(&playback.state_at(position));
+  }
+}
+
+// The time beyond 500 ms is how long the threads take to notice that the budget is used up.
+void search_with_a_budget_of_500_ms(benchmark::State& state) {
+  const Variant variant = variant_of("mini-board.json", "id-check", "50000");
+  SearchOptions options;
+  options.threads = 2;
+  options.most_faults = 1;
+  options.kinds = {find_fault_kind("lose"), find_fault_kind("crash")};
+  for (auto _ : state) {
+    const auto end = std::chrono::steady_clock::now() + 500ms;
+    options.stop = [end] { return std::chrono::steady_clock::now() >= end; };
+    benchmark::DoNotOptimize(search(variant.board, {}, options));
+  }
 }
 
 long peak_resident_kilobytes() {
@@ -94,7 +125,9 @@ BENCHMARK(mini_board_every_delivery);
 BENCHMARK(mini_board_id_check);
 BENCHMARK(mini_board_id_check_with_fingerprint);
 BENCHMARK(big_board)->Unit(benchmark::kMillisecond);
+BENCHMARK(big_board_jump)->Unit(benchmark::kMillisecond);
 BENCHMARK(big_board_of_a_million_jobs)->Unit(benchmark::kMillisecond)->Iterations(3);
+BENCHMARK(search_with_a_budget_of_500_ms)->Unit(benchmark::kMillisecond)->UseRealTime();
 BENCHMARK(command_runs_the_mini_board)->Unit(benchmark::kMillisecond)->UseRealTime();
 
 }  // namespace

@@ -150,17 +150,16 @@ TEST_CASE("fewer jobs are no counterexample of too many") {
   CHECK(json["variants"][0]["measures"]["applied"]["value"] == 5);  // as the search says; one job applies 1
 }
 
+// All sets of six faults would take hours, so a search that ignores its budget ends at CTest's timeout.
 TEST_CASE("a search ends with its budget, and says what part it tried") {
-  const auto before = std::chrono::steady_clock::now();
   const Answer answer = ackboard_says(
       {"search", mini_board(), "--variant", "id-check", "--faults", "6", "--budget", "2s", "--format=json"});
-  const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - before;
   CHECK((answer.status == 1 || answer.status == 5));  // a break may be found in time
-  CHECK(passed.count() < 20);                         // all sets of six would take hours
   const auto depths = nlohmann::json::parse(answer.out)["variants"][0]["depths"];
   CHECK(depths[1]["total"] == 201);
   const auto& last = depths.back();
   CHECK((last["total"].is_null() || last["total"] >= last["schedules"]));
+  CHECK(depths.size() < 7);
 }
 
 TEST_CASE("each variant has its share of the budget, however long the first would take") {

@@ -31,14 +31,15 @@ export XDG_DATA_HOME=$folder/data XDG_CONFIG_HOME=$folder/config LIBGL_ALWAYS_SO
 running=$!
 trap 'kill "$running" 2>/dev/null || true; wait "$running" 2>/dev/null || true; rm -rf "$folder"' EXIT
 
+# This limit only guards against a hang. Each loop repeats until it sees its result.
+limit_seconds=600
 window=
-for _ in $(seq 150); do
-  window=$(xdotool search --name '^Ackboard$' 2>/dev/null | head -1) && [[ $window ]] && break
+while ((SECONDS < limit_seconds)); do
+  window=$(xdotool search --onlyvisible --name '^Ackboard$' 2>/dev/null | head -1) && [[ $window ]] && break
   kill -0 "$running" 2>/dev/null || { cat "$folder/said"; echo "the player ended by itself"; exit 1; }
   sleep 0.2
 done
 [[ $window ]] || { echo "no window came"; exit 1; }
-sleep 2
 
 # Level 1, as a person plays it: lose the answer, see Dan pay twice, and write the number down before the money is taken.
 at() { xdotool mousemove --window "$window" "$1" "$2"; sleep 0.2; xdotool click 1; sleep 0.3; }
@@ -46,7 +47,7 @@ press() { xdotool key --window "$window" "$@"; sleep 0.3; }
 xdotool windowfocus --sync "$window" 2>/dev/null || true
 file=$folder/data/ackboard/progress.json
 press equal # fast
-for _ in $(seq 30); do
+while ((SECONDS < limit_seconds)) && kill -0 "$running" 2>/dev/null; do
   at 300 283   # the green triangle, as soon as the clock waits there
   at 1172 684  # "Fix it", once Dan has paid twice
   press ctrl+BackSpace  # whatever clicks of too early have left

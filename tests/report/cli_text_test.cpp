@@ -22,6 +22,22 @@ Console watched(std::ostream& terminal) {
   return {.in = std::cin, .out = terminal, .error = terminal, .progress = ProgressShown::in_place};
 }
 
+// What a terminal receives if the work reports these amounts, and goes on until its line has been drawn.
+std::string drawn_after(const std::vector<WorkDone>& reports, std::chrono::milliseconds& first_drawn) {
+  std::ostringstream terminal;
+  std::atomic<int> draws{0};
+  {
+    const WatchedWork work(watched(terminal), {}, [&](const WorkDone& now, std::chrono::milliseconds passed) {
+      if (draws++ == 0) first_drawn = passed;
+      return progress_of_runs(1)(now, passed);
+    });
+    for (const WorkDone& report : reports) work.context().progress(report);
+    for (const int before = draws; draws == before;)
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+  return terminal.str();
+}
+
 }  // namespace
 
 TEST_CASE("a problem names its place, and shows the line with a caret") {
@@ -83,14 +99,8 @@ TEST_CASE("text is broken at spaces, and inside a word only where it must") {
 TEST_CASE("progress moves within a run, and never back") {
   CHECK(progress_text(0, 500, 1, 3) == "[##########..........] run 1 of 1, 3 s");
   CHECK(progress_text(1, 500, 2, 3) == "[###############.....] run 2 of 2, 3 s");
-  std::ostringstream slow;
-  {
-    const WatchedWork work(watched(slow), {}, progress_of_runs(1));
-    work.context().progress({1, 2});
-    work.context().progress({1, 4});
-    std::this_thread::sleep_for(std::chrono::milliseconds(1200));
-  }
-  CHECK(contains(slow.str(), "[##########..........] run 1 of 1"));
+  std::chrono::milliseconds first_drawn{};
+  CHECK(contains(drawn_after({{2, 4}, {1, 4}}, first_drawn), "[##########..........] run 1 of 1"));
 }
 
 TEST_CASE("a line of progress gives up its last clauses, and then its bar, to fit") {
@@ -107,13 +117,11 @@ TEST_CASE("progress is shown only after a second, and leaves nothing behind") {
   std::ostringstream quick;
   { const WatchedWork work(watched(quick), {}, progress_of_runs(2)); }
   CHECK(quick.str().empty());
-  std::ostringstream slow;
-  {
-    const WatchedWork work(watched(slow), {}, progress_of_runs(2));
-    std::this_thread::sleep_for(std::chrono::milliseconds(1200));
-  }
-  CHECK(contains(slow.str(), "run 1 of 2, 1 s"));
-  CHECK(slow.str().ends_with("\r\x1b[K"));
+  std::chrono::milliseconds first_drawn{};
+  const std::string slow = drawn_after({}, first_drawn);
+  CHECK(first_drawn >= std::chrono::seconds(1));
+  CHECK(contains(slow, "run 1 of 1, " + std::to_string(first_drawn.count() / 1000) + " s"));
+  CHECK(slow.ends_with("\r\x1b[K"));
 }
 
 TEST_CASE("a log gets a line of progress every 5 seconds, and after minutes less often") {

@@ -1,15 +1,17 @@
-// Everything that a scenario can name says what it is, and is shown in a scenario and in a test. What is
-// missing is named, so that who adds a kind knows what is still to do.
+// Everything that a scenario can name has a description, and takes part in the run of a scenario. Those runs
+// have pinned fingerprints, so no kind can change its behavior unnoticed.
 #include <filesystem>
-#include <fstream>
-#include <iterator>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "io/scenario/scenario.hpp"
 #include "sim/board.hpp"
 #include "sim/handler.hpp"
 #include "sim/measure_kind.hpp"
+#include "sim/report.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/source_files.hpp"
 
 namespace ackboard::kinds_test {
 namespace {
@@ -48,29 +50,44 @@ bool is_one_sentence(const std::string& text) {
   return text.size() > 1 && text.back() == '.' && text.find(". ") == std::string::npos;
 }
 
-std::string text_of(const std::filesystem::path& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
+std::vector<std::string> scenario_texts() {
+  std::vector<std::string> texts;
+  for (const auto& file : std::filesystem::recursive_directory_iterator(testing::source_path("scenarios"))) {
+    if (file.path().extension() == ".json") texts.push_back(testing::file_text(file.path().string()));
+  }
+  return texts;
 }
 
-// The texts of all files of a folder whose names end so, one after the other. This file names no kind.
-std::string texts_under(const std::string& folder, const std::string& ending) {
-  std::string all;
-  const auto root = std::filesystem::path(ACKBOARD_SOURCE_DIR) / folder;
-  for (const auto& file : std::filesystem::recursive_directory_iterator(root)) {
-    const std::string name = file.path().filename().string();
-    const bool ends_so = name.size() > ending.size() && name.substr(name.size() - ending.size()) == ending;
-    if (ends_so) all += text_of(file.path());
+// Runs the variant. Adds each step that it reaches, fault that hits, protocol and part that carry a message,
+// and measure that is not zero.
+void add_used_kinds(const Variant& variant, std::uint64_t seed, std::set<std::string>& used) {
+  const auto add = [&](const std::string& what, const auto* kind) {
+    used.insert(what + ' ' + std::string(kind->name));
+  };
+  const Board& board = variant.board;
+  std::vector<FaultPoint> points;
+  Simulation simulation(board);
+  simulation.reset({.seed = seed, .keep = Keep::fingerprint});
+  simulation.watch(&points, only(Question::crossing) | only(Question::step_boundary));
+  simulation.step(100'000);
+  std::set<std::size_t> steps, links;
+  for (const FaultPoint& point : points) {
+    if (point.question == Question::step_boundary) steps.insert(point.what);
+    if (point.question == Question::crossing) links.insert(point.place);
   }
-  return all;
-}
-
-std::string missing_in(const std::string& texts) {
-  std::string missing;
-  for (const Named& kind : everything()) {
-    if (texts.find('"' + kind.name + '"') == std::string::npos) missing += kind.what + ' ' + kind.name + '\n';
+  for (const std::size_t step : steps) add("step", step_kinds()[step]);
+  for (const std::size_t number : links) {
+    const Link& link = board.links.at(number);
+    add("protocol", link.protocol);
+    for (const PartId end : {link.from, link.to}) add("part", board.parts.at(index(end)).kind);
   }
-  return missing;
+  const RunReport report = report_of(simulation, {});
+  for (std::size_t at = 0; at < report.faults.size(); ++at) {
+    if (report.faults[at] > 0) add("fault", board.faults.at(at).kind);
+  }
+  for (const MeasureResult& result : report.measures) {
+    if (result.value.value_or(0) != 0) add("measure", result.measure);
+  }
 }
 
 }  // namespace
@@ -100,15 +117,26 @@ TEST_CASE("every parameter has a meaning and says what holds when it is not set"
 }
 
 TEST_CASE("every kind is shown in a scenario") {
-  INFO("Add a scenario to scenarios/ that shows it.");
-  CHECK(missing_in(texts_under("scenarios", ".json")) == std::string());
+  std::string texts;
+  for (const std::string& text : scenario_texts()) texts += text;
+  for (const Named& kind : everything()) {
+    INFO("Add a scenario to scenarios/ that shows the " << kind.what << ' ' << kind.name);
+    CHECK(texts.find('"' + kind.name + '"') != std::string::npos);
+  }
 }
 
-// Tests of a parser, a report or `try` use the same words without running the kind, so they do not count.
-TEST_CASE("every kind is named in a test of the simulation or the search") {
-  INFO("Add a test to tests/sim or tests/verdict that shows what it does.");
-  CHECK(missing_in(texts_under("tests/sim", "_test.cpp") + texts_under("tests/verdict", "_test.cpp")) ==
-        std::string());
+TEST_CASE("every kind takes part in the run of a scenario") {
+  std::set<std::string> used;
+  for (const std::string& text : scenario_texts()) {
+    const ReadResult read = read_scenario(text, {});
+    REQUIRE(read.scenario);
+    for (const Variant& variant : read.scenario->variants) add_used_kinds(variant, read.scenario->seed, used);
+  }
+  for (const Named& kind : everything()) {
+    if (kind.what == "preset") continue;  // a board has only the preset's steps
+    INFO("Add a scenario to scenarios/ whose run uses the " << kind.what << ' ' << kind.name);
+    CHECK(used.contains(kind.what + ' ' + kind.name));
+  }
 }
 
 }  // namespace ackboard::kinds_test

@@ -385,24 +385,13 @@ TEST_CASE("what does not work without a fault is no verdict", "[real]") {
 TEST_CASE("no process is left behind when Ackboard itself is killed", "[real]") {
   const TemporaryFolder folder;
   const std::string mark = folder.file("mark");
-  // The guest has a child of its own, and both write as long as they live.
-  const std::string guest = "(while :; do date +%N >> " + mark + "; sleep 0.05; done) & wait";
+  // The consumer has a child of its own. Both hold a lock on the file for as long as they live.
+  const std::string consumer = "exec 9>" + mark + "; flock 9; sleep 600 & echo >&9; wait";
   const std::string trial =
-      std::string(ackboard::kCommandPath) + " try --webhook /webhook -- sh -c '" + guest + "'";
-  // Killed as soon as the guest lives, however long that takes.
-  const std::string kill_it = "(exec " + trial + ") >/dev/null 2>&1 & for each in $(seq 400); do test -s " +
-                              mark + " && break; sleep 0.05; done; kill -KILL $!";
-  REQUIRE(std::system(kill_it.c_str()) == 0);
-  const auto content = [&] {
-    std::ifstream file(mark);
-    return std::string(std::istreambuf_iterator<char>(file), {});
-  };
-  using namespace std::chrono_literals;
-  std::this_thread::sleep_for(300ms);
-  const std::string before = content();
-  CHECK_FALSE(before.empty());
-  std::this_thread::sleep_for(300ms);
-  CHECK(content() == before);
+      std::string(ackboard::kCommandPath) + " try --webhook /webhook -- sh -c '" + consumer + "'";
+  REQUIRE(works("{ (exec " + trial + ") & until test -s " + mark + "; do sleep 0.05; done; flock -n " + mark +
+                " true; is_held=$?; kill -KILL $! && test $is_held = 1; }"));
+  CHECK(works("flock --timeout 60 " + mark + " true"));
 }
 
 TEST_CASE("a shim is passed once, and what it stands for is started directly from then on", "[real]") {

@@ -61,7 +61,7 @@ TEST_CASE("boards take each fault as workers did that do the same steps on real 
   const Json record = Json::parse(text_of("tests/data/real-workers.json"));
   std::map<std::string, TrialAnswer> answers;  // by steps
   for (const Json& worker : record.at("workers")) answers[worker.at("steps")] = answer_of(worker);
-  std::size_t boards = 0;
+  std::size_t boards = 0, compared = 0;
   for (const Json& each : record.at("boards")) {
     const std::string name = each.at("board");
     const std::size_t comma = name.find(", ");
@@ -70,17 +70,22 @@ TEST_CASE("boards take each fault as workers did that do the same steps on real 
     for (const ackboard::Variant& variant : read.scenario->variants) {
       if (variant.name != name.substr(comma + 2)) continue;
       const auto found = answers.find(own_worker_of(variant.board, "/nowhere", {}).steps);
-      if (found == answers.end()) continue;  // its steps have changed since
+      INFO(name << ": if its handler has changed, record it again as docs/fidelity.md describes");
+      CHECK(found != answers.end());
+      if (found == answers.end()) continue;
       const Json document = Json::parse(ackboard::document_text(variant.document));
       const auto simulated = simulate_faults({document, each.at("part")}, found->second);
       ++boards;
       for (std::size_t row = 0; row < simulated.size(); ++row) {
         INFO(name << ": " << found->second.rows[row].name);
-        if (simulated[row]) CHECK(*simulated[row] == found->second.rows[row].outcome);
+        if (!simulated[row]) continue;
+        ++compared;
+        CHECK(*simulated[row] == found->second.rows[row].outcome);
       }
     }
   }
-  CHECK(boards >= 40);
+  CHECK(boards == record.at("boards").size());
+  CHECK(compared == 0);
 }
 
 TEST_CASE("a board with a step that the built-in worker lacks is left out") {
