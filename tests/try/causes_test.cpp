@@ -1,7 +1,7 @@
 // The endpoints of tests/try/guests/causes.py: each failure shows its evidence, and gets the fix that fits.
 #include <boost/algorithm/string/join.hpp>
 
-#include "tests/try/postgres.hpp"
+#include "tests/try/shared_servers.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::causes_test {
@@ -12,7 +12,7 @@ struct Case {
   std::string never_says;
 };
 
-void check_cause(const OwnPostgres& postgres, const Case& each) {
+void check_cause(const TestDatabase& postgres, const Case& each) {
   TrialOptions options;
   options.command = {python_with_pika(), guest_program("causes.py"), each.design};
   options.settings = {{"webhook", "/"}, {"payload", "{id}"}, {"database", postgres.url()}};
@@ -31,7 +31,7 @@ void check_cause(const OwnPostgres& postgres, const Case& each) {
 
 TEST_CASE("a cause cites the requests, and asks for nothing that they show", "[real][state]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
-  const OwnPostgres postgres;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
   const std::vector<Case> cases{
       {"changing_key",
@@ -61,7 +61,7 @@ TEST_CASE("a cause cites the requests, and asks for nothing that they show", "[r
 
 TEST_CASE("the row that a relay abandons is named", "[long][real][state]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
-  const OwnPostgres postgres;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
   check_cause(postgres, {"abandons_row",
                          "kill before the charge",

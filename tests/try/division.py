@@ -223,7 +223,8 @@ def main():
                                               rabbitmq, isolation)}
     signal.signal(signal.SIGINT, signal.default_int_handler)  # The trials would inherit an ignored signal.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    with tempfile.TemporaryDirectory(prefix="division-") as folder, Servers() as servers:
+    # These tests list the server's databases.
+    with tempfile.TemporaryDirectory(prefix="division-") as folder, Servers(is_private=True) as servers:
         os.chmod(folder, 0o755)  # A temporary PostgreSQL runs as another user than root.
         for name in sys.argv[2:]:
             with Site(servers, Path(folder).resolve() / name) as site:

@@ -7,8 +7,8 @@
 
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/history_json.hpp"
-#include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
+#include "tests/try/shared_servers.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
 #include "try/verdict.hpp"
@@ -113,8 +113,8 @@ TEST_CASE("real trials give the results of the saved histories", "[histories][lo
   NEEDS_RABBITMQ();
   NEEDS("node --version");
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
-  const OwnBroker broker([] { return false; });
-  const OwnPostgres postgres;
+  const TestBroker broker;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
   for (const auto& entry : recipes()) {
     const std::string& name = entry.first;
@@ -123,7 +123,7 @@ TEST_CASE("real trials give the results of the saved histories", "[histories][lo
     options.command = {python_with_pika(), guest_program("worker.py")};
     if (name.starts_with("webhook")) options.command = {"node", guest_program("endpoint.js")};
     options.command.insert(options.command.end(), entry.second.consumer.begin(), entry.second.consumer.end());
-    options.settings["broker"] = url_through(broker.address(), broker.address().port);
+    options.settings["broker"] = broker.url();
     options.environment = {
         {"LEASES", folder.file("")}, {"NOTES", folder.file("")}, {"BOOKS", folder.file("")}};
     if (entry.second.effects == "cat") {

@@ -1,9 +1,8 @@
 // The consumers of tests/try/guests/late_rows.py.
 #include "tests/support/temporary_folder.hpp"
-#include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
+#include "tests/try/shared_servers.hpp"
 #include "try/core/history.hpp"
-#include "try/process/own_broker.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::late_rows_test {
@@ -38,7 +37,7 @@ TEST_CASE("a crash loses the write of a timer, whatever its column holds", "[lon
 TEST_CASE("a crash between two late commits is found", "[long][real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
   check_verdict("FAIL", "two_commits", {}, "kill after the 2nd SQLite commit of job 1");
-  const OwnPostgres postgres;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
   check_verdict("FAIL", "two_commits", {{"database", postgres.url()}});
 }
@@ -77,9 +76,8 @@ TEST_CASE("a poll that changes nothing in SQLite is no commit", "[long][real]") 
 
 TEST_CASE("the late commits of a queue worker are injection points too", "[long][real]") {
   NEEDS_RABBITMQ();
-  const OwnBroker broker([] { return false; });
-  const Settings queue{{"queue", "payments"},
-                       {"broker", url_through(broker.address(), broker.address().port)}};
+  const TestBroker broker;
+  const Settings queue{{"queue", "payments"}, {"broker", broker.url()}};
   const std::string crash = "kill after the 2nd SQLite commit of job 1";
   check_verdict("FAIL", "two_commits", queue, crash);
   check_verdict("PASS", "one_commit", queue, crash);

@@ -6,8 +6,8 @@
 #include <fstream>
 
 #include "tests/support/temporary_folder.hpp"
-#include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
+#include "tests/try/shared_servers.hpp"
 #include "try/process/own_broker.hpp"
 #include "try/process/processes.hpp"
 #include "try/verdict.hpp"
@@ -54,10 +54,10 @@ void check_verdicts(TrialOptions options, const std::vector<std::string>& progra
   }
 }
 
-TrialOptions payments_of(const OwnBroker& broker, std::uint32_t jobs) {
+TrialOptions payments_of(const TestBroker& broker, std::uint32_t jobs) {
   TrialOptions options;
   options.settings["queue"] = "payments";
-  options.settings["broker"] = url_through(broker.address(), broker.address().port);
+  options.settings["broker"] = broker.url();
   options.jobs = jobs;
   return options;
 }
@@ -113,8 +113,7 @@ TEST_CASE("who accepts a repeat while the first copy runs loses the payment when
 
 TEST_CASE("workers that people write get the right verdict", "[people][rabbitmq][long][real]") {
   NEEDS_RABBITMQ();
-  const OwnBroker broker([] { return false; });
-  REQUIRE(broker.trouble().empty());
+  const TestBroker broker;
   TrialOptions options = payments_of(broker, 2);
   const std::vector<std::string> program{python_with_pika(), guest_program("worker.py")};
   SECTION("without a database") {
@@ -161,9 +160,9 @@ TEST_CASE(
     "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
-  const OwnPostgres postgres;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
-  const OwnBroker broker([] { return false; });
+  const TestBroker broker;
   const TemporaryFolder notes;
   TrialOptions options = payments_of(broker, 1);
   options.settings["database"] = postgres.url();
@@ -190,8 +189,8 @@ TEST_CASE(
   options.fault = "kill after the 3rd commit of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
                  {{"inbox_in_two_steps", Outcome::twice}, {"inbox_in_two_steps_acked_late", Outcome::twice}});
-  REQUIRE(works("psql " + postgres.url() +
-                " -c 'alter database shop_test set default_transaction_isolation = serializable'"));
+  REQUIRE(works("psql " + postgres.url() + " -c 'alter database " + postgres.name() +
+                " set default_transaction_isolation = serializable'"));
   options.fault = "fail before the commit of job 1";
   check_verdicts(
       options, {python_with_pika(), guest_program("worker.py")},
@@ -200,7 +199,7 @@ TEST_CASE(
 
 namespace {
 
-TrialOptions endpoint_with_one_connection(const OwnPostgres& postgres) {
+TrialOptions endpoint_with_one_connection(const TestDatabase& postgres) {
   TrialOptions options;
   options.settings = {{"webhook", "/webhook"},
                       {"payload", "{id}"},
@@ -215,7 +214,7 @@ TrialOptions endpoint_with_one_connection(const OwnPostgres& postgres) {
 
 TEST_CASE("an endpoint with a database is tried as two processes", "[people][real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
-  const OwnPostgres postgres;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
   TrialOptions options = endpoint_with_one_connection(postgres);
   options.fault = "replica before the commit of job 1";
@@ -228,7 +227,7 @@ TEST_CASE("an endpoint with a database is tried as two processes", "[people][rea
 
 TEST_CASE("the handlers of an endpoint may not share a transaction", "[people][real]") {
   NEEDS(python_with_pika() + " -c 'import psycopg2'");
-  const OwnPostgres postgres;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
   TrialOptions options = endpoint_with_one_connection(postgres);
   options.budget = std::chrono::minutes(2);
@@ -239,7 +238,7 @@ TEST_CASE("the handlers of an endpoint may not share a transaction", "[people][r
 namespace {
 
 // Each has queues of its own, for their arguments differ.
-TrialAnswer with_retry_queue(const OwnBroker& broker, const std::string& design,
+TrialAnswer with_retry_queue(const TestBroker& broker, const std::string& design,
                              const std::string& delay_ms) {
   TrialOptions options = payments_of(broker, 1);
   options.settings["queue"] = design;
@@ -254,7 +253,7 @@ TrialAnswer with_retry_queue(const OwnBroker& broker, const std::string& design,
 
 TEST_CASE("a payment in a retry queue is judged when it has come back", "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
-  const OwnBroker broker([] { return false; });
+  const TestBroker broker;
   CHECK(with_retry_queue(broker, "retry_queue", "4000").rows.at(0).outcome == Outcome::holds);
   CHECK(with_retry_queue(broker, "retry_with_new_key", "1500").rows.at(0).found == "payment 1 charged twice");
 }
@@ -262,7 +261,7 @@ TEST_CASE("a payment in a retry queue is judged when it has come back", "[people
 TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
           "[people][rabbitmq][long][real]") {
   NEEDS_RABBITMQ();
-  const OwnBroker broker([] { return false; });
+  const TestBroker broker;
   const TrialAnswer answer = with_retry_queue(broker, "retry_with_new_key", "300000");
   CHECK(answer.rows.at(0).outcome == Outcome::inconclusive);
   CHECK(answer.rows.at(0).found.starts_with("payment 1 still waits for its retry; Ackboard waited"));
@@ -271,7 +270,7 @@ TEST_CASE("a payment that stays in a retry queue for minutes is no verdict",
 
 TEST_CASE("a worker that never subscribes gets no verdict", "[people][rabbitmq][long][real]") {
   NEEDS_RABBITMQ();
-  const OwnBroker broker([] { return false; });
+  const TestBroker broker;
   TrialOptions options = payments_of(broker, 1);
   options.command = {"sleep", "100"};
   const TrialAnswer answer = run_trial(options);
@@ -281,8 +280,7 @@ TEST_CASE("a worker that never subscribes gets no verdict", "[people][rabbitmq][
 
 TEST_CASE("what cannot be tried is no verdict, and says why", "[people][rabbitmq][real]") {
   NEEDS_RABBITMQ();
-  static const OwnBroker broker([] { return false; });  // one for all sections
-  REQUIRE(broker.trouble().empty());
+  static const TestBroker broker;  // one for all sections
   TrialOptions options = payments_of(broker, 1);
   const std::string look = python_with_pika() +
                            " -c \"import pika; c = pika.BlockingConnection(pika.URLParameters('" +

@@ -1,4 +1,4 @@
-// A PostgreSQL of a test's own, on loopback, gone with its data when this is.
+// A whole PostgreSQL server for a test that changes its settings. Other tests use shared_servers.hpp.
 #pragma once
 
 #include <unistd.h>
@@ -9,11 +9,6 @@
 #include "tests/try/programs.hpp"
 #include "try/process/own_broker.hpp"
 #include "try/services/postgres/temporary_postgres.hpp"
-
-// Skips the test if PostgreSQL is not installed. An installed server that does not start fails it.
-#define NEEDS_POSTGRES(server)                                    \
-  NEEDS("ls /usr/lib/postgresql/*/bin/initdb && psql --version"); \
-  REQUIRE((server).is_there())
 
 class OwnPostgres {
  public:

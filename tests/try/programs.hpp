@@ -21,6 +21,11 @@ inline bool works(const std::string& command) {
   NEEDS("test -x /usr/lib/rabbitmq/bin/rabbitmq-server"); \
   if (ackboard::trial::python_with_pika().empty()) SKIP_TEST("no python3 has pika")
 
+// Skips the test if PostgreSQL is not installed. An installed server that does not start fails it.
+#define NEEDS_POSTGRES(server)                                    \
+  NEEDS("ls /usr/lib/postgresql/*/bin/initdb && psql --version"); \
+  REQUIRE((server).is_there())
+
 using Names = std::vector<std::string>;
 
 // "kill after the charge", for each fault that ended so.

@@ -2,8 +2,8 @@
 #include "tests/support/cli_session.hpp"
 #include "tests/support/this_build.hpp"
 #include "tests/try/local_server.hpp"
-#include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
+#include "tests/try/shared_servers.hpp"
 #include "try/core/judge/account.hpp"
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/provider/events.hpp"
@@ -93,15 +93,15 @@ struct Servers {
         options.settings[name] = name == "effects" || name == "setup" ? psql(value) : value;
     }
     if (!each.design.starts_with("worker_")) return options;
-    if (!broker) broker.emplace([] { return false; });
+    if (!broker) broker.emplace();
     options.settings.erase("webhook");
     options.settings["queue"] = "payments";
-    options.settings["broker"] = url_through(broker->address(), broker->address().port);
+    options.settings["broker"] = broker->url();
     return options;
   }
 
-  OwnPostgres postgres;
-  std::optional<OwnBroker> broker;
+  TestDatabase postgres;
+  std::optional<TestBroker> broker;
 };
 
 #define NEEDS_ALL_SERVERS()                                                          \

@@ -1,8 +1,9 @@
 // The sources --sqs and --enqueue with real clients and servers, and the addresses that no source supports.
 #include "tests/support/this_build.hpp"
 #include "tests/try/local_server.hpp"
-#include "tests/try/postgres.hpp"
 #include "tests/try/sdk.hpp"
+#include "tests/try/shared_servers.hpp"
+#include "try/process/own_broker.hpp"
 #include "try/sources/unsupported.hpp"
 
 using namespace ackboard::trial;
@@ -195,7 +196,7 @@ TEST_CASE("the queue between an endpoint and its worker redelivers without its o
 
 TEST_CASE("a pg-boss worker is judged after its queue has redelivered", "[long][real]") {
   NEEDS_NODE_PACKAGE("pg-boss");
-  const OwnPostgres postgres;
+  const TestDatabase postgres;
   NEEDS_POSTGRES(postgres);
   const auto trial = [&](const std::string& design, const std::string& fault,
                          const std::string& timers = "") {

@@ -6,9 +6,10 @@
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/this_build.hpp"
 #include "tests/try/local_server.hpp"
-#include "tests/try/postgres.hpp"
 #include "tests/try/programs.hpp"
+#include "tests/try/shared_servers.hpp"
 #include "try/model/design.hpp"
+#include "try/process/own_broker.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::stores_test {
@@ -313,7 +314,7 @@ struct ShopWithPostgres : Shop {
     options.settings["effects"] = "psql -At " + postgres.url() + " -c 'select id from credits'";
   }
 
-  OwnPostgres postgres;
+  TestDatabase postgres;
 };
 
 TEST_CASE_METHOD(ShopWithPostgres, "PostgreSQL works with TLS, chains, pipelines, pools and --proxy",

@@ -5,6 +5,8 @@
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
+#include "tests/try/sdk.hpp"
+#include "tests/try/shared_servers.hpp"
 #include "try/core/history.hpp"
 #include "try/model/design.hpp"
 #include "try/process/own_broker.hpp"
@@ -15,13 +17,9 @@ namespace workers_test {
 
 struct Worker {
   void use_broker() {
-    // Ackboard's own client must respect a broker that allows few channels.
-    setenv("RABBITMQ_SERVER_START_ARGS", "-rabbit channel_max 16", 1);
-    static const OwnBroker broker([] { return false; });  // one for all sections
-    unsetenv("RABBITMQ_SERVER_START_ARGS");
-    REQUIRE(broker.trouble().empty());
+    static const TestBroker broker;  // one for all sections
     options.settings["queue"] = "payments";
-    options.settings["broker"] = url_through(broker.address(), broker.address().port);
+    options.settings["broker"] = broker.url();
     options.jobs = 1;
   }
 
@@ -62,9 +60,10 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
   }
   SECTION("may have fixed ports, which its two processes share") {
     const std::string queue = std::to_string(free_port()), provider = std::to_string(free_port());
+    const std::string broker = options.setting("broker");
     options.add_pair("listen", "queue=" + queue);
     options.add_pair("listen", "provider=" + provider);
-    options.environment = {{"AMQP_URL", "amqp://127.0.0.1:" + queue},
+    options.environment = {{"AMQP_URL", "amqp://127.0.0.1:" + queue + broker.substr(broker.rfind('/'))},
                            {"PAYMENTS_URL", "http://localhost:" + provider}};
     options.command = {python_with_pika(), example("worker_naive.py")};
     options.fault = "twin before the charge of job 1";
@@ -75,8 +74,8 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
       CHECK(row_under(design, "kill after the charge of job 1").outcome == Outcome::holds);
   }
   SECTION("does the same in Node") {
-    NEEDS("npm install --no-audit --no-fund --prefix " + notes.file("") + " amqplib@2.4.4");
-    options.environment = {{"NODE_PATH", notes.file("node_modules")}};
+    NEEDS_NODE_PACKAGE("amqplib");
+    options.environment = {{"NODE_PATH", guest_program("sdk/node_modules")}};
     options.fault = "kill after the charge of job 1";
     options.command = {"node", example("worker_naive.js")};
     CHECK(names_of(run_trial(options), Outcome::twice) == Names{"kill after the charge"});

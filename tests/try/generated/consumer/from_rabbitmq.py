@@ -25,7 +25,8 @@ class Channel:
         self.wait_for(START)
         self.send(START_OK, EMPTY_TABLE + sized(b"PLAIN") + sized(b"\0guest\0guest", 4) + sized(b"en_US"))
         self.send(TUNE_OK, self.wait_for(TUNE)[:6] + bytes(2))  # no heartbeats
-        for method, arguments in ((OPEN, sized(b"/") + RESERVED), (OPEN_CHANNEL, b"\0"), (SELECT_CONFIRMS, b"\0"),
+        host = variable("AMQP_URL").rpartition("/")[2].encode()  # the virtual host
+        for method, arguments in ((OPEN, sized(host) + RESERVED), (OPEN_CHANNEL, b"\0"), (SELECT_CONFIRMS, b"\0"),
                                   (DECLARE, RESERVED + self.queue + b"\2" + EMPTY_TABLE),  # durable
                                   (QOS, bytes(4) + b"\0\1\0"),  # a prefetch of 1
                                   (CONSUME, RESERVED + self.queue + sized(b"shop") + b"\0" + EMPTY_TABLE)):
