@@ -7,8 +7,10 @@
 
 namespace ackboard::trial {
 
-// Searches the consumer's environment, its command, and the .env files in the working directory. Returns an
+// Searches the consumer's environment, its command, and the .env files that it loads. Returns an
 // error that says where a live key is without showing it, or an empty string.
 std::string live_key_error(const TrialOptions& options);
+// A warning for each live key in a .env file that the consumer may not load, such as .env.production.
+std::vector<std::string> live_key_warnings(const TrialOptions& options);
 
 }  // namespace ackboard::trial
