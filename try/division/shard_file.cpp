@@ -12,6 +12,8 @@
 #include "try/core/judge/expected_state.hpp"
 #include "try/core/judge/names.hpp"
 #include "try/core/url.hpp"
+#include "try/division/concealed_requests.hpp"
+#include "try/division/concealed_rows.hpp"
 #include "try/division/members.hpp"
 #include "try/kinds.hpp"
 
@@ -29,7 +31,9 @@ std::string checksum_of(std::string_view text) {
 // One description of each type serves both directions. Reading throws std::invalid_argument at a bad word.
 class Archive {
  public:
-  explicit Archive(const Secrets* secrets) : secrets_(secrets) {}
+  using Mask = std::function<std::string(std::string)>;
+
+  explicit Archive(Mask mask) : mask_(std::move(mask)) {}
   explicit Archive(std::string_view words) : is_reading_(true), rest_(words) {}
 
   [[nodiscard]] const std::string& written() const { return written_; }
@@ -65,8 +69,7 @@ class Archive {
       return;
     }
     const auto [known, is_new] = words_.try_emplace(text);
-    if (is_new)
-      known->second = word_for(secrets_ == nullptr ? text : secrets_->mask(text, Secrets::Text::evidence));
+    if (is_new) known->second = word_for(mask_ ? mask_(text) : text);
     written_ += known->second;
   }
 
@@ -151,7 +154,7 @@ class Archive {
   }
 
   bool is_reading_ = false;
-  const Secrets* secrets_ = nullptr;
+  Mask mask_;
   std::string_view rest_;
   std::string written_;
   std::map<std::string, std::string> words_;  // by text, because masking is slow and most texts recur
@@ -178,9 +181,22 @@ void mask_quotations(ShardFile& file, const Secrets& secrets) {
   }
   for (LocatedRun& run : file.result.located_runs) std::ranges::for_each(run.story, mask_line);
   for (Run& run : file.result.history.runs) {
-    mask(run.response);
+    run.response.clear();  // only a trial that ends early shows it
     std::ranges::for_each(run.story, mask_line);
   }
+}
+
+// Removes what no report would show, and returns the mask for every text that is left.
+Archive::Mask conceal(ShardFile& file, const Secrets& secrets) {
+  auto tokens = stored_tokens(file.result.history);
+  conceal_requests(file.options, file.result.history);
+  conceal_rows(file.result.history);
+  mask_quotations(file, secrets);
+  return [&secrets, tokens = std::move(tokens)](std::string text) {
+    text = secrets.mask(text, Secrets::Text::evidence);
+    for (const auto& [token, label] : tokens) boost::replace_all(text, token, label);
+    return text;
+  };
 }
 
 bool is_script(const std::string& word) {
@@ -202,8 +218,7 @@ std::string portable_form(const std::string& name, const std::string& value) {
 }  // namespace
 
 std::string shard_file_text(ShardFile file, std::string_view version, const Secrets* secrets) {
-  if (secrets != nullptr) mask_quotations(file, *secrets);
-  Archive archive(secrets);
+  Archive archive(secrets == nullptr ? Archive::Mask() : conceal(file, *secrets));
   archive.transfer(file);
   return std::string(kShardTitle).append(version) + "\n" + archive.written() + "\nend " +
          checksum_of(archive.written()) + "\n";

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
-#include <boost/algorithm/string/replace.hpp>
 #include <sstream>
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/messages.hpp"
 #include "try/core/judge/operations.hpp"
+#include "try/core/judge/secret_columns.hpp"
 #include "try/core/secrets.hpp"
 
 namespace ackboard::trial {
@@ -90,29 +90,17 @@ class EvidenceFinder {
     return line.substr(0, limit) + "...";
   }
 
-  // A value that the rows do not show must not appear in the statement that wrote it.
-  [[nodiscard]] std::string without_secret_columns(std::string text) const {
-    constexpr std::size_t kShortestValue = 6;
-    for (const RowChange& row : run_.stores.rows) {
-      for (const auto& [name, value] : row.after) {
-        if (value.size() >= kShortestValue && value != id_text(job_.id) && boost::contains(text, value) &&
-            may_be_secret(row.place, name))
-          boost::replace_all(text, value, "***");
-      }
-    }
-    return text;
-  }
-
   void show(const std::string& line) { row_.evidence.push_back(line); }
 
   void show_request(const Request& request, const std::string& when = "", const Job* other = nullptr) {
-    std::string text = shortened(without_secret_columns(request.text), 200);
+    std::string text = shortened(without_secret_columns(request.text, run_, job_), 200);
     if (request.kind == Request::Kind::provider) {
       if (!request.terms.empty()) text += ", " + shortened(terms_text(request.terms), 200);
       text += request.key.empty() ? ", no idempotency key" : ", key " + shortened(request.key, 255);
       if (!request.took_effect && request.error.empty()) text += " (not executed)";
     }
-    if (!request.error.empty()) text += " (error: " + shortened(request.error, 120) + ")";
+    if (!request.error.empty())
+      text += " (error: " + shortened(without_secret_columns(request.error, run_, job_), 120) + ")";
     // Deliveries have numbers only while one message is delivered again and again.
     const bool has_copies =
         !job_.seen_of_copy.empty() || !run_.is_serial() || run_.unusual_wave != 0 || run_.reference != 0;

@@ -213,10 +213,15 @@ bool may_be_secret(const StorePlace& place, const std::string& column) {
   const bool is_key =
       has_word(column, " key ") &&
       has_word(place.name + " " + column, " api license licence private access signing encryption ");
+  // The value of a Redis key has no name of its own.
+  const bool is_in_secret_place = column == "value" &&
+                                  has_word(place.name, " password secret token credential apikey ") &&
+                                  !has_word(place.name, " count total used usage limit ");
   return role_of_column(place, column) != ColumnRole::amount &&
-         (is_key || has_word(column,
-                             " password passwd pwd secret token hash signature authorization auth cookie "
-                             "credential apikey header pin "));
+         (is_key || is_in_secret_place ||
+          has_word(column,
+                   " password passwd pwd secret token hash signature authorization auth cookie "
+                   "credential apikey header pin "));
 }
 
 bool means_paid(std::string_view value) {

@@ -1,0 +1,23 @@
+#include "try/core/judge/secret_columns.hpp"
+
+#include <boost/algorithm/string/replace.hpp>
+
+#include "try/core/judge/names.hpp"
+
+namespace ackboard::trial {
+
+std::string without_secret_columns(std::string text, const Run& run, const Job& job) {
+  constexpr std::size_t kShortestValue = 6;
+  for (const RowChange& row : run.stores.rows) {
+    for (const Values* const values : {&row.after, &row.before}) {
+      for (const auto& [name, value] : *values) {
+        if (value.size() >= kShortestValue && text.find(value) != std::string::npos &&
+            value != id_text(job.id) && may_be_secret(row.place, name))
+          boost::replace_all(text, value, "***");
+      }
+    }
+  }
+  return text;
+}
+
+}  // namespace ackboard::trial
