@@ -66,22 +66,24 @@ bool is_one_transaction(std::string_view script) {
   return is_plain_sql(script);
 }
 
-bool is_list_of_sql_files(std::string_view script) {
-  if (script.find_first_of(";|&<>\n") != std::string_view::npos) return false;
-  std::size_t files = 0;
+std::vector<std::string> sql_file_words(std::string_view script) {
+  if (script.find_first_of(";|&<>\n") != std::string_view::npos) return {};
+  std::vector<std::string> words;
   std::string word;
   char quote = 0;
   for (const char each : std::string(script) + " ") {
-    if (each == quote || (quote == 0 && (each == '"' || each == '\''))) {
-      quote = quote == 0 ? each : '\0';
-    } else if (quote != 0 || each != ' ') {
+    if (each == quote || (quote == 0 && (each == '"' || each == '\''))) quote = quote == 0 ? each : '\0';
+    if (quote != 0 || each != ' ') {
       word += each;
     } else if (!word.empty()) {
-      if (!lower_case(std::exchange(word, {})).ends_with(".sql")) return false;
-      ++files;
+      if (!lower_case(word.substr(0, word.find_last_not_of("\"'") + 1)).ends_with(".sql")) return {};
+      words.push_back(std::exchange(word, {}));
     }
   }
-  return files > 0 && quote == 0;
+  if (quote != 0) words.clear();
+  return words;
 }
+
+bool is_list_of_sql_files(std::string_view script) { return !sql_file_words(script).empty(); }
 
 }  // namespace ackboard::trial

@@ -1,0 +1,97 @@
+#include "try/services/sql/migration_files.hpp"
+
+#include <wordexp.h>
+
+#include <boost/algorithm/string.hpp>
+#include <filesystem>
+#include <sstream>
+
+#include "io/files/whole_file.hpp"
+#include "io/text/spelling.hpp"
+#include "try/services/sql/sql_text.hpp"
+#include "try/sql_or_shell.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::string_view kDownWords = " down downs downgrade undo rollback revert ",
+                           kUpWords = " up ups upgrade ";
+
+// "1_orders.down.sql", "1_orders/down.sql", "revert/orders.sql", and Flyway's "U1__orders.sql".
+bool is_down_file(const std::filesystem::path& file) {
+  const std::string stem = file.stem();
+  std::istringstream parts(lower_case(file.parent_path().filename().string() + "." + stem));
+  for (std::string part; std::getline(parts, part, '.');) {
+    if (is_among(part, kDownWords)) return true;
+  }
+  if (stem.starts_with('U') && stem.find_first_of("0123456789") == 1 && boost::contains(stem, "__"))
+    return true;
+  // "1-orders-down.sql" needs its counterpart, because "2_add_thumbs_down.sql" migrates forward.
+  const std::size_t last = stem.find_last_of("-_");
+  if (last == std::string::npos || !is_among(lower_case(stem.substr(last + 1)), kDownWords)) return false;
+  const std::string start = file.parent_path() / stem.substr(0, last);
+  return is_there(start + ".sql") || is_there(start + stem[last] + "up.sql") ||
+         is_there(start + stem[last] + "upgrade.sql");
+}
+
+// A word that cannot be expanded stays, so that the database's client reports it as a missing file.
+std::vector<std::string> expansions_of(const std::string& word) {
+  wordexp_t found{};
+  if (wordexp(word.c_str(), &found, WRDE_UNDEF) != 0) return {word};
+  std::vector<std::string> files(found.we_wordv, found.we_wordv + found.we_wordc);
+  wordfree(&found);
+  return files;
+}
+
+struct SectionMarker {
+  std::string direction{};
+  bool is_annotation = false;  // otherwise it may be an ordinary comment
+};
+
+// Reads "-- +goose Down", "-- migrate:down", "# --- !Downs", "-- //@UNDO" and "-- Down Migration".
+SectionMarker section_marker_in(const std::string& line) {
+  const std::size_t start = line.find_first_not_of("-#/= \t\xEF\xBB\xBF");
+  if (start == std::string::npos || std::min(line.find("--"), line.find('#')) > start) return {};
+  const std::string text =
+      boost::trim_right_copy_if(lower_case(line.substr(start)), boost::is_any_of("-= \t\r"));
+  if (text == "create above / drop below") return {"down", true};  // tern
+  std::string first, second;
+  std::istringstream(boost::replace_first_copy(text, ":", ": ")) >> first >> second;
+  const bool names_tool = first.starts_with('+') && std::isalpha(static_cast<unsigned char>(first[1])) != 0;
+  if (names_tool || first == "migrate:") return {second, true};
+  if (text == "up migration" || text == "down migration") return {first, true};
+  if (text.starts_with('!') || text.starts_with('@')) return {text.substr(1), true};
+  return {text};
+}
+
+}  // namespace
+
+std::vector<std::string> sql_files_of(const std::string& list) {
+  std::vector<std::string> files;
+  for (const std::string& word : sql_file_words(list)) {
+    const bool is_pattern = word.find_first_of("*?[") != std::string::npos;
+    for (const std::string& file : expansions_of(word)) {
+      if (!is_pattern || !is_there(file) || !is_down_file(file)) files.push_back(file);
+    }
+  }
+  return files;
+}
+
+std::string without_down_sections(const std::string& sql) {
+  std::string kept;
+  bool has_plain_up = false, is_down = false;
+  std::istringstream lines(sql);
+  for (std::string line; std::getline(lines, line);) {
+    const auto [direction, is_annotation] = section_marker_in(line);
+    if (is_among(direction, kUpWords) && (is_annotation || !is_down)) {
+      has_plain_up = !is_annotation;
+      is_down = false;
+    }
+    if (is_among(direction, kDownWords) && (is_annotation || has_plain_up)) is_down = true;
+    if (!is_down) kept += line;
+    if (!lines.eof()) kept += '\n';
+  }
+  return kept;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,15 @@
+// Selects the SQL that migrates forward. Migration tools keep the SQL that undoes it in the same places.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace ackboard::trial {
+
+// Expands a list such as "db/*.sql seed.sql" as a shell does, but a pattern never matches a down migration.
+std::vector<std::string> sql_files_of(const std::string& list);
+
+// Empties the lines of each down section, so that the others keep their numbers.
+std::string without_down_sections(const std::string& sql);
+
+}  // namespace ackboard::trial
