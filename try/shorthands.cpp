@@ -79,13 +79,4 @@ std::string expand_shorthands(TrialOptions& options) {
   return "";
 }
 
-std::string as_shell_command(const std::string& script, const TrialOptions& options) {
-  const Url url(options.setting("database"));
-  const DatabaseKind* const database = database_kind_of(url);
-  if (database == nullptr) return script;
-  if (is_list_of_sql_files(script))
-    return "for file in " + script + "; do " + database->file_command(url) + " || exit; done";
-  return is_plain_sql(script) ? database->statement_command(url, script) : script;
-}
-
 }  // namespace ackboard::trial

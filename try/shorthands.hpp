@@ -9,8 +9,4 @@ namespace ackboard::trial {
 // options that depend on others. Call this once, before run_trial(). Returns an error.
 std::string expand_shorthands(TrialOptions& options);
 
-// Returns a command for the database's client if `script` is SQL or names .sql files, and otherwise `script`
-// itself.
-std::string as_shell_command(const std::string& script, const TrialOptions& options);
-
 }  // namespace ackboard::trial

@@ -100,6 +100,56 @@ class Temporary(Trials):
         self.assertFalse(Path(data).exists())
 
 
+def rows_of(url, query):
+    return subprocess.check_output([servers.program("psql"), "-XAtq", url, "-c", query], text=True).split()
+
+
+@NEEDS_POSTGRES
+class NoDamage(Trials):
+    def prepare(self, *words, **variables):
+        """Runs --migrate and --setup for a consumer that exits at once."""
+        report = self.trial(2, "", *words, "--", "true", **variables)
+        self.assertNotIn("command failed", report["text"])
+
+    def test_every_session_uses_the_schema_of_the_url(self):
+        url = self.site.database("""create table orders as select 'kept' id; create schema "My Shop";
+                                    create table "My Shop".orders (id text)""")
+        insert = "insert into orders values ('new')"
+        (self.folder / "seed.sql").write_text(insert)
+        for query, setup in [("schema=My%20Shop", insert), ("search_path=%22My+Shop%22,public", "seed.sql"),
+                             ("sslmode=disable&currentSchema=%22My%20Shop%22", f'psql -c "{insert}"'),
+                             ("options=-csearch_path%3D%22My%5C%20Shop%22", insert)]:
+            self.prepare("--database", f"{url}?{query}", "--migrate", "truncate orders", "--setup", setup,
+                         PGOPTIONS="-c search_path=public", PGSERVICE="dev")
+            self.assertEqual(rows_of(url, 'table public.orders; select distinct id from "My Shop".orders'),
+                             ["kept", "new"], query)
+
+    def test_a_password_with_signs_works_and_is_never_shown(self):
+        url = self.site.database()
+        for password in "m@planted77", "12/planted==", 'a "planted" b', "a?b#planted", "50%planted'":
+            report = self.trial(2, "", "--database", url.replace("@", f":{password}@"), "--report", "junit=r.xml",
+                                "--migrate", "select 1 / 0", "--", "true")
+            self.assertIn("division by zero", report["text"])
+            self.assertNotIn("planted", json.dumps(report) + (self.folder / "r.xml").read_text())
+
+    def test_a_down_migration_runs_only_if_its_file_is_named(self):
+        sections = [("-- +goose Up", "-- +goose Down"), ("-- migrate:up", "--migrate:down transaction:false"),
+                    ("-- +migrate Up", "-- +migrate Down"), ("-- Up Migration", "-- Down Migration"),
+                    ("-- Up", "-- Down"), ("", "---- create above / drop below ----"), ("", "-- //@UNDO")]
+        up, down = "insert into ran values ('up');", "insert into ran values ('down');"
+        files = {f"a/{number}.sql": "\r\n".join([first, up, second, down])
+                 for number, (first, second) in enumerate(sections)}
+        files.update(dict.fromkeys(["b/1.up.sql", "b/2-up.sql", "b/3_thumbs_down.sql"], "-- rollback\n" + up))
+        files.update(dict.fromkeys(["b/1.down.sql", "b/2-down.sql", "b/down.sql", "b/U1__a.sql", "revert/a.sql"], down))
+        for name, text in files.items():
+            (self.folder / name).parent.mkdir(exist_ok=True)
+            (self.folder / name).write_text(text)
+        url = self.site.database("create table ran (direction text)")
+        for script, right in {"*/*.sql": ["up"] * 10, files["a/0.sql"]: ["up"], "$PLACE/1.down.sql": ["down"]}.items():
+            self.prepare("--database", url, "--migrate=" + script, PLACE="b")
+            self.assertEqual(rows_of(url, "delete from ran returning *"), right)
+
+
 @NEEDS_POSTGRES
 class TemporaryRules(Trials):
     def test_it_does_not_outlive_a_killed_trial(self):

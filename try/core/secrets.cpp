@@ -10,6 +10,7 @@
 #include "try/core/limits.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/escaped_match.hpp"
+#include "try/services/sql/database_address.hpp"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): macOS does not declare it
 
@@ -89,6 +90,15 @@ std::string response_file_text(const std::string& name) {
   return text.size() <= limits::kJsonOption.most ? as_utf8(text) : "";
 }
 
+// In other text, a space or a quote ends a URL. In --database, it can be part of the password.
+std::vector<Credential> database_passwords(const DatabaseAddress& database) {
+  const std::string& login = database.login;
+  const std::size_t start = login.find(':') + 1;
+  if (start == 0) return {};
+  return {{"", login.substr(start, login.size() - start - 1), "://" + login.substr(0, start)},
+          {"", database.password}};
+}
+
 // An SQL client quotes a statement that fails. If that came from a file, no option has its password.
 void hide_sql_passwords(std::string& output) {
   for (const Credential& each : credentials_in(output)) {
@@ -107,6 +117,7 @@ Secrets::Secrets(const TrialOptions& options) {
       add_variable(variable.first, variable.second);
   }
   add_variable("WEBHOOK_SECRET", options.setting("secret"));
+  add_credentials(database_passwords(DatabaseAddress(options.setting("database"))));
   add_inherited_variables();
   for (const auto& [name, value] : options.settings) {
     if (options.pairs(name).empty()) add_credentials(credentials_in(value));

@@ -1,14 +1,18 @@
 #include "try/core/url.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cstdlib>
 
 namespace ackboard::trial {
 
 std::string percent_decoded(std::string_view text) {
+  const auto is_hex = [&](std::size_t at) {
+    return at < text.size() && std::isxdigit(static_cast<unsigned char>(text[at])) != 0;
+  };
   std::string plain;
   for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '%' && i + 2 < text.size()) {
+    if (text[i] == '%' && is_hex(i + 1) && is_hex(i + 2)) {
       plain += static_cast<char>(std::strtol(std::string(text.substr(i + 1, 2)).c_str(), nullptr, 16));
       i += 2;
     } else {

@@ -1,13 +1,12 @@
 // The options that tie all copies of a consumer to one port, queue or store.
-#include <glob.h>
-
-#include <sstream>
+#include <algorithm>
 
 #include "io/files/whole_file.hpp"
 #include "try/core/judge/effects.hpp"
 #include "try/division/store_copies.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/sql/database.hpp"
+#include "try/services/sql/migration_files.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
@@ -22,16 +21,10 @@ constexpr std::array<std::pair<const char*, const char*>, 4> kSharedByOption{
 
 // A command of psql, such as \connect, can leave the copy's database. So may a file that is not found.
 bool may_have_client_command(const std::string& files) {
-  std::istringstream patterns(files);
-  bool may_have = false;
-  for (std::string pattern; patterns >> pattern;) {
-    glob_t found{};
-    may_have = glob(pattern.c_str(), 0, nullptr, &found) != 0 || may_have;
-    for (const char* const path : std::span(found.gl_pathv, found.gl_pathc))
-      may_have = may_have || read_whole_file(path).value_or("").find('\\') != std::string::npos;
-    globfree(&found);
-  }
-  return may_have;
+  return std::ranges::any_of(sql_files_of(files), [](const std::string& file) {
+    const std::optional<std::string> text = read_whole_file(file);
+    return !text || text->find('\\') != std::string::npos;
+  });
 }
 
 std::string shell_obstacle(const TrialOptions& options) {
@@ -62,7 +55,8 @@ std::string obstacle_to_copies(const TrialOptions& options) {
     return std::string(has_listen ? "--listen" : "--webhook") +
            " fixes a port. With --isolate, each copy has its own ports";
   const std::string database = options.setting("database");
-  if (!database.empty() && database != kTemporaryDatabase && database_kind_of(Url(database)) != &kPostgres)
+  if (!database.empty() && database != kTemporaryDatabase &&
+      database_kind_of(database_of(options)) != &kPostgres)
     return "Ackboard can copy --database only if it is PostgreSQL";
   for (const auto& [name, address] : options.pairs("proxy")) {
     if (!is_redis_proxy(name, address)) return "Ackboard cannot copy the server of --proxy " + name;

@@ -18,11 +18,12 @@ constexpr const char* kUncopiedParts =
     "union select 'it has foreign servers' from pg_foreign_server";
 
 // The first statement also ends a CREATE DATABASE that has outlived its client.
-std::string drop_script(const Url& original, const std::string& name) {
+std::string drop_script(const DatabaseAddress& original, const std::string& name,
+                        const TrialOptions& options) {
   const std::string disconnect =
       "select pg_terminate_backend(pid) from pg_stat_activity where usename = user and (datname = '" + name +
       "' or query like 'create database " + name + " %')";
-  return "(" + kPostgres.statement_command(original, disconnect) + ")\n" +
+  return export_commands(options) + kPostgres.statement_command(original, disconnect) + "\n" +
          kPostgres.statement_command(original, "drop database if exists " + name) + "\n";
 }
 
@@ -38,29 +39,30 @@ std::string copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard&
   const TrialOptions options = copies.front();
   if (options.setting("database").empty()) return "";
   Loop checks;
-  const Url original = checked_database_url(options, checks);
+  const DatabaseAddress original = checked_database(options, checks);
   if (!checks.is_ok()) return checks.ending().trouble;
   if (const std::string client = kPostgres.missing_client(); !client.empty())
     return "copying the database needs " + client;
   const auto must_stop = [&] { return options.interrupted() || checks.now() > kCopyTime; };
   const auto execute = [&](const std::string& sql) {
-    return run_to_end({{"/bin/sh", "-c", kPostgres.statement_command(original, sql)}, {}}, guard, must_stop);
+    return run_to_end(
+        {{"/bin/sh", "-c", kPostgres.statement_command(original, sql)}, options.command_environment}, guard,
+        must_stop);
   };
   if (const CommandResult parts = execute(kUncopiedParts); !parts.succeeded || !parts.output.empty())
     return postgres_obstacle(parts.output);
-  const std::string from =
-      " template \"" + boost::replace_all_copy(database_name(original), "\"", "\"\"") + '"';
+  const std::string from = " template \"" + boost::replace_all_copy(original.name, "\"", "\"\"") + '"';
   std::random_device random;
   for (TrialOptions& copy : copies) {
     const std::string name = "ackboard_test_copy_" + std::to_string(random()) + std::to_string(random());
-    if (!(std::ofstream(copy.copy->folder + ".cleanup") << drop_script(original, name) << std::flush))
+    if (!(std::ofstream(copy.copy->folder + ".cleanup")
+          << drop_script(original, name, options) << std::flush))
       return "Ackboard cannot write to " + guard.folder();
     if (const CommandResult created = execute(("create database " + name).append(from)); !created.succeeded)
       return postgres_obstacle(created.output);
-    Url url(options.setting("database"));
-    url.rest.replace(0, url.rest.find('?'), "/" + name);
-    copy.settings["database"] = database_url_text(url);
-    copy.copy->database = original.rest.substr(1, original.rest.find('?') - 1);
+    DatabaseAddress own = database_of(options);
+    copy.copy->database = std::exchange(own.name, name);
+    copy.settings["database"] = own.text();
   }
   return "";
 }

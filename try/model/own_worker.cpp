@@ -10,6 +10,7 @@
 #include "sim/handler.hpp"
 #include "sim/parts/consumer.hpp"
 #include "try/model/simulated.hpp"
+#include "try/services/postgres/postgres.hpp"
 
 namespace ackboard {
 
@@ -80,9 +81,7 @@ std::string counting_query(std::size_t effects) {
 }
 
 std::string counting_command(const std::string& rows, const std::string& database, std::size_t effects) {
-  if (!database.empty())
-    return "PGOPTIONS='-c search_path=ackboard_try' psql -At '" + database + "' -c '" +
-           counting_query(effects) + "'";
+  if (!database.empty()) return "set search_path = ackboard_try; " + counting_query(effects);
   return "python3 -c \"import sqlite3; [print(*row) for row in sqlite3.connect('" + rows + "').execute('" +
          counting_query(effects) + "')]\"";
 }
@@ -101,7 +100,8 @@ std::string python_with_pika() {
 
 void forget_rows(const std::string& database) {
   const std::string command =
-      "psql -q '" + database + "' -c 'drop schema if exists ackboard_try cascade' 2>/dev/null";
+      kPostgres.statement_command(DatabaseAddress(database), "drop schema if exists ackboard_try cascade") +
+      " 2>/dev/null";
   [[maybe_unused]] const int status = std::system(command.c_str());
 }
 
@@ -133,6 +133,7 @@ OwnWorker own_worker_of(const Board& board, const std::string& folder, const Tri
   own.options.settings["skip"] =
       "republish,fail in,related,race,cross race,sigterm,next day,rate limit,decline,unreadable";
   own.options.environment = {{"STEPS", own.steps}, {"ROWS", rows}};
+  if (options.setting("database").empty()) own.options.environment.emplace_back("DATABASE_URL", "");
   if (!effects.empty())
     own.options.settings["effects"] = counting_command(rows, options.setting("database"), effects.size());
   return own;

@@ -9,7 +9,7 @@ import socket
 import pika
 
 STEPS = json.loads(os.environ["STEPS"])
-IS_POSTGRES = "DATABASE_URL" in os.environ
+IS_POSTGRES = bool(os.environ.get("DATABASE_URL"))
 SAVES_RESULTS = any(step["step"] == "save_result" for step in STEPS)
 
 

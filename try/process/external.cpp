@@ -13,6 +13,7 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/shell_words.hpp"
 #include "try/process/command_line.hpp"
+#include "try/process/environment.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -120,9 +121,12 @@ void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& op
   for (const auto& [variable, value] : consumer.variables)
     lines.append(variable).append("=").append(value) += '\n';
   write_control_file(files + ".env", lines);
+  write_control_file(files + ".exports", export_commands(options));
+  const std::string first_line = ". " + ackboard::shell_word(files + ".exports") + "\n";
   for (const char* const signal : {"TERM", "STOP", "CONT"})
-    write_control_file(files + "." + signal, script("signal", signal));
-  write_control_file(files + ".cleanup", script(options.setting("kill").empty() ? "signal" : "kill", "KILL"));
+    write_control_file(files + "." + signal, first_line + script("signal", signal));
+  write_control_file(files + ".cleanup",
+                     first_line + script(options.setting("kill").empty() ? "signal" : "kill", "KILL"));
   launch.command = {"/bin/sh", "-c", script("start", "")};
 }
 
@@ -152,9 +156,10 @@ void kill_external(const Consumer& consumer, Loop& loop, const ProcessGuard& gua
     std::filesystem::remove(script);
     return;
   }
+  const std::string text = read_whole_file(script).value_or("");
   loop.fail(TrialEnd::bad_input,
             "this command did not end your consumer, which may still be running: " +
-                read_whole_file(script).value_or(""),
+                text.substr(text.find('\n') + 1),
             read_whole_file(script + ".log").value_or(""));
 }
 

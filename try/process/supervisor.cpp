@@ -14,7 +14,7 @@
 #include "try/process/own_broker.hpp"
 #include "try/process/preloads.hpp"
 #include "try/process/shifted_clock.hpp"
-#include "try/shorthands.hpp"
+#include "try/services/sql/script_command.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -196,10 +196,8 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
     co_return rows;
   }
   const FilePointer output = temporary_file(), errors = temporary_file();
-  const Launch command{{"/bin/sh", "-c", as_shell_command(script, options)},
-                       options.command_environment,
-                       fileno(output.get()),
-                       fileno(errors.get())};
+  const Launch command{script_command(script, options, guard_.folder()), options.command_environment,
+                       fileno(output.get()), fileno(errors.get())};
   const Launched launched = launch(command, guard_);
   const Elapsed end = loop.now() + limit;
   int status = -1;

@@ -9,12 +9,9 @@ namespace {
 constexpr std::array<std::string_view, 2> kMysqlSchemes{"mysql", "mariadb"};
 constexpr std::array<std::string_view, 7> kMysqlBypasses{"host",       "port",     "socket", "unix_socket",
                                                          "socketPath", "database", "db"};
-
-Variables mysql_variables(const Url& url) {
-  Variables variables{{"MYSQL_URL", database_url_text(url)}, {"MYSQL_HOST", url.host}};
-  variables["MYSQL_PORT"] = variables["MYSQL_TCP_PORT"] = std::to_string(url.port.value_or(0));
-  return variables;
-}
+constexpr std::array<std::string_view, 2> kMysqlPrefixes{"MYSQL_", "MARIADB_"};
+constexpr std::array<std::string_view, 6> kMysqlVariables{"DATABASE_URL", "MYSQL_URL",      "MYSQL_HOST",
+                                                          "MYSQL_PORT",   "MYSQL_TCP_PORT", "MYSQL_DATABASE"};
 
 std::string mysql_client() { return program_path("mariadb").empty() ? "mysql" : "mariadb"; }
 
@@ -24,26 +21,31 @@ std::string missing_mysql_client() {
 }
 
 // An option file could send the client to another server.
-std::string mysql_command(const Url& url) {
-  std::string host = url.host.empty() ? "localhost" : url.host;
-  std::erase_if(host, [](char each) { return each == '[' || each == ']'; });
-  return (url.password().empty() ? "" : "MYSQL_PWD=" + ackboard::shell_word(url.password()) + " ") +
+std::string mysql_command(const DatabaseAddress& address) {
+  return (address.password.empty() ? "" : "MYSQL_PWD=" + ackboard::shell_word(address.password) + " ") +
          mysql_client() + " --no-defaults --protocol=tcp --default-character-set=utf8mb4 -BN " +
-         ackboard::shell_word("--host=" + host) +
-         " --port=" + std::to_string(url.port.value_or(kMysql.default_port)) +
-         (url.user().empty() ? "" : " " + ackboard::shell_word("--user=" + url.user())) + " " +
-         ackboard::shell_word("--database=" + database_name(url));
+         ackboard::shell_word("--host=" + (address.host == "localhost" ? "127.0.0.1" : address.host)) +
+         " --port=" + std::to_string(address.port.value_or(0)) +
+         (address.user.empty() ? "" : " " + ackboard::shell_word("--user=" + address.user)) + " " +
+         ackboard::shell_word("--database=" + address.name);
 }
-
-std::string mysql_statement(const Url& url, const std::string& sql) {
-  return mysql_command(url) + " " + ackboard::shell_word("--execute=" + sql);
-}
-
-std::string mysql_file(const Url& url) { return mysql_command(url) + R"( <"$file")"; }
 
 }  // namespace
 
-const DatabaseKind kMysql{kMysqlSchemes,   3306,       kMysqlBypasses,  mysql_variables, missing_mysql_client,
-                          mysql_statement, mysql_file, make_mysql_proxy};
+const DatabaseKind kMysql{
+    .schemes = kMysqlSchemes,
+    .default_port = 3306,
+    .bypassing_parameters = kMysqlBypasses,
+    .bypassing_variables = {},
+    .variable_prefixes = kMysqlPrefixes,
+    .variables = kMysqlVariables,
+    .user_variable = "USER",
+    .password_variable = "MYSQL_PWD",
+    .session_variables = [](const DatabaseAddress&, const Variables&) { return Variables(); },
+    .missing_client = missing_mysql_client,
+    .client_command = mysql_command,
+    .before_statement = " --execute=",
+    .before_file = " <",
+    .make = make_mysql_proxy};
 
 }  // namespace ackboard::trial

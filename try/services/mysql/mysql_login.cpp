@@ -5,7 +5,6 @@
 #include <openssl/rsa.h>
 
 #include <array>
-#include <cstdlib>
 #include <memory>
 
 namespace ackboard::trial::mysql {
@@ -26,17 +25,10 @@ std::string masked_with(std::string bytes, const std::string& mask) {
   return bytes;
 }
 
-std::string or_variable(const std::string& given, const char* variable) {
-  const char* const value = std::getenv(variable);
-  return given.empty() && value != nullptr ? value : given;
-}
-
 }  // namespace
 
 Login::Login(const Url& url, std::string database)
-    : user_(or_variable(url.user(), "USER")),
-      password_(or_variable(url.password(), "MYSQL_PWD")),
-      database_(std::move(database)) {}
+    : user_(url.user()), password_(url.password()), database_(std::move(database)) {}
 
 std::string Login::proof() const {
   if (password_.empty()) return "";

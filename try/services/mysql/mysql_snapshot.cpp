@@ -3,7 +3,6 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "try/services/mysql/mysql_login.hpp"
-#include "try/services/sql/database_kind.hpp"
 
 namespace ackboard::trial::mysql {
 namespace {
@@ -29,7 +28,7 @@ Task<std::string> StoreReader::next_packet() {
 }
 
 Task<> StoreReader::log_in() {
-  Login login(url_, database_name(url_));
+  Login login(url_, percent_decoded(url_.rest.substr(1)));
   co_await connection_.open(url_.host, url_.port.value_or(0));
   for (Response response(kChangeUser, Login::kCapabilities); !response.is_complete();) {
     const std::string bytes = co_await next_packet();

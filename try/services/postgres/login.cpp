@@ -42,11 +42,6 @@ std::string attribute_in(const std::string& list, char separator, const std::str
   return list.substr(start, list.find(separator, start) - start);
 }
 
-std::string or_variable(const std::string& value, const char* variable) {
-  const char* const fallback = std::getenv(variable);
-  return value.empty() && fallback != nullptr ? fallback : value;
-}
-
 }  // namespace
 
 std::string int32_bytes(std::size_t value) {
@@ -58,13 +53,7 @@ PostgresLogin::PostgresLogin(const Url& url, std::string nonce)
     : user_(url.user()),
       password_(url.password()),
       database_(percent_decoded(url.rest.substr(0, url.rest.find('?')).erase(0, 1))),
-      nonce_(std::move(nonce)) {
-  const std::string query = url.rest.substr(url.rest.find('?') + 1);
-  if (user_.empty()) user_ = percent_decoded(attribute_in(query, '&', "user"));
-  if (password_.empty()) password_ = percent_decoded(attribute_in(query, '&', "password"));
-  user_ = or_variable(or_variable(user_, "PGUSER"), "USER");
-  password_ = or_variable(password_, "PGPASSWORD");
-}
+      nonce_(std::move(nonce)) {}
 
 std::string PostgresLogin::startup_message(PostgresSettings settings) const {
   constexpr std::size_t kProtocol3 = 196'608;

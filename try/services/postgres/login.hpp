@@ -18,7 +18,7 @@ std::string int32_bytes(std::size_t value);
 
 class PostgresLogin {
  public:
-  // Takes the user and the password from the URL, or else from PGUSER and PGPASSWORD.
+  // The URL must have the whole login, as that of login_url() does.
   PostgresLogin(const Url& url, std::string nonce);
 
   [[nodiscard]] std::string startup_message(PostgresSettings settings) const;

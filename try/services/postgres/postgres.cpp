@@ -1,6 +1,7 @@
+// Source: the PostgreSQL manual, "Connection Strings" and "Environment Variables".
 #include "try/services/postgres/postgres.hpp"
 
-#include <sstream>
+#include <boost/algorithm/string.hpp>
 
 #include "io/text/shell_words.hpp"
 #include "try/process/processes.hpp"
@@ -10,15 +11,38 @@ namespace {
 
 constexpr std::array<std::string_view, 1> kPostgresSchemes{"postgres"};
 constexpr std::array<std::string_view, 5> kPostgresBypasses{"host", "hostaddr", "port", "dbname", "service"};
+constexpr std::array<std::string_view, 2> kPostgresBypassingVariables{"PGHOSTADDR", "PGSERVICE"};
+constexpr std::array<std::string_view, 4> kPostgresPrefixes{"PG_", "PG", "POSTGRES_", "POSTGRESQL_"};
+constexpr std::array<std::string_view, 12> kPostgresVariables{
+    "DATABASE_URL", "POSTGRES_URL", "PGHOST", "POSTGRES_HOST", "PGPORT",     "POSTGRES_PORT",
+    "PGDATABASE",   "POSTGRES_DB",  "PGUSER", "POSTGRES_USER", "PGPASSWORD", "POSTGRES_PASSWORD"};
 
-Variables postgres_variables(const Url& url) {
-  Variables variables{{"POSTGRES_URL", database_url_text(url)}};
-  variables["PGHOST"] = variables["POSTGRES_HOST"] = url.host;
-  variables["PGPORT"] = variables["POSTGRES_PORT"] = std::to_string(url.port.value_or(0));
-  if (database_name(url) != kTemporaryName) return variables;
-  variables["PGUSER"] = variables["POSTGRES_USER"] = url.user();
-  variables["PGDATABASE"] = variables["POSTGRES_DB"] = kTemporaryName;
-  return variables;
+std::string with_backslashes(const std::string& text, char sign) {
+  std::string escaped;
+  for (const char each : text) escaped.append(each == sign || each == '\\' ? "\\" : "") += each;
+  return escaped;
+}
+
+// Prisma's "schema" is one name, whose case counts. "search_path" and JDBC's "currentSchema" are lists in
+// SQL.
+std::string search_path_of(const DatabaseAddress& address) {
+  for (const auto& [name, value] : address.parameters) {
+    const std::string letters = boost::to_lower_copy(boost::erase_all_copy(name, "_"));
+    if (value.empty()) continue;
+    if (letters == "schema") return '"' + boost::replace_all_copy(value, "\"", "\"\"") + '"';
+    if (letters == "currentschema" || letters.ends_with("searchpath"))
+      return boost::replace_all_copy(value, "+", " ");
+  }
+  return "";
+}
+
+// The URL's options replace the variable, as in libpq. Of two values for one setting, the last one counts.
+Variables postgres_session_variables(const DatabaseAddress& address, const Variables& given) {
+  std::string options = given.contains("PGOPTIONS") ? given.at("PGOPTIONS") : "";
+  if (address.parameters.contains("options")) options = address.parameters.at("options");
+  if (const std::string path = search_path_of(address); !path.empty())
+    options += " -c search_path=" + with_backslashes(path, ' ');
+  return options.empty() ? Variables() : Variables{{"PGOPTIONS", boost::trim_left_copy(options)}};
 }
 
 std::string missing_psql() {
@@ -26,29 +50,35 @@ std::string missing_psql() {
                                       : "";
 }
 
-// psql does not know the driver in "postgresql+psycopg://", or the parameters of an ORM.
-std::string psql_command(Url url) {
-  std::istringstream parts(url.rest);
-  url.scheme = "postgres";
-  url.rest.clear();
-  std::getline(parts, url.rest, '?');
-  char separator = '?';
-  for (std::string each; std::getline(parts, each, '&');) {
-    if (each.starts_with("options=") || each.starts_with("user=") || each.starts_with("password="))
-      (url.rest += std::exchange(separator, '&')) += each;
-  }
-  return "psql -XAtqw -d " + ackboard::shell_word(database_url_text(url));
+// psql gets no URL, because it knows no ORM's parameters, and quotes a URL that it cannot read.
+std::string psql_command(const DatabaseAddress& address) {
+  // ~/.pgpass needs the host's name, but on ::1 another server may listen than the one behind the proxy.
+  Variables keywords{{"host", address.host},
+                     {"hostaddr", address.host == "localhost" ? "127.0.0.1" : ""},
+                     {"port", std::to_string(address.port.value_or(0))},
+                     {"dbname", address.name}};
+  if (!address.user.empty()) keywords["user"] = address.user;
+  std::string connection;
+  for (const auto& [name, value] : keywords) connection += name + "='" + with_backslashes(value, '\'') + "' ";
+  return (address.password.empty() ? "" : "PGPASSWORD=" + ackboard::shell_word(address.password) + " ") +
+         "psql -XAtqw -v ON_ERROR_STOP=1 -d " + ackboard::shell_word(connection);
 }
-
-std::string psql_statement(const Url& url, const std::string& sql) {
-  return "exec " + psql_command(url) + " -c " + ackboard::shell_word(sql);
-}
-
-std::string psql_file(const Url& url) { return psql_command(url) + R"( -v ON_ERROR_STOP=1 -f "$file")"; }
 
 }  // namespace
 
-const DatabaseKind kPostgres{kPostgresSchemes, 5432,           kPostgresBypasses, postgres_variables,
-                             missing_psql,     psql_statement, psql_file,         make_postgres_proxy};
+const DatabaseKind kPostgres{.schemes = kPostgresSchemes,
+                             .default_port = 5432,
+                             .bypassing_parameters = kPostgresBypasses,
+                             .bypassing_variables = kPostgresBypassingVariables,
+                             .variable_prefixes = kPostgresPrefixes,
+                             .variables = kPostgresVariables,
+                             .user_variable = "PGUSER",
+                             .password_variable = "PGPASSWORD",
+                             .session_variables = postgres_session_variables,
+                             .missing_client = missing_psql,
+                             .client_command = psql_command,
+                             .before_statement = " -c ",
+                             .before_file = " -f ",
+                             .make = make_postgres_proxy};
 
 }  // namespace ackboard::trial

@@ -8,15 +8,26 @@
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+PostgresSettings script_settings(const std::vector<std::pair<std::string, std::string>>& environment) {
+  PostgresSettings settings{{"statement_timeout", "1s"}};
+  for (const auto& [name, value] : environment) {
+    if (name == "PGOPTIONS") settings["options"] = value;
+  }
+  return settings;
+}
+
+}  // namespace
 
 PostgresScripts::PostgresScripts(Loop& loop, const Url& url,
                                  const std::vector<std::pair<std::string, std::string>>& environment)
-    : loop_(loop), client_(loop, url, {{"statement_timeout", "1s"}}) {
+    : loop_(loop), client_(loop, url, script_settings(environment)) {
   // These can change the search path or the output, and only psql reads them.
-  constexpr std::array kVariables{"PGOPTIONS", "PGSERVICE", "PGTZ", "PGDATESTYLE", "PGCLIENTENCODING"};
+  constexpr std::array kVariables{"PGSERVICE", "PGTZ", "PGDATESTYLE", "PGCLIENTENCODING"};
   const PostgresSettings given(environment.begin(), environment.end());
   const auto is_set = [&](const char* name) { return given.contains(name) || std::getenv(name) != nullptr; };
-  is_available_ = url.rest.find("options=") == std::string::npos && std::ranges::none_of(kVariables, is_set);
+  is_available_ = std::ranges::none_of(kVariables, is_set);
 }
 
 Task<std::optional<std::string>> PostgresScripts::run(std::string script) {

@@ -7,6 +7,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
 #include "try/services/proxy/resp.hpp"
 #include "try/services/request_log.hpp"
@@ -44,15 +45,6 @@ Task<> refuse_http_request(tcp::socket& client) {
     std::string rest;
     has_more = co_await read_more(client, rest);
   }
-}
-
-// "REDIS" for "redis" and for "REDIS_URL".
-std::string variable_stem(const std::string& name) {
-  std::string stem = boost::to_upper_copy(name);
-  for (const std::string_view suffix : {"_URL", "_URI", "_ADDR", "_ADDRESS", "_HOST", "_PORT"}) {
-    if (stem.ends_with(suffix)) return stem.substr(0, stem.size() - suffix.size());
-  }
-  return stem;
 }
 
 // The words of a request without its numbers and binary fields, which is the same for each poll.
@@ -153,19 +145,11 @@ class AnyProxy : public Service, private ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     for (ProxiedServer& server : servers_) {
-      const std::string port = std::to_string(ports.listen(
-          server.name, consumer, [this, &server](const auto& each) { return serve(each, &server); }));
-      const Url& given = server.url;
-      const std::string stem = variable_stem(server.name), address = "127.0.0.1:" + port;
-      const std::string scheme = !given.scheme.empty() ? given.scheme : server.is_redis ? "redis" : "http";
-      const std::string url = (scheme + "://").append(given.credentials).append(address).append(given.rest);
-      auto& variables = consumer->variables;
-      variables[server.name] = consumer->placeholders["{" + server.name + "}"] =
-          given.scheme.empty() ? address : url;
-      variables[stem + "_HOST"] = "127.0.0.1";
-      variables[stem + "_PORT"] = consumer->placeholders["{" + server.name + "_port}"] = port;
-      if (!given.scheme.empty() || server.is_redis || boost::iends_with(server.name, "_URL"))
-        variables[stem + "_URL"] = url;
+      Url proxied = server.url;
+      proxied.host = "127.0.0.1";
+      proxied.port = ports.listen(server.name, consumer,
+                                  [this, &server](const auto& each) { return serve(each, &server); });
+      add_proxy_variables(server.name, proxied, consumer->variables, consumer->placeholders);
     }
   }
 
@@ -230,15 +214,11 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   void add_server(const std::string& name, const std::string& address) {
-    const bool is_url = address.find("://") != address.npos;
-    Url url(is_url ? address : "://" + address);
-    const bool is_redis =
-        url.scheme == "redis" || (!is_url && variable_stem(name).find("REDIS") != std::string::npos);
-    if (url.scheme == "redis" && !url.port) url.port = 6379;
+    Url url = proxied_url(address);
     if (url.host.empty() || !url.port || url.has_bad_port())
       return loop.refuse("--proxy " + name + " needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379");
     url.host = resolve_allowed("the server " + name, url.host, options, loop);
-    servers_.push_back({name, url, RedisReader(loop, name, url), is_redis});
+    servers_.push_back({name, url, RedisReader(loop, name, url), names_redis(name, url)});
   }
 
   Task<> serve(ConnectionPointer client, ProxiedServer* target) {

@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "io/text/nearest.hpp"
+#include "io/text/shell_words.hpp"
 #include "try/core/net/address.hpp"
 #include "try/services/mysql/mysql.hpp"
 #include "try/services/postgres/postgres.hpp"
@@ -45,69 +46,87 @@ std::string unknown_database_error(const std::string& given) {
          (is_near ? ". Did you mean --database temporary?" : "");
 }
 
-std::string database_url_error(const Url& url, const DatabaseKind& kind) {
-  for (const std::string_view parameter : kind.bypassing_parameters) {
-    const std::string key = std::string(parameter) + "=";
-    if (boost::contains(url.rest, "?" + key) || boost::contains(url.rest, "&" + key))
-      return "put the database's host, port and name before the question mark, as in " +
-             std::string(kind.schemes.front()) + "://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" + key +
-             "\" in the query string would bypass Ackboard's proxy, as would a Unix socket";
-  }
-  if (url.has_bad_port()) return "the port of --database must be a number from 1 to 65535";
-  std::string words = database_name(url);
-  for (const char* const other : {"latest", "contest", "protest", "attest", "greatest", "fastest", "hottest"})
-    boost::ierase_all(words, other);
-  if (boost::icontains(words, "test")) return "";
-  return "the database " + database_name(url) +
+std::string database_url_error(const DatabaseAddress& address, const DatabaseKind& kind) {
+  if (const std::string parameter = bypassing_parameter(address); !parameter.empty())
+    return "put the database's host, port and name before the question mark, as in " +
+           std::string(kind.schemes.front()) + "://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" + parameter +
+           "=\" in the query string would bypass Ackboard's proxy, as would a Unix socket";
+  if (address.port <= 0 || address.port > 65535)
+    return "the port of --database must be a number from 1 to 65535";
+  if (is_test_database(address.name)) return "";
+  return "the database " + address.name +
          " does not look like a test database: use one with \"test\" in its name";
 }
 
 std::unique_ptr<Service> make_database(const ServiceContext& context) {
   const std::string given = context.options.setting("database");
   if (given.empty()) return nullptr;
-  if (const DatabaseKind* const kind = database_kind_of(Url(given))) return kind->make(context);
+  if (const DatabaseKind* const kind = database_kind_of(DatabaseAddress(given))) return kind->make(context);
   context.loop.refuse(unknown_database_error(given));
   return nullptr;
 }
 
 }  // namespace
 
-const DatabaseKind* database_kind_of(const Url& url) {
+std::string DatabaseKind::statement_command(const DatabaseAddress& address, const std::string& sql) const {
+  return client_command(address) + before_statement + ackboard::shell_word(sql);
+}
+
+std::span<const DatabaseKind* const> database_kinds() { return kDatabases; }
+
+const DatabaseKind* database_kind_of(const DatabaseAddress& address) {
   for (const DatabaseKind* const kind : kDatabases) {
     if (std::ranges::any_of(kind->schemes,
-                            [&](std::string_view each) { return url.scheme.starts_with(each); }))
+                            [&](std::string_view each) { return address.scheme.starts_with(each); }))
       return kind;
   }
   return nullptr;
 }
 
-Url checked_database_url(const TrialOptions& options, Loop& loop) {
-  Url url(options.setting("database"));
-  const DatabaseKind* const kind = database_kind_of(url);
+DatabaseAddress database_of(const TrialOptions& options) {
+  DatabaseAddress address(options.setting("database"));
+  if (const DatabaseKind* const kind = database_kind_of(address))
+    address.port = address.port.value_or(kind->default_port);
+  return address;
+}
+
+DatabaseAddress checked_database(const TrialOptions& options, Loop& loop) {
+  DatabaseAddress address = database_of(options);
+  const DatabaseKind* const kind = database_kind_of(address);
   if (kind == nullptr) {
     loop.refuse(unknown_database_error(options.setting("database")));
-    return url;
+    return address;
   }
-  url.host = resolve_allowed("the database", url.host.empty() ? "localhost" : url.host, options, loop);
-  url.port = url.port.value_or(kind->default_port);
-  if (const std::string error = database_url_error(url, *kind); !error.empty()) loop.refuse(error);
+  address.host = resolve_allowed("the database", Url(address.text()).host, options, loop);
+  if (const std::string error = database_url_error(address, *kind); !error.empty()) loop.refuse(error);
+  return address;
+}
+
+bool is_test_database(std::string name) {
+  for (const char* const other : {"latest", "contest", "protest", "attest", "greatest", "fastest", "hottest"})
+    boost::ierase_all(name, other);
+  return boost::icontains(name, "test");
+}
+
+std::string bypassing_parameter(const DatabaseAddress& address) {
+  for (const auto& [name, value] : address.parameters) {
+    if (std::ranges::count(database_kind_of(address)->bypassing_parameters, name) > 0) return name;
+  }
+  return "";
+}
+
+Url login_url(const DatabaseAddress& address, const TrialOptions& options) {
+  const DatabaseKind& kind = *database_kind_of(address);
+  Variables given = given_variables(options);
+  const auto or_variable = [&](const std::string& value, const char* name) {
+    return value.empty() ? given[name] : value;
+  };
+  Url url("/" + as_url_part(address.name));
+  url.host = address.host;
+  url.port = address.port;
+  url.credentials = as_url_part(or_variable(or_variable(address.user, kind.user_variable), "USER")) + ":" +
+                    as_url_part(or_variable(address.password, kind.password_variable)) + "@";
   return url;
-}
-
-std::string database_name(const Url& url) {
-  return percent_decoded(url.rest.substr(0, url.rest.find('?')).erase(0, 1));
-}
-
-std::string database_url_text(const Url& url) {
-  const bool needs_brackets = boost::contains(url.host, ":") && !url.host.starts_with('[');
-  return url.scheme + "://" + url.credentials + (needs_brackets ? "[" + url.host + "]" : url.host) +
-         (url.port ? ":" + std::to_string(*url.port) : "") + url.rest;
-}
-
-Variables database_variables(const Url& url) {
-  Variables variables = database_kind_of(url)->variables(url);
-  variables["DATABASE_URL"] = database_url_text(url);
-  return variables;
 }
 
 std::string sql_client_error(const TrialOptions& options) {
@@ -115,7 +134,8 @@ std::string sql_client_error(const TrialOptions& options) {
   if (given.empty())
     return "--database postgres://..., mysql://... or temporary. For another database, give a shell command "
            "that runs its client";
-  const DatabaseKind* const kind = given == kTemporaryDatabase ? &kPostgres : database_kind_of(Url(given));
+  const DatabaseKind* const kind =
+      given == kTemporaryDatabase ? &kPostgres : database_kind_of(DatabaseAddress(given));
   return kind == nullptr ? "" : kind->missing_client();
 }
 

@@ -2,40 +2,48 @@
 // database.cpp.
 #pragma once
 
-#include "try/core/url.hpp"
-#include "try/trial.hpp"
+#include "try/process/environment.hpp"
+#include "try/services/sql/database_address.hpp"
 
 namespace ackboard::trial {
-
-using Variables = std::map<std::string, std::string>;
 
 struct DatabaseKind {
   std::span<const std::string_view> schemes;  // a driver may follow, as in "postgresql+psycopg"
   int default_port;
-  std::span<const std::string_view>
-      bypassing_parameters;  // of a URL; a client would follow them past the proxy
-  // The variables that tell a client this URL, which has a port.
-  Variables (*variables)(const Url& url);
+  // A client would follow these past the proxy.
+  std::span<const std::string_view> bypassing_parameters, bypassing_variables;
+  std::span<const std::string_view> variable_prefixes;  // "PG" for PGHOST
+  std::span<const std::string_view> variables;          // those that every child gets
+  const char *user_variable, *password_variable;        // they complete a URL without a login
+  // The variables that give a command's sessions the settings of the URL, such as its schema.
+  Variables (*session_variables)(const DatabaseAddress& address, const Variables& given);
   // The command-line client that is missing, with advice. Empty if it is installed.
   std::string (*missing_client)();
-  // Shell commands that run SQL, or the file "$file". They print a line for each row, and fail on an error.
-  std::string (*statement_command)(const Url& url, const std::string& sql);
-  std::string (*file_command)(const Url& url);
+  // A shell command that runs its input as SQL. It prints a line for each row, and fails on an error.
+  std::string (*client_command)(const DatabaseAddress& address);
+  const char *before_statement, *before_file;  // to give the client another input
   std::unique_ptr<Service> (*make)(const ServiceContext&);
+
+  [[nodiscard]] std::string statement_command(const DatabaseAddress& address, const std::string& sql) const;
 };
 
-// Returns nullptr if no product has the URL's scheme.
-const DatabaseKind* database_kind_of(const Url& url);
+// Returns nullptr if no product has the address's scheme.
+const DatabaseKind* database_kind_of(const DatabaseAddress& address);
+std::span<const DatabaseKind* const> database_kinds();
+
+// The address of --database, with a port if it has a kind.
+DatabaseAddress database_of(const TrialOptions& options);
 
 class Loop;
-// The URL of --database with a numeric host and a port. Fails the trial unless it names a test database that
+// The address of --database with a numeric host. Fails the trial unless it names a test database that
 // Ackboard may use.
-Url checked_database_url(const TrialOptions& options, Loop& loop);
+DatabaseAddress checked_database(const TrialOptions& options, Loop& loop);
+bool is_test_database(std::string name);
+// The parameter that overrides the address's host, port or name. Empty if there is none.
+std::string bypassing_parameter(const DatabaseAddress& address);
 
-std::string database_name(const Url& url);
-std::string database_url_text(const Url& url);
-// The product's variables, and DATABASE_URL.
-Variables database_variables(const Url& url);
+// The URL for Ackboard's own sessions. It has the whole login, and no query string.
+Url login_url(const DatabaseAddress& address, const TrialOptions& options);
 
 // Completes "--setup is SQL, which needs ...". Empty if SQL can run.
 std::string sql_client_error(const TrialOptions& options);

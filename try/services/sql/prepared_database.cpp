@@ -1,7 +1,7 @@
 #include "try/services/sql/prepared_database.hpp"
 
-#include <boost/algorithm/string/replace.hpp>
 #include <charconv>
+#include <cstdlib>
 
 #include "try/core/net/loop.hpp"
 #include "try/core/secrets.hpp"
@@ -11,7 +11,7 @@
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_kind.hpp"
-#include "try/shorthands.hpp"
+#include "try/services/sql/script_command.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -25,36 +25,13 @@ std::uint16_t fixed_database_port(const TrialOptions& options) {
   return port;
 }
 
-// The consumer's variables, for a command that loads the application's configuration. They lead to the real
-// servers, because no proxy or mock listens for such a command.
-std::vector<std::pair<std::string, std::string>> direct_environment(const TrialOptions& options,
-                                                                    const Url& database) {
-  Variables variables, placeholders{{"{host}", "127.0.0.1"}, {"{provider}", "http://127.0.0.1:0"}};
-  for (const char* const unused : {"{port}", "{queue_port}", "{smtp_port}", "{smtps_port}"})
-    placeholders[unused] = "0";
-  for (const auto& [name, address] : options.pairs("proxy")) {
-    const Url url(address.find("://") == std::string::npos ? "://" + address : address);
-    variables[name] = placeholders["{" + name + "}"] = address;
-    placeholders["{" + name + "_port}"] = std::to_string(url.port.value_or(6379));
-  }
-  if (database_kind_of(database) != nullptr) {
-    variables.merge(database_variables(database));
-    placeholders["{database}"] = database_url_text(database);
-    placeholders["{database_port}"] = std::to_string(database.port.value_or(0));
-  }
-  for (const auto& [name, given] : options.environment) {
-    std::string& value = variables[name] = given;
-    for (const auto& [placeholder, text] : placeholders) boost::replace_all(value, placeholder, text);
-  }
-  return {variables.begin(), variables.end()};
-}
-
 }  // namespace
 
 PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(given)) {
   const bool migrates = !options_.setting("migrate").empty();
   if (options_.setting("database") != kTemporaryDatabase) {
-    if (migrates) migrate();
+    use_database();
+    if (migrates && ending_.end == TrialEnd::tried) migrate();
     return;
   }
   server_.emplace(kTemporaryName, options_.interrupted);
@@ -70,22 +47,35 @@ void PreparedDatabase::start_server(std::uint16_t port) {
   server_->start(port);
   ending_ = server_->ending();
   options_.settings["database"] = server_->url();
-  options_.command_environment = direct_environment(options_, Url(server_->url()));
+  if (ending_.end == TrialEnd::tried) use_database();
+}
+
+void PreparedDatabase::use_database() {
+  DatabaseAddress database("");
+  if (!options_.setting("database").empty()) {
+    Loop guards;
+    database = checked_database(options_, guards);
+    ending_ = guards.ending();
+    if (!guards.is_ok()) return;
+    options_.settings["database"] = database_of(options_).text();
+    // No value turns these off, so no child may inherit them.
+    for (const std::string_view name : database_kind_of(database)->bypassing_variables)
+      unsetenv(std::string(name).c_str());
+  }
+  options_.command_environment = script_environment(options_, database);
 }
 
 void PreparedDatabase::migrate() {
   Loop guards;
   if (const std::string error = live_key_error(options_); !error.empty()) guards.refuse(error);
-  const Url database =
-      options_.setting("database").empty() ? Url("") : checked_database_url(options_, guards);
   ending_ = guards.ending();
   if (!guards.is_ok()) return;
   const std::string script = options_.setting("migrate");
   const auto is_late = [&] { return options_.budget.count() > 0 && guards.now() > options_.budget; };
   const ProcessGuard guard;
-  const CommandResult result = run_to_end(
-      {{"/bin/sh", "-c", as_shell_command(script, options_)}, direct_environment(options_, database)}, guard,
-      [&] { return options_.interrupted() || is_late(); });
+  const CommandResult result =
+      run_to_end({script_command(script, options_, guard.folder()), options_.command_environment}, guard,
+                 [&] { return options_.interrupted() || is_late(); });
   if (options_.interrupted()) {
     ending_.end = TrialEnd::interrupted;
   } else if (!result.succeeded && is_late()) {

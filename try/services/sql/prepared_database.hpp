@@ -1,4 +1,4 @@
-// Starts the server of `--database temporary` and runs --migrate, once for a trial.
+// Checks --database or starts its temporary server, and runs --migrate, once for a trial.
 #pragma once
 
 #include "try/services/postgres/temporary_postgres.hpp"
@@ -9,7 +9,7 @@ class PreparedDatabase {
  public:
   explicit PreparedDatabase(TrialOptions given);
 
-  // The given options, with the URL of the temporary server in place of the word.
+  // The given options, with a checked URL in --database, and the variables for their commands.
   [[nodiscard]] const TrialOptions& options() const { return options_; }
   [[nodiscard]] const Ending& ending() const { return ending_; }
   // The result of a trial that could not begin.
@@ -17,6 +17,7 @@ class PreparedDatabase {
 
  private:
   void start_server(std::uint16_t port);
+  void use_database();
   void migrate();
 
   TrialOptions options_;

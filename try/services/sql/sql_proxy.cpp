@@ -4,22 +4,25 @@
 
 #include "try/core/net/address.hpp"
 #include "try/services/request_log.hpp"
+#include "try/services/sql/database_variables.hpp"
 
 namespace ackboard::trial {
 
 SqlProxy::SqlProxy(const ServiceContext& context)
-    : ServiceContext(context), url_(checked_database_url(options, loop)) {
+    : ServiceContext(context),
+      database_(checked_database(options, loop)),
+      url_(login_url(database_, options)) {
   traits.sees_commits = true;
 }
 
 void SqlProxy::attach(const ConsumerPointer& consumer) {
-  Url proxied = url_;
+  DatabaseAddress proxied = database_;
   proxied.host = "127.0.0.1";
   const int port = ports.listen("database", consumer, [this](const auto& each) { return serve(each); });
   proxied.port = port;
-  if (options.copy) proxied.rest.replace(0, proxied.rest.find('?'), "/" + options.copy->database);
-  for (const auto& [name, value] : database_variables(proxied)) consumer->variables[name] = value;
-  consumer->placeholders["{database}"] = database_url_text(proxied);
+  if (options.copy) proxied.name = options.copy->database;
+  for (const auto& [name, value] : database_variables(proxied, options)) consumer->variables[name] = value;
+  consumer->placeholders["{database}"] = proxied.text();
   consumer->placeholders["{database_port}"] = std::to_string(port);
 }
 

@@ -72,7 +72,8 @@ class SqlProxy : public Service, protected ServiceContext {
   void note_stray_commit(const Run& run);
   void doubt_commits();
 
-  Url url_;
+  DatabaseAddress database_;
+  Url url_;                                // for Ackboard's own sessions
   std::map<std::string, Job*> queue_ids_;  // the IDs that a queue in the database has given to jobs
   bool is_used_ = false, calls_procedure_ = false;
 

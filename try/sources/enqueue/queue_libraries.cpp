@@ -3,6 +3,8 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/algorithm/string/replace.hpp>
 
+#include "try/services/postgres/postgres.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -62,8 +64,8 @@ QueueLibrary bullmq_at(const std::string& url) {
 }
 
 // psql substitutes variables only in its input.
-QueueLibrary in_postgres(const std::string& url, const QueueLibrary& sql) {
-  const std::string psql = " | psql -XAtw -v ON_ERROR_STOP=1 -v queue=\"$QUEUE\" " + shell_word(url);
+QueueLibrary in_postgres(const DatabaseAddress& database, const QueueLibrary& sql) {
+  const std::string psql = " | " + kPostgres.client_command(database) + " -v queue=\"$QUEUE\"";
   return {sql.name, "printf %s " + shell_word(sql.list) + psql, "printf %s " + shell_word(sql.expire) + psql,
           sql.renews_locks};
 }
@@ -77,9 +79,10 @@ std::vector<QueueLibrary> possible_libraries(const TrialOptions& options) {
     if (address.find("://") == std::string::npos && boost::icontains(name, "redis"))
       libraries.push_back(bullmq_at("redis://" + address));
   }
-  if (const std::string url = options.setting("database"); url.starts_with("postgres")) {
-    libraries.push_back(in_postgres(url, {"pg-boss", kListPgBoss, kExpirePgBoss}));
-    libraries.push_back(in_postgres(url, {"BullMQ", kListBullMqInPostgres, kExpireBullMqInPostgres, true}));
+  if (const DatabaseAddress database = database_of(options); database_kind_of(database) == &kPostgres) {
+    libraries.push_back(in_postgres(database, {"pg-boss", kListPgBoss, kExpirePgBoss}));
+    libraries.push_back(
+        in_postgres(database, {"BullMQ", kListBullMqInPostgres, kExpireBullMqInPostgres, true}));
   }
   return libraries;
 }

@@ -1,0 +1,79 @@
+#include "try/services/sql/script_command.hpp"
+
+#include <boost/algorithm/string.hpp>
+#include <filesystem>
+#include <fstream>
+
+#include "io/files/whole_file.hpp"
+#include "try/services/proxy/proxy_variables.hpp"
+#include "try/services/sql/database_variables.hpp"
+#include "try/services/sql/migration_files.hpp"
+#include "try/sql_or_shell.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// A copy's path ends with that of the original, because the client names it in an error.
+std::string forward_part_of(const std::string& file, const std::string& folder) {
+  const std::string whole = read_whole_file(file).value_or(""), forward = without_down_sections(whole);
+  if (forward == whole) return file;
+  const std::filesystem::path copy = folder + "/up" + std::filesystem::canonical(file).string();
+  std::filesystem::create_directories(copy.parent_path());
+  if (!(std::ofstream(copy) << forward << std::flush))
+    throw std::runtime_error("cannot write " + copy.string());
+  return copy;
+}
+
+// With --listen or --isolate, --env may spell out an address that only the consumer can use. For a script, it
+// would lead to another server.
+void correct_fixed_addresses(Variables& given, const Variables& own, const DatabaseAddress& database) {
+  for (auto& [name, value] : given) {
+    if (!own.contains(name) || boost::contains(value, "{database")) continue;
+    if (boost::contains(value, "://")) value = address_like(value, database);
+    if (name.ends_with("HOST") || name.ends_with("PORT")) value = own.at(name);
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> script_command(const std::string& script, const TrialOptions& options,
+                                        const std::string& folder) {
+  const DatabaseAddress database = database_of(options);
+  const DatabaseKind* const kind = database_kind_of(database);
+  if (kind != nullptr && is_list_of_sql_files(script)) {
+    const std::string client = kind->client_command(database) + kind->before_file;
+    std::vector<std::string> words{"/bin/sh", "-c", "for file; do " + client + "\"$file\" || exit; done",
+                                   "sh"};
+    for (const std::string& file : sql_files_of(script)) words.push_back(forward_part_of(file, folder));
+    return words;
+  }
+  const bool is_sql = kind != nullptr && is_plain_sql(script);
+  return {"/bin/sh", "-c",
+          is_sql ? kind->statement_command(database, without_down_sections(script)) : script};
+}
+
+std::vector<std::pair<std::string, std::string>> script_environment(const TrialOptions& options,
+                                                                    const DatabaseAddress& database) {
+  Variables variables, given, placeholders{{"{host}", "127.0.0.1"}, {"{provider}", "http://127.0.0.1:0"}};
+  for (const auto& [name, value] : options.environment) given[name] = value;
+  for (const char* const unused : {"{port}", "{queue_port}", "{smtp_port}", "{smtps_port}"})
+    placeholders[unused] = "0";
+  for (const auto& [name, address] : options.pairs("proxy"))
+    add_proxy_variables(name, proxied_url(address), variables, placeholders);
+  if (const DatabaseKind* const kind = database_kind_of(database)) {
+    Variables own = database_variables(database, options);
+    correct_fixed_addresses(given, own, database);
+    variables.merge(own);
+    for (const auto& [name, value] : kind->session_variables(database, given_variables(options)))
+      given[name] = value;
+    placeholders["{database}"] = database.text();
+    placeholders["{database_port}"] = std::to_string(database.port.value_or(0));
+  }
+  for (auto& [name, value] : given) {
+    for (const auto& [placeholder, text] : placeholders) boost::replace_all(value, placeholder, text);
+  }
+  given.merge(variables);
+  return {given.begin(), given.end()};
+}
+
+}  // namespace ackboard::trial

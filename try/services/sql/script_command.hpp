@@ -1,0 +1,19 @@
+// The process that runs the script of an option such as --setup.
+#pragma once
+
+#include "try/services/sql/database_address.hpp"
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// Returns a program and its arguments: the database's client if `script` is SQL or names .sql files, and
+// otherwise a shell. `folder` receives the copies of files that have a down section.
+std::vector<std::string> script_command(const std::string& script, const TrialOptions& options,
+                                        const std::string& folder);
+
+// The consumer's variables, for such a process. They lead to the real servers, because no proxy or mock
+// listens for it.
+std::vector<std::pair<std::string, std::string>> script_environment(const TrialOptions& options,
+                                                                    const DatabaseAddress& database);
+
+}  // namespace ackboard::trial
