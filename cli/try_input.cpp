@@ -14,6 +14,7 @@
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"
+#include "try/services/sql/database_variables.hpp"
 #include "try/sources/message/captured.hpp"
 #include "try/sources/unsupported.hpp"
 
@@ -61,6 +62,14 @@ std::vector<Problem> problems_of_part(const ScenarioFile& file, const std::strin
            trial::only_consumer(board)}};
 }
 
+void add_empty_options(const Node& section, std::set<std::string>& empty) {
+  for (const trial::OptionSpec& spec : trial::text_options()) {
+    const Node* const value = section.find(spec.name);
+    if (value != nullptr && value->kind == Node::Kind::string && value->text.empty())
+      empty.emplace(spec.name);
+  }
+}
+
 // "{providr}" in a variable would reach the consumer as it is.
 std::string placeholder_error(const std::string& name, const std::string& value,
                               const trial::TrialOptions& options) {
@@ -94,7 +103,8 @@ std::string output_conflict(const TryArguments& arguments) {
 
 }  // namespace
 
-std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard& board, Console& console) {
+std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<std::string>& empty,
+                                        TrialBoard& board, Console& console) {
   if (options.command.empty()) return std::nullopt;
   const std::string path = options.command.front();
   // A source on the command line overrides the one in the file.
@@ -125,10 +135,24 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard
         {root.find("try")->place, "try",
          "specify how your consumer receives payments: set exactly one of " + source_choices(true), ""});
   if (!problems.empty()) return report_problems(file, problems, Format::text, console);
+  if (const Node* const section = root.find("try")) add_empty_options(*section, empty);
   if (!file.scenario) return std::nullopt;
   options.provider = trial::provider_rules_of(file.scenario->variants.front().board);
   board.file = std::move(file);
   return std::nullopt;
+}
+
+std::string check_empty_options(const std::set<std::string>& empty, const trial::TrialOptions& options,
+                                Console& console) {
+  for (const std::string& name : empty) {
+    if (!options.setting(name).empty()) continue;
+    if (const std::string variable = name == "database" ? trial::inherited_database(options) : "";
+        !variable.empty())
+      return "--database is empty, so your consumer would write to the database of the variable " + variable +
+             ". Give the URL of a test database, or --database temporary";
+    console.error << "warning: --" << name << " is empty, so the trial runs without it.\n";
+  }
+  return "";
 }
 
 std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,

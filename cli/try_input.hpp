@@ -16,14 +16,21 @@ struct TryArguments {
   std::optional<std::chrono::milliseconds> watch;
   bool writes_diagram = false;  // of the one fault that is tried
   std::vector<ReportTarget> reports;
-  std::string board_file;        // --write-board
-  std::string settings_file;     // --save
-  std::vector<std::string> all;  // --all
+  std::string board_file;               // --write-board
+  std::string settings_file;            // --save
+  std::vector<std::string> all;         // --all
+  std::set<std::string> empty_options;  // the names of the flags whose text is empty
 };
 
 // `ackboard try payments.json -- python3 worker.py`: the first word is a scenario, unless it is a program.
-// Returns a status after it has reported an error.
-std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, TrialBoard& board, Console& console);
+// Returns a status after it has reported an error. Adds the file's empty options to `empty`.
+std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<std::string>& empty,
+                                        TrialBoard& board, Console& console);
+
+// An empty option mostly comes from a variable that is not set. Prints a warning for each, or returns an
+// error if the trial would then use a database that nobody chose.
+std::string check_empty_options(const std::set<std::string>& empty, const trial::TrialOptions& options,
+                                Console& console);
 
 // Everything that is wrong with the command line, before anything starts.
 std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,

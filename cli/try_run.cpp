@@ -15,6 +15,7 @@
 #include "try/division/parallel.hpp"
 #include "try/division/shard_file.hpp"
 #include "try/model/settings_file.hpp"
+#include "try/services/provider/live_keys.hpp"
 #include "try/shorthands.hpp"
 
 namespace ackboard {
@@ -31,6 +32,9 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   options.watch = arguments.watch.value_or(options.watch);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
   MaskedConsole masked(console, options);
+  if (const std::string error = check_empty_options(arguments.empty_options, options, console);
+      !error.empty())
+    return report_bad_input(error, "", Format::text, console);
   return try_boards(arguments.all, options, record, masked.console());
 }
 
@@ -105,7 +109,8 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   trial::TrialOptions options = arguments.options;
   if (!arguments.scenario.empty()) options.command.insert(options.command.begin(), arguments.scenario);
   TrialBoard board;
-  if (const auto status = read_try_file(options, board, plain)) return *status;
+  std::set<std::string> empty_options = arguments.empty_options;
+  if (const auto status = read_try_file(options, empty_options, board, plain)) return *status;
   options.jobs = arguments.jobs.value_or(options.jobs);
   options.watch = arguments.watch.value_or(options.watch);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
@@ -116,6 +121,10 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   MaskedConsole masked(plain, options);
   Console& console = masked.console();
   if (!unread.empty()) return report_bad_input(unread, "", Format::text, console);
+  if (const std::string error = check_empty_options(empty_options, options, console); !error.empty())
+    return report_bad_input(error, "", Format::text, console);
+  for (const std::string& warning : trial::live_key_warnings(options))
+    console.error << "warning: " << printable(warning) << '\n';
   if (const std::string error = trial::expand_shorthands(options); !error.empty())
     return report_bad_input(error, "", Format::text, console);
   const std::vector<std::string> errors = errors_of(arguments, options, board);

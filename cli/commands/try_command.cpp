@@ -85,9 +85,13 @@ CommandAction declare_try(CLI::App& app) {
       if (!error.empty()) throw CLI::ValidationError(flag, error);
       options->add_pair(name, host == text ? text + "=" : text);
     };
+    const auto note_empty = [arguments, name](const std::string& text) {
+      if (text.empty()) arguments->empty_options.insert(name);
+    };
     if (spec.form == trial::OptionSpec::Form::hosts)
       add_repeatable(flag.c_str(), type.c_str(), help, add_host);
-    if (spec.form == trial::OptionSpec::Form::text) add(flag, options->settings[name], type, help);
+    if (spec.form == trial::OptionSpec::Form::text)
+      add(flag, options->settings[name], type, help)->each(note_empty);
     if (spec.form == trial::OptionSpec::Form::pairs)
       add_repeatable(flag.c_str(), type.c_str(), help, add_pair);
     if (spec.form == trial::OptionSpec::Form::flag)
