@@ -1,9 +1,11 @@
 #!/usr/bin/python3
 """Tests that `try` loses no file, leaks no secret and keeps its limits: safety.py ACKBOARD [CLASS[.TEST]...]"""
+import glob
 import json
 import os
 import re
 import resource
+import shlex
 import shutil
 import signal
 import socket
@@ -12,14 +14,19 @@ import sys
 import tempfile
 import unittest
 import xml.etree.ElementTree as xml
+from importlib.util import find_spec
 from pathlib import Path
 
 ACKBOARD = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[2]
 CONSUMER = "--", sys.executable, "-S", ROOT / "tests/try/guests/excessive.py"
+SHELL = {name: value for name, value in os.environ.items() if not re.match("PG|POSTGRES|MYSQL|DB_|DATABASE", name)}
 HOOK = "--webhook", "/w"
 FAULT = "--fault", "kill after the charge of job 1"
 FORMATS = "json", "junit", "markdown", "github", "csv", "html"
+# A shard takes no --fault. This leaves it little more than the resets, which need no new process.
+FEW_FAULTS = ("--watch", "0s", "--skip", "kill,slow,twin,replica,stall,fail,outage,busy,second,early,late,replay,"
+              "related,race,cross,sigterm,next,rate,decline")
 REPORTS = [f"--report={name}=report.{name}" for name in FORMATS]
 
 
@@ -30,7 +37,7 @@ class InFolder(unittest.TestCase):
 
     def ackboard(self, status, *words, **variables):
         done = subprocess.run([ACKBOARD, *words], cwd=self.folder, capture_output=True, text=True, timeout=300,
-                              env={**os.environ, "COLUMNS": "1000", **variables})
+                              env={**SHELL, "COLUMNS": "1000", **variables})
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
@@ -39,6 +46,12 @@ class InFolder(unittest.TestCase):
 
     def read(self, name):
         return (self.folder / name).read_text()
+
+    def shard(self, number, count, *words):
+        with open(self.folder / f"part-{number}", "w") as file:
+            subprocess.run([ACKBOARD, "try", "--jobs", "1", "--shard", f"{number}/{count}", *FEW_FAULTS, *words],
+                           cwd=self.folder, stdout=file, check=True, timeout=300)
+        return self.read(f"part-{number}")
 
     def silent_server(self):
         server = socket.create_server(("127.0.0.1", 0))
@@ -76,6 +89,10 @@ class Secrets(InFolder):
         self.check_clean(output)
         self.assertIn("masked in board.json", output)
 
+    def test_no_shard_has_a_secret(self):
+        self.shard(1, 1, *self.OPTIONS, *self.COMMAND)
+        self.check_clean(self.ackboard(1, "merge", "part-1", *REPORTS))
+
     def test_no_error_has_a_secret(self):
         script = "TOKEN=planted-a; echo $TOKEN >&2; false"
         url = "://me:planted-b@127.0.0.1:99999/test?password=planted-c"
@@ -107,6 +124,113 @@ class Secrets(InFolder):
         self.assertEqual(xml.fromstring(self.read("report.junit")).tag, "testsuites")
         self.assertNotIn("--secret", self.read("report.junit"))
         self.assertIn("schema_version", json.loads(self.read("report.json")))
+
+
+class StoredSecrets(InFolder):
+    CLIENT, STORE = "sqlite3", ("--env", "DATABASE_URL=shop.db")
+
+    def merged(self, status, design):
+        shop = sys.executable, str(ROOT / "tests/try/guests/token_shop.py"), self.CLIENT
+        for number in 1, 2:
+            (self.folder / "shop.db").unlink(missing_ok=True)
+            shard = self.shard(number, 2, *HOOK, *self.STORE, "--payload", "{id}", "--compare", "receipts.secret",
+                               "--migrate", shlex.join([*shop, "migrate"]), "--", *shop, design)
+            self.assertIn("credits", shard)
+            self.assertEqual(re.findall(r"'\S*(?:planted|73917391)\S*", shard), [])
+        return self.ackboard(status, "merge", "part-1", "part-2")
+
+    def test_shards_have_none_and_pass(self):
+        self.merged(0, "correct")
+
+    def test_a_wrong_secret_still_fails(self):
+        self.assertIn("receipts.secret", self.merged(1, "replaces_secret"))
+
+
+@unittest.skipUnless(glob.glob("/usr/lib/postgresql/*/bin/initdb") and find_spec("psycopg2"), "needs PostgreSQL")
+class SqlSecrets(StoredSecrets):
+    CLIENT, STORE = "psycopg2", ("--database", "temporary")
+
+
+class Inherited(InFolder):
+    """What the shell and the .env files would give a consumer. It records its variables, and exits."""
+
+    KEY = "sk_live" + "_madeUp"
+
+    def start(self, *words, **variables):
+        (self.folder / "consumer").unlink(missing_ok=True)
+        output = self.trial(2, *words, *HOOK, "--", "sh", "-c", "env >consumer", **variables)
+        return (self.folder / "consumer").exists(), output
+
+    def variables(self, name):
+        return dict(line.partition("=")[::2] for line in self.read(name).splitlines())
+
+    def test_an_empty_database_is_an_error_if_another_would_be_used(self):
+        (self.folder / "s.json").write_text('{"try": {"database": ""}}')
+        for name, value in {"DATABASE_URL": "file:dev.db", "PGDATABASE": "dev", "DB_HOST": "localhost",
+                            "SHOP": f"jdbc:mysql://{self.silent_server()}/dev"}.items():
+            for words in ("--database", ""), ("s.json",):
+                started, output = self.start(*words, **{name: value})
+                self.assertFalse(started)
+                self.assertIn("the database of the variable " + name, output)
+
+    def test_another_empty_option_gets_a_warning(self):
+        started, output = self.start("--database", "", "--effects", "", "--provider", "")
+        self.assertTrue(started)
+        self.assertEqual(re.findall(r"warning: --(\w+) is empty", output), ["database", "effects", "provider"])
+
+    def test_every_child_gets_the_database_of_the_trial(self):
+        server, other, redis = self.silent_server(), self.silent_server(), self.silent_server()
+        dev, second = f"postgres://me@{other}/dev", f"postgres://me@{other}/queue_test"
+        (self.folder / ".env").write_text(f'DIRECT_URL="{dev}" # for migrations\nDB_HOST=elsewhere.invalid\n')
+        self.trial(2, *HOOK, "--database", f"postgres://shop:p@ss/50%off@{server}/shop_test", "--compare", "not *",
+                   "--proxy", "redis=" + redis, "--migrate", "env >migrate", "--setup", "env >setup",
+                   "--start", "env >consumer # {name}", "--signal", "env >signal # {signal} {name}",
+                   "--env", "MINE=" + dev, DATABASE_URL=dev, PGDATABASE="dev", PGHOSTADDR="127.0.0.2", PGSERVICE="dev",
+                   ORM=f"postgresql+asyncpg://{other}/dev", JDBC=f"jdbc:postgresql://{other}/dev", DB_NAME="dev",
+                   GOOSE="user=me dbname=dev", SECOND=second, ADMIN=f"postgres://admin@{server}/shop_test",
+                   REDIS_URL="redis://" + other)
+        for child in "migrate", "setup", "signal", "consumer":
+            got = self.variables(child)
+            address = "127.0.0.1:" + got["PGPORT"]
+            self.assertEqual(address == server, child != "consumer")
+            self.assertEqual(got["REDIS_URL"] == "redis://" + redis, child != "consumer")
+            rest = f"://shop:p%40ss%2F50%25off@{address}/shop_test"
+            right = {**dict.fromkeys(["DATABASE_URL", "DIRECT_URL", "GOOSE"], "postgres" + rest),
+                     "ORM": "postgresql+asyncpg" + rest, "ADMIN": f"postgres://admin@{address}/shop_test",
+                     "JDBC": f"jdbc:postgresql://{address}/shop_test?user=shop&password=p%40ss%2F50%25off",
+                     "PGDATABASE": "shop_test", "PGUSER": "shop", "PGPASSWORD": "p@ss/50%off", "PGHOSTADDR": None,
+                     "PGSERVICE": None, "DB_HOST": "127.0.0.1", "DB_PORT": got["PGPORT"], "DB_NAME": "shop_test",
+                     "MINE": dev, "SECOND": second}
+            self.assertEqual({name: got.get(name) for name in right}, right, child)
+
+    def test_a_command_gets_env_but_not_an_address_of_the_proxy(self):
+        self.start("--env", "DATABASE_URL=file:test.db", "--setup", "env >setup", DATABASE_URL="file:dev.db")
+        self.assertEqual(self.variables("setup")["DATABASE_URL"], "file:test.db")
+        url = f"mysql://{self.silent_server()}/test"
+        self.start("--database", url, "--env", f"DATABASE_URL=mysql://{self.silent_server()}/test",
+                   "--migrate", "env >migrate; false")
+        self.assertEqual(self.variables("migrate")["DATABASE_URL"], url)
+
+    def test_a_live_key_in_a_loaded_file_stops_the_trial_until_env_replaces_it(self):
+        for name, encoding, *words in [(".env", "utf-8-sig"), (".env.local", "utf-16"), (".env.test.local", "utf-8"),
+                                       (".env.prod", "utf-8", "--env", "APP_ENV=prod"),
+                                       (".env.staging.local", "utf-8", "--setup", "RAILS_ENV=staging true"),
+                                       ("shop.env", "utf-8", "--setup", "true --env-file=shop.env")]:
+            (self.folder / name).write_text(f"STRIPE_KEY={self.KEY}\r\n", encoding)
+            started, output = self.start(*words)
+            self.assertFalse(started, name)
+            self.assertIn(f"STRIPE_KEY in {name} contains a live API key", output)
+            self.assertTrue(self.start(*words, "--env", "STRIPE_KEY=sk_test_ackboard")[0], name)
+            (self.folder / name).unlink()
+
+    def test_a_live_key_of_another_mode_gets_a_warning(self):
+        for name in ".env.production", ".env.example":
+            (self.folder / name).write_text("STRIPE_KEY=" + self.KEY)
+        started, output = self.start()
+        self.assertTrue(started)
+        self.assertEqual(re.findall(r"warning: the variable STRIPE_KEY in (\S+)", output), [".env.production"])
+        self.assertNotIn(self.KEY, output)
+        self.assertFalse(self.start(NODE_ENV="production")[0])
 
 
 class Settings(InFolder):
@@ -205,4 +329,5 @@ class Limits(InFolder):
                 self.assertEqual(process.wait(60), 130)
 
 
-unittest.main()
+result = unittest.main(exit=False).result
+sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
