@@ -149,6 +149,15 @@ class NoDamage(Trials):
             self.prepare("--database", url, "--migrate=" + script, PLACE="b")
             self.assertEqual(rows_of(url, "delete from ran returning *"), right)
 
+    def test_a_list_of_files_gets_the_variables_of_env(self):
+        for place in "my test", "dev":
+            (self.folder / place).mkdir()
+            (self.folder / place / "1.sql").write_text(f"insert into ran values ('{place}')")
+        url = self.site.database("create table ran (place text)")
+        for option in "--migrate", "--setup":
+            self.prepare("--database", url, "--env", "PLACE=my test", option, '"$PLACE"/${UNSET}*.sql', PLACE="dev")
+            self.assertEqual(set(rows_of(url, "delete from ran returning place = 'my test'")), {"t"})
+
 
 @NEEDS_POSTGRES
 class TemporaryRules(Trials):

@@ -206,10 +206,34 @@ class Inherited(InFolder):
     def test_a_command_gets_env_but_not_an_address_of_the_proxy(self):
         self.start("--env", "DATABASE_URL=file:test.db", "--setup", "env >setup", DATABASE_URL="file:dev.db")
         self.assertEqual(self.variables("setup")["DATABASE_URL"], "file:test.db")
-        url = f"mysql://{self.silent_server()}/test"
-        self.start("--database", url, "--env", f"DATABASE_URL=mysql://{self.silent_server()}/test",
-                   "--migrate", "env >migrate; false")
-        self.assertEqual(self.variables("migrate")["DATABASE_URL"], url)
+        server, proxy = self.silent_server(), self.silent_server()
+        listen = "--listen", "database=" + proxy.split(":")[1]
+        mine = f"postgres://admin@{proxy}/test?schema=app"
+        for given, right, *words in [(mine, mine), (mine, mine.replace(proxy, server), *listen),
+                                     (f"postgres://{proxy}/dev", f"postgres://{server}/test", *listen),
+                                     ("sqlite:///shop.db", "sqlite:///shop.db", *listen)]:
+            self.start("--database", f"postgres://{server}/test", "--env", "DATABASE_URL=" + given, *words,
+                       "--migrate", "env >migrate; false")
+            self.assertEqual(self.variables("migrate")["DATABASE_URL"], right)
+
+    def test_the_other_urls_of_an_application_stay_usable(self):
+        server = self.silent_server()
+        url, queue, shadow = (f"postgres://me@{server}/{name}" for name in ("test", "queue_test", "shadow"))
+        (self.folder / ".env").write_text(f"QUEUE={queue}\nDIRECT_URL=postgres://${{OWNER}}@{server}/test")
+        (self.folder / ".env.production").write_text(f"QUEUE=postgres://{server}/queue")
+        self.start("--database", url, "--migrate", "env >migrate; false", SHADOW_DATABASE_URL=shadow)
+        got = self.variables("migrate")
+        self.assertEqual([got["DIRECT_URL"], got["QUEUE"], got["SHADOW_DATABASE_URL"]], [url, queue, shadow])
+
+    def test_only_pg_dump_gets_an_inherited_url(self):
+        url, dev = (f"postgres://{self.silent_server()}/{name}" for name in ("test", "dev"))
+        script = 'pg_dump() { echo "$@"; }; pg_dump "$DEV" ${DEV} $DEV2 $DATABASE_URL >got; echo $DEV >>got; false'
+        self.start("--database", url, "--migrate", script, DEV=dev, DEV2="other", DATABASE_URL=dev)
+        self.assertEqual(self.read("got").split(), [dev, dev, "other", url, url])
+
+    def test_a_live_key_after_another_assignment_stops_the_trial(self):
+        (self.folder / ".env").write_text(f'export MODE="live" STRIPE_KEY={self.KEY}')
+        self.assertIn("contains a live API key", self.start()[1])
 
     def test_a_live_key_in_a_loaded_file_stops_the_trial_until_env_replaces_it(self):
         for name, encoding, *words in [(".env", "utf-8-sig"), (".env.local", "utf-16"), (".env.test.local", "utf-8"),

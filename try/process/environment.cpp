@@ -77,7 +77,9 @@ std::optional<InheritedVariable> assignment_in(const std::string& line) {
   const bool is_quoted = value.starts_with('"') || value.starts_with('\'');
   const std::size_t comment = value.find('#', is_quoted ? value.find(value.front(), 1) : 0);
   value = boost::trim_copy(value.substr(0, comment));
-  if (is_quoted) value = value.substr(1, value.rfind(value.front()) - 1);
+  // A second assignment on the line stays in the value, because it may have a live key.
+  if (is_quoted && value.find('=', value.rfind(value.front())) == std::string::npos)
+    value = value.substr(1, value.rfind(value.front()) - 1);
   return InheritedVariable{name.substr(name.find_last_of(" \t") + 1), value};
 }
 

@@ -46,14 +46,25 @@ DatabaseAddress database_in(const std::string& value) {
   return address;
 }
 
+bool is_second_test_database(const DatabaseAddress& found, const DatabaseAddress& address) {
+  return found.name != address.name && is_test_database(found.name);
+}
+
+// A file's loader may expand ${NAME}, but only in the file's own value.
+bool may_be_expanded(const InheritedVariable& variable) {
+  return !variable.file.empty() && variable.value.find('$') != std::string::npos;
+}
+
 // Returns an empty string if the variable may stay, as that of a second test database does.
-std::string redirected_url(const std::string& value, const DatabaseAddress& address,
+std::string redirected_url(const InheritedVariable& variable, const DatabaseAddress& address,
                            const TrialOptions& options) {
+  const std::string& value = variable.value;
   DatabaseAddress found = database_in(value);
   const DatabaseKind* const kind = database_kind_of(address);
-  if (database_kind_of(found) != kind || (found.name != address.name && is_test_database(found.name)))
-    return "";
-  const bool is_same = found.name == address.name && !found.host.empty() &&
+  // Migration tools empty their shadow database, so it must never be the trial's.
+  const bool is_shadow = variable.name.find("SHADOW") != std::string::npos;
+  if (database_kind_of(found) != kind || is_shadow || is_second_test_database(found, address)) return "";
+  const bool is_same = found.name == address.name && !found.host.empty() && !may_be_expanded(variable) &&
                        bypassing_parameter(found).empty() &&
                        found.port.value_or(kind->default_port) == database_of(options).port;
   if (!is_same) return address_like(value, address);
@@ -61,6 +72,19 @@ std::string redirected_url(const std::string& value, const DatabaseAddress& addr
   found.host = address.host;
   found.port = address.port;
   return address_like(value, found);
+}
+
+// The new value of a variable in .env.production would also replace the value in a file that the consumer
+// loads. Returns that value if it names a second test database, and otherwise an empty string.
+std::string loaded_test_url(const std::string& name, const std::vector<InheritedVariable>& inherited,
+                            const DatabaseAddress& address) {
+  std::string url;
+  for (const InheritedVariable& each : inherited) {
+    if (each.name != name || !each.is_loaded) continue;
+    if (may_be_expanded(each) || !is_second_test_database(database_in(each.value), address)) return "";
+    url = each.value;
+  }
+  return url;
 }
 
 bool names_database(const InheritedVariable& variable, const DatabaseKind& kind) {
@@ -89,11 +113,13 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
   const auto set = [&](std::string_view name, const std::string& value) {
     if (!value.empty()) variables[std::string(name)] = value;
   };
-  for (const InheritedVariable& each : inherited_variables(options)) {
+  const std::vector<InheritedVariable> inherited = inherited_variables(options);
+  for (const InheritedVariable& each : inherited) {
     if (!is_exportable(each.name)) continue;
     const std::string part = part_named_by(each.name, kind);
     const bool is_whole = is_among(part, kUrlParts) || !database_in(each.value).scheme.empty();
-    set(each.name, is_whole ? redirected_url(each.value, address, options) : value_of_part(part, address));
+    set(each.name, is_whole ? redirected_url(each, address, options) : value_of_part(part, address));
+    if (variables.contains(each.name)) set(each.name, loaded_test_url(each.name, inherited, address));
     // With the host alone, a client would reach whichever server has the default port.
     if (!is_whole && is_among(part, kHostParts))
       set(each.name.substr(0, each.name.size() - part.size()) + "PORT", value_of_part("PORT", address));

@@ -1,13 +1,15 @@
 #include "try/services/sql/migration_files.hpp"
 
-#include <wordexp.h>
-
 #include <boost/algorithm/string.hpp>
+#include <cerrno>
+#include <cstdio>
 #include <filesystem>
 #include <sstream>
 
 #include "io/files/whole_file.hpp"
+#include "io/text/shell_words.hpp"
 #include "io/text/spelling.hpp"
+#include "try/process/environment.hpp"
 #include "try/services/sql/sql_text.hpp"
 #include "try/sql_or_shell.hpp"
 
@@ -35,12 +37,18 @@ bool is_down_file(const std::filesystem::path& file) {
 }
 
 // A word that cannot be expanded stays, so that the database's client reports it as a missing file.
-std::vector<std::string> expansions_of(const std::string& word) {
-  wordexp_t found{};
-  if (wordexp(word.c_str(), &found, WRDE_UNDEF) != 0) return {word};
-  std::vector<std::string> files(found.we_wordv, found.we_wordv + found.we_wordc);
-  wordfree(&found);
-  return files;
+std::vector<std::string> expansions_of(const std::string& word, const std::string& assignments) {
+  const std::string command = "exec 2>/dev/null\n" + assignments + "printf '%s\\0' " + word;
+  std::FILE* const shell = popen(command.c_str(), "r");
+  if (shell == nullptr) return {word};
+  std::vector<std::string> files;
+  for (std::string file; std::feof(shell) == 0;) {
+    const int each = std::fgetc(shell);
+    if (each == EOF && errno != EINTR) break;  // the SIGCHLD of any child interrupts the read
+    if (each == 0) files.push_back(std::exchange(file, {}));
+    if (each > 0) file += static_cast<char>(each);
+  }
+  return pclose(shell) == 0 ? files : std::vector{word};
 }
 
 struct SectionMarker {
@@ -66,11 +74,17 @@ SectionMarker section_marker_in(const std::string& line) {
 
 }  // namespace
 
-std::vector<std::string> sql_files_of(const std::string& list) {
+std::vector<std::string> sql_files_of(const std::string& list,
+                                      const std::vector<std::pair<std::string, std::string>>& variables) {
+  std::string assignments;  // only of the variables that the list uses, because `ps` shows a command
+  for (const auto& [name, value] : variables) {
+    if (is_exportable(name) && (boost::contains(list, "$" + name) || boost::contains(list, "${" + name)))
+      assignments += name + "=" + ackboard::shell_word(value) + "\n";
+  }
   std::vector<std::string> files;
   for (const std::string& word : sql_file_words(list)) {
     const bool is_pattern = word.find_first_of("*?[") != std::string::npos;
-    for (const std::string& file : expansions_of(word)) {
+    for (const std::string& file : expansions_of(word, assignments)) {
       if (!is_pattern || !is_there(file) || !is_down_file(file)) files.push_back(file);
     }
   }

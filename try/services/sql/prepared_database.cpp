@@ -1,5 +1,6 @@
 #include "try/services/sql/prepared_database.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <cstdlib>
 
@@ -23,6 +24,29 @@ std::uint16_t fixed_database_port(const TrialOptions& options) {
     if (name == "database") std::from_chars(text.data(), text.data() + text.size(), port);
   }
   return port;
+}
+
+// In `pg_dump "$DEV_URL" | psql "$DATABASE_URL"`, pg_dump must read the inherited database. It gets that URL
+// under another name, so that no other part of the script can write there.
+std::string with_dump_sources(std::string script, TrialOptions& options) {
+  const std::string prefix = "ACKBOARD_INHERITED_";
+  const DatabaseKind* const kind = database_kind_of(database_of(options));
+  if (kind == nullptr) return script;
+  for (const InheritedVariable& each : inherited_variables(options)) {
+    if (!each.file.empty() || database_kind_of(DatabaseAddress(each.value)) != kind ||
+        std::ranges::count(kind->variables, each.name) > 0)
+      continue;
+    for (std::size_t at = script.find('$'); at != std::string::npos; at = script.find('$', at + 1)) {
+      const std::size_t command = script.find_last_of("|;&()`\n", at) + 1,
+                        name = at + (script[at + 1] == '{' ? 2 : 1);
+      if (script.find("pg_dump ", command) > at || !script.substr(name).starts_with(each.name) ||
+          is_exportable(each.name + script[name + each.name.size()]))
+        continue;
+      script.insert(name, prefix);
+      options.command_environment.emplace_back(prefix + each.name, each.value);
+    }
+  }
+  return script;
 }
 
 }  // namespace
@@ -73,8 +97,10 @@ void PreparedDatabase::migrate() {
   const std::string script = options_.setting("migrate");
   const auto is_late = [&] { return options_.budget.count() > 0 && guards.now() > options_.budget; };
   const ProcessGuard guard;
+  TrialOptions own = options_;
+  const std::string command = with_dump_sources(script, own);
   const CommandResult result =
-      run_to_end({script_command(script, options_, guard.folder()), options_.command_environment}, guard,
+      run_to_end({script_command(command, own, guard.folder()), own.command_environment}, guard,
                  [&] { return options_.interrupted() || is_late(); });
   if (options_.interrupted()) {
     ending_.end = TrialEnd::interrupted;

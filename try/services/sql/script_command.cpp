@@ -1,5 +1,6 @@
 #include "try/services/sql/script_command.hpp"
 
+#include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <filesystem>
 #include <fstream>
@@ -24,12 +25,29 @@ std::string forward_part_of(const std::string& file, const std::string& folder) 
   return copy;
 }
 
+// The URL keeps its login and its schema, which the consumer uses too.
+std::string on_server_of(const DatabaseAddress& database, const std::string& url) {
+  DatabaseAddress found(boost::erase_first_copy(url, "jdbc:"));
+  if (database_kind_of(found) != database_kind_of(database)) return url;
+  if (!is_test_database(found.name) || !bypassing_parameter(found).empty())
+    return address_like(url, database);
+  found.host = database.host;
+  found.port = database.port;
+  return address_like(url, found);
+}
+
+bool has_fixed_database_port(const TrialOptions& options) {
+  return !options.setting("isolate").empty() ||
+         std::ranges::any_of(options.pairs("listen"),
+                             [](const auto& each) { return each.first == "database"; });
+}
+
 // With --listen or --isolate, --env may spell out an address that only the consumer can use. For a script, it
 // would lead to another server.
 void correct_fixed_addresses(Variables& given, const Variables& own, const DatabaseAddress& database) {
   for (auto& [name, value] : given) {
     if (!own.contains(name) || boost::contains(value, "{database")) continue;
-    if (boost::contains(value, "://")) value = address_like(value, database);
+    value = on_server_of(database, value);
     if (name.ends_with("HOST") || name.ends_with("PORT")) value = own.at(name);
   }
 }
@@ -44,7 +62,8 @@ std::vector<std::string> script_command(const std::string& script, const TrialOp
     const std::string client = kind->client_command(database) + kind->before_file;
     std::vector<std::string> words{"/bin/sh", "-c", "for file; do " + client + "\"$file\" || exit; done",
                                    "sh"};
-    for (const std::string& file : sql_files_of(script)) words.push_back(forward_part_of(file, folder));
+    for (const std::string& file : sql_files_of(script, options.command_environment))
+      words.push_back(forward_part_of(file, folder));
     return words;
   }
   const bool is_sql = kind != nullptr && is_plain_sql(script);
@@ -62,7 +81,7 @@ std::vector<std::pair<std::string, std::string>> script_environment(const TrialO
     add_proxy_variables(name, proxied_url(address), variables, placeholders);
   if (const DatabaseKind* const kind = database_kind_of(database)) {
     Variables own = database_variables(database, options);
-    correct_fixed_addresses(given, own, database);
+    if (has_fixed_database_port(options)) correct_fixed_addresses(given, own, database);
     variables.merge(own);
     for (const auto& [name, value] : kind->session_variables(database, given_variables(options)))
       given[name] = value;
