@@ -4,6 +4,21 @@ include(Catch)
 string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
 string(REGEX MATCH "fsanitize" ackboard_is_sanitized "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}")
 
+# A test takes a `core` if it computes, and one of the more numerous `waiting` slots if it runs trials in real time.
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+math(EXPR waiting "4 * ${cores}")
+set(CTEST_RESOURCE_SPEC_FILE "${PROJECT_BINARY_DIR}/test-slots.json" CACHE INTERNAL "")
+file(CONFIGURE OUTPUT "${CTEST_RESOURCE_SPEC_FILE}" @ONLY CONTENT [[
+{"version": {"major": 1, "minor": 0},
+ "local": [{"core": [{"id": "0", "slots": @cores@}], "waiting": [{"id": "0", "slots": @waiting@}]}]}
+]])
+set(ackboard_computes RESOURCE_GROUPS core:1)
+if(ackboard_is_sanitized)
+  set(ackboard_waits ${ackboard_computes})
+else()
+  set(ackboard_waits RESOURCE_GROUPS waiting:1 COST 100)  # a higher cost starts earlier
+endif()
+
 # The code under test is in the libraries, so the tests themselves need no optimizer.
 add_library(ackboard_test_flags INTERFACE)
 target_compile_options(ackboard_test_flags INTERFACE -O0)
@@ -43,33 +58,55 @@ endfunction()
 
 # ackboard_tests(FOLDER LIBRARY...)
 #
-# Builds a folder as the program ackboard_FOLDER_tests. Its tests get the label FOLDER, unless they are slow.
+# Builds a folder as the program ackboard_FOLDER_tests. By its tags, a test gets the label FOLDER, extended-FOLDER or that
+# of a nightly stage. CONTRIBUTING.md describes the tags.
 function(ackboard_tests folder)
   set(target ackboard_${folder}_tests)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp ${folder}/*/*.cpp)
   ackboard_test_program(${target} ${sources})
   target_link_libraries(${target} PRIVATE ${ARGN} ackboard_test_support)
+  ackboard_long_label(${folder})
+  set(quick LABELS ${folder} TIMEOUT 900)
+  set(extended LABELS extended-${folder} TIMEOUT 900)
+  set(nightly LABELS ${long} TIMEOUT 7200)
+  set(large ${extended})
   if(ackboard_is_sanitized)
-    ackboard_discover(${target} "~[long]~[large]~[picture]" LABELS ${folder} TIMEOUT 900)
-    ackboard_discover(${target} "[long]~[picture]" LABELS long TIMEOUT 7200)
-    ackboard_discover(${target} "[large]~[long]~[picture]" LABELS long-large-${folder} TIMEOUT 3600)
-    # An OpenGL driver leaks a little memory when it is unloaded.
-    ackboard_discover(${target} "[picture]" LABELS ${folder} TIMEOUT 900 ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)
-  else()
-    ackboard_discover(${target} "~[long]" LABELS ${folder} TIMEOUT 300)
-    ackboard_long_label(${folder})
-    ackboard_discover(${target} "[long]" LABELS ${long} TIMEOUT 7200)
+    set(large LABELS long-large-${folder} TIMEOUT 3600)
   endif()
+  # The first rule that matches a test decides.
+  set(others "")
+  ackboard_rule(picture ${extended} ${ackboard_computes} ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)  # OpenGL drivers leak
+  ackboard_discover(${target} "${others}[long][real]" ${nightly} ${ackboard_waits})
+  ackboard_discover(${target} "${others}[long]~[real]" ${nightly} ${ackboard_computes})
+  string(APPEND others "~[long]")
+  ackboard_rule(large ${large} ${ackboard_computes} COST 10)
+  ackboard_rule(slow ${extended} ${ackboard_computes})
+  ackboard_rule(quick ${quick} ${ackboard_waits})
+  ackboard_rule(real ${extended} ${ackboard_waits})
+  ackboard_discover(${target} "${others}" ${quick} ${ackboard_computes})
 endfunction()
+
+# ackboard_rule(TAG PROPERTY...), for ackboard_tests()
+macro(ackboard_rule tag)
+  ackboard_discover(${target} "${others}[${tag}]" ${ARGN})
+  string(APPEND others "~[${tag}]")
+endmacro()
 
 # ackboard_script_test(NAME LABEL SCRIPT ARGUMENT...)
 #
-# A script that cannot run its test exits with status 77.
+# A script that cannot run its test prints "SKIPPED: " and the reason, and exits with status 77.
 function(ackboard_script_test name label script)
   if(label MATCHES "^long$")
     ackboard_long_label(${script})
     set(label ${long})
   endif()
+  if(script MATCHES "_trials[.]py$")  # several trials at once
+    set(slots RESOURCE_GROUPS waiting:4 COST 200)
+  elseif(script MATCHES "^(try|docs)/")
+    set(slots ${ackboard_waits})
+  else()
+    set(slots ${ackboard_computes} COST 10)
+  endif()
   add_test(NAME "${name}" COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/${script}" ${ARGN})
-  set_tests_properties("${name}" PROPERTIES LABELS ${label} TIMEOUT 3600 SKIP_RETURN_CODE 77)
+  set_tests_properties("${name}" PROPERTIES LABELS ${label} TIMEOUT 3600 SKIP_RETURN_CODE 77 ${slots})
 endfunction()

@@ -11,7 +11,7 @@ endif()
 include("${PROJECT_SOURCE_DIR}/cmake/tests.cmake")
 add_subdirectory(support)
 
-# Each folder becomes the program ackboard_FOLDER_tests. CI builds the engine's tests with sanitizers, without the command.
+# Each folder becomes the program ackboard_FOLDER_tests. The engine's tests build without the command.
 ackboard_tests(sim)
 foreach(folder io explain verdict levels report cli scenarios repository)
   ackboard_tests(${folder} ackboard_test_session)
@@ -24,18 +24,18 @@ endif()
 if(ackboard_has_player)
   ackboard_tests(gui ackboard_player_app)
   add_dependencies(ackboard_gui_tests ackboard ackboard-player)
-  ackboard_script_test("the player in a real window is clicked" gui gui/window.sh $<TARGET_FILE:ackboard-player>)
+  ackboard_script_test("the player in a real window is clicked" extended-gui gui/window.sh $<TARGET_FILE:ackboard-player>)
 endif()
 
-# CI builds these few tests of the engine a third time, with clang++ and ThreadSanitizer.
+# The stage `threads` builds these few tests of the engine with clang++ and ThreadSanitizer.
 ackboard_test_program(ackboard_determinism_tests sim/fingerprint_test.cpp sim/random_test.cpp sim/search/search_threads_test.cpp
                       support/boards.cpp support/drafts.cpp support/random_boards.cpp)
 target_link_libraries(ackboard_determinism_tests PRIVATE ackboard_io)
 set_target_properties(ackboard_determinism_tests PROPERTIES EXCLUDE_FROM_ALL ON)
 
 add_test(NAME "every level is a good one" COMMAND ackboard levels check --threads 2)
-set_tests_properties("every level is a good one" PROPERTIES LABELS $<IF:$<BOOL:${ackboard_is_sanitized}>,long,levels>
-                                                            TIMEOUT 7200 PROCESSORS 2)
+set_tests_properties("every level is a good one" PROPERTIES LABELS $<IF:$<BOOL:${ackboard_is_sanitized}>,long,extended-levels>
+                     TIMEOUT 7200 ${ackboard_computes} COST 50)
 
 # A sanitizer replaces operator new, changes the instruction count and cannot be installed.
 if(ackboard_is_sanitized)
@@ -43,23 +43,25 @@ if(ackboard_is_sanitized)
 endif()
 ackboard_tests(allocations ackboard_levels)
 add_subdirectory(instructions)
-add_test(NAME "files and scripts of earlier releases still work"
-         COMMAND python3 -B "${CMAKE_CURRENT_SOURCE_DIR}/compat/check.py" $<TARGET_FILE:ackboard>)
+ackboard_script_test("files and scripts of earlier releases still work" extended-compat compat/check.py $<TARGET_FILE:ackboard>)
 if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Kafka Lambda Options Namespace)
-    ackboard_script_test("the command try: ${part}" try try/sources.py $<TARGET_FILE:ackboard> ${part})
+    ackboard_script_test("the command try: ${part}" extended-try try/sources.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
-  foreach(part Secrets Settings Limits)
+  foreach(part Inherited StoredSecrets)
     ackboard_script_test("the command try: ${part}" try try/safety.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  foreach(part Secrets SqlSecrets Settings Limits)
+    ackboard_script_test("the command try: ${part}" extended-try try/safety.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
   foreach(part Effects.test_a_repeated_comment_fails_and_is_no_charge Files Isolation.test_it_needs_no_privileges)
-    ackboard_script_test("mocked hosts: ${part}" try try/mocks.py $<TARGET_FILE:ackboard> ${part})
+    ackboard_script_test("mocked hosts: ${part}" extended-try try/mocks.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part Effects FirstRun Isolation Clients WholeTrials)
     ackboard_script_test("mocked hosts: ${part}" long try/mocks.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
-  foreach(part Migrations Temporary Places Mysql)
-    ackboard_script_test("databases and places: ${part}" try try/databases.py $<TARGET_FILE:ackboard> ${part})
+  foreach(part Migrations NoDamage Temporary Places Mysql)
+    ackboard_script_test("databases and places: ${part}" extended-try try/databases.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part TemporaryRules PostgresClients MysqlRules)
     ackboard_script_test("databases and places: ${part}" long try/databases.py $<TARGET_FILE:ackboard> ${part})
@@ -68,20 +70,20 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
     ackboard_script_test("the command try: ${part}" long try/sources.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part Endpoints Worker Triggers)
-    ackboard_script_test("the command try: ${part}" try try/messages.py $<TARGET_FILE:ackboard> ${part})
+    ackboard_script_test("the command try: ${part}" extended-try try/messages.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part SlowWorker Leases Records Routes Containers)
     ackboard_script_test("the command try: ${part}" long try/messages.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part shards obstacles)
-    ackboard_script_test("a divided trial: ${part}" try try/division.py $<TARGET_FILE:ackboard> ${part})
+    ackboard_script_test("a divided trial: ${part}" extended-try try/division.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part sqlite confirmation lease postgres cleanup redis rabbitmq isolation)
     ackboard_script_test("a divided trial: ${part}" long try/division.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
   # A broken handler for each source, and two correct ones.
-  ackboard_script_test("try judges a sample of generated consumers" try try/generated_trials.py
+  ackboard_script_test("try judges a sample of generated consumers" extended-try try/generated_trials.py
                        $<TARGET_FILE:ackboard> 20 27 7 8 17 22)
   ackboard_script_test("try judges 200 generated consumers" long try/generated_trials.py $<TARGET_FILE:ackboard>
                        --parallel 8)
@@ -92,19 +94,19 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
                        $<TARGET_FILE:ackboard> --seed 6529 44 193)
   ackboard_script_test("try finds a stock that changes on a timer, in each store" long try/generated_trials.py
                        $<TARGET_FILE:ackboard> 140 1524 7372)
-  ackboard_script_test("try judges a sample of known consumers" try try/known_trials.py $<TARGET_FILE:ackboard>
+  ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)
 endif()
 if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)
-  ackboard_script_test("the manual's shell commands run" repository docs/shell_blocks.py "${PROJECT_BINARY_DIR}" quick)
+  ackboard_script_test("the manual's shell commands run" extended-repository docs/shell_blocks.py "${PROJECT_BINARY_DIR}" quick)
   ackboard_script_test("the manual's slow shell commands run" long docs/shell_blocks.py "${PROJECT_BINARY_DIR}" long)
 endif()
 ackboard_script_test("an unsupported library version gets a clear message" package package/versions.sh)
-ackboard_script_test("npx does not pass its package on to a consumer" package package/npx_environment.sh)
-foreach(route find_package FetchContent)
-  ackboard_script_test("an outside project runs the mini board through ${route}" package
-                       package/library.sh ${route} "${PROJECT_BINARY_DIR}")
-endforeach()
+ackboard_script_test("npx does not pass its package on to a consumer" extended-package package/npx_environment.sh)
+ackboard_script_test("an outside project runs the mini board through find_package" package
+                     package/library.sh find_package "${PROJECT_BINARY_DIR}")
+ackboard_script_test("an outside project runs the mini board through FetchContent" long
+                     package/library.sh FetchContent "${PROJECT_BINARY_DIR}")
 ackboard_script_test("packages run where nothing else is installed" long package/install.sh "${PROJECT_SOURCE_DIR}")

@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# Builds the command, the player and the tests against conda-forge's newest libraries, and runs the quick tests.
+# Builds the command, the player and the tests against conda-forge's newest libraries, and runs the quick and
+# extended tests.
 #
 #   tests/current_libraries.sh [CTEST ARGS...]
 #
 # The libraries go into build/current-libraries; delete that folder to get newer ones. The compiler and all other
-# dependencies are the system's: `./dev test` installs them.
+# dependencies are the system's: `./dev test --stage libraries` installs them.
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 prefix=$PWD/build/current-libraries
@@ -42,4 +43,5 @@ done
 
 echo "Built with:"
 (cd "$prefix/conda-meta" && printf '  %s\n' {catch2,cli11,imgui,libboost,nlohmann_json,glfw,yaml}-[0-9]*) | sed 's/-[^-]*$//'
-ctest --test-dir "$tree" --output-on-failure --no-tests=error --label-exclude '^long' --parallel "$(nproc)" "$@"
+tests/try/servers.py share \
+  ctest --test-dir "$tree" --output-on-failure --no-tests=error --label-exclude '^long' --parallel "$((2 * $(nproc)))" "$@"

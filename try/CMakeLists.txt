@@ -14,16 +14,8 @@ ackboard_embed(ackboard_try provider_files services/provider/stripe_objects.json
 ackboard_embed(ackboard_try preload_files process/sitecustomize.py)
 ackboard_embed(ackboard_try client_files services/mock/clients/*_clients.*)
 
-# Each folder is one translation unit, so that a change to one source or service compiles only that one.
 target_precompile_headers(ackboard_try PRIVATE <utility> <boost/asio.hpp> <boost/algorithm/string.hpp>
                           <cmake/precompiled.hpp>)
-file(GLOB_RECURSE files RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" *.cpp)
-foreach(file IN LISTS files)
-  get_filename_component(folder "try/${file}" DIRECTORY)
-  string(MAKE_C_IDENTIFIER "${folder}" unit)
-  set_source_files_properties(${file} PROPERTIES UNITY_GROUP ${unit})
-endforeach()
-set_target_properties(ackboard_try PROPERTIES UNITY_BUILD_MODE GROUP)
 
 # In a unity build, g++ warns that the lambdas in a coroutine's frame have no linkage.
 target_compile_options(ackboard_try PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)

@@ -1,4 +1,4 @@
-# Runs the checks that are too slow for every push. Each stage of `./dev test --all` is a job.
+# Runs the checks that are too slow for every push. They are one job, so that they share their builds.
 name: nightly
 
 on:
@@ -13,25 +13,10 @@ concurrency:
   group: nightly
 
 jobs:
-  list:
-    runs-on: ubuntu-latest
-    timeout-minutes: 5
-    outputs:
-      stages: ${{ steps.list.outputs.stages }}
-    steps:
-      - uses: actions/checkout@v6
-      - id: list
-        run: echo "stages=$(./dev test --stage | jq --raw-input --null-input --compact-output '[inputs]')" >> "$GITHUB_OUTPUT"
-
-  stage:
-    needs: list
-    strategy:
-      fail-fast: false
-      matrix:
-        stage: ${{ fromJSON(needs.list.outputs.stages) }}
+  stages:
     runs-on: ubuntu-latest
     container: debian:12
-    timeout-minutes: 90
+    timeout-minutes: 300
     steps:
       # Without git in the container, the checkout would be a plain download with no history.
       - run: |
@@ -42,4 +27,4 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: ./dev test --stage ${{ matrix.stage }}
+      - run: ./dev test --nightly

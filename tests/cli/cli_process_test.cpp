@@ -137,7 +137,7 @@ TEST_CASE("output that cannot be written is no success") {
 }
 
 // 60 payments and their pairs of faults take more than this.
-TEST_CASE("a search whose memory ends tells what it tried, on one thread and on two") {
+TEST_CASE("a search whose memory ends tells what it tried, on one thread and on two", "[slow]") {
   const std::string limited = "ulimit -v 60000; \"$ACKBOARD\" ";
   if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   for (const std::string threads : {"1", "2"}) {

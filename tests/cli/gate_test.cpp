@@ -184,7 +184,7 @@ TEST_CASE("a crash after `record` hits also where `record` found a repeat") {
 }
 
 // Read off the trace, without any of the counts that the goals are judged by.
-TEST_CASE("the goals that nobody wrote are missed exactly when a plain count of effects says so") {
+TEST_CASE("the goals that nobody wrote are missed exactly when a plain count of effects says so", "[slow]") {
   int missed = 0;
   for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
     CAPTURE(number);

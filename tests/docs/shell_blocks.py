@@ -33,8 +33,8 @@ class Case:
     form: str = "{}"  # the shell line around each command
 
 
-def trial(pattern, before="", output=r"FAIL: \d+ of \d+ single faults", status=1, suite="long"):
-    return Case(pattern, output, status, before, suite=suite)
+def trial(pattern, before="", output=r"FAIL: \d+ of \d+ single faults", status=1):
+    return Case(pattern, output, status, before, suite="long")
 
 
 CASES = [
@@ -54,7 +54,7 @@ CASES = [
     Case(r"^\./dev web$", "<title>", before="built_site; export ACKBOARD_PORT=8080", form="{} &", suite="long",
          after="await_port 8080; curl -fs --noproxy '*' http://127.0.0.1:8080/"),
 
-    trial(r"examples/webhook_naive", suite="quick"),
+    trial(r"examples/webhook_naive"),
     trial(r"examples/worker_naive"),
     trial(r"--provider stripe", "node_program server.js stripe_endpoint.js unkeyed https"),
     trial(r"--kafka ", 'cp "$GUESTS/kafka_worker.py" worker.py', "PASS", 0),

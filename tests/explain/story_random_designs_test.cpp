@@ -41,7 +41,8 @@ std::vector<std::string> all_words(const Board& board, const Simulation& run, bo
 
 }  // namespace
 
-TEST_CASE("random designs have a story for all that their measures count, in the words of their broker") {
+TEST_CASE("random designs have a story for all that their measures count, in the words of their broker",
+          "[slow]") {
   std::size_t stale_runs = 0, webhook_runs = 0;
   for (std::uint64_t number = kDesigns; number < kDesigns + 600; number += kOneIn) {
     INFO("random board " << number);

@@ -262,7 +262,7 @@ TEST_CASE("no text of the workbench is drawn without being said", "[player][lang
   reader.check();
 }
 
-TEST_CASE("nothing that a click leads to is drawn without being said", "[player][language]") {
+TEST_CASE("nothing that a click leads to is drawn without being said", "[player][language][slow]") {
   Driver driver(1280, 720);
   driver.frame();
   Reader reader(driver);

@@ -228,7 +228,7 @@ TEST_CASE("the search of a scenario file is that of ackboard search", "[player]"
   }
 }
 
-TEST_CASE("a loaded counterexample changes neither the search nor the suggested fix", "[player]") {
+TEST_CASE("a loaded counterexample changes neither the search nor the suggested fix", "[player][slow]") {
   Driver driver(1280, 800);
   driver.player.open_code(shop_code(false));
   Session& session = driver.player.session;

@@ -92,7 +92,7 @@ TEST_CASE("a handler in the making is kept and told, and the last board stays un
   CHECK(session.problems().empty());
 }
 
-TEST_CASE("a thousand changes are undone one by one, and done again", "[player][session]") {
+TEST_CASE("a thousand changes are undone one by one, and done again", "[player][session][slow]") {
   Session session;
   open(session, "mini-board");
   std::vector<std::string> texts{document_text(session.edits().document())};

@@ -97,7 +97,7 @@ TEST_CASE("every level names a concept of its own", "[player][stage]") {
   }
 }
 
-TEST_CASE("cards, settings and results show their terms in full", "[player][stage][terms]") {
+TEST_CASE("cards, settings and results show their terms in full", "[player][stage][terms][slow]") {
   const ImVec2 size = GENERATE(ImVec2(360, 740), ImVec2(768, 1024), ImVec2(1024, 768), ImVec2(1280, 800));
   Driver driver(size.x, size.y);
   for (std::size_t place = 0; place < level_files().size(); place += kOneIn) {

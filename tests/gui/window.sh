@@ -5,7 +5,7 @@ set -euo pipefail
 
 player=$1
 for tool in Xvfb xvfb-run xauth xdotool; do
-  command -v "$tool" >/dev/null || { echo "$tool is not installed"; exit 77; }
+  command -v "$tool" >/dev/null || { echo "SKIPPED: $tool is not installed"; exit 77; }
 done
 if [[ -z ${DISPLAY-} || -z ${ACKBOARD_IN_XVFB-} ]]; then
   # -noreset: else the server starts anew when its last client leaves, and a client that comes just then (the player,

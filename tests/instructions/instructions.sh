@@ -7,7 +7,7 @@ set -euo pipefail
 run_again=$1 scenario=$2 recorded_file=$3
 
 command -v valgrind >/dev/null || {
-  echo "valgrind is not installed, so nothing was counted (./dev setup bench installs it)"
+  echo "SKIPPED: valgrind is not installed, so nothing was counted (./dev setup bench installs it)"
   exit 77 # CTest: skipped
 }
 

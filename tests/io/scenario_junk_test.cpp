@@ -66,7 +66,7 @@ const std::vector<std::string> kReplacements = {
 
 }  // namespace
 
-TEST_CASE("a scenario with random tokens changed is read or told with a place") {
+TEST_CASE("a scenario with random tokens changed is read or told with a place", "[slow]") {
   const std::vector<std::string> original = tokens_of(kMiniBoard);
   std::mt19937 random(1);
   int read = 0;

@@ -17,7 +17,7 @@ if [[ $route == find_package ]]; then
   source_option=CMAKE_PREFIX_PATH=$folder/prefix
 else
   command -v git >/dev/null || {
-    echo "git is not installed"
+    echo "SKIPPED: git is not installed"
     exit 77 # CTest: skipped
   }
   mkdir "$folder/ackboard"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks that npx's choice of package does not reach the consumer. A script that prints its environment stands in for the program.
 set -euo pipefail
-command -v npx >/dev/null || exit 77
+command -v npx >/dev/null || { echo "SKIPPED: npx is not installed" && exit 77; }
 root=$(cd -- "$(dirname -- "$0")/../.." && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT

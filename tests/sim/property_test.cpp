@@ -35,19 +35,21 @@ TEST_CASE("every run of a random board ends and its books balance") {
   must_hold(run_ends_and_books_balance, Of::chains);
 }
 
-TEST_CASE("the same seed gives the same run") { must_hold(same_seed_gives_same_run, Of::chains); }
+TEST_CASE("the same seed gives the same run", "[slow]") { must_hold(same_seed_gives_same_run, Of::chains); }
 
-TEST_CASE("a simulation that was reset runs as a fresh one") {
+TEST_CASE("a simulation that was reset runs as a fresh one", "[slow]") {
   must_hold(reset_gives_what_fresh_gives, Of::chains);
 }
 
-TEST_CASE("a copy of a run goes on as the run does") { must_hold(copy_goes_on_as_the_run, Of::chains); }
+TEST_CASE("a copy of a run goes on as the run does", "[slow]") {
+  must_hold(copy_goes_on_as_the_run, Of::chains);
+}
 
-TEST_CASE("going event by event gives what running gives") {
+TEST_CASE("going event by event gives what running gives", "[slow]") {
   must_hold(stepping_gives_what_running_gives, Of::chains);
 }
 
-TEST_CASE("dropping finished rows changes nothing in a run") {
+TEST_CASE("dropping finished rows changes nothing in a run", "[slow]") {
   must_hold(dropping_rows_changes_nothing, Of::chains);
 }
 
@@ -68,7 +70,7 @@ TEST_CASE("a finished run can drop all its requests, and its deliveries unless i
   CHECK(2 * without_deliveries > finished);
 }
 
-TEST_CASE("an idle consumer that polls has its whole prefetch free") {
+TEST_CASE("an idle consumer that polls has its whole prefetch free", "[slow]") {
   must_hold(
       [](const Sample& sample) -> std::string {
         Simulation simulation(sample.board);
@@ -84,11 +86,11 @@ TEST_CASE("an idle consumer that polls has its whole prefetch free") {
       Of::chains);
 }
 
-TEST_CASE("what is kept of a run changes nothing in it") {
+TEST_CASE("what is kept of a run changes nothing in it", "[slow]") {
   must_hold(keeping_a_trace_changes_nothing, Of::chains);
 }
 
-TEST_CASE("a record that is committed with its effect stops every repeat and loses nothing") {
+TEST_CASE("a record that is committed with its effect stops every repeat and loses nothing", "[slow]") {
   must_hold(record_with_its_effect_stops_every_repeat, Of::safe_queues);
 }
 
@@ -123,23 +125,23 @@ TEST_CASE("all properties hold on three thousand more random designs", "[long]")
   }
 }
 
-TEST_CASE("another handler meets the same arrivals and the same latencies") {
+TEST_CASE("another handler meets the same arrivals and the same latencies", "[slow]") {
   must_hold(handler_changes_no_arrival_and_no_latency);
 }
 
-TEST_CASE("an added fault changes no arrival and no latency") {
+TEST_CASE("an added fault changes no arrival and no latency", "[slow]") {
   must_hold(added_fault_changes_no_arrival_and_no_latency);
 }
 
-TEST_CASE("a fault that hits nothing changes nothing, before or behind one like it") {
+TEST_CASE("a fault that hits nothing changes nothing, before or behind one like it", "[slow]") {
   must_hold(idle_fault_changes_nothing);
 }
 
-TEST_CASE("the cause of an entry lies behind it and can have caused it") {
+TEST_CASE("the cause of an entry lies behind it and can have caused it", "[slow]") {
   must_hold(causes_lie_behind, Of::chains);
 }
 
-TEST_CASE("every measure of a random board follows from its trace") {
+TEST_CASE("every measure of a random board follows from its trace", "[slow]") {
   must_hold(measures_follow_from_the_trace);
 }
 

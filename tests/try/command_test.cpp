@@ -85,7 +85,7 @@ TEST_CASE("a trial that takes long says how far it is", "[real]") {
   CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of 12, [0-9]+ s\n)")));
 }
 
-TEST_CASE("one fault is told moment by moment, and as a diagram", "[real]") {
+TEST_CASE("one fault is told moment by moment, and as a diagram", "[real][quick]") {
   NEEDS("python3 --version");
   const std::string words = "--webhook /webhook --jobs 1 --fault 'kill after the charge of job 1' ";
   const std::string guest = "-- python3 examples/webhook_naive.py";

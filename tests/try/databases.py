@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/python3 -B
 """Tests --database, --migrate and the places of a failure through the command: databases.py ACKBOARD [CLASS...]"""
 import contextlib
 import json
@@ -12,6 +12,7 @@ import unittest
 from pathlib import Path
 
 import servers
+from suite import main, needs
 
 ACKBOARD = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[2]
@@ -21,10 +22,6 @@ TABLES = ("create table seen (id varchar(40) primary key); create table credits 
 LOST, TWICE = "payment 1 never written to credits", "payment 1 written to credits twice"
 SERVERS = servers.Servers()
 os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
-
-
-def needs(command):
-    return unittest.skipIf(subprocess.run(command, shell=True, capture_output=True).returncode, f"needs: {command}")
 
 
 def shop(client, design):
@@ -335,11 +332,6 @@ class MysqlRules(MysqlTrials):
         self.assertIn("can commit where Ackboard cannot inject a fault", report["answer"])
 
 
-def main():
-    with SERVERS:
-        result = unittest.main(exit=False).result
-    sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
-
-
 if __name__ == "__main__":
-    main()
+    with SERVERS:
+        main()

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import known_trials
 from servers import PROGRAM_PATH, NotInstalled, Servers, Site, program, reserve_port
-from trials import SKIPPED
+from suite import skip
 
 ACKBOARD, EXAMPLES = os.path.abspath(sys.argv[1]), Path(__file__).resolve().parents[2] / "examples"
 PATH = os.pathsep.join([PROGRAM_PATH.split(os.pathsep)[0], os.path.dirname(sys.executable), PROGRAM_PATH])
@@ -235,5 +235,4 @@ if __name__ == "__main__":
     try:
         main()
     except NotInstalled as missing:
-        print(f"This test needs {missing}.")
-        sys.exit(SKIPPED)
+        skip(f"this test needs {missing}")

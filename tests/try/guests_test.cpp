@@ -42,7 +42,8 @@ TEST_CASE("an endpoint that charges for each event charges twice when it dies af
                                                   "kill before the answer", "cut before the answer"});
 }
 
-TEST_CASE("the mended endpoint holds under every fault, at the provider and in its own books", "[real]") {
+TEST_CASE("the mended endpoint holds under every fault, at the provider and in its own books",
+          "[real][quick]") {
   NEEDS("python3 --version");
   const TemporaryFolder folder;
   const std::string database = folder.file("shop.db");
@@ -382,7 +383,7 @@ TEST_CASE("what does not work without a fault is no verdict", "[real]") {
   }
 }
 
-TEST_CASE("no process is left behind when Ackboard itself is killed", "[real]") {
+TEST_CASE("no process is left behind when Ackboard itself is killed", "[real][quick]") {
   const TemporaryFolder folder;
   const std::string mark = folder.file("mark");
   // The consumer has a child of its own. Both hold a lock on the file for as long as they live.
@@ -394,7 +395,7 @@ TEST_CASE("no process is left behind when Ackboard itself is killed", "[real]") 
   CHECK(works("flock --timeout 60 " + mark + " true"));
 }
 
-TEST_CASE("a shim is passed once, and what it stands for is started directly from then on", "[real]") {
+TEST_CASE("a shim is passed once, and what it stands for is started directly from then on", "[real][quick]") {
   NEEDS("/usr/bin/python3 --version");
   const TemporaryFolder folder;
   const std::string shim = folder.file("shims/python9"), starts = folder.file("starts");

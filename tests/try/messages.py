@@ -1,11 +1,12 @@
-#!/usr/bin/python3
+#!/usr/bin/python3 -B
 """Tests a team's own messages, senders, triggers and workers: messages.py ACKBOARD [CLASS[.TEST]...]"""
 import base64
 import json
 import os
 import subprocess
 
-from sources import EXAMPLES, LOST, PASS, PYTHON, TWICE, Trials, main, needs
+from sources import EXAMPLES, LOST, PASS, PYTHON, TWICE, Trials
+from suite import main, needs
 
 ORDER = "ord_7Hq2LmZx9PkT"
 PROTOBUF = b"\x0a\x10" + ORDER.encode() + b"\x10\xe7\x07\x00"

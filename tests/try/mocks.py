@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/python3 -B
 """Tests --mock and --isolate through the command: mocks.py ACKBOARD [CLASS[.TEST]...]
 
 The consumers name outside hosts, so the script first moves into a network that has only a loopback interface.
@@ -15,14 +15,14 @@ import threading
 import unittest
 from pathlib import Path
 
-SKIPPED = 77
+from suite import NO_NAMESPACES, main, needs, skip
+
 if "ACKBOARD_TEST_NETWORK" not in os.environ:
     UNSHARE = ["unshare", "--map-root-user", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
     if not shutil.which("unshare") or subprocess.run([*UNSHARE, "true"], capture_output=True).returncode:
-        print("skipped: this system forbids network namespaces")
-        sys.exit(SKIPPED)
+        skip(NO_NAMESPACES)
     variables = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
-    os.execvpe("unshare", [*UNSHARE, sys.executable, *sys.argv], {**variables, "ACKBOARD_TEST_NETWORK": "1"})
+    os.execvpe("unshare", [*UNSHARE, sys.executable, "-B", *sys.argv], {**variables, "ACKBOARD_TEST_NETWORK": "1"})
 
 ACKBOARD = Path(sys.argv.pop(1)).resolve()
 GUESTS = Path(__file__).resolve().parent / "guests"
@@ -32,10 +32,6 @@ MOCK = "--mock", HOST
 COMMENTS = HOST + "/repos/shop/issues/*/comments"
 KILL = "kill after the API call"
 PASS, FAIL, ERROR, INCONCLUSIVE = range(4)
-
-
-def needs(command):
-    return unittest.skipIf(subprocess.run(command, shell=True, capture_output=True).returncode, f"needs: {command}")
 
 
 def mock(**responses):
@@ -252,4 +248,4 @@ class WholeTrials(Trials):
 
 
 if __name__ == "__main__":
-    unittest.main()
+    main()

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/python3 -B
 """Tests that `try` loses no file, leaks no secret and keeps its limits: safety.py ACKBOARD [CLASS[.TEST]...]"""
 import glob
 import json
@@ -16,6 +16,8 @@ import unittest
 import xml.etree.ElementTree as xml
 from importlib.util import find_spec
 from pathlib import Path
+
+from suite import main
 
 ACKBOARD = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[2]
@@ -353,5 +355,4 @@ class Limits(InFolder):
                 self.assertEqual(process.wait(60), 130)
 
 
-result = unittest.main(exit=False).result
-sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
+main()

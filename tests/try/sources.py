@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/python3 -B
 """Tests --kafka, --lambda, --start and settings files through the command: sources.py ACKBOARD [CLASS[.TEST]...]"""
 import json
 import os
@@ -11,16 +11,14 @@ import time
 import unittest
 from pathlib import Path
 
+from suite import NO_NAMESPACES, main, needs
+
 ACKBOARD = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[2]
 GUESTS, EXAMPLES = ROOT / "tests/try/guests", ROOT / "examples"
 PYTHON, AIOKAFKA_PYTHON = sys.executable, ROOT / "build/aiokafka/bin/python"
 PASS, TWICE, LOST = (0, "PASS"), (1, "payment 1 charged twice"), (1, "payment 1 never charged")
 os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
-
-
-def needs(command):
-    return unittest.skipIf(subprocess.run(command, shell=True, capture_output=True).returncode, f"needs: {command}")
 
 
 class Trials(unittest.TestCase):
@@ -234,7 +232,7 @@ class Namespace(Trials):
         name = self.name = f"ack{os.getpid()}"
         self.host, self.guest = (f"198.18.{os.getpid() % 256}.{last}" for last in (1, 2))
         if subprocess.run(f"ip netns add {name}", shell=True, capture_output=True).returncode:
-            self.skipTest("cannot create a network namespace")
+            self.skipTest(NO_NAMESPACES)
         self.addCleanup(subprocess.run, f"ip link delete {name}; ip netns delete {name}", shell=True)
         subprocess.run(["sh", "-ec", f"""
             ip link add {name} type veth peer name eth0 netns {name}
@@ -273,11 +271,6 @@ class Namespace(Trials):
         self.until_occupied(True)
         trial.kill()
         self.until_occupied(False)
-
-
-def main():
-    result = unittest.main(exit=False).result
-    sys.exit(1 if not result.wasSuccessful() else 77 if result.skipped else 0)
 
 
 if __name__ == "__main__":

@@ -72,7 +72,7 @@ class Series(Servers):
             try:
                 return {"name": name, **run(name, site)}
             except NotInstalled as missing:
-                print(f"skip  {name}: {missing} is not installed", flush=True)
+                print(f"SKIPPED: {name}: {missing} is not installed", flush=True)
                 return None
 
     def report(self, result):

@@ -403,7 +403,8 @@ TEST_CASE("the untimed checker judges offset commits after a crash and a rebalan
   CHECK(consumed(inbox, {.is_parallel = true, .commits_lowest_open = true}) == "safe; safe; ");
 }
 
-TEST_CASE("the search finds exactly the harm that some interleaving does, on a sample of handlers") {
+TEST_CASE("the search finds exactly the harm that some interleaving does, on a sample of handlers",
+          "[slow]") {
   compare_designs(all_designs(), 53 * kOneIn, Layout::two_processes);
   compare_designs(all_designs(), 101 * kOneIn, Layout::two_threads);
 }
