@@ -219,7 +219,10 @@ Launched launch(const Launch& what, const ProcessGuard& guard) {
   close(report[1]);
   Launched launched{child, child < 0 ? errno : 0};
   int fault = 0;
-  if (child > 0 && read(report[0], &fault, sizeof fault) == sizeof fault) {
+  // Callers rely on what before_exec has done, so the SIGCHLD of another process must not end this wait.
+  ssize_t size = read(report[0], &fault, sizeof fault);
+  while (size < 0 && errno == EINTR) size = read(report[0], &fault, sizeof fault);
+  if (size == sizeof fault) {
     launched.fault = fault;
     waitpid(child, nullptr, 0);
     guard.forget(child);

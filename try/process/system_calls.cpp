@@ -296,10 +296,8 @@ Task<std::optional<SystemCall>> SystemCallWatch::next() {
     } else if ((state.revents & POLLHUP) != 0) {
       co_return std::nullopt;
     } else {
-      ErrorCode error;
-      co_await listener_.async_wait(asio::posix::stream_descriptor::wait_read,
-                                    asio::redirect_error(kAwait, error));
-      if (error) co_return std::nullopt;
+      // An error throws and ends the trial, because without a listener each watched call fails with ENOSYS.
+      co_await listener_.async_wait(asio::posix::stream_descriptor::wait_read, kAwait);
     }
   }
 }

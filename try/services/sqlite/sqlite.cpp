@@ -78,7 +78,10 @@ class SqliteWatcher : public Service, private ServiceContext {
     const bool is_started = watch->start();
     if (consumer->run->is_baseline()) traits.is_watch_refused = !is_started;
     if (!is_started && options.copy) loop.refuse(kUnwatchedCopy);
+    if (!is_started && has_watched_)
+      loop.fail(TrialEnd::harness_fault, "cannot watch the file locks of a new process of your consumer");
     if (!is_started) co_return;
+    has_watched_ = true;
     const auto writes = std::make_shared<Writes>();
     for (;;) {
       const std::optional<SystemCall> call = co_await watch->next();
@@ -229,6 +232,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   SqliteReader reader_{folder};
   pid_t yielding_ = 0;  // the thread that waits during a race
   std::optional<BusyLock> busy_;
+  bool has_watched_ = false;  // this system has allowed the watch before
 };
 
 // The path of a command's first word.
