@@ -45,13 +45,12 @@ class SqliteCopy {
 
   Snapshot read(const std::string& store) {
     Snapshot snapshot;
+    const std::set<std::string> shadows = shadow_tables();
     const bool is_read = for_each_row(
-        "select name from sqlite_master t where type = 'table' and rootpage > 0 and name not glob 'sqlite_*' "
-        // A virtual table, such as a full-text index, keeps its data in tables that start with its name.
-        "and not exists (select 1 from sqlite_master v where v.type = 'table' and v.rootpage = 0 and t.name "
-        "glob v.name || '_*')",
+        "select name from sqlite_master where type = 'table' and rootpage > 0 and name not glob 'sqlite_*'",
         [&](sqlite3_stmt* row) {
-          read_table({store, std::string(sqlite_cell(row, 0))}, snapshot);
+          const std::string name(sqlite_cell(row, 0));
+          if (!shadows.contains(name)) read_table({store, name}, snapshot);
         });
     if (!is_read) snapshot.unread[{store, ""}] = sqlite3_errmsg(database_.get());
     return snapshot;
@@ -63,6 +62,29 @@ class SqliteCopy {
     if (sqlite3_prepare_v2(database_.get(), sql.c_str(), -1, &statement, nullptr) != SQLITE_OK) return false;
     while (sqlite3_step(statement) == SQLITE_ROW) on_row(statement);
     return sqlite3_finalize(statement) == SQLITE_OK;
+  }
+
+  // A virtual table, such as a full-text index, keeps its data in tables that start with its name, and its
+  // module quotes those names. From 3.37, SQLite can tell which of them are the module's, if it has that
+  // module.
+  std::set<std::string> shadow_tables() {
+    std::map<std::string, std::set<std::string>> candidates;  // by virtual table
+    for_each_row(R"(select v.name, t.name from sqlite_master v, sqlite_master t
+                    where v.type = 'table' and v.rootpage = 0 and instr(t.name, v.name || '_') = 1
+                      and t.sql glob 'CREATE TABLE [''"]*')",
+                 [&](sqlite3_stmt* row) {
+                   candidates[std::string(sqlite_cell(row, 0))].emplace(sqlite_cell(row, 1));
+                 });
+    if (candidates.empty()) return {};
+    std::set<std::string> confirmed, shadows;
+    for_each_row("select name from pragma_table_list where type = 'shadow'",
+                 [&](sqlite3_stmt* row) { confirmed.emplace(sqlite_cell(row, 0)); });
+    const auto is_confirmed = [&](const std::string& name) { return confirmed.contains(name); };
+    for (auto& [owner, names] : candidates) {
+      if (std::ranges::any_of(names, is_confirmed)) std::erase_if(names, std::not_fn(is_confirmed));
+      shadows.merge(names);
+    }
+    return shadows;
   }
 
   PlaceInfo info_of(const std::string& literal) {
