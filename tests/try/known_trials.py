@@ -12,7 +12,8 @@ from known.cases import CASES
 from servers import program
 
 CONSUMERS = Path(__file__).resolve().parent / "known"
-MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery"}
+MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
+                    "credits.mysql": "pymysql"}
 PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
 
 
@@ -25,9 +26,12 @@ def deploy(name, site):
         program(PROGRAM_OF_WORD[word])
     shutil.copytree(CONSUMERS, site.folder, dirs_exist_ok=True)
     redis = site.redis() if "--proxy" in words else ""
-    return ["--env", "BUG=" + name.partition(":")[2],
-            *(site.database((CONSUMERS / word).read_text()) if word.endswith(".sql") else word.replace("$REDIS", redis)
-              for word in words)]
+
+    def filled(word):
+        create = {".sql": site.database, ".mysql": site.mysql}.get(Path(word).suffix)
+        return create((CONSUMERS / word).read_text()) if create else word.replace("$REDIS", redis)
+
+    return ["--env", "BUG=" + name.partition(":")[2], *map(filled, words)]
 
 
 def mistakes_in(case, verdict, output):

@@ -6,7 +6,10 @@ PASS, FAIL, NO_FAILURE, NO_PASS = ("pass",), ("fail",), ("pass", "inconclusive")
 
 
 class Case(NamedTuple):
-    """The part of a name after a colon becomes $BUG. In `words`, $REDIS is a port and FILE.sql is a new database."""
+    """The part of a name after a colon becomes $BUG.
+
+    In `words`, $REDIS is a port, and FILE.sql or FILE.mysql is a new database.
+    """
     words: tuple
     verdicts: tuple
     says: tuple = ()  # regular expressions that the output must match
@@ -33,10 +36,15 @@ def inbox(status, *options):
             "--state", "status=select id, status from orders", "--", "python3", "inbox.py")
 
 
+def credit(statement, schema="credits.sql"):
+    return *REDELIVERY, "--database", schema, "--", "python3", "credits.py", statement
+
+
 def pair(name, words, **output):
     return {name: Case(words, PASS), name + ":bug": Case(words, FAIL, **output)}
 
 
+REDELIVERY = ("--webhook", "/webhook", "--fault", "cut before the answer of job 1", "--watch", "0s")
 INBOX, REFUND = inbox("new"), inbox("paid", "--event", "charge.refunded")
 LOCK = ("--webhook", "/webhook", "--provider", "stripe", "--proxy", "redis=127.0.0.1:$REDIS",
         "--effect", "credit=redis-cli -p $REDIS hgetall credits | paste - -", "--", "python3", "lock.py")
@@ -97,6 +105,10 @@ CASES = {
     **pair("ledger_endpoint", ("--webhook", "/webhook", *LEDGER), says=("Found: cut before the answer",)),
     **pair("ledger_worker", ("--queue", "payments", "--env", "QUEUE=payments", *LEDGER), says=("Found: republish",)),
     **pair("leased_outbox", OUTBOX, says=("charged twice",)),
+    # What a snapshot reads.
+    **pair("stored_in_extension", credit("insert into credits values (999)"), says=("credits changed too much",)),
+    **pair("stored_invisibly", credit("update accounts set credits = credits + 999", "credits.mysql"),
+           says=("accounts.credits changed too much",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),

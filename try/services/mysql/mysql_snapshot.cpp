@@ -12,6 +12,13 @@ constexpr const char* kStoreName = "MySQL";
 constexpr const char* kIndexQuery =
     "select table_name, index_name, column_name from information_schema.statistics "
     "where table_schema = database() and non_unique = 0 and column_name is not null";
+constexpr const char* kInvisibleQuery =
+    "select table_name, column_name from information_schema.columns "
+    "where table_schema = database() and extra like '%INVISIBLE%' order by ordinal_position";
+
+std::string in_backticks(const std::string& name) {
+  return "`" + boost::replace_all_copy(name, "`", "``") + "`";
+}
 
 std::string cell_at(const Row& row, std::size_t column) {
   return column < row.size() ? row[column].value_or("") : "";
@@ -85,6 +92,16 @@ Task<> StoreReader::read_catalog() {
   co_await run(kIndexQuery, on_index);
 }
 
+// "select *" leaves out invisible columns. A migration can add one while the list of tables stays the same.
+Task<> StoreReader::list_columns() {
+  for (auto& each : tables_) each.second.columns = "*";
+  const RowHandler on_column = [this](const Row& row) {
+    const auto table = tables_.find(cell_at(row, 0));
+    if (table != tables_.end()) table->second.columns += ", " + in_backticks(cell_at(row, 1));
+  };
+  co_await run(kInvisibleQuery, on_column);
+}
+
 // MySQL has no cheap and reliable sign that a table has changed, so each snapshot reads all rows.
 Task<> StoreReader::read_table(std::string name, KnownTable& table) {
   Table contents{table.info, {}};
@@ -97,7 +114,7 @@ Task<> StoreReader::read_table(std::string name, KnownTable& table) {
     }
     bytes += packed.size();
   };
-  const std::string sql = "select * from `" + boost::replace_all_copy(name, "`", "``") + "` limit " +
+  const std::string sql = "select " + table.columns + " from " + in_backticks(name) + " limit " +
                           std::to_string(kMostSnapshotRows + 1);
   table.unread = co_await query(sql, on_row);
   if (bytes_ + bytes > 2 * kMostSnapshotBytes) table.unread = "the tables have more than 32 MB together";
@@ -114,6 +131,7 @@ Task<> StoreReader::read_all() {
   bytes_ = 0;
   if (!connection_.is_open()) co_await log_in();
   co_await read_catalog();
+  co_await list_columns();
   co_await run("start transaction with consistent snapshot, read only", none);
   for (auto& each : tables_) {
     if (each.second.unread != kTooLarge) co_await read_table(each.first, each.second);

@@ -17,7 +17,8 @@ class StoreReader {
  private:
   struct KnownTable {
     PlaceInfo info{};
-    std::string unread{};  // the reason
+    std::string columns{};  // follows SELECT
+    std::string unread{};   // the reason
     std::shared_ptr<const Table> contents{};
   };
   using RowHandler = std::function<void(const Row&)>;
@@ -28,6 +29,7 @@ class StoreReader {
   Task<std::string> query(std::string sql, RowHandler on_row);  // returns the server's error
   Task<> run(std::string sql, RowHandler on_row);               // any error is a failure
   Task<> read_catalog();
+  Task<> list_columns();
   Task<> read_table(std::string name, KnownTable& table);
   Task<> read_all();
 

@@ -16,6 +16,7 @@ std::string version_query(const std::string& source) {
 constexpr const char* kBeginSnapshot =
     "begin isolation level repeatable read read only; set local lock_timeout = '1s';";
 
+// An extension's table can hold the user's data, as a queue does. One that is closed to the user is left out.
 constexpr const char* kCatalogQuery = R"(
 select case when n.nspname = 'public' then '' else n.nspname || '.' end || c.relname,
   format('%s %I.%I', case when c.relkind = 'r' then 'only' end, n.nspname, c.relname),
@@ -27,8 +28,9 @@ select case when n.nspname = 'public' then '' else n.nspname || '.' end || c.rel
     where i.indrelid = c.oid and i.indisunique)
 from pg_class c join pg_namespace n on n.oid = c.relnamespace
 where c.relkind in ('r', 'p') and not c.relispartition and n.nspname !~ '^(pg_|information_schema$)'
-  and not exists (select from pg_depend d
-    where d.classid = 'pg_class'::regclass and d.objid = c.oid and d.deptype = 'e'))";
+  and (has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and not row_security_active(c.oid)
+    or not exists (select from pg_depend d
+      where d.classid = 'pg_class'::regclass and d.objid = c.oid and d.deptype = 'e')))";
 
 std::string cell_of(const std::vector<std::optional<std::string_view>>& row, std::size_t column) {
   return column < row.size() ? std::string(row[column].value_or("")) : "";
