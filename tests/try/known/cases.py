@@ -109,6 +109,8 @@ CASES = {
     **pair("stored_in_extension", credit("insert into credits values (999)"), says=("credits changed too much",)),
     **pair("stored_invisibly", credit("update accounts set credits = credits + 999", "credits.mysql"),
            says=("accounts.credits changed too much",)),
+    **pair("stored_in_array", credit("update accounts set vouchers = vouchers || 'gift'::text"),
+           says=("accounts.vouchers changed too much",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),
