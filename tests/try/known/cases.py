@@ -111,6 +111,13 @@ CASES = {
            says=("accounts.credits changed too much",)),
     **pair("stored_in_array", credit("update accounts set vouchers = vouchers || 'gift'::text"),
            says=("accounts.vouchers changed too much",)),
+    **pair("stored_in_interval", credit("update accounts set credit = credit + '1 month 10 hours'"),
+           says=("accounts.credit changed too much",)),
+    **pair("stored_in_hstore",
+           credit("update accounts set extras = hstore('credits', ((extras -> 'credits')::int + 5)::text)"),
+           says=("accounts.extras.credits changed too much",)),
+    **pair("stored_in_composite", credit('update accounts set "Plan".credits = ("Plan").credits + 5'),
+           says=("accounts.Plan.credits changed too much",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),
