@@ -1,5 +1,8 @@
 // Which tables and values of a store are compared, and how. No test here starts a process.
+#include <boost/algorithm/hex.hpp>
+
 #include "tests/try/sqlite_shop.hpp"
+#include "try/services/pickle.hpp"
 
 namespace ackboard::trial::stored_values_test {
 
@@ -50,6 +53,29 @@ TEST_CASE("a list may record other events, drop old elements, or log the time", 
   CHECK(shop.after("update accounts set vouchers = vouchers || ',{id}_2'").empty());
   CHECK(shop.after("update accounts set vouchers = '{id}'").empty());
   CHECK(Shop(shared_list("'old'", "vouchers || ',seen ' || datetime()")).after_repeat().empty());
+}
+
+TEST_CASE("a pickle is read as JSON, and a damaged one is not read", "[state]") {
+  // SimpleNamespace(a=[999, -70000, 2**40, 1.5, True, None], b=("a", {7}), c=Decimal("9.99"))
+  const std::string protocol_2 =
+      "80026374797065730a53696d706c654e616d6573706163650a7100295271017d71022858010000006171035d"
+      "7104284de7034a90eefeff8a06000000000001473ff8000000000000884e6558010000006271056803635f5f"
+      "6275696c74696e5f5f0a7365740a71065d71074b076185710852710986710a580100000063710b6364656369"
+      "6d616c0a446563696d616c0a710c5804000000392e3939710d85710e52710f75622e";
+  const std::string protocol_5 =
+      "8005957b000000000000008c057479706573948c0f53696d706c654e616d6573706163659493942952947d94"
+      "288c0161945d94284de7034a90eefeff8a06000000000001473ff8000000000000884e658c01629468058f94"
+      "284b079086948c0163948c07646563696d616c948c07446563696d616c9493948c04392e3939948594529475"
+      "622e";
+  for (const std::string& digits : {protocol_2, protocol_5}) {
+    const std::string bytes = boost::algorithm::unhex(digits);
+    CHECK(unpickled(bytes).value_or("") ==
+          R"({"a":[999,-70000,1099511627776,1.5,true,null],"b":["a",[7]],"c":"9.99"})");
+    for (std::size_t at = 0; at < bytes.size(); ++at)
+      CHECK_NOTHROW(unpickled(std::string(bytes).erase(at, 1)));
+  }
+  CHECK(!unpickled("\x80\x04s."));
+  CHECK(!unpickled("\x80\x04N" + std::string(60'000, '\x85') + "."));  // nested tuples
 }
 
 }  // namespace ackboard::trial::stored_values_test

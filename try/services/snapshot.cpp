@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "try/core/elements.hpp"
+#include "try/services/pickle.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -167,7 +168,8 @@ class TableDifference {
 }  // namespace
 
 void pack_column(std::string& row, std::string_view name, std::string_view value) {
-  for (const std::string_view text : {name, value}) {
+  const std::optional<std::string> decoded = unpickled(value);
+  for (const std::string_view text : {name, decoded ? std::string_view(*decoded) : value}) {
     const std::size_t start = row.size();
     row += text;
     for (std::size_t at = start; (at = row.find('\0', at)) != std::string::npos;) row[at] = ' ';

@@ -58,5 +58,5 @@ ackboard_wire_fuzzer(provider services/provider/fields.cpp services/provider/obj
 ackboard_wire_fuzzer(redis services/proxy/resp.cpp)
 ackboard_wire_fuzzer(smtp services/smtp/smtp_session.cpp)
 ackboard_wire_fuzzer(snapshot services/snapshot.cpp services/proxy/redis_tables.cpp services/proxy/resp.cpp core/job_ids.cpp
-                     core/elements.cpp)
+                     core/elements.cpp services/pickle.cpp)
 ackboard_wire_fuzzer(url core/url.cpp)

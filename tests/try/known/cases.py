@@ -45,6 +45,7 @@ def pair(name, words, **output):
 
 
 REDELIVERY = ("--webhook", "/webhook", "--fault", "cut before the answer of job 1", "--watch", "0s")
+WALLET = (*REDELIVERY, "--proxy", "redis=127.0.0.1:$REDIS", "--", "python3", "wallets.py")
 INBOX, REFUND = inbox("new"), inbox("paid", "--event", "charge.refunded")
 LOCK = ("--webhook", "/webhook", "--provider", "stripe", "--proxy", "redis=127.0.0.1:$REDIS",
         "--effect", "credit=redis-cli -p $REDIS hgetall credits | paste - -", "--", "python3", "lock.py")
@@ -118,6 +119,7 @@ CASES = {
            says=("accounts.extras.credits changed too much",)),
     **pair("stored_in_composite", credit('update accounts set "Plan".credits = ("Plan").credits + 5'),
            says=("accounts.Plan.credits changed too much",)),
+    **pair("stored_in_pickle", (*WALLET, "pickled"), says=("wallet.value.balance changed too much",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),
