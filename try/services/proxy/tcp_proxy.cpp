@@ -114,6 +114,7 @@ struct ProxiedServer {
   bool is_redis = false, is_used = false;
   bool speaks_redis = is_redis;     // by its name, or by what the consumer has sent
   std::set<std::string> routine{};  // the forms of requests that the consumer sends while it has no job
+  std::map<std::string, Millis> expiring_fields{};  // in the latest snapshot of the fault-free run
 };
 
 struct ProxyLink {
@@ -190,6 +191,7 @@ class AnyProxy : public Service, private ServiceContext {
   Task<> read_store(Snapshot& snapshot) override {
     for (ProxiedServer& server : servers_) {
       if (server.speaks_redis) co_await server.reader.read(snapshot);
+      if (server.speaks_redis && history.runs.size() == 1) co_await record_field_expiries(server);
       if (!server.speaks_redis) snapshot.unread[{server.name, ""}] = kUnknownProtocol;
     }
   }
@@ -301,6 +303,18 @@ class AnyProxy : public Service, private ServiceContext {
     const Millis left(reply.starts_with(':') ? std::strtoll(reply.c_str() + 1, nullptr, 10) : 0);
     traits.expiring_keys[key] = std::chrono::ceil<std::chrono::seconds>(left);
     if (left <= Millis(0)) traits.expiring_keys.erase(key);
+  }
+
+  // A script can hide the name of a hash, so only a snapshot finds its fields. By then they have aged.
+  Task<> record_field_expiries(ProxiedServer& server) {
+    const Job& job = history.fault_free().jobs.back();
+    if (job.seen.empty()) co_return;
+    const Millis age = loop.since(job.last_seen_at);
+    for (const auto& each : server.expiring_fields) traits.expiring_keys.erase(each.first);
+    server.expiring_fields = co_await server.reader.expiring_fields(job.id);
+    for (const auto& [name, left] : server.expiring_fields)
+      traits.expiring_keys[name] =
+          std::max(std::chrono::round<std::chrono::seconds>(left + age), std::chrono::seconds(1));
   }
 
   Task<bool> forward_request(ProxyLinkPointer link, std::string bytes) {
