@@ -57,6 +57,14 @@ LEDGER = ("--database", "inbox.sql", "--effect", "ledger=select order_id, count(
           "--", "python3", "ledger.py")
 OUTBOX = ("--webhook", "/webhook", "--database", "outbox.sql", "--", "python3", "outbox.py")
 CELERY = ("--queue", "celery", "--task", "charge", "--", "python3", "celery_ids.py")
+STREAM = ("--jobs", "1", "--proxy", "redis=127.0.0.1:$REDIS", "--enqueue", "redis-cli -p $REDIS xadd tasks '*' id {id}",
+          "--unfinished", "redis-cli -p $REDIS xrange tasks - +", "--", "python3", "pollers.py", "stream")
+CLAIM = ("--jobs", "1", "--database", "temporary", "--skip", "republish, batch",
+         "--migrate", "create table jobs (id serial, payment text, status text default 'pending');"
+                      "create table ledger (payment text, amount int)",
+         "--enqueue", """psql $DATABASE_URL -c "insert into jobs (payment) values ('{id}')" """,
+         "--unfinished", """psql $DATABASE_URL -Atc "select payment from jobs where status <> 'done'" """,
+         "--", "python3", "pollers.py", "claim")
 UNAWAITED = ("--lambda", "unawaited.handler")
 TENANT_EVENT = json.dumps({"id": "evt_{id}", "type": "payment_intent.succeeded",
                            "data": {"object": {"tenant_id": "t{number}", "metadata": {"order_id": "{id}"}}}})
@@ -120,6 +128,10 @@ CASES = {
     **pair("stored_in_composite", credit('update accounts set "Plan".credits = ("Plan").credits + 5'),
            says=("accounts.Plan.credits changed too much",)),
     **pair("stored_in_pickle", (*WALLET, "pickled"), says=("wallet.value.balance changed too much",)),
+    # The steps of a queue worker that name no payment.
+    **pair("polled_stream", STREAM, says=("kill after the unnamed request of job 1", "never written to orders")),
+    **pair("polled_stream_sqlite", ("--fault", "kill before the SQLite write of job 1", *STREAM)),
+    **pair("polled_claim", CLAIM, says=("twin before the unnamed write of job 1", "written to ledger twice")),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),

@@ -177,8 +177,15 @@ void doubt_expired_row(const History& history, const Run& run, TrialRow& row) {
     leave_open(row, Doubt::may_have_expired, row.found + ", which may be due to an expiry");
 }
 
+// A queue worker's step that names no payment may be a rare heartbeat, which fell into a payment by chance.
+bool may_be_heartbeat(const TrialOptions& options, const Moment& moment) {
+  constexpr std::array kUnnamed{MomentKind::unnamed_query, MomentKind::unnamed_calling,
+                                MomentKind::unnamed_called, MomentKind::writing, MomentKind::written};
+  return !options.setting("enqueue").empty() && std::ranges::count(kUnnamed, moment.kind) > 0;
+}
+
 // The points of the fault-free run must come again. Others can depend on timing and on the size of a batch.
-std::string gap_of_missed_point(const Run& run) {
+std::string gap_of_missed_point(const TrialOptions& options, const Run& run) {
   if (!run.is_serial())
     return "some faults among many payments at once (your consumer did not reach their points)";
   if (run.hits == 1 && run.faults.back().action == FaultAction::busy)
@@ -189,6 +196,8 @@ std::string gap_of_missed_point(const Run& run) {
     return "some pairs of faults (your consumer did not reach the second point again)";
   if (run.makes(Move::send_rival))
     return "some races between two messages for one payment (your consumer did not reach their points)";
+  if (run.hits == 0 && may_be_heartbeat(options, run.faults.front().moment))
+    return "some steps that name no payment (your worker did not take them again)";
   return "";
 }
 
@@ -246,7 +255,7 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";
   if (row.outcome != Outcome::holds) return run.is_next_day ? gap_on_next_day(history, run, row) : "";
-  return run.has_hit() ? run.gap : gap_of_missed_point(run);
+  return run.has_hit() ? run.gap : gap_of_missed_point(options, run);
 }
 
 std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,
