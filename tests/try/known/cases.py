@@ -29,6 +29,10 @@ def function(handler, *options):
     return *options, "--lambda", "functions." + handler
 
 
+def mailer(handler, *options):
+    return *options, "--jobs", "1", "--smtp", "--trigger", "sns", "--lambda", "mailers." + handler
+
+
 def inbox(status, *options):
     return (*options, "--webhook", "/webhook", "--database", "inbox.sql",
             "--setup", f"insert into orders values ('{{id}}', '{status}')",
@@ -132,6 +136,11 @@ CASES = {
     **pair("polled_stream", STREAM, says=("kill after the unnamed request of job 1", "never written to orders")),
     **pair("polled_stream_sqlite", ("--fault", "kill before the SQLite write of job 1", *STREAM)),
     **pair("polled_claim", CLAIM, says=("twin before the unnamed write of job 1", "written to ledger twice")),
+    # Mail that is repeated avoidably.
+    **pair("mail_then_call", mailer("then_call", "--mock", "analytics.test"), says=("mailed",)),
+    **pair("mail_then_error",
+           mailer("then_call", "--mock", "analytics.test", "--fault", "fail before the API call of job 1")),
+    **pair("mail_then_mail", mailer("then_mail"), says=("mailed twice",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),
