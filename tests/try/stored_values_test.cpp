@@ -78,4 +78,26 @@ TEST_CASE("a pickle is read as JSON, and a damaged one is not read", "[state]") 
   CHECK(!unpickled("\x80\x04N" + std::string(60'000, '\x85') + "."));  // nested tuples
 }
 
+TEST_CASE("a long number that differs on the next day is excused only if it is a date", "[state]") {
+  const auto fails = [](std::int64_t usual, std::int64_t later) {
+    const auto credit = [](std::int64_t amount) {
+      return "insert into ledger values ('{id}', " + std::to_string(amount) + ")";
+    };
+    return Shop({"create table ledger(id, amount)", credit(usual)})
+        .verdict_on_next_day(credit(later), 1)
+        .starts_with("FAIL");
+  };
+  for (const std::int64_t amount : {1'500, 15'000'000, 20'100'110, 1'900'000'000})
+    CHECK(fails(amount, amount / 10 * 9));
+  CHECK(!fails(20'261'231, 20'270'101));
+  CHECK(!fails(14'032'027, 15'032'027));
+  const std::int64_t now = std::time(nullptr);
+  const auto renew = [](std::int64_t until) {
+    return "insert into plans values ('{id}', 'until " + std::to_string(until) + "')";
+  };
+  CHECK(!Shop({"create table plans(id, status)", renew(now)})
+             .verdict_on_next_day(renew(now + 86'400), 1)
+             .starts_with("FAIL"));
+}
+
 }  // namespace ackboard::trial::stored_values_test
