@@ -100,4 +100,13 @@ TEST_CASE("a long number that differs on the next day is excused only if it is a
              .starts_with("FAIL"));
 }
 
+TEST_CASE("a flag is compared, although its name suggests a time", "[state]") {
+  for (const std::string column : {"cancel_at_period_end", "will_cancel"}) {
+    const std::string insert = "insert into subscriptions values ('{id}', ";
+    Shop shop({"create table subscriptions(id, " + column + ")", insert + "'t')"});
+    CHECK(shop.after(insert + "'t')").empty());
+    CHECK(shop.after(insert + "'f')") == "unclear: subscriptions." + column);
+  }
+}
+
 }  // namespace ackboard::trial::stored_values_test

@@ -55,7 +55,10 @@ std::optional<Invariant> invariant_of(const Samples& samples, const std::string&
   const auto same_presence = [](const ColumnSum& one, const ColumnSum& other) {
     return is_same_number(one.filled, other.filled);
   };
-  const bool is_time = last.has_time || (role == ColumnRole::unnamed && names_moment(column) &&
+  const bool is_flag = std::ranges::all_of(last.values, [](const auto& each) {
+    return each.first == "t" || each.first == "f" || each.first == "true" || each.first == "false";
+  });
+  const bool is_time = last.has_time || (role == ColumnRole::unnamed && !is_flag && names_moment(column) &&
                                          (last.has_text || last.gain > kLargestDuration));
   const bool is_constant = !is_time && !last.has_id && agree_on(samples, column, has_same_values);
   if (is_constant && role == ColumnRole::status) return Invariant::value;
