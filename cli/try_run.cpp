@@ -16,6 +16,8 @@
 #include "try/division/shard_file.hpp"
 #include "try/model/settings_file.hpp"
 #include "try/services/provider/live_keys.hpp"
+#include "try/services/sql/database_variables.hpp"
+#include "try/services/sql/script_command.hpp"
 #include "try/shorthands.hpp"
 
 namespace ackboard {
@@ -102,6 +104,14 @@ ExitStatus run_trial_shard(const TryArguments& arguments, const trial::TrialOpti
   return ExitStatus::all_met;
 }
 
+void print_input_warnings(const trial::TrialOptions& options, Console& console) {
+  for (const auto check :
+       {trial::live_key_warnings, trial::other_database_warnings, trial::down_pattern_warnings}) {
+    for (const std::string& warning : check(options))
+      console.error << "warning: " << printable(warning) << '\n';
+  }
+}
+
 }  // namespace
 
 ExitStatus run_try(const TryArguments& arguments, Console& plain) {
@@ -123,8 +133,7 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   if (!unread.empty()) return report_bad_input(unread, "", Format::text, console);
   if (const std::string error = check_empty_options(empty_options, options, console); !error.empty())
     return report_bad_input(error, "", Format::text, console);
-  for (const std::string& warning : trial::live_key_warnings(options))
-    console.error << "warning: " << printable(warning) << '\n';
+  print_input_warnings(options, console);
   if (const std::string error = trial::expand_shorthands(options); !error.empty())
     return report_bad_input(error, "", Format::text, console);
   const std::vector<std::string> errors = errors_of(arguments, options, board);

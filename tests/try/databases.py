@@ -149,14 +149,39 @@ class NoDamage(Trials):
             self.prepare("--database", url, "--migrate=" + script, PLACE="b")
             self.assertEqual(rows_of(url, "delete from ran returning *"), right)
 
-    def test_a_list_of_files_gets_the_variables_of_env(self):
+    def test_a_list_of_files_gets_the_variables_of_its_option(self):
         for place in "my test", "dev":
             (self.folder / place).mkdir()
             (self.folder / place / "1.sql").write_text(f"insert into ran values ('{place}')")
         url = self.site.database("create table ran (place text)")
-        for option in "--migrate", "--setup":
+        for option, gets_env in ("--migrate", "t"), ("--setup", "f"):
             self.prepare("--database", url, "--env", "PLACE=my test", option, '"$PLACE"/${UNSET}*.sql', PLACE="dev")
-            self.assertEqual(set(rows_of(url, "delete from ran returning place = 'my test'")), {"t"})
+            self.assertEqual(set(rows_of(url, "delete from ran returning place = 'my test'")), {gets_env})
+
+    def test_setup_gets_all_of_env_with_a_temporary_database(self):
+        (self.folder / "seed.sql").write_text("select 1")
+        for copies in "1", "2":
+            self.prepare("--database", "temporary", "--parallel", copies, "--env", "NAME=seed", "--setup", "$NAME.sql",
+                         NAME="missing")
+
+    def test_a_file_with_a_down_section_includes_its_neighbors(self):
+        place = self.folder / "Ann's db"
+        place.mkdir()
+        for file in place / "a.inc", place / "b c.inc", self.folder / "d.inc":
+            file.write_text(f"insert into ran values ('{file.name[0]}');")
+        (place / "1.sql").write_text("\\ir a.inc\n  \\include_relative 'b c.inc'\n\\ir ../d.inc\n"
+                                     f"\\ir '{self.folder}/d.inc'\n-- +goose Down\n\\ir a.inc")
+        url = self.site.database("create table ran (name text)")
+        self.prepare("--database", url, "--migrate", "*/1.sql")
+        self.assertEqual(rows_of(url, "table ran"), list("abdd"))
+
+    def test_a_pattern_with_only_down_files_gets_a_warning(self):
+        for name in "1.up.sql", "1.down.sql":
+            (self.folder / name).write_text("select 1")
+        text = self.trial(2, "", "--database", self.site.database(), "--migrate", "*.down.sql *.sql",
+                          "--", "true")["text"]
+        self.assertIn("warning: the pattern *.down.sql of --migrate matches only down migrations", text)
+        self.assertNotIn("the pattern *.sql", text)
 
 
 @NEEDS_POSTGRES

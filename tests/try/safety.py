@@ -187,21 +187,62 @@ class Inherited(InFolder):
                    "--start", "env >consumer # {name}", "--signal", "env >signal # {signal} {name}",
                    "--env", "MINE=" + dev, DATABASE_URL=dev, PGDATABASE="dev", PGHOSTADDR="127.0.0.2", PGSERVICE="dev",
                    ORM=f"postgresql+asyncpg://{other}/dev", JDBC=f"jdbc:postgresql://{other}/dev", DB_NAME="dev",
-                   GOOSE="user=me dbname=dev", SECOND=second, ADMIN=f"postgres://admin@{server}/shop_test",
-                   REDIS_URL="redis://" + other)
+                   GOOSE="dbname=dev host=" + other.replace(":", " port="), SECOND=second,
+                   ADMIN=f"postgres://admin@{server}/shop_test", REDIS_URL="redis://" + other)
         for child in "migrate", "setup", "signal", "consumer":
             got = self.variables(child)
             address = "127.0.0.1:" + got["PGPORT"]
             self.assertEqual(address == server, child != "consumer")
-            self.assertEqual(got["REDIS_URL"] == "redis://" + redis, child != "consumer")
+            self.assertEqual(got["REDIS_URL"] == "redis://" + redis, child == "migrate")
             rest = f"://shop:p%40ss%2F50%25off@{address}/shop_test"
             right = {**dict.fromkeys(["DATABASE_URL", "DIRECT_URL", "GOOSE"], "postgres" + rest),
                      "ORM": "postgresql+asyncpg" + rest, "ADMIN": f"postgres://admin@{address}/shop_test",
                      "JDBC": f"jdbc:postgresql://{address}/shop_test?user=shop&password=p%40ss%2F50%25off",
                      "PGDATABASE": "shop_test", "PGUSER": "shop", "PGPASSWORD": "p@ss/50%off", "PGHOSTADDR": None,
                      "PGSERVICE": None, "DB_HOST": "127.0.0.1", "DB_PORT": got["PGPORT"], "DB_NAME": "shop_test",
-                     "MINE": dev, "SECOND": second}
+                     "MINE": dev if child in ("migrate", "consumer") else None, "SECOND": second}
             self.assertEqual({name: got.get(name) for name in right}, right, child)
+
+    def test_a_second_database_stays_and_gets_one_warning(self):
+        server, other, proxied = (self.silent_server() for _ in range(3))
+        kept = {"CATALOG_URL": f"postgres://{other}/planted", "DB_ARCHIVE_URL": f"postgres://{server}/dev",
+                "QUEUE": f"postgres://{other}/test", "MINE": f"postgres://{other}/mine",
+                "REPORTS": f"postgres://{proxied}/reports"}
+        for name, variable in (".env", "TWICE"), (".env.local", "TWICE"), (".env.production", "DATABASE_URL"):
+            (self.folder / name).write_text(f"{variable}={kept['CATALOG_URL']}")
+        _, output = self.start("--database", f"postgres://{server}/test", "--compare", "not *", "--setup", "env >setup",
+                               "--env", "MINE=" + kept["MINE"], "--proxy", "second=" + proxied,
+                               DATABASE_URL=f"postgres://{other}/dev", **kept)
+        self.assertEqual(re.findall(r"warning: .* --env (\w+)={database}", output),
+                         ["CATALOG_URL", "DB_ARCHIVE_URL", "TWICE"])
+        self.assertNotIn("planted", output)
+        for got in self.variables("setup"), self.variables("consumer"):
+            self.assertEqual({name: got[name] for name in kept}, kept)
+            self.assertNotIn("TWICE", got)
+
+    def test_a_url_follows_the_standard_variable_that_names_its_database(self):
+        url, port = f"postgres://{self.silent_server()}/test", self.silent_server().split(":")[1]
+        for name in "dev", "old_test":
+            old = f"postgresql://me@localhost:{port}/{name}?pgbouncer=true"
+            for line, shell, *words in [("DATABASE_URL=" + old, {"DATABASE_URL": url}),
+                                        ("", {"DATABASE_URL": old}, "--env", "DATABASE_URL={database}"),
+                                        ("DB_NAME=" + name, {"DB_PORT": port})]:
+                (self.folder / ".env").write_text(f"DIRECT_URL=postgres://127.0.0.1:{port}/{name}\n{line}")
+                _, output = self.start("--database", url, *words, "--migrate", "env >migrate; false", **shell)
+                self.assertEqual(self.variables("migrate")["DIRECT_URL"], url)
+                self.assertNotIn("warning", output)
+
+    def test_setup_and_signal_get_only_the_database_from_env(self):
+        url = f"postgres://{self.silent_server()}/test"
+        given = {"API": "127.0.0.1:{port}", "MODE": "consumer", "PGUSER": "app", "PGOPTIONS": "-c role=app",
+                 "SHOP": "{database}", "SPELLED": url, "DB_NAME": "test"}
+        shell = dict.fromkeys([*given, "REDIS_URL"], "exported")
+        self.trial(2, *HOOK, "--database", url, "--compare", "not *", "--proxy", "redis=" + self.silent_server(),
+                   *(f"--env={name}={value}" for name, value in given.items()), "--setup", "env >setup",
+                   "--start", "true {name}", "--signal", "env >signal # {signal} {name}", **shell)
+        for got in self.variables("setup"), self.variables("signal"):
+            self.assertEqual({name: got[name] for name in shell},
+                             {**shell, "SHOP": url, "SPELLED": url, "DB_NAME": "test"})
 
     def test_a_command_gets_env_but_not_an_address_of_the_proxy(self):
         self.start("--env", "DATABASE_URL=file:test.db", "--setup", "env >setup", DATABASE_URL="file:dev.db")
@@ -219,11 +260,11 @@ class Inherited(InFolder):
     def test_the_other_urls_of_an_application_stay_usable(self):
         server = self.silent_server()
         url, queue, shadow = (f"postgres://me@{server}/{name}" for name in ("test", "queue_test", "shadow"))
-        (self.folder / ".env").write_text(f"QUEUE={queue}\nDIRECT_URL=postgres://${{OWNER}}@{server}/test")
-        (self.folder / ".env.production").write_text(f"QUEUE=postgres://{server}/queue")
+        (self.folder / ".env").write_text(f"DB_URL={queue}\nDIRECT_URL=postgres://${{OWNER}}@{server}/test")
+        (self.folder / ".env.production").write_text(f"DB_URL=postgres://{server}/queue")
         self.start("--database", url, "--migrate", "env >migrate; false", SHADOW_DATABASE_URL=shadow)
         got = self.variables("migrate")
-        self.assertEqual([got["DIRECT_URL"], got["QUEUE"], got["SHADOW_DATABASE_URL"]], [url, queue, shadow])
+        self.assertEqual([got["DIRECT_URL"], got.get("DB_URL"), got["SHADOW_DATABASE_URL"]], [url, None, shadow])
 
     def test_only_pg_dump_gets_an_inherited_url(self):
         url, dev = (f"postgres://{self.silent_server()}/{name}" for name in ("test", "dev"))

@@ -6,7 +6,7 @@
 #include "try/division/store_copies.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/sql/database.hpp"
-#include "try/services/sql/migration_files.hpp"
+#include "try/services/sql/script_command.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
@@ -20,8 +20,9 @@ constexpr std::array<std::pair<const char*, const char*>, 4> kSharedByOption{
      {"enqueue", "the --enqueue command would add all payments to one queue"}}};
 
 // A command of psql, such as \connect, can leave the copy's database. So may a file that is not found.
-bool may_have_client_command(const std::string& files, const TrialOptions& options) {
-  return std::ranges::any_of(sql_files_of(files, options.environment), [](const std::string& file) {
+bool may_have_client_command(const EffectCommand& command, const TrialOptions& options) {
+  const std::vector<std::string> files = planned_sql_files(command.option, command.script, options);
+  return std::ranges::any_of(files, [](const std::string& file) {
     const std::optional<std::string> text = read_whole_file(file);
     return !text || text->find('\\') != std::string::npos;
   });
@@ -32,7 +33,7 @@ std::string shell_obstacle(const TrialOptions& options) {
   for (const char* const option : {"setup", "unfinished"})
     commands.push_back({option, "", options.setting(option)});
   for (const EffectCommand& command : commands) {
-    if (is_list_of_sql_files(command.script) && may_have_client_command(command.script, options))
+    if (is_list_of_sql_files(command.script) && may_have_client_command(command, options))
       return "the files of " + command.title() +
              " may have commands for psql, which can leave a copy's database";
     if (!command.script.empty() && !is_plain_sql(command.script) && !is_list_of_sql_files(command.script))

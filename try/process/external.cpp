@@ -14,6 +14,8 @@
 #include "io/text/shell_words.hpp"
 #include "try/process/command_line.hpp"
 #include "try/process/environment.hpp"
+#include "try/services/sql/database_kind.hpp"
+#include "try/services/sql/script_command.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -121,7 +123,10 @@ void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& op
   for (const auto& [variable, value] : consumer.variables)
     lines.append(variable).append("=").append(value) += '\n';
   write_control_file(files + ".env", lines);
-  write_control_file(files + ".exports", export_commands(options));
+  TrialOptions control;
+  control.command_environment =
+      script_environment(options, database_of(options), ScriptVariables::database_only);
+  write_control_file(files + ".exports", export_commands(control));
   const std::string first_line = ". " + ackboard::shell_word(files + ".exports") + "\n";
   for (const char* const signal : {"TERM", "STOP", "CONT"})
     write_control_file(files + "." + signal, first_line + script("signal", signal));

@@ -1,7 +1,14 @@
 #include "try/services/sql/database_variables.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string.hpp>
+#include <cstdlib>
+#include <sstream>
 
+#include "try/process/env_files.hpp"
+#include "try/services/postgres/postgres.hpp"
+#include "try/services/proxy/proxy_variables.hpp"
+#include "try/services/sql/database.hpp"
 #include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {
@@ -9,7 +16,8 @@ namespace {
 
 constexpr std::string_view kJdbc = "jdbc:";
 constexpr std::string_view kUrlParts = " URL URI ", kHostParts = " HOST HOSTNAME ",
-                           kNameParts = " NAME DATABASE DB ";
+                           kNameParts = " NAME DATABASE DB ", kPortParts = " PORT TCP_PORT ",
+                           kUserParts = " USER USERNAME ", kPasswordParts = " PASSWORD PASS PWD ";
 
 // "HOST" for DB_HOST, and for PGHOST if the product is PostgreSQL. Empty for an unrelated variable.
 std::string part_named_by(std::string_view variable, const DatabaseKind& kind) {
@@ -25,29 +33,107 @@ std::string value_of_part(const std::string& part, const DatabaseAddress& addres
   if (is_among(part, kUrlParts)) return address.text();
   if (is_among(part, kHostParts)) return address.host;
   if (is_among(part, kNameParts)) return address.name;
-  if (is_among(part, " PORT TCP_PORT ")) return std::to_string(address.port.value_or(0));
-  if (is_among(part, " USER USERNAME ")) return address.user;
-  return is_among(part, " PASSWORD PASS PWD ") ? address.password : "";
+  if (is_among(part, kPortParts)) return std::to_string(address.port.value_or(0));
+  if (is_among(part, kUserParts)) return address.user;
+  return is_among(part, kPasswordParts) ? address.password : "";
 }
 
-// Reads a URL, also JDBC's, or the name in libpq's "host=... dbname=...". The result has no kind unless the
-// value names a database.
+bool is_location_part(const std::string& part) {
+  return is_among(part, kUrlParts) || is_among(part, kHostParts) || is_among(part, kPortParts) ||
+         is_among(part, kNameParts);
+}
+
+// Reads a URL, also JDBC's, or libpq's "host=... dbname=...", whose keywords become parameters. The result
+// has no kind unless the value names a database.
 DatabaseAddress database_in(const std::string& value) {
-  constexpr std::string_view kKeyword = " dbname=";
-  const std::string words = " " + value;
   DatabaseAddress address(value.substr(value.starts_with(kJdbc) ? kJdbc.size() : 0));
-  if (const std::size_t at = words.find(kKeyword);
-      at != std::string::npos && value.find('=') < value.find(' ')) {
-    const std::size_t start = at + kKeyword.size();
+  if (boost::contains(" " + value, " dbname=") && value.find('=') < value.find(' ')) {
+    std::istringstream words(boost::erase_all_copy(value, "'"));
+    for (std::string word; words >> word;)
+      address.parameters[word.substr(0, word.find('='))] = word.substr(word.find('=') + 1);
     address.scheme = "postgres";
-    address.name = words.substr(start, words.find(' ', start) - start);
+    address.name = address.parameters["dbname"];
   }
   if (address.name.empty()) address.scheme.clear();
   return address;
 }
 
-bool is_second_test_database(const DatabaseAddress& found, const DatabaseAddress& address) {
-  return found.name != address.name && is_test_database(found.name);
+// "host:port/name", in one spelling for all the addresses of a database.
+std::string location_of(DatabaseAddress address, const DatabaseKind& kind) {
+  std::string host = address.parameters["host"], port = address.parameters["port"];
+  if (host.empty()) host = boost::to_lower_copy(address.host);
+  if (host.empty() || host.starts_with('/') || is_among(host, " 127.0.0.1 ::1 ")) host = "localhost";
+  if (port.empty()) port = std::to_string(address.port.value_or(kind.default_port));
+  return host + ":" + port + "/" + address.name;
+}
+
+// A standard variable such as DB_URL may name a second test database, but DATABASE_URL may not.
+bool keeps_test_database(const InheritedVariable& variable, const DatabaseAddress& trial) {
+  const std::string name = database_in(variable.value).name;
+  return name != trial.name && is_test_database(name) &&
+         std::ranges::count(database_kind_of(trial)->variables, variable.name) == 0;
+}
+
+// The locations of the trial's database and of those that it replaces in the standard variables. An
+// overridden DATABASE_URL counts, because it still shows what the DIRECT_URL next to it means. A file of
+// another mode counts only if it is `file`.
+std::set<std::string> replaced_locations(const DatabaseAddress& trial, const std::string& file,
+                                         const TrialOptions& options) {
+  const DatabaseKind& kind = *database_kind_of(trial);
+  std::vector<InheritedVariable> variables = env_file_variables(options, given_variables(options));
+  for (const auto& [name, value] : given_variables({})) variables.push_back({name, value});
+  std::set<std::string> locations{location_of(trial, kind)};
+  std::map<std::string, DatabaseAddress> by_prefix;
+  for (const InheritedVariable& each : variables) {
+    const std::string part = part_named_by(each.name, kind);
+    if (!is_location_part(part) || (!each.is_loaded && each.file != file)) continue;
+    if (const DatabaseAddress found = database_in(each.value);
+        database_kind_of(found) == &kind && !keeps_test_database(each, trial))
+      locations.insert(location_of(found, kind));
+    DatabaseAddress& parts =
+        by_prefix.try_emplace(each.name.substr(0, each.name.size() - part.size()), "").first->second;
+    if (is_among(part, kHostParts)) parts.host = each.value;
+    if (is_among(part, kPortParts)) parts.parameters["port"] = each.value;
+    if (is_among(part, kNameParts)) parts.name = each.value;
+  }
+  for (const auto& [prefix, parts] : by_prefix) locations.insert(location_of(parts, kind));
+  return locations;
+}
+
+// Whether an inherited URL means the database that the trial replaces, and not a second one.
+bool must_redirect(const InheritedVariable& variable, const DatabaseAddress& trial,
+                   const TrialOptions& options) {
+  const DatabaseKind& kind = *database_kind_of(trial);
+  const DatabaseAddress found = database_in(variable.value);
+  if (database_kind_of(found) != &kind) return false;
+  if (is_location_part(part_named_by(variable.name, kind))) return !keeps_test_database(variable, trial);
+  return replaced_locations(trial, variable.file, options).contains(location_of(found, kind));
+}
+
+// Leaves out the variables that --proxy sets. A value in a file of another mode yields to one that is loaded.
+std::vector<InheritedVariable> replaceable_variables(const TrialOptions& options) {
+  Variables proxied, placeholders;
+  for (const auto& [name, address] : options.pairs("proxy"))
+    add_proxy_variables(name, proxied_url(address), proxied, placeholders);
+  std::vector<InheritedVariable> variables = inherited_variables(options);
+  std::set<std::string> loaded;
+  for (const InheritedVariable& each : variables) {
+    if (each.is_loaded) loaded.insert(each.name);
+  }
+  std::erase_if(variables, [&](const InheritedVariable& each) {
+    return !is_exportable(each.name) || proxied.contains(each.name) ||
+           (!each.is_loaded && loaded.contains(each.name));
+  });
+  return variables;
+}
+
+bool is_behind_proxy(const DatabaseAddress& address, const TrialOptions& options) {
+  const DatabaseKind& kind = *database_kind_of(address);
+  return std::ranges::any_of(options.pairs("proxy"), [&](const auto& proxy) {
+    DatabaseAddress server(boost::contains(proxy.second, "://") ? proxy.second : "://" + proxy.second);
+    if (server.name.empty()) server.name = address.name;
+    return location_of(server, kind) == location_of(address, kind);
+  });
 }
 
 // A file's loader may expand ${NAME}, but only in the file's own value.
@@ -55,36 +141,23 @@ bool may_be_expanded(const InheritedVariable& variable) {
   return !variable.file.empty() && variable.value.find('$') != std::string::npos;
 }
 
-// Returns an empty string if the variable may stay, as that of a second test database does.
+// Returns an empty string if the variable stays.
 std::string redirected_url(const InheritedVariable& variable, const DatabaseAddress& address,
                            const TrialOptions& options) {
   const std::string& value = variable.value;
   DatabaseAddress found = database_in(value);
   const DatabaseKind* const kind = database_kind_of(address);
-  // Migration tools empty their shadow database, so it must never be the trial's.
-  const bool is_shadow = variable.name.find("SHADOW") != std::string::npos;
-  if (database_kind_of(found) != kind || is_shadow || is_second_test_database(found, address)) return "";
+  DatabaseAddress trial = database_of(options);
+  trial.name = address.name;  // the consumer of a copy uses the original's name
+  if (!must_redirect(variable, trial, options)) return "";
   const bool is_same = found.name == address.name && !found.host.empty() && !may_be_expanded(variable) &&
                        bypassing_parameter(found).empty() &&
-                       found.port.value_or(kind->default_port) == database_of(options).port;
+                       found.port.value_or(kind->default_port) == trial.port;
   if (!is_same) return address_like(value, address);
   // The variable keeps its login, which may have more rights.
   found.host = address.host;
   found.port = address.port;
   return address_like(value, found);
-}
-
-// The new value of a variable in .env.production would also replace the value in a file that the consumer
-// loads. Returns that value if it names a second test database, and otherwise an empty string.
-std::string loaded_test_url(const std::string& name, const std::vector<InheritedVariable>& inherited,
-                            const DatabaseAddress& address) {
-  std::string url;
-  for (const InheritedVariable& each : inherited) {
-    if (each.name != name || !each.is_loaded) continue;
-    if (may_be_expanded(each) || !is_second_test_database(database_in(each.value), address)) return "";
-    url = each.value;
-  }
-  return url;
 }
 
 bool names_database(const InheritedVariable& variable, const DatabaseKind& kind) {
@@ -113,13 +186,10 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
   const auto set = [&](std::string_view name, const std::string& value) {
     if (!value.empty()) variables[std::string(name)] = value;
   };
-  const std::vector<InheritedVariable> inherited = inherited_variables(options);
-  for (const InheritedVariable& each : inherited) {
-    if (!is_exportable(each.name)) continue;
+  for (const InheritedVariable& each : replaceable_variables(options)) {
     const std::string part = part_named_by(each.name, kind);
     const bool is_whole = is_among(part, kUrlParts) || !database_in(each.value).scheme.empty();
     set(each.name, is_whole ? redirected_url(each, address, options) : value_of_part(part, address));
-    if (variables.contains(each.name)) set(each.name, loaded_test_url(each.name, inherited, address));
     // With the host alone, a client would reach whichever server has the default port.
     if (!is_whole && is_among(part, kHostParts))
       set(each.name.substr(0, each.name.size() - part.size()) + "PORT", value_of_part("PORT", address));
@@ -127,6 +197,46 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
   for (const std::string_view name : kind.variables)
     set(name, value_of_part(part_named_by(name, kind), address));
   return variables;
+}
+
+std::vector<std::string> other_database_warnings(const TrialOptions& options) {
+  DatabaseAddress trial = database_of(options);
+  if (options.setting("database") == kTemporaryDatabase) trial.scheme = kPostgres.schemes.front();
+  const DatabaseKind* const kind = database_kind_of(trial);
+  if (kind == nullptr) return {};
+  std::map<std::string, std::string> titles;
+  std::set<std::string> redirected;
+  for (const InheritedVariable& each : replaceable_variables(options)) {
+    const DatabaseAddress found = database_in(each.value);
+    if (!each.is_loaded || database_kind_of(found) != kind) continue;
+    if (must_redirect(each, trial, options)) redirected.insert(each.name);
+    if (!is_test_database(found.name) && !is_behind_proxy(found, options))
+      titles.emplace(each.name, each.title());
+  }
+  std::vector<std::string> warnings;
+  for (const auto& [name, title] : titles) {
+    if (redirected.contains(name)) continue;
+    warnings.push_back("the variable " + title +
+                       " names another database, which your consumer and commands can write to. ");
+    warnings.back() += "If it should name the trial's database, add --env " + name + "={database}";
+  }
+  return warnings;
+}
+
+bool names_trial_database(const std::string& name, const std::string& value, const TrialOptions& options) {
+  const DatabaseAddress trial = database_of(options), found = database_in(value);
+  const DatabaseKind* const kind = database_kind_of(trial);
+  // Without --database, Ackboard cannot correct an address that only the consumer can use.
+  if (kind == nullptr)
+    return name == "DATABASE_URL" &&
+           (options.setting("start") + options.setting("isolate") + options.setting("listen")).empty();
+  const std::string part = part_named_by(name, *kind);
+  // An exported login may have more rights than the consumer's.
+  if (is_among(part, kUserParts) || is_among(part, kPasswordParts))
+    return std::getenv(name.c_str()) == nullptr;
+  return is_location_part(part) || boost::contains(value, "{database}") ||
+         boost::contains(value, "{database_port}") ||
+         (database_kind_of(found) == kind && location_of(found, *kind) == location_of(trial, *kind));
 }
 
 std::string inherited_database(const TrialOptions& options) {

@@ -26,8 +26,9 @@ std::uint16_t fixed_database_port(const TrialOptions& options) {
   return port;
 }
 
-// In `pg_dump "$DEV_URL" | psql "$DATABASE_URL"`, pg_dump must read the inherited database. It gets that URL
-// under another name, so that no other part of the script can write there.
+// In `pg_dump "$DEV_URL" | psql "$DATABASE_URL"`, DEV_URL is redirected if it equals the inherited
+// DATABASE_URL. pg_dump gets the old URL under another name, so that no other part of the script can write
+// there.
 std::string with_dump_sources(std::string script, TrialOptions& options) {
   const std::string prefix = "ACKBOARD_INHERITED_";
   const DatabaseKind* const kind = database_kind_of(database_of(options));
@@ -86,18 +87,24 @@ void PreparedDatabase::use_database() {
     for (const std::string_view name : database_kind_of(database)->bypassing_variables)
       unsetenv(std::string(name).c_str());
   }
-  options_.command_environment = script_environment(options_, database);
+  // A parallel trial prepares its options again, and then cannot tell that their URL is a temporary server's.
+  if (!server_ && !options_.command_environment.empty()) return;
+  options_.command_environment = script_environment(
+      options_, database, server_ ? ScriptVariables::with_env_and_proxies : ScriptVariables::database_only);
 }
 
 void PreparedDatabase::migrate() {
   Loop guards;
   if (const std::string error = live_key_error(options_); !error.empty()) guards.refuse(error);
+  const DatabaseAddress database =
+      options_.setting("database").empty() ? DatabaseAddress("") : checked_database(options_, guards);
   ending_ = guards.ending();
   if (!guards.is_ok()) return;
   const std::string script = options_.setting("migrate");
   const auto is_late = [&] { return options_.budget.count() > 0 && guards.now() > options_.budget; };
   const ProcessGuard guard;
   TrialOptions own = options_;
+  own.command_environment = script_environment(options_, database, ScriptVariables::with_env_and_proxies);
   const std::string command = with_dump_sources(script, own);
   const CommandResult result =
       run_to_end({script_command(command, own, guard.folder()), own.command_environment}, guard,

@@ -4,9 +4,11 @@
 #include <boost/algorithm/string.hpp>
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 
 #include "io/files/whole_file.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
+#include "try/services/sql/database.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/migration_files.hpp"
 #include "try/sql_or_shell.hpp"
@@ -14,14 +16,32 @@
 namespace ackboard::trial {
 namespace {
 
+// psql resolves \ir from the folder of the running file, so a copy must name the original's folder. psql
+// joins a quoted text and the word that follows it into one argument.
+std::string with_includes_from(const std::filesystem::path& folder, const std::string& sql) {
+  const std::string prefix =
+      "'" + boost::replace_all_copy(boost::replace_all_copy(folder.string(), "\\", "\\\\"), "'", "''") + "'/";
+  std::string result;
+  std::istringstream lines(sql);
+  for (std::string line; std::getline(lines, line);) {
+    std::string command, path;
+    std::istringstream(line) >> command >> path;
+    const bool is_relative = path.find_first_not_of('\'') < path.find_first_of("/~");
+    if ((command == "\\ir" || command == "\\include_relative") && is_relative)
+      line.insert(line.find(path, line.find(command) + command.size()), prefix);
+    result.append(line) += '\n';
+  }
+  return result;
+}
+
 // A copy's path ends with that of the original, because the client names it in an error.
 std::string forward_part_of(const std::string& file, const std::string& folder) {
   const std::string whole = read_whole_file(file).value_or(""), forward = without_down_sections(whole);
   if (forward == whole) return file;
   const std::filesystem::path copy = folder + "/up" + std::filesystem::canonical(file).string();
   std::filesystem::create_directories(copy.parent_path());
-  if (!(std::ofstream(copy) << forward << std::flush))
-    throw std::runtime_error("cannot write " + copy.string());
+  const std::string text = with_includes_from(std::filesystem::absolute(file).parent_path(), forward);
+  if (!(std::ofstream(copy) << text << std::flush)) throw std::runtime_error("cannot write " + copy.string());
   return copy;
 }
 
@@ -72,19 +92,24 @@ std::vector<std::string> script_command(const std::string& script, const TrialOp
 }
 
 std::vector<std::pair<std::string, std::string>> script_environment(const TrialOptions& options,
-                                                                    const DatabaseAddress& database) {
+                                                                    const DatabaseAddress& database,
+                                                                    ScriptVariables scope) {
+  const bool gets_all = scope == ScriptVariables::with_env_and_proxies;
   Variables variables, given, placeholders{{"{host}", "127.0.0.1"}, {"{provider}", "http://127.0.0.1:0"}};
-  for (const auto& [name, value] : options.environment) given[name] = value;
+  for (const auto& [name, value] : options.environment) {
+    if (gets_all || names_trial_database(name, value, options)) given[name] = value;
+  }
   for (const char* const unused : {"{port}", "{queue_port}", "{smtp_port}", "{smtps_port}"})
     placeholders[unused] = "0";
   for (const auto& [name, address] : options.pairs("proxy"))
     add_proxy_variables(name, proxied_url(address), variables, placeholders);
+  if (!gets_all) variables.clear();
   if (const DatabaseKind* const kind = database_kind_of(database)) {
     Variables own = database_variables(database, options);
     if (has_fixed_database_port(options)) correct_fixed_addresses(given, own, database);
     variables.merge(own);
-    for (const auto& [name, value] : kind->session_variables(database, given_variables(options)))
-      given[name] = value;
+    const Variables visible = gets_all ? given_variables(options) : given_variables({});
+    for (const auto& [name, value] : kind->session_variables(database, visible)) given[name] = value;
     placeholders["{database}"] = database.text();
     placeholders["{database_port}"] = std::to_string(database.port.value_or(0));
   }
@@ -93,6 +118,25 @@ std::vector<std::pair<std::string, std::string>> script_environment(const TrialO
   }
   given.merge(variables);
   return {given.begin(), given.end()};
+}
+
+std::vector<std::string> planned_sql_files(const std::string& option, const std::string& list,
+                                           const TrialOptions& options) {
+  const bool gets_all = option == "migrate" || options.setting("database") == kTemporaryDatabase;
+  const auto scope = gets_all ? ScriptVariables::with_env_and_proxies : ScriptVariables::database_only;
+  return sql_files_of(list, script_environment(options, database_of(options), scope));
+}
+
+std::vector<std::string> down_pattern_warnings(const TrialOptions& options) {
+  std::vector<std::string> warnings;
+  for (const char* const option : {"migrate", "setup"}) {
+    for (const std::string& word : sql_file_words(options.setting(option))) {
+      if (word.find_first_of("*?[") != std::string::npos && planned_sql_files(option, word, options).empty())
+        warnings.push_back("the pattern " + word + " of --" + option +
+                           " matches only down migrations, which do not run. To run one, name its file.");
+    }
+  }
+  return warnings;
 }
 
 }  // namespace ackboard::trial

@@ -11,9 +11,19 @@ namespace ackboard::trial {
 std::vector<std::string> script_command(const std::string& script, const TrialOptions& options,
                                         const std::string& folder);
 
+enum class ScriptVariables : std::uint8_t { database_only, with_env_and_proxies };
+
 // The consumer's variables, for such a process. They lead to the real servers, because no proxy or mock
 // listens for it.
 std::vector<std::pair<std::string, std::string>> script_environment(const TrialOptions& options,
-                                                                    const DatabaseAddress& database);
+                                                                    const DatabaseAddress& database,
+                                                                    ScriptVariables scope);
+
+// The files that a list in `option` will run, for a check before the database is prepared.
+std::vector<std::string> planned_sql_files(const std::string& option, const std::string& list,
+                                           const TrialOptions& options);
+
+// A warning for each pattern in --migrate or --setup that matches only down migrations.
+std::vector<std::string> down_pattern_warnings(const TrialOptions& options);
 
 }  // namespace ackboard::trial

@@ -1,0 +1,11 @@
+// Finds and reads the .env files of a consumer.
+#pragma once
+
+#include "try/process/environment.hpp"
+
+namespace ackboard::trial {
+
+// Every assignment in the files, even if the shell or --env overrides it. `given` selects the modes.
+std::vector<InheritedVariable> env_file_variables(const TrialOptions& options, const Variables& given);
+
+}  // namespace ackboard::trial
