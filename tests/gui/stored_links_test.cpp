@@ -1,4 +1,5 @@
 // Board links that an earlier release made still open, and give the counts that they gave.
+#include <algorithm>
 #include <cstdint>
 #include <fstream>
 #include <string>
@@ -82,9 +83,14 @@ TEST_CASE("the stored links with entities and outcomes keep their text and still
     const SharedScenario shared = decode_scenario(codes.at(at)).shared.value_or(SharedScenario{});
     CHECK(shared.text == testing::file_text(testing::source_path("tests/compat/85360020/in/" + names[at])));
     Driver driver;
-    const Playback& run = opened(driver, codes[at]);
-    CHECK(run.variant().name == variants[at]);
-    CHECK_FALSE(run.report().met);
+    driver.player.open("https://example.org/play.html#" + codes[at]);
+    std::vector<std::string> failing;  // the player may show a second variant for comparison
+    for (std::size_t board = 0; board < driver.player.session.boards(); ++board) {
+      const Playback& run = driver.player.session.board(board).playback;
+      if (!run.report().met) failing.push_back(run.variant().name);
+    }
+    CHECK(shared.variant == variants[at]);
+    CHECK(std::ranges::count(failing, variants[at]) == 1);
   }
 }
 

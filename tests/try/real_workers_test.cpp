@@ -85,7 +85,7 @@ TEST_CASE("boards take each fault as workers did that do the same steps on real 
     }
   }
   CHECK(boards == record.at("boards").size());
-  CHECK(compared == 0);
+  CHECK(compared == 1'725);  // a fault that the simulator stops modeling would lower this
 }
 
 TEST_CASE("a board with a step that the built-in worker lacks is left out") {
