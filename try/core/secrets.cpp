@@ -7,10 +7,10 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
 #include "io/text/shell_words.hpp"
+#include "try/core/database_address.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/escaped_match.hpp"
-#include "try/services/sql/database_address.hpp"
 
 extern char** environ;  // NOLINT(readability-redundant-declaration): macOS does not declare it
 

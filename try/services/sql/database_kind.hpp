@@ -2,8 +2,8 @@
 // database.cpp.
 #pragma once
 
+#include "try/core/database_address.hpp"
 #include "try/process/environment.hpp"
-#include "try/services/sql/database_address.hpp"
 
 namespace ackboard::trial {
 

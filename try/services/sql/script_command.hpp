@@ -1,7 +1,7 @@
 // The process that runs the script of an option such as --setup.
 #pragma once
 
-#include "try/services/sql/database_address.hpp"
+#include "try/core/database_address.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {

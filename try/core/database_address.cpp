@@ -1,4 +1,4 @@
-#include "try/services/sql/database_address.hpp"
+#include "try/core/database_address.hpp"
 
 #include <cctype>
 #include <sstream>
