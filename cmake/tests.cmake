@@ -6,7 +6,8 @@ string(REGEX MATCH "fsanitize" ackboard_is_sanitized "${CMAKE_CXX_FLAGS} ${CMAKE
 
 # A test takes a `core` if it computes, and one of the more numerous `waiting` slots if it runs trials in real time.
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
-math(EXPR waiting "4 * ${cores}")
+# Starting consumers takes enough processor time that more trials at once would only slow each other.
+math(EXPR waiting "2 * ${cores}")
 set(CTEST_RESOURCE_SPEC_FILE "${PROJECT_BINARY_DIR}/test-slots.json" CACHE INTERNAL "")
 file(CONFIGURE OUTPUT "${CTEST_RESOURCE_SPEC_FILE}" @ONLY CONTENT [[
 {"version": {"major": 1, "minor": 0},
@@ -67,7 +68,7 @@ function(ackboard_tests folder)
   target_link_libraries(${target} PRIVATE ${ARGN} ackboard_test_support)
   ackboard_long_label(${folder})
   set(quick LABELS ${folder} TIMEOUT 900)
-  set(extended LABELS extended-${folder} TIMEOUT 900)
+  set(extended LABELS extended-${folder} TIMEOUT 1800)
   set(nightly LABELS ${long} TIMEOUT 7200)
   set(large ${extended})
   if(ackboard_is_sanitized)
@@ -101,7 +102,7 @@ function(ackboard_script_test name label script)
     set(label ${long})
   endif()
   if(script MATCHES "_trials[.]py$")  # several trials at once
-    set(slots RESOURCE_GROUPS waiting:4 COST 200)
+    set(slots RESOURCE_GROUPS waiting:2 COST 200)
   elseif(script MATCHES "^(try|docs)/")
     set(slots ${ackboard_waits})
   else()

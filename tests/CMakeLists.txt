@@ -54,6 +54,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Secrets SqlSecrets Settings Limits)
     ackboard_script_test("the command try: ${part}" extended-try try/safety.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  # Its consumers must send over 100 MiB before a delivery times out.
+  set_tests_properties("the command try: Limits" PROPERTIES RUN_SERIAL ON)
   foreach(part Effects.test_a_repeated_comment_fails_and_is_no_charge Files Isolation.test_it_needs_no_privileges)
     ackboard_script_test("mocked hosts: ${part}" extended-try try/mocks.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
