@@ -73,7 +73,9 @@ TEST_CASE("the example in Java holds where others charge twice", "[real]") {
   NEEDS("javac -version");
   TrialOptions options = webhook_trial({"java", example("Webhook.java")});
   options.fault = "kill after the charge of job 1";
-  CHECK(names_of(run_trial(options), Outcome::holds) == Names{"kill after the charge"});
+  const TrialAnswer answer = run_trial(options);
+  INFO(answer.trouble << answer.output);
+  CHECK(names_of(answer, Outcome::holds) == Names{"kill after the charge"});
 }
 
 TEST_CASE("a lease that a dead copy left is waited for, whatever status says so", "[real]") {

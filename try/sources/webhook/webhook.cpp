@@ -8,6 +8,7 @@
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
 #include "try/process/shifted_clock.hpp"
+#include "try/process/start_deadline.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
 #include "try/sources/source.hpp"
@@ -216,8 +217,9 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   Task<ConnectionPointer> connect(ConsumerPointer consumer) {
-    const Elapsed end = loop.now() + Timeouts::kListen;
-    while (!consumer->is_dead && loop.now() < end) {
+    StartDeadline deadline(loop.now(), Timeouts::kListen);
+    const Condition is_busy = [&] { return activity_of(consumer->group).is_running; };
+    while (!consumer->is_dead && !deadline.has_passed(loop.now(), is_busy)) {
       for (const asio::ip::address& host : hosts_) {
         const tcp::endpoint endpoint(host, consumer->port);
         auto connection = std::make_shared<Connection>(loop, consumer);
