@@ -13,8 +13,8 @@ from servers import program
 
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
-                    "credits.mysql": "pymysql"}
-PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
+                    "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis"}
+PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node", "temporary": "initdb"}
 
 
 def deploy(name, site):

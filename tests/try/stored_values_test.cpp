@@ -1,5 +1,8 @@
 // Which tables and values of a store are compared, and how. No test here starts a process.
+#include <boost/algorithm/hex.hpp>
+
 #include "tests/try/sqlite_shop.hpp"
+#include "try/services/pickle.hpp"
 
 namespace ackboard::trial::stored_values_test {
 
@@ -15,6 +18,94 @@ TEST_CASE("a table that starts with the name of a full-text index is compared", 
     CHECK(shop.history.stores.places.size() == 1);
     CHECK(shop.after(sell + index).empty());
     CHECK(shop.after_repeat() == "payment 1 written to product_sales twice");
+  }
+}
+
+// Each payment sets a column of one shared row to this expression.
+Shop::Design shared_list(const std::string& start, const std::string& next) {
+  return {"create table accounts(id primary key, vouchers); insert into accounts values (1, " + start + ")",
+          "update accounts set vouchers = " + next};
+}
+
+TEST_CASE("a list is compared by what was added, in any format and at any length", "[state]") {
+  for (const auto& design : {shared_list("'{old}'", "rtrim(vouchers, '}') || ',gift}'"),
+                             shared_list("null", "'gift;' || coalesce(vouchers, '')"),
+                             shared_list("printf('%.1965c', 'x')", "vouchers || ' gift'")}) {
+    INFO(design.handler);
+    Shop shop(design);
+    CHECK(shop.after(design.handler).empty());
+    CHECK(shop.after_repeat() == "accounts.vouchers changed too much (new elements: 3 instead of 2)");
+    CHECK(shop.after("") == "accounts.vouchers changed too little (new elements: 1 instead of 2)");
+  }
+}
+
+TEST_CASE("a list of generated codes is compared by its length", "[state]") {
+  const Shop::Design design = shared_list("'old'", "vouchers || ',c' || hex(randomblob(8))");
+  Shop shop(design);
+  CHECK(shop.after(design.handler).empty());
+  CHECK(shop.after_repeat() == "unclear: accounts.vouchers");
+}
+
+TEST_CASE("a list may record other events, drop old elements, or log the time", "[state]") {
+  Shop shop(shared_list("'old'", "vouchers || ',{id}'"));
+  CHECK(shop.after_repeat() == "accounts.vouchers changed too much (new elements: 3 instead of 2)");
+  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id},{id}_2'").empty());
+  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id}_2'").empty());
+  CHECK(shop.after("update accounts set vouchers = '{id}'").empty());
+  CHECK(Shop(shared_list("'old'", "vouchers || ',seen ' || datetime()")).after_repeat().empty());
+}
+
+TEST_CASE("a pickle is read as JSON, and a damaged one is not read", "[state]") {
+  // SimpleNamespace(a=[999, -70000, 2**40, 1.5, True, None], b=("a", {7}), c=Decimal("9.99"))
+  const std::string protocol_2 =
+      "80026374797065730a53696d706c654e616d6573706163650a7100295271017d71022858010000006171035d"
+      "7104284de7034a90eefeff8a06000000000001473ff8000000000000884e6558010000006271056803635f5f"
+      "6275696c74696e5f5f0a7365740a71065d71074b076185710852710986710a580100000063710b6364656369"
+      "6d616c0a446563696d616c0a710c5804000000392e3939710d85710e52710f75622e";
+  const std::string protocol_5 =
+      "8005957b000000000000008c057479706573948c0f53696d706c654e616d6573706163659493942952947d94"
+      "288c0161945d94284de7034a90eefeff8a06000000000001473ff8000000000000884e658c01629468058f94"
+      "284b079086948c0163948c07646563696d616c948c07446563696d616c9493948c04392e3939948594529475"
+      "622e";
+  for (const std::string& digits : {protocol_2, protocol_5}) {
+    const std::string bytes = boost::algorithm::unhex(digits);
+    CHECK(unpickled(bytes).value_or("") ==
+          R"({"a":[999,-70000,1099511627776,1.5,true,null],"b":["a",[7]],"c":"9.99"})");
+    for (std::size_t at = 0; at < bytes.size(); ++at)
+      CHECK_NOTHROW(unpickled(std::string(bytes).erase(at, 1)));
+  }
+  CHECK(!unpickled("\x80\x04s."));
+  CHECK(!unpickled("\x80\x04N" + std::string(60'000, '\x85') + "."));  // nested tuples
+}
+
+TEST_CASE("a long number that differs on the next day is excused only if it is a date", "[state]") {
+  const auto fails = [](std::int64_t usual, std::int64_t later) {
+    const auto credit = [](std::int64_t amount) {
+      return "insert into ledger values ('{id}', " + std::to_string(amount) + ")";
+    };
+    return Shop({"create table ledger(id, amount)", credit(usual)})
+        .verdict_on_next_day(credit(later), 1)
+        .starts_with("FAIL");
+  };
+  for (const std::int64_t amount : {1'500, 15'000'000, 20'100'110, 1'900'000'000})
+    CHECK(fails(amount, amount / 10 * 9));
+  CHECK(!fails(20'261'231, 20'270'101));
+  CHECK(!fails(14'032'027, 15'032'027));
+  const std::int64_t now = std::time(nullptr);
+  const auto renew = [](std::int64_t until) {
+    return "insert into plans values ('{id}', 'until " + std::to_string(until) + "')";
+  };
+  CHECK(!Shop({"create table plans(id, status)", renew(now)})
+             .verdict_on_next_day(renew(now + 86'400), 1)
+             .starts_with("FAIL"));
+}
+
+TEST_CASE("a flag is compared, although its name suggests a time", "[state]") {
+  for (const std::string column : {"cancel_at_period_end", "will_cancel"}) {
+    const std::string insert = "insert into subscriptions values ('{id}', ";
+    Shop shop({"create table subscriptions(id, " + column + ")", insert + "'t')"});
+    CHECK(shop.after(insert + "'t')").empty());
+    CHECK(shop.after(insert + "'f')") == "unclear: subscriptions." + column);
   }
 }
 

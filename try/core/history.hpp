@@ -25,6 +25,11 @@ inline std::uint32_t count_of(const std::map<std::string, std::vector<Values>>& 
 // Stands for a rejection without requeue in Job::put_aside.
 inline constexpr const char* kRejected = " rejected";
 
+struct AcceptedMail {
+  std::uint32_t form = 0;          // equal for the same mail of another delivery or payment
+  std::size_t moments_before = 0;  // in Run::moments
+};
+
 struct Job {
   JobRole role = JobRole::usual;
   bool is_withheld = false;  // the run has not come to its message
@@ -49,6 +54,7 @@ struct Job {
   std::map<std::string, std::uint32_t> lines, counts;
   std::map<std::string, std::string> states;
   std::uint32_t mails = 0, uncommitted_messages = 0;
+  std::vector<AcceptedMail> accepted_mails;
   std::set<std::string> missed;        // the effects that it lacked when the wait for them was given up
   std::string delay;                   // why a relay may have been right to wait at that time
   std::vector<std::string> put_aside;  // the destinations from which it may still return

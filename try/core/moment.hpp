@@ -35,6 +35,11 @@ enum class MomentKind : std::uint8_t {
   aws_requested,   // the consumer calls another AWS service than SQS, which may respond with an error
   http_requested,  // the consumer sends an HTTP request to a proxied service, which may respond with an error
   batch_entry,     // a batch of messages is on its way to a broker that may reject single entries
+  // A queue worker's steps that name no payment. They are counted apart, so that fault names keep their
+  // numbers.
+  unnamed_query,
+  unnamed_calling,
+  unnamed_called,
 };
 
 struct Moment {

@@ -128,10 +128,10 @@ std::string atomic_record_fix(const Symptom& seen) {
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
   if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
   if (seen.harm == Harm::duplicate_mail)
-    return seen.has_second_event()
-               ? keyed_by_event()
-               : Diagnosis{"A redelivery sends the mail again.",
-                           "Record that the mail was sent, and do not send it again on a redelivery."};
+    return seen.has_second_event() ? keyed_by_event()
+                                   : Diagnosis{"A redelivery sends the mail again.",
+                                               "Record that the mail was sent before any other call or mail, "
+                                               "and do not send it again on a redelivery."};
   if (MaybeDiagnosis known = diagnosis_of_unrecognized_copy(seen)) return known;
   if (seen.has(FaultAction::replica) && seen.passes_with(FaultAction::twin))
     return Diagnosis{"The lock works only within one process.",

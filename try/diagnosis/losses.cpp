@@ -93,7 +93,7 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped))
     return {"A failed message is acknowledged with the rest of its batch.", retry};
   const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
-                           seen.ends_at(MomentKind::committing);
+                           seen.ends_at(MomentKind::committing) || seen.ends_at(MomentKind::unnamed_query);
   if (seen.ends_at(MomentKind::writing))
     return {"An error does not lead to a redelivery.",
             retry + " Of all errors of SQLite, only a violated unique constraint means a duplicate."};

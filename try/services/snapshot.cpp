@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "try/core/elements.hpp"
+#include "try/services/pickle.hpp"
+
 namespace ackboard::trial {
 namespace {
 
 constexpr int kDeepestMember = 4;
-constexpr std::size_t kLargestJson = 65'536, kMostBrackets = 500, kLongestValue = 2'000;
+constexpr std::size_t kLargestJson = 65'536, kMostBrackets = 500;
 
 // An array counts as its length and its text, so that an element that is appended twice shows.
 void add_members(Values& row, const std::string& name, const nlohmann::json& value, int depth) {
@@ -18,7 +21,7 @@ void add_members(Values& row, const std::string& name, const nlohmann::json& val
     return;
   }
   if (value.is_array()) row[name + ".length"] = std::to_string(value.size());
-  row[name] = (value.is_string() ? value.get<std::string>() : value.dump()).substr(0, kLongestValue);
+  row[name] = value.is_string() ? value.get<std::string>() : value.dump();
 }
 
 bool may_be_json(std::string_view text) {
@@ -42,7 +45,7 @@ Values unpacked(std::string_view packed) {
     if (json.is_structured()) {
       add_members(row, name, json, 0);
     } else {
-      row[name] = value.substr(0, kLongestValue);
+      row[name] = value;
     }
   }
   return row;
@@ -60,6 +63,23 @@ Values common_values(const Values& one, const Values& other) {
   Values common;
   std::ranges::set_intersection(one, other, std::inserter(common, common.end()));
   return common;
+}
+
+// A list grows with each payment of a trial, so a long one keeps what was added instead of its start.
+void shorten_values(RowChange& change) {
+  for (auto& [column, after] : change.after) {
+    const auto before = change.before.find(column);
+    if (after.size() < kLongestStoredValue || before == change.before.end() || before->second.empty())
+      continue;
+    const auto added = added_elements(before->second, after);
+    if (!added || added->empty()) continue;
+    std::string rest = before->second = "...";
+    for (const std::string_view element : *added) rest.append(" ").append(element);
+    after = std::move(rest);
+  }
+  for (Values* const row : {&change.before, &change.after}) {
+    for (auto& column : *row) column.second = column.second.substr(0, kLongestStoredValue);
+  }
 }
 
 class TableDifference {
@@ -148,7 +168,8 @@ class TableDifference {
 }  // namespace
 
 void pack_column(std::string& row, std::string_view name, std::string_view value) {
-  for (const std::string_view text : {name, value}) {
+  const std::optional<std::string> decoded = unpickled(value);
+  for (const std::string_view text : {name, decoded ? std::string_view(*decoded) : value}) {
     const std::size_t start = row.size();
     row += text;
     for (std::size_t at = start; (at = row.find('\0', at)) != std::string::npos;) row[at] = ' ';
@@ -175,6 +196,7 @@ std::vector<RowChange> changes_between(const Snapshot& before, const Snapshot& a
     if (earlier != table && !before.lacks(place) && !after.lacks(place))
       TableDifference(place, *earlier, *table, known).append_to(changes);
   }
+  for (RowChange& change : changes) shorten_values(change);
   return changes;
 }
 

@@ -29,6 +29,10 @@ def function(handler, *options):
     return *options, "--lambda", "functions." + handler
 
 
+def mailer(handler, *options):
+    return *options, "--jobs", "1", "--smtp", "--trigger", "sns", "--lambda", "mailers." + handler
+
+
 def inbox(status, *options):
     return (*options, "--webhook", "/webhook", "--database", "inbox.sql",
             "--setup", f"insert into orders values ('{{id}}', '{status}')",
@@ -45,6 +49,7 @@ def pair(name, words, **output):
 
 
 REDELIVERY = ("--webhook", "/webhook", "--fault", "cut before the answer of job 1", "--watch", "0s")
+WALLET = (*REDELIVERY, "--proxy", "redis=127.0.0.1:$REDIS", "--", "python3", "wallets.py")
 INBOX, REFUND = inbox("new"), inbox("paid", "--event", "charge.refunded")
 LOCK = ("--webhook", "/webhook", "--provider", "stripe", "--proxy", "redis=127.0.0.1:$REDIS",
         "--effect", "credit=redis-cli -p $REDIS hgetall credits | paste - -", "--", "python3", "lock.py")
@@ -56,6 +61,14 @@ LEDGER = ("--database", "inbox.sql", "--effect", "ledger=select order_id, count(
           "--", "python3", "ledger.py")
 OUTBOX = ("--webhook", "/webhook", "--database", "outbox.sql", "--", "python3", "outbox.py")
 CELERY = ("--queue", "celery", "--task", "charge", "--", "python3", "celery_ids.py")
+STREAM = ("--jobs", "1", "--proxy", "redis=127.0.0.1:$REDIS", "--enqueue", "redis-cli -p $REDIS xadd tasks '*' id {id}",
+          "--unfinished", "redis-cli -p $REDIS xrange tasks - +", "--", "python3", "pollers.py", "stream")
+CLAIM = ("--jobs", "1", "--database", "temporary", "--skip", "republish, batch",
+         "--migrate", "create table jobs (id serial, payment text, status text default 'pending');"
+                      "create table ledger (payment text, amount int)",
+         "--enqueue", """psql $DATABASE_URL -c "insert into jobs (payment) values ('{id}')" """,
+         "--unfinished", """psql $DATABASE_URL -Atc "select payment from jobs where status <> 'done'" """,
+         "--", "python3", "pollers.py", "claim")
 UNAWAITED = ("--lambda", "unawaited.handler")
 TENANT_EVENT = json.dumps({"id": "evt_{id}", "type": "payment_intent.succeeded",
                            "data": {"object": {"tenant_id": "t{number}", "metadata": {"order_id": "{id}"}}}})
@@ -109,6 +122,25 @@ CASES = {
     **pair("stored_in_extension", credit("insert into credits values (999)"), says=("credits changed too much",)),
     **pair("stored_invisibly", credit("update accounts set credits = credits + 999", "credits.mysql"),
            says=("accounts.credits changed too much",)),
+    **pair("stored_in_array", credit("update accounts set vouchers = vouchers || 'gift'::text"),
+           says=("accounts.vouchers changed too much",)),
+    **pair("stored_in_interval", credit("update accounts set credit = credit + '1 month 10 hours'"),
+           says=("accounts.credit changed too much",)),
+    **pair("stored_in_hstore",
+           credit("update accounts set extras = hstore('credits', ((extras -> 'credits')::int + 5)::text)"),
+           says=("accounts.extras.credits changed too much",)),
+    **pair("stored_in_composite", credit('update accounts set "Plan".credits = ("Plan").credits + 5'),
+           says=("accounts.Plan.credits changed too much",)),
+    **pair("stored_in_pickle", (*WALLET, "pickled"), says=("wallet.value.balance changed too much",)),
+    # The steps of a queue worker that name no payment.
+    **pair("polled_stream", STREAM, says=("kill after the unnamed request of job 1", "never written to orders")),
+    **pair("polled_stream_sqlite", ("--fault", "kill before the SQLite write of job 1", *STREAM)),
+    **pair("polled_claim", CLAIM, says=("twin before the unnamed write of job 1", "written to ledger twice")),
+    # Mail that is repeated avoidably.
+    **pair("mail_then_call", mailer("then_call", "--mock", "analytics.test"), says=("mailed",)),
+    **pair("mail_then_error",
+           mailer("then_call", "--mock", "analytics.test", "--fault", "fail before the API call of job 1")),
+    **pair("mail_then_mail", mailer("then_mail"), says=("mailed twice",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),

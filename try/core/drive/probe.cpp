@@ -47,10 +47,11 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   if (&job == &run.jobs.back() && point == MomentKind::requested) co_await mark_request(job);
   if (job.run != 0 || &job != &run.jobs.back() || supervisor_.commands().empty() || !options.fault.empty())
     co_return;
-  const bool is_before =
-      point == MomentKind::committing || point == MomentKind::calling || point == MomentKind::writing;
-  const bool is_after =
-      point == MomentKind::committed || point == MomentKind::called || point == MomentKind::written;
+  const bool is_before = point == MomentKind::committing || point == MomentKind::calling ||
+                         point == MomentKind::writing || point == MomentKind::unnamed_calling ||
+                         point == MomentKind::unnamed_query;
+  const bool is_after = point == MomentKind::committed || point == MomentKind::called ||
+                        point == MomentKind::written || point == MomentKind::unnamed_called;
   const bool has_states = std::ranges::any_of(supervisor_.commands(), &EffectCommand::is_state);
   const bool reads_start = !std::exchange(has_started_, true) && has_states;
   has_seen_write_ = has_seen_write_ || is_after;

@@ -17,7 +17,9 @@ namespace {
 std::string request_at_fault(const Run& run) {
   if (!run.is_serial() || run.faults.empty()) return "";
   const Moment& moment = run.faults.back().moment;
-  if (moment.kind != MomentKind::calling && moment.kind != MomentKind::called) return "";
+  constexpr std::array kRequests{MomentKind::calling, MomentKind::called, MomentKind::unnamed_calling,
+                                 MomentKind::unnamed_called};
+  if (std::ranges::count(kRequests, moment.kind) == 0) return "";
   std::uint32_t count = 0;
   for (const Sight& sight : run.jobs[moment.job - 1].sights) {
     if (sight.kind == moment.kind && ++count == moment.count) return sight.operation;

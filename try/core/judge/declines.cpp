@@ -122,6 +122,8 @@ class DeclineJudge {
         return is_update && is_same_shift(sum.days, usual.days, 1) &&
                (means_paid(name) || !tells_of_failure(expected, actual));
       case Invariant::presence:
+      case Invariant::elements:
+      case Invariant::growth:
         break;
     }
     return means_paid(name) && sum.filled > 0.5 && !tells_of_failure(expected, actual);

@@ -25,6 +25,24 @@ bool agree_on(const Samples& samples, const std::string& column,
   });
 }
 
+// A list of generated IDs may record each message, so its length says nothing about the payment.
+std::optional<Invariant> invariant_of_list(const Samples& samples, const std::string& column,
+                                           ColumnRole role) {
+  const auto same_growth = [](const ColumnSum& one, const ColumnSum& other) {
+    return !one.is_replaced && one.growth > 0 && is_same_number(one.growth, other.growth);
+  };
+  const auto same_elements = [](const ColumnSum& one, const ColumnSum& other) {
+    return std::ranges::all_of(one.elements, [&](const auto& each) {
+      return is_same_number(each.second, other.times_added(each.first));
+    });
+  };
+  const bool is_json = samples.back().columns.contains(column + ".length");  // which is compared as a number
+  if (is_json || !agree_on(samples, column, same_growth)) return std::nullopt;
+  if (agree_on(samples, column, same_elements)) return Invariant::elements;
+  if (role == ColumnRole::identifier) return std::nullopt;
+  return Invariant::growth;
+}
+
 std::optional<Invariant> invariant_of(const Samples& samples, const std::string& column, ColumnRole role) {
   constexpr double kLargestDuration = 2e6;  // a Julian day is larger
   const ColumnSum& last = samples.back().column(column);
@@ -37,7 +55,10 @@ std::optional<Invariant> invariant_of(const Samples& samples, const std::string&
   const auto same_presence = [](const ColumnSum& one, const ColumnSum& other) {
     return is_same_number(one.filled, other.filled);
   };
-  const bool is_time = last.has_time || (role == ColumnRole::unnamed && names_moment(column) &&
+  const bool is_flag = std::ranges::all_of(last.values, [](const auto& each) {
+    return each.first == "t" || each.first == "f" || each.first == "true" || each.first == "false";
+  });
+  const bool is_time = last.has_time || (role == ColumnRole::unnamed && !is_flag && names_moment(column) &&
                                          (last.has_text || last.gain > kLargestDuration));
   const bool is_constant = !is_time && !last.has_id && agree_on(samples, column, has_same_values);
   if (is_constant && role == ColumnRole::status) return Invariant::value;
@@ -45,6 +66,7 @@ std::optional<Invariant> invariant_of(const Samples& samples, const std::string&
     return Invariant::change;
   if (is_constant) return Invariant::value;
   if (last.days > 0 && agree_on(samples, column, same_days)) return Invariant::days;
+  if (const std::optional<Invariant> of_list = invariant_of_list(samples, column, role)) return of_list;
   if (last.filled > 0 && agree_on(samples, column, same_presence)) return Invariant::presence;
   return std::nullopt;
 }
@@ -243,6 +265,8 @@ class StateLearner {
     }
     const std::optional<Invariant> invariant = invariant_of(samples, column, role);
     if (invariant) expected.columns[column] = {*invariant, role};
+    if (!invariant && sum.growth > 0)
+      state_.has_uneven_changes = true;  // the first run may have begun the list
     if (role == ColumnRole::identifier && has_own_object(samples, column)) expected.distinct.insert(column);
     const bool is_generated = sum.has_id || (sum.has_time && sum.days <= 0) || role == ColumnRole::identifier;
     if (is_generated || invariant.value_or(Invariant::presence) != Invariant::presence) return;

@@ -12,6 +12,8 @@ enum class Invariant : std::uint8_t {
   value,     // the new one
   days,      // by which a time moves
   presence,  // it gets some value, such as a generated ID
+  elements,  // that a list gains
+  growth,    // of a list whose new elements vary, such as generated codes
 };
 
 struct ExpectedColumn {

@@ -7,6 +7,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/declines.hpp"
 #include "try/core/judge/effects.hpp"
+#include "try/core/judge/mails.hpp"
 #include "try/core/judge/messages.hpp"
 #include "try/core/judge/operations.hpp"
 #include "try/core/judge/store_comparison.hpp"
@@ -150,7 +151,8 @@ class EndStateJudge {
         job.missed.contains(effect.key()) ? 0 : judged_times(history_, effect, run_, job);
     const bool is_mail = effect.kind == Effect::Kind::mail, is_total = effect.kind == Effect::Kind::total;
     if (count == 1 || (count == 0 && !is_total && !run_.owes(job)) ||
-        (count > 1 && is_mail && !repeats_finished_job(history_, run_)))
+        (count > 1 && is_mail && !repeats_finished_job(history_, run_) &&
+         !repeats_mail_avoidably(history_, job)))
       return;
     has_named_finding_ = has_named_finding_ || !is_mail;
     if (run_.account && job.account != 0 && effect.kind == Effect::Kind::state && !run_.is_reference() &&

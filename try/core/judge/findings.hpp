@@ -14,8 +14,8 @@ void judge_open_questions(const TrialOptions& options, const History& history, c
                           const Differences& differences, TrialRow& row);
 
 std::string times_text(std::uint32_t count);
-// No consumer can send a mail and record that in one step, so a fault in between repeats the mail. A
-// duplicate is a failure only if the consumer had finished the job before it received the job again.
+// Whether the consumer had finished the job before it received the job again. Even an at-least-once effect
+// must not repeat then.
 bool repeats_finished_job(const History& history, const Run& run);
 
 // "charged", or "sent to /v1/transfers".

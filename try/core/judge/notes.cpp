@@ -64,10 +64,9 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
                     ", your consumer published a message more than once. The consumers of that message must "
                     "deduplicate it.");
   if (mails > 0)
-    notes.push_back(
-        "Under " + counted(mails, "fault") +
-        ", your consumer sent a mail more than once. That is a failure only if it had finished the "
-        "payment before, because SMTP has no idempotency keys.");
+    notes.push_back("Under " + counted(mails, "fault") +
+                    ", your consumer sent a mail more than once. SMTP has no idempotency keys, so that is a "
+                    "failure only if it had finished the payment, or had gone on to another call or mail.");
   if (!history.baseline.destinations.empty() && !traits.shared_queue.empty())
     notes.push_back("The messages that your consumer published to " + history.baseline.destinations.front() +
                     " remain on your broker. Ackboard purges only the queue " + traits.shared_queue + ".");

@@ -210,6 +210,28 @@ class PlaceComparison {
           "rows with a value: " + instead(filled, step));
   }
 
+  // Other elements than the usual ones may record a second event or an error, in addition or instead.
+  void compare_elements(const std::string& name) {
+    const ColumnSum &sum = actual_.column(name), &usual = step_.column(name);
+    // A list with a limit drops its oldest elements.
+    if (sum.is_replaced || usual.is_replaced || usual.elements.empty()) return;
+    const bool is_more = std::ranges::all_of(
+        usual.elements, [&](const auto& each) { return is_above(sum.times_added(each.first), each.second); });
+    if (is_more || is_below(sum.growth, usual.growth))
+      add(is_more ? Kind::repeated : Kind::missing,
+          expected_.role == PlaceRole::business || is_only_change() || actual_.columns.empty(), name,
+          "new elements: " + instead(sum.growth, usual.growth));
+  }
+
+  void compare_growth(const std::string& name, const ExpectedColumn& column) {
+    const ColumnSum &sum = actual_.column(name), &usual = step_.column(name);
+    if (sum.is_replaced || usual.is_replaced) return;
+    if (is_above(sum.growth, usual.growth) || is_below(sum.growth, usual.growth))
+      add(is_above(sum.growth, usual.growth) ? Kind::repeated : Kind::missing,
+          column.role == ColumnRole::amount || is_only_change() || actual_.columns.empty(), name,
+          "new elements: " + instead(sum.growth, usual.growth));
+  }
+
   void compare_column(const std::string& name, const ExpectedColumn& column) {
     switch (column.invariant) {
       case Invariant::change:
@@ -220,6 +242,10 @@ class PlaceComparison {
         return compare_days(name);
       case Invariant::presence:
         return compare_presence(name);
+      case Invariant::elements:
+        return compare_elements(name);
+      case Invariant::growth:
+        return compare_growth(name, column);
     }
   }
 

@@ -1,8 +1,10 @@
 #include "try/core/judge/progress.hpp"
 
+#include <cmath>
 #include <regex>
 
 #include "try/core/judge/account.hpp"
+#include "try/core/judge/change_sum.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
 
@@ -147,6 +149,26 @@ bool may_work_later(const History& history, const Run& run) {
   return run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
 }
 
+// Long numbers are dates only if all are days of the calendar, or if two are Unix times that lie whole hours
+// apart.
+bool differs_in_date(const std::string& text, std::int64_t now_s) {
+  constexpr double kHour = 3'600;
+  if (std::regex_search(text, std::regex(R"(\d{4}[-/]\d\d|\d\d?[-/.]\d{4})"))) return true;
+  const std::string year = R"(20\d\d)", month = "(0[1-9]|1[0-2])", day = R"((0[1-9]|[12]\d|3[01]))";
+  const std::regex date("^(" + year + month + day + "|" + day + month + year + "|" + month + day + year +
+                        ")");
+  const std::regex long_number(R"(\d{8,20})");
+  const std::vector<std::string> numbers(std::sregex_token_iterator(text.begin(), text.end(), long_number),
+                                         {});
+  const auto is_date = [&](const std::string& number) { return std::regex_search(number, date); };
+  const auto are_hours_apart = [now_s](const std::string& one, const std::string& other) {
+    const std::optional<double> first = time_in(one, now_s), second = time_in(other, now_s);
+    return first && second && first != second && std::fmod(*first - *second, kHour) == 0;
+  };
+  return (!numbers.empty() && std::ranges::all_of(numbers, is_date)) ||
+         std::ranges::adjacent_find(numbers, are_hours_apart) != numbers.end();
+}
+
 // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
 // contain the date.
 std::string gap_on_next_day(const History& history, const Run& run, const TrialRow& row) {
@@ -155,8 +177,7 @@ std::string gap_on_next_day(const History& history, const Run& run, const TrialR
       row.harms.contains(Harm::reversed_charge))
     return "";
   const bool has_wrong_state =
-      row.harms.contains(Harm::wrong_state) &&
-      !std::regex_search(row.found, std::regex(R"(\d{4}[-/]\d\d|\d\d?[-/.]\d{4}|\d{8})"));
+      row.harms.contains(Harm::wrong_state) && !differs_in_date(row.found, run.stores.unix_time_s);
   const bool lacks_request = row.harms.contains(Harm::missing_charge) ||
                              row.harms.contains(Harm::missing_message) ||
                              row.harms.contains(Harm::missing_mail);
@@ -177,8 +198,15 @@ void doubt_expired_row(const History& history, const Run& run, TrialRow& row) {
     leave_open(row, Doubt::may_have_expired, row.found + ", which may be due to an expiry");
 }
 
+// A queue worker's step that names no payment may be a rare heartbeat, which fell into a payment by chance.
+bool may_be_heartbeat(const TrialOptions& options, const Moment& moment) {
+  constexpr std::array kUnnamed{MomentKind::unnamed_query, MomentKind::unnamed_calling,
+                                MomentKind::unnamed_called, MomentKind::writing, MomentKind::written};
+  return !options.setting("enqueue").empty() && std::ranges::count(kUnnamed, moment.kind) > 0;
+}
+
 // The points of the fault-free run must come again. Others can depend on timing and on the size of a batch.
-std::string gap_of_missed_point(const Run& run) {
+std::string gap_of_missed_point(const TrialOptions& options, const Run& run) {
   if (!run.is_serial())
     return "some faults among many payments at once (your consumer did not reach their points)";
   if (run.hits == 1 && run.faults.back().action == FaultAction::busy)
@@ -189,6 +217,8 @@ std::string gap_of_missed_point(const Run& run) {
     return "some pairs of faults (your consumer did not reach the second point again)";
   if (run.makes(Move::send_rival))
     return "some races between two messages for one payment (your consumer did not reach their points)";
+  if (run.hits == 0 && may_be_heartbeat(options, run.faults.front().moment))
+    return "some steps that name no payment (your worker did not take them again)";
   return "";
 }
 
@@ -246,7 +276,7 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";
   if (row.outcome != Outcome::holds) return run.is_next_day ? gap_on_next_day(history, run, row) : "";
-  return run.has_hit() ? run.gap : gap_of_missed_point(run);
+  return run.has_hit() ? run.gap : gap_of_missed_point(options, run);
 }
 
 std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,

@@ -10,8 +10,9 @@ namespace ackboard::trial {
 namespace {
 
 bool is_after_write(const TrialFault& fault) {
-  constexpr std::array kAfterWrite{MomentKind::charged, MomentKind::committed, MomentKind::called,
-                                   MomentKind::written, MomentKind::mailed,    MomentKind::acknowledged};
+  constexpr std::array kAfterWrite{MomentKind::charged,       MomentKind::committed, MomentKind::called,
+                                   MomentKind::written,       MomentKind::mailed,    MomentKind::acknowledged,
+                                   MomentKind::unnamed_called};
   return std::ranges::count(kAfterWrite, fault.moment.kind) > 0;
 }
 

@@ -17,6 +17,9 @@ constexpr const char* kBeginSnapshot =
     "begin isolation level repeatable read read only; set local lock_timeout = '1s';";
 
 // An extension's table can hold the user's data, as a queue does. One that is closed to the user is left out.
+// An hstore or a composite value is selected as JSON, and an interval in minutes, because many seconds would
+// look like a Unix time. PostgreSQL gives a year 5.25 days more than twelve months, which would make equal
+// steps differ.
 constexpr const char* kCatalogQuery = R"(
 select case when n.nspname = 'public' then '' else n.nspname || '.' end || c.relname,
   format('%s %I.%I', case when c.relkind = 'r' then 'only' end, n.nspname, c.relname),
@@ -25,7 +28,14 @@ select case when n.nspname = 'public' then '' else n.nspname || '.' end || c.rel
     when row_security_active(c.oid) then 'row-level security hides its rows from the user of --database' end,
   (select string_agg(i.indisprimary::int || a.attname::text, chr(10))
     from pg_index i join pg_attribute a on a.attrelid = c.oid and a.attnum = any(i.indkey)
-    where i.indrelid = c.oid and i.indisunique)
+    where i.indrelid = c.oid and i.indisunique),
+  (select string_agg(format(case
+      when t.typcategory = 'T' then
+        '((extract(epoch from %1$I) - extract(year from %1$I) * 5.25 * 86400) / 60)::numeric(30, 4)::float8 as %1$I'
+      when t.typcategory = 'C' or t.typoutput::text ~ 'hstore_out$' then 'to_json(%1$I) as %1$I'
+      else '%I' end, a.attname), ', ' order by a.attnum)
+    from pg_attribute a join pg_type t on t.oid = a.atttypid
+    where a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped)
 from pg_class c join pg_namespace n on n.oid = c.relnamespace
 where c.relkind in ('r', 'p') and not c.relispartition and n.nspname !~ '^(pg_|information_schema$)'
   and (has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and not row_security_active(c.oid)
@@ -57,7 +67,8 @@ Task<> PostgresReader::read_catalog() {
   if (std::exchange(catalog_version_, version) == version) co_return;
   tables_.clear();
   const RowHandler on_table = [this](const Row& row) {
-    tables_[cell_of(row, 0)] = {cell_of(row, 1), info_from_indexes(cell_of(row, 3)), cell_of(row, 2)};
+    tables_[cell_of(row, 0)] = {cell_of(row, 4), cell_of(row, 1), info_from_indexes(cell_of(row, 3)),
+                                cell_of(row, 2)};
   };
   co_await client_.query(kCatalogQuery, on_table);
 }
@@ -91,7 +102,7 @@ Task<> PostgresReader::read_table(KnownTable& table) {
     }
     bytes += packed.size();
   };
-  const std::string sql = "select * from " + table.source;
+  const std::string sql = "select " + table.columns + " from " + table.source;
   if (!table.version.empty()) co_await client_.query(sql, on_row);
   table.bytes = 0;
   std::size_t all = bytes;

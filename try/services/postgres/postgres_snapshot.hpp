@@ -16,7 +16,8 @@ class PostgresReader {
 
  private:
   struct KnownTable {
-    std::string source;  // follows FROM
+    std::string columns;  // follows SELECT
+    std::string source;   // follows FROM
     PlaceInfo info;
     std::string unread{};   // the reason
     std::string version{};  // changes with each write

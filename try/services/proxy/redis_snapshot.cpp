@@ -31,7 +31,7 @@ void RedisReader::observe(const std::string& name, const Command& command) {
     login_ = {"AUTH", command[3], command[4]};
 }
 
-Task<std::vector<std::string>> RedisReader::execute(std::vector<Command> commands) {
+Task<std::vector<std::string>> RedisReader::execute(std::vector<Command> commands, bool allows_errors) {
   std::string bytes;
   for (const Command& command : commands) bytes += resp_encoded(command);
   if (error_.empty()) co_await connection_.send(bytes);
@@ -45,7 +45,7 @@ Task<std::vector<std::string>> RedisReader::execute(std::vector<Command> command
     }
     const std::string& reply = replies.emplace_back(connection_.take(size));
     bytes_ += size;
-    if (reply.starts_with('-')) error_ = reply_line(reply);
+    if (reply.starts_with('-') && !allows_errors) error_ = reply_line(reply);
     if (bytes_ > kMostSnapshotBytes) error_ = kTooLarge;
   }
   if (!error_.empty()) replies.assign(commands.size(), "");
@@ -71,7 +71,8 @@ Task<std::vector<std::string>> RedisReader::list_keys(std::string database) {
   co_return std::vector<std::string>(keys.begin(), keys.end());
 }
 
-Task<> RedisReader::read_keys(std::vector<std::string> keys, std::map<std::string, Table>& tables) {
+Task<> RedisReader::read_keys(std::string database, std::vector<std::string> keys,
+                              std::map<std::string, Table>& tables) {
   std::vector<Command> commands;
   commands.reserve(2 * keys.size());
   for (const std::string& key : keys) commands.push_back({"TYPE", key});
@@ -95,6 +96,7 @@ Task<> RedisReader::read_keys(std::vector<std::string> keys, std::map<std::strin
     const std::size_t first = table.rows.size();
     add_redis_rows(table, reply_line(types[readable[i]]), key, replies[2 * i + 1]);
     if (table.rows.size() > kMostSnapshotRows) error_ = kTooLarge;
+    if (reply_line(types[readable[i]]) == "hash") hashes_.push_back({database, key, replies[2 * i + 1]});
     if (left_ms < 0) continue;
     table.info.lifetime_s = std::max(table.info.lifetime_s, left_ms / 1000 + 1);
     for (std::size_t row = first; row < table.rows.size(); ++row)
@@ -105,6 +107,7 @@ Task<> RedisReader::read_keys(std::vector<std::string> keys, std::map<std::strin
 Task<std::map<std::string, Table>> RedisReader::read_all() {
   error_.clear();
   bytes_ = 0;
+  hashes_.clear();
   if (!connection_.is_open()) {
     co_await connection_.open(url_.host, url_.port.value_or(0));
     const std::vector<Command> login(login_.empty() ? 0 : 1, login_);
@@ -113,7 +116,7 @@ Task<std::map<std::string, Table>> RedisReader::read_all() {
   std::map<std::string, Table> tables;
   for (const std::string& database : databases_) {
     const std::vector<std::string> keys = co_await list_keys(database);
-    co_await read_keys(keys, tables);
+    co_await read_keys(database, keys, tables);
   }
   if (!error_.empty()) connection_.close();
   co_return tables;
@@ -136,6 +139,30 @@ Task<> RedisReader::read(Snapshot& snapshot) {
   }
   for (const std::string& form : of_modules_) snapshot.unread[{name_, form}] = "its type belongs to a module";
   for (auto& [form, table] : tables) snapshot.tables[{name_, form}] = sorted_table(std::move(table));
+}
+
+// Before 7.4, Redis responds to HPTTL with an error, and no field can expire.
+Task<std::map<std::string, Millis>> RedisReader::expiring_fields(JobId id) {
+  std::vector<Command> commands;
+  for (const Hash& hash : hashes_) {
+    const std::vector<std::string> words = resp_words(hash.contents);
+    for (std::size_t i = 0; i < words.size(); i += 2) {
+      if (!find_id(hash.key + " " + words[i], [id](JobId each) { return each == id; })) continue;
+      commands.push_back({"SELECT", hash.database});
+      commands.push_back({"HPTTL", hash.key, "FIELDS", "1", words[i]});
+    }
+  }
+  std::map<std::string, Millis> fields;
+  if (commands.empty()) co_return fields;
+  const std::vector<std::string> replies = co_await execute(commands, true);
+  if (!error_.empty()) connection_.close();
+  for (std::size_t i = 0; i < replies.size(); ++i) {
+    for (const std::string_view element : resp_elements(replies[i])) {
+      const Millis left(std::strtoll(reply_line(std::string(element)).c_str(), nullptr, 10));
+      if (left > Millis(0)) fields[commands[i][1] + " (field " + commands[i].back() + ")"] = left;
+    }
+  }
+  co_return fields;
 }
 
 }  // namespace ackboard::trial

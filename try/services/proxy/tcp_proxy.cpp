@@ -1,6 +1,9 @@
 // In an unknown protocol, a request is what the consumer sends until the server responds.
 #include "try/services/proxy/tcp_proxy.hpp"
 
+#include <openssl/sha.h>
+
+#include <boost/algorithm/hex.hpp>
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
@@ -9,7 +12,9 @@
 #include "try/core/net/address.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
+#include "try/services/proxy/redis_tables.hpp"
 #include "try/services/proxy/resp.hpp"
+#include "try/services/queue_worker.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
 
@@ -28,7 +33,13 @@ constexpr std::array kProxyPoints{
                    "The server sends its response for {}", "response for {}", true},
     InjectionPoint{MomentKind::http_requested, PointFaults::none, "at the HTTP request",
                    "when it sent an HTTP request for {}", "Your consumer calls an HTTP service for {}",
-                   "call for {}", false, kHttpErrors}};
+                   "call for {}", false, kHttpErrors},
+    InjectionPoint{MomentKind::unnamed_calling, PointFaults::kill_child, "before the unnamed request",
+                   "while its request for {} was in flight", "Your consumer sends a request for {}",
+                   "request for {}"},
+    InjectionPoint{MomentKind::unnamed_called, PointFaults::kill_child, "after the unnamed request",
+                   "after the server executed its request for {} but before the response arrived",
+                   "The server sends its response for {}", "response for {}", true}};
 
 bool is_http_request(std::string_view bytes) {
   const std::string_view line = bytes.substr(0, bytes.find("\r\n"));
@@ -60,6 +71,24 @@ std::string request_form(std::string_view bytes) {
     word.clear();
   }
   return form.empty() ? std::to_string(bytes.size()) : form;
+}
+
+// A Redis command with the form of its key. A queue's scripts share their keys, so a script is known by its
+// SHA-1.
+std::string command_form(std::string_view bytes, const std::string& command) {
+  const std::vector<std::string> words = resp_words(bytes);
+  if (words.size() < 2) return command;
+  if (command == "EVALSHA" || command == "FCALL") return words[1];
+  if (command != "EVAL") return command + " " + redis_key_form(words[1]);
+  std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
+  SHA1(reinterpret_cast<const unsigned char*>(words[1].data()), words[1].size(), digest.data());
+  return boost::algorithm::hex_lower(std::string(digest.begin(), digest.end()));
+}
+
+// A ping or a goodbye can overtake the acknowledgment. `command` is empty in an unknown protocol.
+bool is_signal(std::string_view request, const std::string& command) {
+  constexpr std::size_t kLongestSignal = 9;
+  return command.empty() ? request.size() <= kLongestSignal : is_resp_housekeeping(command);
 }
 
 // "POST" in HTTP, "insert" in MongoDB or MySQL. Any other word could be data, so it is not shown.
@@ -106,14 +135,16 @@ struct ProxiedServer {
   bool is_redis = false, is_used = false;
   bool speaks_redis = is_redis;     // by its name, or by what the consumer has sent
   std::set<std::string> routine{};  // the forms of requests that the consumer sends while it has no job
+  std::map<std::string, Millis> expiring_fields{};  // in the latest snapshot of the fault-free run
 };
 
 struct ProxyLink {
   struct Request {
     Job* job = nullptr;  // nullptr if the request is no injection point
     Sight sight{MomentKind::called};
-    std::string shown{};       // in a trace: "SET lock:{id} to redis"
-    std::string probed_key{};  // set if the proxy itself asks for this key's lifetime
+    std::string shown{};        // in a trace: "SET lock:{id} to redis"
+    std::string probed_key{};   // set if the proxy itself asks for this key's lifetime
+    Job* queued_job = nullptr;  // stands in for `job` in a queue worker's request that names no payment
   };
 
   ProxyLink(ConnectionPointer accepted, ProxiedServer& to, Loop& loop)
@@ -174,6 +205,7 @@ class AnyProxy : public Service, private ServiceContext {
   Task<> read_store(Snapshot& snapshot) override {
     for (ProxiedServer& server : servers_) {
       if (server.speaks_redis) co_await server.reader.read(snapshot);
+      if (server.speaks_redis && history.runs.size() == 1) co_await record_field_expiries(server);
       if (!server.speaks_redis) snapshot.unread[{server.name, ""}] = kUnknownProtocol;
     }
   }
@@ -241,8 +273,7 @@ class AnyProxy : public Service, private ServiceContext {
   // A request that names no job belongs to the job in progress. A poll belongs to none, because it would
   // create injection points that never recur.
   Job* job_of(ProxyLink& link, std::string_view request, const std::string& command) {
-    constexpr std::size_t kLongestSignal = 9;  // a ping or a goodbye, which can overtake the acknowledgment
-    if (link.is_redis ? is_resp_housekeeping(command) : request.size() <= kLongestSignal) return nullptr;
+    if (is_signal(request, command)) return nullptr;
     traits.last_query_at = loop.now();
     const bool commits = link.is_redis ? command == "EXEC" : boost::icontains(request, "commit");
     if (Job* const named = recorder.job_named_in(request)) return link.uncommitted = named;
@@ -255,7 +286,17 @@ class AnyProxy : public Service, private ServiceContext {
     return is_in_progress && !link.target.routine.contains(form) ? run.current() : nullptr;
   }
 
+  Job* queued_job_of(const ProxyLink& link, std::string_view request, const std::string& command) {
+    if (!worker_.exists() || is_signal(request, command)) return nullptr;
+    const std::string form = link.is_redis ? command_form(request, command) : request_form(request);
+    return worker_.job_of(*link.client->consumer->run, link.target.name + " " + form);
+  }
+
   Task<bool> pass(MomentKind point, ProxyLink::Request request, ConnectionPointer client) {
+    if (request.job == nullptr && point != MomentKind::http_requested) {
+      request.job = request.queued_job;
+      point = point == MomentKind::calling ? MomentKind::unnamed_calling : MomentKind::unnamed_called;
+    }
     request.sight.kind = point;
     const std::string detail = ": " + request.shown;
     co_return co_await injector.at(point, request.job, client, &request.sight, detail);
@@ -283,6 +324,18 @@ class AnyProxy : public Service, private ServiceContext {
     if (left <= Millis(0)) traits.expiring_keys.erase(key);
   }
 
+  // A script can hide the name of a hash, so only a snapshot finds its fields. By then they have aged.
+  Task<> record_field_expiries(ProxiedServer& server) {
+    const Job& job = history.fault_free().jobs.back();
+    if (job.seen.empty()) co_return;
+    const Millis age = loop.since(job.last_seen_at);
+    for (const auto& each : server.expiring_fields) traits.expiring_keys.erase(each.first);
+    server.expiring_fields = co_await server.reader.expiring_fields(job.id);
+    for (const auto& [name, left] : server.expiring_fields)
+      traits.expiring_keys[name] =
+          std::max(std::chrono::round<std::chrono::seconds>(left + age), std::chrono::seconds(1));
+  }
+
   Task<bool> forward_request(ProxyLinkPointer link, std::string bytes) {
     // In an unknown protocol, further bytes continue the request. They may be the first that name the job.
     const bool continues = !link->is_redis && !link->unanswered.empty();
@@ -295,9 +348,9 @@ class AnyProxy : public Service, private ServiceContext {
     const std::string name = link->is_redis ? command : request_name(bytes);
     request.sight.operation = name + " to " + link->target.name;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
-    if (request.job != nullptr)
-      request.shown =
-          name + " " + request_target(bytes, command, request.job->id) + "to " + link->target.name;
+    if (!continues && request.job == nullptr) request.queued_job = queued_job_of(*link, bytes, command);
+    if (const Job* const job = request.job != nullptr ? request.job : request.queued_job)
+      request.shown = name + " " + request_target(bytes, command, job->id) + "to " + link->target.name;
     record_request(*link, request, bytes, command);
     if (link->is_http) co_await pass(MomentKind::http_requested, request, link->client);
     if (std::exchange(link->client->error, {})) {
@@ -339,7 +392,7 @@ class AnyProxy : public Service, private ServiceContext {
     Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;
     if (named == nullptr || named->run != link.client->consumer->run->index) return request;
     request.job = named;
-    if (!options.setting("enqueue").empty()) ++named->attempts;  // this is the queue's delivery
+    if (worker_.exists()) ++named->attempts;  // this is the queue's delivery
     return request;
   }
 
@@ -364,6 +417,7 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   std::deque<ProxiedServer> servers_;
+  QueueWorker worker_{options};
 };
 
 std::unique_ptr<Service> make_tcp_proxy(const ServiceContext& context) {

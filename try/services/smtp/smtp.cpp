@@ -135,11 +135,15 @@ class MailSink : public Service, private ServiceContext {
 
   // Returns the reply, or nothing if a fault has ended the connection.
   Task<std::string> accept(std::string mail, ConnectionPointer connection) {
+    const std::uint32_t form = mail_form(mail);
     Job* const job = job_of(std::move(mail), *connection->consumer->run);
     const bool may_arrive = co_await injector.at(MomentKind::mailing, job, connection);
     if (!may_arrive) co_return "";
     if (std::exchange(connection->error, {})) co_return "451 4.3.0 Try again later";
-    if (job != nullptr) ++job->mails;
+    if (job != nullptr) {
+      ++job->mails;
+      job->accepted_mails.push_back({form, recorder.run_of(*job).moments.size()});
+    }
     const bool may_return = co_await injector.at(MomentKind::mailed, job, connection);
     co_return may_return ? "250 OK" : "";
   }

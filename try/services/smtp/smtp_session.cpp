@@ -1,7 +1,9 @@
 #include "try/services/smtp/smtp_session.hpp"
 
 #include <boost/algorithm/string/case_conv.hpp>
+#include <boost/crc.hpp>
 #include <cstring>
+#include <sstream>
 #include <string_view>
 
 namespace ackboard::trial {
@@ -32,6 +34,20 @@ std::string SmtpSession::start_login(const std::string& command) {
   login_lines = (is_plain ? 1 : 2) - (has_response ? 1 : 0);
   if (is_plain) return has_response ? "235 Authenticated" : "334 ";
   return has_response ? "334 UGFzc3dvcmQ6" : "334 VXNlcm5hbWU6";  // "Password:" and "Username:"
+}
+
+std::uint32_t mail_form(const std::string& mail) {
+  const std::size_t envelope_end = mail.find("\r\n\r\n");
+  std::istringstream lines(boost::to_lower_copy(mail.substr(0, mail.find("\r\n\r\n", envelope_end + 2))));
+  boost::crc_32_type sum;
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with("rcpt ") && !line.starts_with("subject:")) continue;
+    std::istringstream words(line);
+    for (std::string word; words >> word;) {
+      if (word.find_first_of("0123456789") == word.npos) sum.process_bytes(word.data(), word.size());
+    }
+  }
+  return sum.checksum();
 }
 
 }  // namespace ackboard::trial

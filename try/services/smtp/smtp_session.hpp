@@ -1,6 +1,7 @@
 // The mock mail server's side of an SMTP dialog, without I/O.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 namespace ackboard::trial {
@@ -16,5 +17,9 @@ struct SmtpSession {
  private:
   std::string start_login(const std::string& command);
 };
+
+// A checksum of the recipients and the subject in SmtpSession::mail. It leaves out IDs, dates and other words
+// with a digit.
+std::uint32_t mail_form(const std::string& mail);
 
 }  // namespace ackboard::trial

@@ -35,7 +35,10 @@ constexpr std::array kDatabasePoints{
                    "commit {}", false, kCommitErrors},
     InjectionPoint{MomentKind::committed, PointFaults::kill_child, "after the commit",
                    "after the database committed {} but before the confirmation arrived",
-                   "The database commits {}", "committed {}", true}};
+                   "The database commits {}", "committed {}", true},
+    InjectionPoint{MomentKind::unnamed_query, PointFaults::kill_child, "before the unnamed write",
+                   "when it sent a database write for {}", "Your consumer sends a database write for {}",
+                   "write for {}", false, kQueryErrors}};
 
 std::string unknown_database_error(const std::string& given) {
   const std::vector<std::string_view> words{kTemporaryDatabase};

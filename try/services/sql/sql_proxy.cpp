@@ -149,8 +149,22 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   }
   // A read that names no job may come from a relay, at any time.
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
+  const bool is_unnamed_write =
+      worker_.exists() && link->job == nullptr && (query.writes || query.writes_unseen);
   SqlPassage passage;
   if (is_event) passage = co_await pass_query(link, sql);
+  if (passage.is_open && is_unnamed_write) passage = co_await pass_unnamed_write(link, sql);
+  co_return passage;
+}
+
+// A duplicate at a worker's claim makes two processes race for the row that both have selected.
+Task<SqlPassage> SqlProxy::pass_unnamed_write(SqlLinkPointer link, std::string sql) {
+  const Sight sight{MomentKind::unnamed_query, without_values(sql)};
+  const std::string detail = ": " + statement_summary(sql);
+  Job* const job = worker_.job_of(link->run(), sight.operation);
+  SqlPassage passage;
+  passage.is_open = co_await injector.at(sight.kind, job, link->client, &sight, detail);
+  if (std::exchange(link->client->error, {}) != nullptr) passage.fails_at = 0;
   co_return passage;
 }
 
@@ -193,7 +207,7 @@ Task<SqlPassage> SqlProxy::pass_commit(MomentKind point, SqlLinkPointer link) {
 Job* SqlProxy::note_row(SqlLink& link, const std::string& values) {
   Job* const found = recorder.job_named_in(values);
   if (found == nullptr) return nullptr;
-  const bool is_of_run = found->run == link.run().index, has_queue = !options.setting("enqueue").empty();
+  const bool is_of_run = found->run == link.run().index, has_queue = worker_.exists();
   if (link.job == nullptr && is_of_run && has_queue) ++found->attempts;  // this is the queue's delivery
   if (link.job == nullptr && (found == link.run().current() || !found->missed.empty())) {
     link.job = found;  // a relay has looked it up

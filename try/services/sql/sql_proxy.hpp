@@ -2,6 +2,7 @@
 // the hints. A derived class reads one wire protocol, reports what it sees, and encodes the injected errors.
 #pragma once
 
+#include "try/services/queue_worker.hpp"
 #include "try/services/service.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/missing_data.hpp"
@@ -81,12 +82,14 @@ class SqlProxy : public Service, protected ServiceContext {
   Task<> serve(ConnectionPointer client);
   Task<> serve_responses(SqlLinkPointer link);
   Task<SqlPassage> pass_query(SqlLinkPointer link, std::string sql);
+  Task<SqlPassage> pass_unnamed_write(SqlLinkPointer link, std::string sql);
   Job* job_in(const std::string& text);
   Job* job_of_query(const SqlLink& link, const std::string& sql);
   Job* job_of_commit(const SqlLink& link);
   void note_query(SqlLink& link, const std::string& sql, const Query& query);
 
   MissingData missing_;
+  QueueWorker worker_{options};
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
   std::multiset<std::string> early_writes_;
   std::size_t lone_writes_ = 0;  // outside a transaction

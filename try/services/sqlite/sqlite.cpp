@@ -6,6 +6,7 @@
 
 #include "try/process/shared_access.hpp"
 #include "try/process/system_calls.hpp"
+#include "try/services/queue_worker.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/service.hpp"
 #include "try/services/sqlite/busy_lock.hpp"
@@ -102,6 +103,7 @@ class SqliteWatcher : public Service, private ServiceContext {
         watch->resume(*call, error);
         continue;
       }
+      if (continues_pause(*call)) continue;
       const std::optional<MomentKind> point = point_at(*call, *writes, consumer->run->current());
       if (point == MomentKind::writing) record_file(call->path());
       Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
@@ -123,6 +125,13 @@ class SqliteWatcher : public Service, private ServiceContext {
             : shared_access_of(call, options, consumer.port);
     if (!access.empty() && !consumer.is_dead) loop.refuse("your consumer " + access);
     return !access.empty();
+  }
+
+  // A race freezes and thaws a queue worker. The kernel then repeats its paused call, which must stay paused.
+  bool continues_pause(const SystemCall& call) {
+    if (call.thread == yielding_ || !paused_.contains(call.thread)) return false;
+    paused_[call.thread] = call;
+    return true;
   }
 
   // The errno for a thread that must find the database locked, or 0.
@@ -158,7 +167,9 @@ class SqliteWatcher : public Service, private ServiceContext {
     const auto owner = std::make_shared<Connection>(loop, consumer);
     if (point == MomentKind::written)
       log_request(recorder.run_of(*job), *job, {Request::Kind::commit, "a SQLite commit"});
+    if (recorder.run_of(*job).has_race()) paused_[call.thread] = call;
     const bool may_pass = co_await injector.at(point, job, owner);
+    if (const auto latest = paused_.extract(call.thread)) call = latest.mapped();
     if (call.thread == yielding_) {
       yielding_ = 0;
     } else if (may_pass && owner->error != nullptr) {
@@ -211,10 +222,24 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   // A lock names no job. A relay that polls with a write would create injection points that never recur, so
   // outside a delivery only a commit that changed something counts.
-  static Job* job_of(MomentKind point, Run& run) {
+  Job* job_of(MomentKind point, Run& run) {
+    if (worker_.exists()) return job_of_worker(point, run);
     Job* const job = run.current();
     if (!run.is_serial() || job == nullptr || !job->seen.contains(MomentKind::delivered)) return nullptr;
     return point == MomentKind::written || job->is_in_progress() ? job : nullptr;
+  }
+
+  // A worker may write after it has deleted its job, unless that cannot be told from its heartbeat.
+  Job* job_of_worker(MomentKind point, Run& run) {
+    const bool commits = point == MomentKind::written;
+    if (commits && run.is_baseline() && run.current() == nullptr) {
+      if (!first_commit_at_) first_commit_at_ = loop.now();
+      has_heartbeat_ = loop.since(*first_commit_at_) > Timeouts::kBlockedInBaseline / 2;
+    }
+    Job* const job = commits && run.is_serial() && !has_heartbeat_ ? run.current() : worker_.queued_job(run);
+    // A worker that has not fetched the payment may still be starting. An unknown protocol hides the fetch.
+    const bool sees_fetch = traits.uses_redis || traits.sees_commits;
+    return job != nullptr && sees_fetch && job->attempts == 1 && job->seen.empty() ? nullptr : job;
   }
 
   // The same watch shows which servers need --proxy. Returns "HOST:PORT" for those.
@@ -230,7 +255,11 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   SqliteReader reader_{folder};
-  pid_t yielding_ = 0;  // the thread that waits during a race
+  QueueWorker worker_{options};
+  std::optional<Elapsed> first_commit_at_;
+  bool has_heartbeat_ = false;          // the worker kept committing before its first job
+  std::map<pid_t, SystemCall> paused_;  // by thread
+  pid_t yielding_ = 0;                  // the thread that waits during a race
   std::optional<BusyLock> busy_;
   bool has_watched_ = false;  // this system has allowed the watch before
 };

@@ -1,0 +1,58 @@
+// Which repeats of a mail a consumer could have avoided.
+#include "try/core/judge/mails.hpp"
+
+#include "tests/support/catch.hpp"
+#include "try/services/smtp/smtp_session.hpp"
+
+namespace ackboard::trial::mails_test {
+
+// A capital is a mail, "c" a call, "l" a lookup and "w" a write. The fault hits the step before "!".
+void add_run(History& history, std::string_view steps, FaultAction action) {
+  Run& run = history.runs.emplace_back();
+  Job& job = run.jobs.emplace_back();
+  job.run = history.runs.size() - 1;
+  const auto add = [&](MomentKind kind) { run.moments.push_back({kind, 1, ++job.seen[kind]}); };
+  for (const char step : steps) {
+    if (step == '!') {
+      run.faults.push_back({action, run.moments.back()});
+    } else if (step >= 'a') {
+      add(step == 'c' ? MomentKind::requested : step == 'l' ? MomentKind::looked_up : MomentKind::writing);
+    } else {
+      add(MomentKind::mailing);
+      job.accepted_mails.push_back({static_cast<unsigned char>(step), run.moments.size()});
+      add(MomentKind::mailed);
+    }
+  }
+}
+
+bool is_avoidable(std::string_view steps, FaultAction action = FaultAction::kill) {
+  History history;
+  add_run(history, "AB", action);
+  add_run(history, steps, action);
+  return repeats_mail_avoidably(history, history.runs.back().jobs.front());
+}
+
+TEST_CASE("a mail may be repeated only after a fault between it and the next call or mail") {
+  for (const char* const steps : {"A!Awc", "Aw!Awc", "AwB!Bw", "Awc!EcEc", "lAc!lAc"}) {
+    INFO(steps);
+    CHECK(!is_avoidable(steps));
+  }
+  for (const char* const steps : {"Ac!Acw", "Acw!Acw", "AB!ABw", "w!wAwAw"}) {
+    INFO(steps);
+    CHECK(is_avoidable(steps));
+  }
+  CHECK(!is_avoidable("c!AwAw", FaultAction::twin));
+  CHECK(!is_avoidable("Aw!AwAw", FaultAction::outage));
+  CHECK(is_avoidable("Ac!AcAcw", FaultAction::outage));
+}
+
+TEST_CASE("a mail is recognized by its recipients and its subject, without IDs") {
+  const auto form = [](const std::string& to, const std::string& subject, const std::string& body) {
+    return mail_form("RCPT TO:<" + to + "@example.test>\r\n\r\nSubject: " + subject + "\r\n\r\n" + body);
+  };
+  CHECK(form("user1", "Receipt 17", "Hello") == form("user2", "Receipt 18", "Subject: other"));
+  CHECK(form("buyer", "Receipt", "") != form("seller", "Receipt", ""));
+  CHECK(form("buyer", "Receipt", "") != form("buyer", "Welcome", ""));
+}
+
+}  // namespace ackboard::trial::mails_test

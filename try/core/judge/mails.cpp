@@ -1,0 +1,83 @@
+#include "try/core/judge/mails.hpp"
+
+#include <algorithm>
+
+#include "try/core/kind.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Whether the consumer has gone on to other work. A service that it consulted before the mail may hold its
+// record.
+bool leaves_mail_behind(MomentKind step, const std::set<MomentKind>& before_mail) {
+  switch (step) {
+    case MomentKind::mailing:
+    case MomentKind::published:
+    case MomentKind::charged:
+      return true;
+    case MomentKind::looked_up:
+    case MomentKind::requested:
+      return !before_mail.contains(MomentKind::looked_up);
+    case MomentKind::http_requested:
+    case MomentKind::aws_requested:
+      return !before_mail.contains(step);
+    default:
+      return false;
+  }
+}
+
+// The index in Run::moments of the step that should have come after the mail's record, or else their number.
+std::size_t end_of_mail_gap(const Run& run, const Job& job, const AcceptedMail& mail) {
+  std::set<MomentKind> before_mail;
+  for (std::size_t index = 0; index < run.moments.size(); ++index) {
+    const Moment& step = run.moments[index];
+    if (step.job != job.number) continue;
+    if (index < mail.moments_before) {
+      before_mail.insert(step.kind);
+    } else if (leaves_mail_behind(step.kind, before_mail)) {
+      return index;
+    }
+  }
+  return run.moments.size();
+}
+
+// Whether the fault can still interrupt or double the job at a later step, as a signal or a second copy can.
+// An error of another payment may end the process at any time, and a handler can outlive its connection to
+// the source.
+bool acts_later(const TrialFault& fault, const Job& job) {
+  const FaultKind& kind = kind_of(fault.action);
+  if (kind.makes(Move::kill)) return false;
+  if (fault.moment.job != job.number || party_at(fault.moment.kind) == Party::source) return true;
+  return !(kind.makes(Move::fail) || kind.makes(Move::cut)) || kind.spread != Spread::none;
+}
+
+bool has_fault_in_gap(const Run& run, const Job& job, const AcceptedMail& mail) {
+  const std::size_t end = end_of_mail_gap(run, job, mail);
+  return std::ranges::any_of(run.faults, [&](const TrialFault& fault) {
+    if (is_extra(fault.action)) return true;  // it has no injection point
+    const auto index =
+        static_cast<std::size_t>(std::ranges::find(run.moments, fault.moment) - run.moments.begin());
+    return index < end && (index >= mail.moments_before || acts_later(fault, job));
+  });
+}
+
+}  // namespace
+
+bool repeats_mail_avoidably(const History& history, const Job& job) {
+  const Run& run = history.runs[job.run];
+  // A burst has no order of steps, and another workload can have other mails.
+  if (!run.is_serial() || run.reference != 0) return false;
+  std::map<std::uint32_t, std::ptrdiff_t> sent;
+  std::set<std::uint32_t> excused;
+  for (const AcceptedMail& mail : job.accepted_mails) {
+    std::ptrdiff_t usual = 0;
+    for (const Job& each : history.fault_free().jobs)
+      usual = std::max(usual, std::ranges::count(each.accepted_mails, mail.form, &AcceptedMail::form));
+    if (usual == 0 || excused.contains(mail.form)) continue;
+    if (++sent[mail.form] > usual) return true;
+    if (has_fault_in_gap(run, job, mail)) excused.insert(mail.form);
+  }
+  return false;
+}
+
+}  // namespace ackboard::trial
