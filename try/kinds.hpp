@@ -59,6 +59,8 @@ inline constexpr std::array kCommonOptions{
                "Named states that must end as they do without faults. Each shell command prints lines of the "
                "form `id value`, or one number such as a balance.",
                OptionSpec::Scope::portable, OptionSpec::Form::pairs},
+    OptionSpec{"contract", "JSON", "What one message does, and which differences a fault may cause",
+               "What one message does without faults, and which differences a fault may cause."},
     OptionSpec{
         "compare", "NAMES",
         "Correct which tables, columns and keys are compared: \"credit_log, not orders.visits\"",

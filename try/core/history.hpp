@@ -214,6 +214,8 @@ struct Traits {
   std::map<std::string, Millis> expiring_keys;  // in Redis, after a job of the fault-free run
   std::set<std::string> gaps, notes;            // for the list "Not tested" and the notes
   std::map<std::string, std::string> doubts;    // reasons why the trial cannot pass, each with its advice
+  // Writes that Ackboard saw and cannot compare or reach with a fault: by place, the reason.
+  std::map<std::string, std::string> uncompared;
   std::size_t unattributed_requests = 0;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset
@@ -232,7 +234,8 @@ struct History {
   Baseline baseline;
   StoreCatalog stores;
   Traits traits;
-  bool is_counted = false;  // the effects were counted after the last run
+  bool has_contract = false;  // no name of a table, column or value may then decide a result
+  bool is_counted = false;    // the effects were counted after the last run
 
   [[nodiscard]] const Run& fault_free() const { return runs.front(); }
 };

@@ -31,6 +31,7 @@ class Runner {
   Runner(const TrialOptions& options, Foreknowledge known)
       : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
     history_.traits.privileged_program = known_.privileged_program;
+    history_.has_contract = !options.setting("contract").empty();
     injector_.set_source(*source_);
     const Events events = events_of(options);
     const bool has_queue = source_of(options).has_queue;
