@@ -10,7 +10,7 @@
 #include "cli/settings_check.hpp"
 #include "io/document/try_settings.hpp"
 #include "io/text/nearest.hpp"
-#include "try/core/judge/effects.hpp"
+#include "try/core/compare/effects.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"

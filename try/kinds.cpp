@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 #include "try/services/mock/mocked_host.hpp"
 #include "try/trial.hpp"
 

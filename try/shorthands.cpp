@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "try/core/judge/effects.hpp"
+#include "try/core/compare/effects.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/services/sql/database_kind.hpp"

@@ -148,7 +148,7 @@ struct StoryLine {
   CodeLocation location{};         // where the consumer sent it
 };
 
-enum class Clue : std::uint8_t;  // see try/core/judge/evidence.hpp
+enum class Clue : std::uint8_t;  // see try/core/guess/evidence.hpp
 
 // One schedule and what came of it.
 struct TrialRow {

@@ -8,8 +8,8 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/judge/account.hpp"
-#include "try/core/judge/operations.hpp"
+#include "try/core/compare/account.hpp"
+#include "try/core/guess/operations.hpp"
 
 namespace ackboard::trial {
 namespace {

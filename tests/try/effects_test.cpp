@@ -1,5 +1,5 @@
 // How the output of commands and the streams of Redis are read, without any process.
-#include "try/core/judge/effects.hpp"
+#include "try/core/compare/effects.hpp"
 
 #include "tests/support/catch.hpp"
 #include "try/core/judge/checker.hpp"

@@ -1,6 +1,6 @@
 // The comparison of end states, without any process.
 #include "tests/try/sqlite_shop.hpp"
-#include "try/core/judge/messages.hpp"
+#include "try/core/guess/messages.hpp"
 
 namespace ackboard::trial::end_state_test {
 

@@ -1,5 +1,5 @@
 // Which repeats of a mail a consumer could have avoided.
-#include "try/core/judge/mails.hpp"
+#include "try/core/compare/mails.hpp"
 
 #include "tests/support/catch.hpp"
 #include "try/services/smtp/smtp_session.hpp"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "tests/support/catch.hpp"
-#include "try/core/judge/evidence.hpp"
+#include "try/core/guess/evidence.hpp"
 #include "try/kinds.hpp"
 
 namespace ackboard::trial::verdict_test {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "try/core/judge/evidence.hpp"
+#include "try/core/guess/evidence.hpp"
 
 namespace ackboard::trial {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <ctime>
 
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -1,7 +1,7 @@
 #include "try/division/merge.hpp"
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/guess/expected_state.hpp"
 #include "try/core/secrets.hpp"
 #include "try/division/members.hpp"
 #include "try/verdict.hpp"

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "io/files/whole_file.hpp"
-#include "try/core/judge/effects.hpp"
+#include "try/core/compare/effects.hpp"
 #include "try/division/store_copies.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/sql/database.hpp"

@@ -9,8 +9,8 @@
 #include <filesystem>
 
 #include "io/files/whole_file.hpp"
-#include "try/core/judge/expected_state.hpp"
-#include "try/core/judge/names.hpp"
+#include "try/core/guess/expected_state.hpp"
+#include "try/core/guess/names.hpp"
 #include "try/core/url.hpp"
 #include "try/division/concealed_requests.hpp"
 #include "try/division/concealed_rows.hpp"

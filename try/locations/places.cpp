@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 
-#include "try/core/judge/evidence.hpp"
+#include "try/core/guess/evidence.hpp"
 #include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {

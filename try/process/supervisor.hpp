@@ -3,7 +3,7 @@
 
 #include "try/core/drive/recorder.hpp"
 #include "try/core/drive/store_watch.hpp"
-#include "try/core/judge/effects.hpp"
+#include "try/core/compare/effects.hpp"
 #include "try/process/consumer.hpp"
 #include "try/process/output_capture.hpp"
 #include "try/process/processes.hpp"

@@ -43,7 +43,7 @@ ackboard_wire_fuzzer(mock HARNESS ackboard_wire_harness_with_io
                      services/mock/response_file.cpp services/provider/fields.cpp services/provider/object_changes.cpp
                      services/provider/object_query.cpp services/provider/object_store.cpp
                      services/provider/provider_book.cpp services/provider/stripe_objects.cpp services/provider/terms.cpp
-                     core/job_ids.cpp core/judge/change_sum.cpp core/judge/effects.cpp core/judge/names.cpp
+                     core/job_ids.cpp core/guess/change_sum.cpp core/compare/effects.cpp core/guess/names.cpp
                      core/elements.cpp core/net/http_request.cpp core/url.cpp secrets/credentials.cpp)
 if(TARGET ackboard_try)  # a newer clang++ builds it, and a file can be embedded only once
   target_link_libraries(ackboard_fuzz_mock PRIVATE ackboard_try)

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/guess/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -2,7 +2,7 @@
 // change to its payment: a shared row such as the stock, or any row in SQLite.
 #pragma once
 
-#include "try/core/judge/change_sum.hpp"
+#include "try/core/guess/change_sum.hpp"
 #include "try/sources/source.hpp"
 
 namespace ackboard::trial {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/guess/expected_state.hpp"
 #include "try/core/judge/leases.hpp"
 
 namespace ackboard::trial {

@@ -2,7 +2,7 @@
 #include "try/core/drive/driver.hpp"
 #include "try/core/drive/share.hpp"
 #include "try/core/drive/stages.hpp"
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/http.hpp"

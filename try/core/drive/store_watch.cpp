@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <ctime>
 
-#include "try/core/judge/names.hpp"
+#include "try/core/guess/names.hpp"
 #include "try/services/service.hpp"
 
 namespace ackboard::trial {

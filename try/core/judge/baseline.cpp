@@ -4,10 +4,10 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/coverage.hpp"
-#include "try/core/judge/effects.hpp"
+#include "try/core/guess/coverage.hpp"
+#include "try/core/compare/effects.hpp"
 #include "try/core/judge/findings.hpp"
-#include "try/core/judge/operations.hpp"
+#include "try/core/guess/operations.hpp"
 
 namespace ackboard::trial {
 namespace {

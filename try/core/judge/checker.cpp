@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "try/core/judge/coverage.hpp"
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/evidence.hpp"
+#include "try/core/guess/coverage.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/evidence.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/progress.hpp"
 #include "try/core/kind.hpp"

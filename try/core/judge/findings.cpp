@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "io/text/quoted_text.hpp"
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/declines.hpp"
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/mails.hpp"
-#include "try/core/judge/messages.hpp"
-#include "try/core/judge/operations.hpp"
-#include "try/core/judge/store_comparison.hpp"
+#include "try/core/guess/declines.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/compare/mails.hpp"
+#include "try/core/guess/messages.hpp"
+#include "try/core/guess/operations.hpp"
+#include "try/core/guess/store_comparison.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -2,7 +2,7 @@
 // named, and its changes in the stores.
 #pragma once
 
-#include "try/core/judge/place_comparison.hpp"
+#include "try/core/guess/place_comparison.hpp"
 
 namespace ackboard::trial {
 

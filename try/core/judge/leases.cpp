@@ -4,8 +4,8 @@
 #include <boost/algorithm/string/case_conv.hpp>
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/evidence.hpp"
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/guess/evidence.hpp"
+#include "try/core/guess/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -3,8 +3,8 @@
 #include <cmath>
 #include <regex>
 
-#include "try/core/judge/account.hpp"
-#include "try/core/judge/change_sum.hpp"
+#include "try/core/compare/account.hpp"
+#include "try/core/guess/change_sum.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
 

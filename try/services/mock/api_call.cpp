@@ -7,9 +7,9 @@
 #include <cmath>
 #include <ctime>
 
-#include "try/core/judge/change_sum.hpp"
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/names.hpp"
+#include "try/core/guess/change_sum.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/names.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/credentials.hpp"
 #include "try/services/provider/terms.hpp"

@@ -2,7 +2,7 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 #include "try/core/net/http.hpp"
 #include "try/process/preloads.hpp"
 #include "try/services/mock/api_objects.hpp"

@@ -1,7 +1,7 @@
 #include "try/services/provider/terms.hpp"
 
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/names.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "try/core/judge/messages.hpp"
+#include "try/core/guess/messages.hpp"
 #include "try/core/net/address.hpp"
 #include "try/process/external.hpp"
 #include "try/sources/kafka/compression.hpp"

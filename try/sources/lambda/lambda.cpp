@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/lambda/runtime_api.hpp"
 #include "try/sources/source_files.hpp"

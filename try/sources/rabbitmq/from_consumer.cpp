@@ -1,5 +1,5 @@
 // The proxy's handling of the consumer's frames: subscriptions, publishes, acknowledgments and transactions.
-#include "try/core/judge/messages.hpp"
+#include "try/core/guess/messages.hpp"
 #include "try/sources/rabbitmq/amqp_link.hpp"
 #include "try/sources/rabbitmq/proxy.hpp"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "try/core/judge/messages.hpp"
+#include "try/core/guess/messages.hpp"
 
 namespace ackboard::trial {
 namespace {

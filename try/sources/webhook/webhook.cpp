@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <csignal>
 
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
 #include "try/process/shifted_clock.hpp"

@@ -1,11 +1,11 @@
-#include "try/core/judge/messages.hpp"
+#include "try/core/guess/messages.hpp"
 
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/expected_state.hpp"
-#include "try/core/judge/operations.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/expected_state.hpp"
+#include "try/core/guess/operations.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -1,9 +1,9 @@
-#include "try/core/judge/operations.hpp"
+#include "try/core/guess/operations.hpp"
 
 #include <algorithm>
 
-#include "try/core/judge/account.hpp"
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/compare/account.hpp"
+#include "try/core/guess/expected_state.hpp"
 #include "try/core/judge/findings.hpp"
 
 namespace ackboard::trial {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "try/core/history.hpp"
-#include "try/core/judge/names.hpp"
+#include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
 

@@ -1,4 +1,4 @@
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "io/text/nearest.hpp"
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/expected_state.hpp"
 
 namespace ackboard::trial {
 namespace {

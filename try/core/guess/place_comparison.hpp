@@ -1,7 +1,7 @@
 // Compares the changes in one table with those of the fault-free runs.
 #pragma once
 
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/guess/expected_state.hpp"
 
 namespace ackboard::trial {
 

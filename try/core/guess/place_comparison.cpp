@@ -1,9 +1,9 @@
-#include "try/core/judge/place_comparison.hpp"
+#include "try/core/guess/place_comparison.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-#include "try/core/judge/effects.hpp"
+#include "try/core/compare/effects.hpp"
 
 namespace ackboard::trial {
 namespace {

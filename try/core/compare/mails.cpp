@@ -1,4 +1,4 @@
-#include "try/core/judge/mails.hpp"
+#include "try/core/compare/mails.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "try/core/judge/effects.hpp"
+#include "try/core/compare/effects.hpp"
 
 #include <algorithm>
 #include <cmath>

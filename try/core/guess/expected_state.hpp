@@ -1,8 +1,8 @@
 // What one payment changes in the stores, learned from the last two fault-free runs.
 #pragma once
 
-#include "try/core/judge/change_sum.hpp"
-#include "try/core/judge/names.hpp"
+#include "try/core/guess/change_sum.hpp"
+#include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
 

@@ -1,4 +1,4 @@
-#include "try/core/judge/names.hpp"
+#include "try/core/guess/names.hpp"
 
 #include <fnmatch.h>
 

@@ -1,8 +1,8 @@
-#include "try/core/judge/secret_columns.hpp"
+#include "try/core/guess/secret_columns.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
 
-#include "try/core/judge/names.hpp"
+#include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
 

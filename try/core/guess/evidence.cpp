@@ -1,4 +1,4 @@
-#include "try/core/judge/evidence.hpp"
+#include "try/core/guess/evidence.hpp"
 
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
@@ -6,9 +6,9 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/messages.hpp"
-#include "try/core/judge/operations.hpp"
-#include "try/core/judge/secret_columns.hpp"
+#include "try/core/guess/messages.hpp"
+#include "try/core/guess/operations.hpp"
+#include "try/core/guess/secret_columns.hpp"
 #include "try/core/secrets.hpp"
 
 namespace ackboard::trial {

@@ -1,7 +1,7 @@
 // Compares what a run left in the stores with the fault-free runs of the same messages.
 #pragma once
 
-#include "try/core/judge/place_comparison.hpp"
+#include "try/core/guess/place_comparison.hpp"
 
 namespace ackboard::trial {
 

@@ -1,8 +1,8 @@
-#include "try/core/judge/store_comparison.hpp"
+#include "try/core/guess/store_comparison.hpp"
 
 #include <algorithm>
 
-#include "try/core/judge/account.hpp"
+#include "try/core/compare/account.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -1,4 +1,4 @@
-#include "try/core/judge/coverage.hpp"
+#include "try/core/guess/coverage.hpp"
 
 #include <algorithm>
 #include <boost/algorithm/string/join.hpp>
@@ -6,10 +6,10 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/evidence.hpp"
-#include "try/core/judge/messages.hpp"
-#include "try/core/judge/operations.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/evidence.hpp"
+#include "try/core/guess/messages.hpp"
+#include "try/core/guess/operations.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {

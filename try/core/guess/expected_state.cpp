@@ -1,10 +1,10 @@
-#include "try/core/judge/expected_state.hpp"
+#include "try/core/guess/expected_state.hpp"
 
 #include <algorithm>
 #include <cmath>
 
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/operations.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/operations.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -1,9 +1,9 @@
-#include "try/core/judge/declines.hpp"
+#include "try/core/guess/declines.hpp"
 
 #include <algorithm>
 
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/store_comparison.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/store_comparison.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -2,7 +2,7 @@
 // the failure. It must not make the business changes that follow a successful charge.
 #pragma once
 
-#include "try/core/judge/place_comparison.hpp"
+#include "try/core/guess/place_comparison.hpp"
 
 namespace ackboard::trial {
 

@@ -1,11 +1,11 @@
-#include "try/core/judge/change_sum.hpp"
+#include "try/core/guess/change_sum.hpp"
 
 #include <algorithm>
 #include <cmath>
 
 #include "try/core/elements.hpp"
-#include "try/core/judge/effects.hpp"
-#include "try/core/judge/names.hpp"
+#include "try/core/compare/effects.hpp"
+#include "try/core/guess/names.hpp"
 
 namespace ackboard::trial {
 namespace {
