@@ -2,12 +2,18 @@
 import compileall
 import contextlib
 import json
+import shlex
 import shutil
 import sqlite3
 import sys
 from pathlib import Path
 
-LISTS = ("ledger", "audit")
+from .consumer.services import CARRIER
+from .designs import has_step
+
+LISTS = ("ledger", "audit", "comments")
+JOBS = """create table {name} (id serial primary key, payment text, body text, state text default 'waiting',
+                               {counter} int default 0, {lease} timestamptz default now());"""
 PAYLOAD = {"payment_id": "{id}", "customer_id": "cus_{id}", "amount": 999, "state": "succeeded"}
 
 
@@ -30,17 +36,44 @@ def schema(handler):
     return "\n".join([*statements, stock])
 
 
-def store_options(handler, site):
-    options = []
+def setup_command(handler, redis_port):
+    orders = handler["tables"]["orders"]
+    if handler["store"] == "redis":
+        return f"redis-cli -p {redis_port} set {orders['name']}:{{id}} new nx"
+    insert = "insert into {name} ({key}, {value}) values ('{{id}}', 'new') on conflict do nothing".format_map(orders)
     if handler["store"] == "postgres":
-        options += ["--database", site.database(schema(handler))]
+        return insert
+    code = "import _sqlite3, sys; _sqlite3.connect('shop.db').executescript(sys.argv[1])"
+    return shlex.join([sys.executable, "-ESc", code, "pragma synchronous = off; " + insert])
+
+
+def database_options(handler, site):
+    """A polling worker has its jobs in PostgreSQL, whichever store its handler uses."""
+    tables = schema(handler) if handler["store"] == "postgres" else ""
+    if handler["source"] != "polling":
+        return ["--database", site.database(tables)] if tables else []
+    url, jobs = site.database(tables + JOBS.format_map(handler["jobs"])), handler["jobs"]["name"]
+    return ["--database", url,
+            "--enqueue", f"psql {url} -Xqc \"insert into {jobs} (payment, body) values ('{{id}}', '$PAYLOAD')\"",
+            "--unfinished", f"psql {url} -XAtc \"select payment from {jobs} where state <> 'done'\""]
+
+
+def store_options(handler, site):
+    options, redis_port = database_options(handler, site), None
     if handler["store"] == "sqlite":
         with contextlib.closing(sqlite3.connect(site.folder / "shop.db")) as database:
             journal = "wal" if handler["keeps_connections"] else "delete"
             database.executescript(f"pragma synchronous = off; pragma journal_mode = {journal};" + schema(handler))
-    if handler["store"] == "redis" or any(step["do"] == "lease" for step in handler["steps"]):
-        options += ["--proxy", f"redis=127.0.0.1:{site.redis()}"]
+    if handler["store"] == "redis" or has_step(handler, "lease"):
+        redis_port = site.redis()
+        options += ["--proxy", f"redis=127.0.0.1:{redis_port}"]
+    if handler["has_setup"]:
+        options += ["--setup", setup_command(handler, redis_port)]
     return options
+
+
+def mock_options(handler):
+    return ["--smtp"] * has_step(handler, "mail", "mail_once") + ["--mock", CARRIER] * has_step(handler, "ship")
 
 
 def source_options(handler, site):
@@ -49,6 +82,8 @@ def source_options(handler, site):
     options = ["--payload", json.dumps(PAYLOAD)]
     if handler["older_steps"]:
         options += ["--older", json.dumps({**PAYLOAD, "state": "pending"})]
+    if handler["source"] == "polling":
+        return options
     if handler["source"] == "lambda":
         return ["--lambda", "main", *options]
     options += ["--env", "QUEUE=" + site.name]
@@ -61,4 +96,5 @@ def deploy(handler, script, site):
     """Returns the arguments of `ackboard try`. They connect the consumer, and name no effect and no fault."""
     (site.folder / "handler.json").write_text(json.dumps(handler, indent=1))
     flags = "-E" if handler["source"] == "kafka" else "-ES"
-    return [*source_options(handler, site), *store_options(handler, site), "--", sys.executable, flags, str(script)]
+    return [*source_options(handler, site), *store_options(handler, site), *mock_options(handler),
+            "--", sys.executable, flags, str(script)]

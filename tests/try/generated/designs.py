@@ -31,6 +31,10 @@ def step(name, **settings):
     return {"do": name, **settings}
 
 
+def has_step(handler, *names):
+    return any(each["do"] in names for each in handler["steps"])
+
+
 def transaction(*steps):
     return [step("begin"), *steps, step("commit")]
 
@@ -122,7 +126,7 @@ def correct_handler(random, source):
         "source": source, "store": store, "design": design.__name__, "mutations": [], "steps": steps,
         "older_steps": [step("open_order", status="pending")] if has_status and random.random() < 0.4 else [],
         "errors": reactions(random),
-        "open_transaction": "rollback",
+        "open_transaction": "rollback", "logged_outcomes": [], "has_setup": False,
         "requeue": "publish_then_acknowledge" if source == "rabbitmq" and random.random() < 0.3 else "by_source",
         "batch": {"unreadable": random.choice(["skip", "skip", "skip", "fail"]), "limit": None,
                   "after_failure": random.choice(["continue", "fail_rest", "fail_all"]),

@@ -2,6 +2,8 @@
 
 The rules:
 - Each payment has the provider operations and business changes that it has alone and without faults.
+- A mail may be repeated once for each fault that hits it, or that follows it before the next call or mail.
+  A repeat that a lock or a record would prevent is wrong.
 - After the faults, every message can still be finished.
 - A declined charge is not followed by the changes that follow a successful one. It may be retried forever, but
   once it is acknowledged, other payments must finish.
@@ -12,7 +14,8 @@ import collections
 from .moves import Event, Moves, Workload
 
 BUSINESS_TABLES = {"charges", "transfers", "orders", "ledger", "invoices", "wallets", "stock", "subscriptions",
-                   "prices"}
+                   "prices", "comments", "parcels", "mail"}
+PROGRESS = "progress"  # the place that is damaged if a message can never be finished
 PAYMENT, SECOND_EVENT = Event("p1", "e1", "a1"), Event("p1", "e2", "a1")
 OLDER_EVENT = Event("p1", "e0", "a1", is_older=True)
 SAME_ACCOUNT, OTHER_ACCOUNT = Event("p2", "e3", "a1"), Event("p2", "e3", "a2")
@@ -80,11 +83,20 @@ class Search:
         self.may_block = is_lone_decline or None in workload.events
         self.faults_before, self.layer = {}, []
 
+    def excess(self, facts):
+        """Numbers only grow, so an excess is final."""
+        return {(place, value) for place, value in facts.items()
+                if isinstance(value, int) and abs(value) > abs(self.expected.get(place, 0))}
+
+    def without_excess(self, state):
+        """Keeps the search finite when it goes on past an excess. A price stays, because later steps use it."""
+        excess = {(place, value) for place, value in self.excess(business_facts(state)) if place[0] != "prices"}
+        usual = {(("row", *place), self.expected[place]) for place, _ in excess if place in self.expected}
+        return state._replace(cells=state.cells - {(("row", *place), value) for place, value in excess} | usual)
+
     def wrong_tables(self, state):
         facts, events = business_facts(state), self.workload.events
-        # Numbers only grow, so an excess is final. Stopping at it keeps the search finite.
-        wrong = {(place, value) for place, value in facts.items()
-                 if isinstance(value, int) and abs(value) > abs(self.expected.get(place, 0))}
+        wrong = self.excess(facts)
         if self.workload.declines:
             wrong |= facts.items() & self.forbidden
         elif not any(state.workers) and not any(events[position] for position in state.queue):
@@ -98,7 +110,7 @@ class Search:
                 for state in self.layer for name, result in self.moves.faults(state)]
 
     def next_layer(self):
-        """Returns a description of a violation, or None."""
+        """Yields the description and the damaged places of each violation."""
         waiting, self.layer = self.entries()[::-1], {}
         while waiting:
             state, faults = waiting.pop()
@@ -106,14 +118,15 @@ class Search:
                 continue
             self.faults_before[state] = faults
             if tables := self.wrong_tables(state):
-                return self.describe(state, "wrong " + " and ".join(tables))
-            self.layer[state] = self.moves.ordinary(state)
+                yield self.describe(state, "wrong " + " and ".join(tables)), tables
+            self.layer[state] = self.moves.ordinary(self.without_excess(state) if tables else state)
             waiting += [(result, faults) for result in self.layer[state]]
-        stuck = None if self.may_block else self.stuck_state()
-        return stuck and self.describe(stuck, "no progress")
+        for state in [] if self.may_block else self.stuck_states():
+            unfinished = {place[0] for place, _ in self.expected.items() - business_facts(state).items()}
+            yield self.describe(state, "no progress"), [PROGRESS, *sorted(unfinished)]
 
-    def stuck_state(self):
-        """Finds a state from which the work cannot end. The earlier layers have none."""
+    def stuck_states(self):
+        """Finds the states from which the work can neither end nor reach a state of an earlier layer."""
         sources = collections.defaultdict(list)
         for state, results in self.layer.items():
             for result in results:
@@ -124,17 +137,28 @@ class Search:
         while waiting:
             can_end.add(waiting[-1])
             waiting += sources.pop(waiting.pop(), [])
-        return next((state for state in self.layer if state not in can_end), None)
+        return [state for state in self.layer if state not in can_end]
 
     def describe(self, state, result):
         return f"{', then '.join((self.workload.name, *self.faults_before[state]))}: {result}"
 
 
-def violation(handler):
-    """Describes a violation with the fewest faults. Returns None for a correct handler."""
+def violations(handler):
     searches = [Search(handler, workload) for workload in workloads(handler)]
     for faults in range(max(search.workload.faults for search in searches) + 1):
         for search in searches:
-            if faults <= search.workload.faults and (found := search.next_layer()):
-                return found
-    return None
+            if faults <= search.workload.faults:
+                yield from search.next_layer()
+
+
+def violation(handler):
+    """Describes a violation with the fewest faults. Returns None for a correct handler."""
+    return next((description for description, _ in violations(handler)), None)
+
+
+def damaged_places(handler):
+    """Yields each member of BUSINESS_TABLES that can end wrong, and PROGRESS. It searches only as far as it is read."""
+    seen = set()
+    for _, places in violations(handler):
+        yield from (place for place in places if place not in seen)
+        seen.update(places)

@@ -14,7 +14,14 @@ Error = namedtuple("Error", "kind")
 
 # For each service: the errors of a request that had no effect, and those of a request that had its effect.
 ERRORS = {"provider": (("unavailable", "limited", "network"), ("unavailable", "network")),
-          "store": (("store",), ("store",)), "leases": (("store",), ("store",)), "source": ((), ())}
+          "store": (("store",), ("store",)), "leases": (("store",), ("store",)), "source": ((), ()),
+          "mail": (("mail",), ("mail",))}
+
+
+def excused(state, mail):
+    """Allows one repeat of a mail that has been sent."""
+    is_sent = mail and (("row", "mail", mail), 1) in state.cells
+    return state._replace(cells=state.cells | {(("excused", mail), True)}) if is_sent else state
 
 
 class Progress:
@@ -24,11 +31,18 @@ class Progress:
         self.start, self.positions, self.responses, self.children = start, positions, responses, {}
         requests = start()
         self.request, self.has_acknowledged, self.has_republished = next(requests), False, False
+        self.last_mail = None  # the mail that a fault at this request may repeat
+        self.follow_mail()
         for response in responses:
             self.has_acknowledged |= self.request == ("source", "acknowledge")
             self.has_republished |= self.request == ("source", "republish")
             is_error = isinstance(response, Error)
             self.request = requests.throw(Failure(response.kind)) if is_error else requests.send(response)
+            self.follow_mail()
+
+    def follow_mail(self):
+        if self.request[0] in ("mail", "provider"):
+            self.last_mail = self.request[2:] if self.request[0] == "mail" else None
 
     def after(self, response):
         if response not in self.children:
@@ -46,6 +60,8 @@ class Moves:
 
     def first_state(self):
         cells = {("declines", self.workload.events[0].payment): True} if self.workload.declines else {}
+        if self.handler["has_setup"]:
+            cells.update({("row", "orders", event.payment): "new" for event in self.workload.events if event})
         return State(frozenset(cells.items()), frozenset(range(len(self.workload.events))), (None, None))
 
     def world(self, state, me):
@@ -126,7 +142,7 @@ class Moves:
                 place = " ".join(progress.request[:3 if progress.request[0] == "store" else 2])
                 for name, result in self.faults_of_request(state, me, progress.request):
                     if result:
-                        yield f"{name} '{place}'", result
+                        yield f"{name} '{place}'", excused(result, progress.last_mail)
 
     def faults_of_request(self, state, me, request):
         world = self.world(state, me)

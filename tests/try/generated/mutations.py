@@ -4,10 +4,11 @@ Each mutation changes the handler in place, and may return a detail for its name
 """
 from .designs import TRANSIENT_ERRORS, has_event_ids, step
 
-CALLS = ("charge", "transfer")
+CALLS = ("charge", "transfer", "ship")
 GUARDS = ("claim", "check", "check_order", "claim_order")
-WRITES = ("ledger", "credit", "stock", "extend", "status", "invoice")
-MUTATIONS = []
+WRITES = ("ledger", "credit", "stock", "extend", "status", "invoice", "comment")
+MAILS = ("mail", "mail_once")
+MUTATIONS, MAIL_MUTATIONS = [], []
 
 
 class DoesNotApply(Exception):
@@ -16,6 +17,11 @@ class DoesNotApply(Exception):
 
 def mutation(function):
     MUTATIONS.append(function)
+    return function
+
+
+def mail_mutation(function):
+    MAIL_MUTATIONS.append(function)
     return function
 
 
@@ -302,3 +308,37 @@ def one_message_per_account(_, handler):
 def first_message_only(_, handler):
     require_batches(handler)
     handler["batch"]["limit"] = 1
+
+
+# Mail.
+
+@mail_mutation
+def mail_before_call(random, handler):
+    mail = handler["steps"].pop(position(random, handler, *MAILS))
+    handler["steps"].insert(position(random, handler, *CALLS), {**mail, "do": "mail"})
+
+
+@mail_mutation
+def mail_last(random, handler):
+    handler["steps"].append(handler["steps"].pop(position(random, handler, *MAILS)))
+
+
+@mail_mutation
+def mail_without_record(_, handler):
+    steps_named(handler, "mail_once")[0]["do"] = "mail"
+
+
+@mail_mutation
+def record_before_mail(_, handler):
+    steps_named(handler, "mail_once")[0]["records_first"] = True
+
+
+@mail_mutation
+def mail_key(random, handler):
+    return choose(random, steps_named(handler, "mail_once")[0], "key", *other_keys(handler))
+
+
+@mail_mutation
+def drop_after_mail_error(_, handler):
+    require(steps_named(handler, *MAILS))
+    handler["errors"]["mail"] = "drop"

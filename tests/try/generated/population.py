@@ -1,11 +1,19 @@
-"""Turns a seed and a number into a handler."""
+"""Turns a seed and a number into a handler.
+
+Handlers come in families that share one review: a correct original, then broken mutants, and last a mutant that may
+be harmless. A plain handler has an original of its own, without the features of variety.py.
+"""
 import copy
 from random import Random
 
 from .designs import SOURCES, correct_handler
-from .model import fault_free_result
-from .mutations import MUTATIONS, DoesNotApply
+from .model import fault_free_result, violation
+from .mutations import MAIL_MUTATIONS, MUTATIONS, DoesNotApply
+from .variety import varied_handler
 
+ALL_SOURCES = (*SOURCES, "polling")
+FAMILY_SIZE = 8
+SECOND_MUTATION_CHANCE = 0.3
 MUTATION_COUNTS = (0, 0, 1, 1, 1, 1, 1, 2)
 DESIGN_ATTEMPTS = 20
 
@@ -21,8 +29,38 @@ def mutated(random, handler, mutations):
     return result
 
 
+def original_number(number):
+    return number - number % FAMILY_SIZE
+
+
+def family_member(seed, number):
+    family, member = divmod(number, FAMILY_SIZE)
+    random = Random(f"{seed}/family {family}")
+    original = varied_handler(random, ALL_SOURCES[family % len(ALL_SOURCES)])
+    if member == 0:
+        return original
+    mutations = MUTATIONS + MAIL_MUTATIONS
+    random.shuffle(mutations)
+    random = Random(f"{seed}/member {number}")
+    # Each member first tries its own share of the mutations, so that few members are alike.
+    share = mutations[member - 1::FAMILY_SIZE - 1]
+    while True:
+        chosen = [share.pop() if share else random.choice(mutations)]
+        if random.random() < SECOND_MUTATION_CHANCE:
+            chosen.append(random.choice(mutations))
+        try:
+            mutant = mutated(random, original, chosen)
+        except DoesNotApply:
+            continue
+        if member == FAMILY_SIZE - 1 or violation(mutant):
+            return mutant
+
+
 def generate(seed, number):
-    """Chooses the mutations before the design, so that those which fit few designs are not rare."""
+    """Returns a plain handler. Tests and benchmarks pin these by number.
+
+    The mutations are chosen before the design, so that those which fit few designs are not rare.
+    """
     random, source = Random(f"{seed}/{number}"), SOURCES[number % len(SOURCES)]
     count = random.choice(MUTATION_COUNTS)
     while True:

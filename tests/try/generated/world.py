@@ -1,4 +1,4 @@
-"""The model's services: a store, a server for leases, the provider, and the memory of two processes."""
+"""The model's services: a store, a server for leases, the provider, a mail server, and the memory of two processes."""
 from .consumer.handler import Failure
 
 UNREAD_TABLES = ("audit", "attempts")  # No step reads them, so the model keeps only their locks.
@@ -147,6 +147,11 @@ class World:
         if key and RANDOM not in key:
             self.cells["key", key] = parameters
         apply_write(self.cells, "add", path, parameters, 1)
+
+    def mail(self, _, *mail):
+        """A repeat that a fault has excused is not counted."""
+        if not self.cells.pop(("excused", mail), False):
+            apply_write(self.cells, "add", "mail", mail, 1)
 
     def process(self, operation, key=None):
         if operation == "lock":

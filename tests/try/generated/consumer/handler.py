@@ -40,6 +40,7 @@ class Delivery:
             reaction = self.handler["errors"][error]
             if self.is_in_transaction:
                 yield from without_failure(("store", self.handler["open_transaction"]))
+            yield from self.log("failed")
         if reaction == "record":
             is_recorded = yield from without_failure(("store", "put", "orders", self.message.payment, "declined"))
             reaction = "drop" if is_recorded else "redeliver"
@@ -57,7 +58,9 @@ class Delivery:
             try:
                 yield from getattr(self, "do_" + step["do"])(step)
             except Finished:
-                break
+                yield from self.do_commit({})
+                yield from self.log("duplicate")
+                return
             except Failure:
                 if self.is_in_transaction or not step.get("swallows_errors"):
                     raise
@@ -134,6 +137,9 @@ class Delivery:
     def do_ledger(self, _):
         yield "store", "append", "ledger", self.message.payment, self.amount
 
+    def do_comment(self, _):
+        yield "store", "append", "comments", self.message.payment, "Thank you for your order"
+
     def do_invoice(self, _):
         yield "store", "put", "invoices", self.message.payment, self.amount
 
@@ -169,13 +175,35 @@ class Delivery:
     def do_count_attempt(self, _):
         yield "store", "add", "attempts", self.message.payment, 1
 
-    # The provider.
+    def log(self, outcome):
+        if outcome in self.handler["logged_outcomes"]:
+            yield from without_failure(("store", "append", "audit", self.message.payment, outcome))
+
+    # Mail.
+
+    def do_mail(self, step):
+        yield "mail", "send", self.message.payment, step["subject"]
+
+    def do_mail_once(self, step):
+        """Sends a mail that has its own record. The record's lock keeps a concurrent duplicate waiting."""
+        has_own_transaction = not self.is_in_transaction and not step.get("records_first")
+        if has_own_transaction:
+            yield from self.do_begin(step)
+        if (yield "store", "insert", "mailed", self.key(step), 1):
+            yield from self.do_mail(step)
+        if has_own_transaction:
+            yield from self.do_commit(step)
+
+    # The provider, and a carrier's API that has the same rules for idempotency keys.
 
     def do_charge(self, step):
         yield from self.call(step, "charges", self.amount, self.message.account)
 
     def do_transfer(self, step):
         yield from self.call(step, "transfers", step["amount"], step["to"])
+
+    def do_ship(self, step):
+        yield from self.call(step, "parcels", self.amount, step["to"])
 
     def call(self, step, path, amount, party):
         key, currency = (yield from self.idempotency_key(step)), "eur"

@@ -5,9 +5,10 @@ import time
 
 from .handler import Failure, Message, handle
 from .stores import STORES, Leases
-from .wire import http, parse_json, variable
+from .wire import http, parse_json, smtp, variable
 
 PROVIDER_ERRORS = {402: "declined", 409: "conflict", 429: "limited"}
+CARRIER = "api.carrier.test"
 REQUEUE_PAUSE_SECONDS = 0.03
 idle_connections, mutexes, remembered = {}, {}, {}
 
@@ -104,12 +105,21 @@ class Services:
                 self.connections.pop(kind).close()
             raise Failure("store", error) from error
 
+    def mail(self, _, payment, subject):
+        try:
+            smtp(variable("SMTP_URL"), payment + "@customers.test", subject)
+        except OSError as error:
+            raise Failure("mail", error) from error
+
     def provider(self, path, key, payment, amount, currency, party):
         role = "customer" if path == "charges" else "destination"
         body = f'{{"order": "{payment}", "amount": {amount}, "currency": "{currency}", "{role}": "{party}"}}'
         headers = f"Idempotency-Key: {key}\r\n" if key else ""
         try:
-            status = http(variable("PAYMENTS_URL"), "POST", "/v1/" + path, body, headers)[0]
+            if path == "parcels":  # Plain HTTP saves the import of ssl.
+                status = http(variable("HTTP_PROXY"), "POST", f"http://{CARRIER}/parcels", body, headers, CARRIER)[0]
+            else:
+                status = http(variable("PAYMENTS_URL"), "POST", "/v1/" + path, body, headers)[0]
         except OSError as error:
             raise Failure("network", error) from error
         if status >= 400:

@@ -1,4 +1,4 @@
-"""Sockets, HTTP and JSON without the standard library's slow imports."""
+"""Sockets, HTTP, SMTP and JSON without the standard library's slow imports."""
 import _json
 import _socket
 import posix
@@ -63,12 +63,27 @@ def connect(url):
     return Stream(socket)
 
 
-def http(url, method, path, body="", headers=""):
+def http(url, method, path, body="", headers="", host="127.0.0.1"):
     stream = connect(url)
     try:
-        stream.send(f"{method} {path} HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n{headers}"
+        stream.send(f"{method} {path} HTTP/1.1\r\nHost: {host}\r\nConnection: close\r\n{headers}"
                     f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
         first, response_headers, content = stream.http_message()
         return int(first[1]), response_headers, content
+    finally:
+        stream.close()
+
+
+def smtp(url, recipient, subject):
+    stream = connect(url)
+    try:
+        stream.line()
+        for command in ("HELO localhost", "MAIL FROM:<shop@shop.test>", f"RCPT TO:<{recipient}>", "DATA",
+                        f"To: {recipient}\r\nSubject: {subject}\r\n\r\nThank you.\r\n."):
+            stream.send(command.encode() + b"\r\n")
+            while (reply := stream.line())[3:4] == "-":
+                pass
+            if not reply.startswith(("2", "3")):
+                raise OSError(reply)
     finally:
         stream.close()
