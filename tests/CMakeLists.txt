@@ -86,16 +86,19 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
   # A broken handler for each source, and two correct ones.
   ackboard_script_test("try judges a sample of generated consumers" extended-try try/generated_trials.py
-                       $<TARGET_FILE:ackboard> 20 27 7 8 17 22)
+                       $<TARGET_FILE:ackboard> --plain --no-contract 20 27 7 8 17 22)
+  # A correct handler with foreign names, and mutants that repeat and lose its mail.
+  ackboard_script_test("try judges generated mutants with their original's contract" long try/generated_trials.py
+                       $<TARGET_FILE:ackboard> 120 121 122)
   ackboard_script_test("try judges 200 generated consumers" long try/generated_trials.py $<TARGET_FILE:ackboard>
-                       --parallel 8)
+                       --seed today --parallel 8)
   # A lock that a 402 leaks, an ignored SQLite error, and a lease that two events outlast.
   ackboard_script_test("try finds the generated bugs that it once missed" long try/generated_trials.py
-                       $<TARGET_FILE:ackboard> --seed 5709 58 123 172)
+                       $<TARGET_FILE:ackboard> --plain --no-contract --seed 5709 58 123 172)
   ackboard_script_test("try finds a lock without expiry, and a lease that a retry outlasts" long try/generated_trials.py
-                       $<TARGET_FILE:ackboard> --seed 6529 44 193)
+                       $<TARGET_FILE:ackboard> --plain --no-contract --seed 6529 44 193)
   ackboard_script_test("try finds a stock that changes on a timer, in each store" long try/generated_trials.py
-                       $<TARGET_FILE:ackboard> 140 1524 7372)
+                       $<TARGET_FILE:ackboard> --plain --no-contract 140 1524 7372)
   ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)

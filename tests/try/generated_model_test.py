@@ -3,20 +3,36 @@
 import unittest
 from random import Random
 
-from generated import designs, model, population
+from generated import contracts, designs, model, population, variety
 from generated.designs import paid, step, transaction
 
 CHARGE, CLAIM, MARK = (step(name, key="payment") for name in ("charge", "claim", "mark"))
 CHECK, LEDGER = step("check", key="payment", locks=True), step("ledger")
 LEASE = step("lease", key="payment", expiry="atomic")
+MAIL, MAIL_ONCE = (step(name, subject="Receipt") for name in ("mail", "mail_once"))
 
 
-def verdict(steps, source="webhook", store="postgres", errors=(), batch=(), **settings):
+def handler_with(steps, source="webhook", store="postgres", errors=(), batch=(), **settings):
     handler = designs.correct_handler(Random(0), source)
     handler.update({"steps": steps, "older_steps": [], "store": store, **settings})
-    handler["errors"] = dict.fromkeys(handler["errors"], "redeliver") | dict(errors)
+    handler["errors"] = dict.fromkeys([*handler["errors"], "mail"], "redeliver") | dict(errors)
     handler["batch"].update(batch)
-    return model.violation(handler) or "correct"
+    for role, table in handler["tables"].items():
+        table["name"] = role
+    return handler
+
+
+def verdict(*arguments, **settings):
+    return model.violation(handler_with(*arguments, **settings)) or "correct"
+
+
+def damage(steps, **settings):
+    return set(model.damaged_places(handler_with(steps, **settings)))
+
+
+def report(*entries):
+    questions = [{"place": entry.split("[")[0], "accept": {entry: [kind]}} for entry, kind in entries]
+    return {"effects": {"ledger": 1}, "questions": questions, "wrong_effects": [], "faults": [], "pairs": []}
 
 
 class Model(unittest.TestCase):
@@ -66,6 +82,57 @@ class Model(unittest.TestCase):
 
     def test_bookkeeping_may_repeat(self):
         self.assertEqual(verdict([step("audit", note="received"), step("count_attempt"), CHARGE]), "correct")
+
+    def test_a_mail_may_repeat_only_until_the_next_call_or_mail(self):
+        self.assertEqual(damage(transaction(CLAIM, CHARGE, MAIL, LEDGER)), set())
+        self.assertEqual(damage([MAIL_ONCE, CHARGE]), set())
+        self.assertEqual(damage(transaction(CLAIM, MAIL, CHARGE)), {"mail"})
+        self.assertEqual(damage(transaction(CLAIM, MAIL, {**MAIL, "subject": "Welcome"})), {"mail"})
+
+    def test_a_mail_needs_a_record_that_commits_after_it(self):
+        self.assertEqual(verdict([MAIL]), "two events for one payment: wrong mail")
+        self.assertEqual(damage([{**MAIL_ONCE, "records_first": True}]), {"mail"})
+
+    def test_setup_creates_the_row_that_is_locked(self):
+        steps = transaction(step("check_order", locks=True), step("comment"), paid())
+        self.assertEqual(damage(steps, has_setup=True), set())
+        self.assertEqual(damage(steps), {"comments"})
+
+    def test_the_damage_includes_what_follows_the_first_excess(self):
+        self.assertEqual(damage([step("charge", key="none"), LEDGER, paid()]), {"charges", "ledger"})
+        self.assertEqual(damage([step("charge", key="none"), *transaction(CLAIM, LEDGER)]), {"charges"})
+        self.assertEqual(damage([{**LEASE, "expiry": "never"}, CHARGE]), {model.PROGRESS, "charges"})
+
+
+class Contracts(unittest.TestCase):
+    HANDLER = handler_with([CHARGE, LEDGER])
+
+    def test_a_review_accepts_no_extra_or_missing_business_effect(self):
+        review = contracts.answer(self.HANDLER, report(("audit", "extra"), ("orders[status=declined]", "declined"),
+                                                       ("ledger:*", "extra"), ("mail", "missing")))
+        self.assertEqual(review["contract"]["accept"], {"audit": ["extra"], "orders[status=declined]": ["declined"]})
+        self.assertEqual(review["refused"], {"ledger:*": ["extra"], "mail": ["missing"]})
+
+    def test_only_a_failure_at_a_damaged_place_is_found(self):
+        self.assertTrue(contracts.is_found(self.HANDLER, report(("ledger", "extra")), {}))
+        self.assertFalse(contracts.is_found(self.HANDLER, report(("ledger", "extra")), {"ledger": ["extra"]}))
+        for entry in ("audit", "extra"), ("/v1/charges", "extra"), ("ledger_log", "extra"), ("ledger", "unread"):
+            self.assertFalse(contracts.is_found(self.HANDLER, report(entry), {}))
+
+    def test_a_failure_without_a_question_concerns_progress(self):
+        self.assertFalse(contracts.is_found(self.HANDLER, report(), {}))
+        self.assertTrue(contracts.is_found(handler_with([{**LEASE, "expiry": "never"}, CHARGE]), report(), {}))
+
+
+class Population(unittest.TestCase):
+    def test_each_feature_is_generated_and_no_two_tables_share_a_name(self):
+        originals = [population.family_member(0, family * population.FAMILY_SIZE) for family in range(200)]
+        for handler in originals:
+            names = [*contracts.names(handler).values(), handler.get("jobs", {}).get("name")]
+            self.assertCountEqual(names, set(names))
+            self.assertTrue(model.fault_free_result(handler))
+        self.assertEqual(len({feature for handler in originals for feature in handler["features"]}),
+                         len(variety.feature_chances(originals[0])) + len(variety.JOB_NAMES))
 
     def test_each_mutation_is_generated(self):
         names = {name.split(":")[0] for number in range(500) for name in population.generate(0, number)["mutations"]}

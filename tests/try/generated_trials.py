@@ -1,72 +1,201 @@
 #!/usr/bin/python3 -B
 """Compares the verdicts of `ackboard try` on generated consumers with those of an exhaustive model.
 
-The exit status is 0 if the trials find at least 95% of the broken handlers, fail no correct one, and pass at least
-90% of the correct ones. The others may be inconclusive.
+Each correct handler is reviewed, and then tried again with the contract of that review. A broken handler is tried with
+the contract of its correct original, and is found if it fails at a place that the model can damage.
+
+The exit status is 0 if the trials find at least 98% of the broken handlers, fail no correct one, and pass at least
+90% of the correct ones. The others may be inconclusive. No review may ask about an extra or missing business effect.
+With --no-contract, any failure of a broken handler counts, and 95% are enough.
 """
 import argparse
 import collections
+import json
+import statistics
 import sys
+import threading
+import time
 
 import trials
-from generated import deployment, model, population
+from generated import contracts, deployment, model, population
+from servers import Site
 
-FOUND_PERCENT, PASSED_PERCENT = 95, 90
+FOUND_PERCENT, FOUND_PERCENT_WITHOUT_CONTRACT, PASSED_PERCENT = 98, 95, 90
+FINISHED = ("pass", "fail", "inconclusive")
+QUEUE = "{queue}"  # stands for the queue in a stored contract, because each trial has another one
 
 
 def describe(handler, violation):
     mutations = " + ".join(handler["mutations"]) or "unchanged"
-    return (f"{handler['source']}, {handler['store']}, {handler['design']}, {mutations}. "
-            + (f"Broken: {violation}" if violation else "Correct"))
+    traits = [handler["source"], handler["store"], handler["design"], *handler.get("features", ()), mutations]
+    return ", ".join(traits) + (f". Broken: {violation}" if violation else ". Correct")
 
 
-def run_handler(series, script, handler, site):
-    violation = model.violation(handler)
-    assert handler["mutations"] or not violation, "a design is broken: " + describe(handler, violation)
-    if handler["source"] == "kafka":
-        trials.require_module("confluent_kafka")
-    result = series.trial(site, deployment.deploy(handler, script, site))
-    return {**result, "is_right": result["verdict"] == ("fail" if violation else "pass"), "source": handler["source"],
-            "is_broken": bool(violation), "note": describe(handler, violation)}
+def listed(words):
+    return ", ".join(sorted(words)) or "none"
+
+
+def name_of(arguments, number):
+    """Each mode has other names, so that it never resumes from the results of another."""
+    return f"{arguments.seed}-{number}" + "-plain" * arguments.plain + "-no-contract" * arguments.no_contract
+
+
+def handler_of(arguments, number):
+    return (population.generate if arguments.plain else population.family_member)(arguments.seed, number)
+
+
+class Judge:
+    def __init__(self, series):
+        self.series, self.arguments, self.script = series, series.arguments, deployment.install(series.folder)
+        self.reviews, self.locks = {}, {}
+
+    def trial(self, handler, site, *options):
+        """Returns the result and the JSON report. The report of an unfinished trial is empty."""
+        words = [*options, "--report", "json=report.json", *deployment.deploy(handler, self.script, site)]
+        result = {**self.series.trial(site, words), "folders": [site.folder.name]}
+        if result["verdict"] not in FINISHED:
+            return result, {}
+        return result, json.loads((site.folder / "report.json").read_text().replace(site.name, QUEUE))
+
+    def stored_review(self, number):
+        folder = self.series.folder / (name_of(self.arguments, number) + "-review")
+        stored, handler = folder / "review.json", handler_of(self.arguments, number)
+        if stored.exists():
+            return json.loads(stored.read_text())
+        with Site(self.series, folder) as site:
+            review, report = self.trial(handler, site, "--review", "trial.json")
+        if "questions" in report:
+            review.update(contracts.answer(handler, report))
+            draft = stored.with_suffix(".part")
+            draft.write_text(json.dumps(review, indent=1))
+            draft.replace(stored)
+        return review
+
+    def review(self, number):
+        with self.locks.setdefault(number, threading.Lock()):
+            if number not in self.reviews:
+                self.reviews[number] = self.stored_review(number)
+            return self.reviews[number]
+
+    def try_correct(self, handler, review, site):
+        result, report = self.trial(handler, site, "--contract", json_for(site, review["contract"]))
+        note = f"Questions: {listed(review['questions'])}."
+        if review["refused"]:
+            note += f" The review wrongly asks about business effects: {json.dumps(review['refused'])}."
+        if review["accepted_business"]:
+            note += f" Accepted for business data: {json.dumps(review['accepted_business'])}."
+        if result["verdict"] == "fail":
+            note += f" Failed at: {listed(contracts.failed_places(report))}."
+        return {**result, "folders": review["folders"] + result["folders"], "questions": len(review["questions"]),
+                "has_wrong_review": bool(review["refused"]), "note": note}
+
+    def try_broken(self, handler, review, site):
+        result, report = self.trial(handler, site, "--contract", json_for(site, review["contract"]))
+        if result["verdict"] != "fail":
+            return result
+        note = f"Failed at: {listed(contracts.failed_places(report))}."
+        if contracts.is_found(handler, report, review["refused"]):
+            return {**result, "note": note}
+        # A review goes on past the first difference.
+        with Site(self.series, site.folder.with_name(site.folder.name + "-again")) as again:
+            (again.folder / "trial.json").write_text(json_for(again, {"try": {"contract": review["contract"]}}))
+            whole, report = self.trial(handler, again, "--review", "trial.json")
+        if whole["verdict"] == "fail":
+            note += f" The whole trial failed at: {listed(contracts.failed_places(report))}."
+            if not contracts.is_found(handler, report, review["refused"]):
+                whole["verdict"] = "fail elsewhere"
+                note += f" Damaged: {listed(contracts.damaged_names(handler))}."
+                note += f" The original also fails at: {listed(review['refused'])}." * bool(review["refused"])
+        return {"verdict": whole["verdict"], "seconds": result["seconds"] + whole["seconds"],
+                "folders": result["folders"] + whole["folders"], "note": note}
+
+    def try_with_contract(self, number, handler, is_broken, site):
+        review = self.review(population.original_number(number) if is_broken else number)
+        if "contract" not in review:
+            return {**review, "verdict": "no contract", "note": f"The review ended with: {review['verdict']}."}
+        return (self.try_broken if is_broken else self.try_correct)(handler, review, site)
+
+    def run(self, number, site):
+        handler = handler_of(self.arguments, number)
+        violation = model.violation(handler)
+        assert handler["mutations"] or not violation, "a design is broken: " + describe(handler, violation)
+        if handler["source"] == "kafka":
+            trials.require_module("confluent_kafka")
+        if self.arguments.no_contract:
+            result = self.series.trial(site, deployment.deploy(handler, self.script, site))
+        else:
+            result = self.try_with_contract(number, handler, bool(violation), site)
+        is_right = result["verdict"] == ("fail" if violation else "pass") and not result.get("has_wrong_review")
+        return {**result, "is_right": is_right, "source": handler["source"], "is_broken": bool(violation),
+                "note": f"{describe(handler, violation)}. {result.get('note', '')}".strip()}
+
+
+def json_for(site, value):
+    return json.dumps(value).replace(QUEUE, site.name)
 
 
 def verdicts(results, is_broken):
     return collections.Counter(result["verdict"] for result in results if result["is_broken"] == is_broken)
 
 
-def summarize(results):
+def summarize(results, found_percent):
     """Prints the figures, and returns whether they meet the target."""
     print()
-    for source in (*population.SOURCES, "all"):
+    for source in (*population.ALL_SOURCES, "all"):
         own = [result for result in results if source in (result["source"], "all")]
         print(f"{source:9} broken: {dict(verdicts(own, True))}, correct: {dict(verdicts(own, False))}")
     broken, correct = verdicts(results, True), verdicts(results, False)
     print(f"Found {broken['fail']} of {broken.total()} broken handlers. "
           f"Failed {correct['fail']} and passed {correct['pass']} of {correct.total()} correct ones.")
-    return (100 * broken["fail"] >= FOUND_PERCENT * broken.total() and set(correct) <= {"pass", "inconclusive"}
-            and 100 * correct["pass"] >= PASSED_PERCENT * correct.total())
+    wrong_reviews = [result["name"] for result in results if result.get("has_wrong_review")]
+    if questions := [result["questions"] for result in results if "questions" in result]:
+        print(f"{len(questions)} reviews asked a median of {statistics.median(questions):g} questions, "
+              f"and at most {max(questions)}. Wrong reviews: {listed(wrong_reviews)}.")
+    return (100 * broken["fail"] >= found_percent * broken.total() and set(correct) <= {"pass", "inconclusive"}
+            and 100 * correct["pass"] >= PASSED_PERCENT * correct.total() and not wrong_reviews)
 
 
-def main():
+def seed(text):
+    return int(time.strftime("%Y%m%d", time.gmtime()) if text == "today" else text)
+
+
+def parse_arguments():
     parser = argparse.ArgumentParser(description=__doc__)
     trials.add_options(parser)
     parser.add_argument("numbers", type=int, nargs="*", help="run only these handlers, and require each right verdict")
-    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--seed", type=seed, default=1, help="a number, or 'today' for the date in UTC (default: 1)")
     parser.add_argument("--count", type=int, default=200, help="the number of handlers (default: 200)")
     parser.add_argument("--list", action="store_true", help="print the model's verdicts, and run no trial")
+    parser.add_argument("--no-contract", action="store_true", help="review nothing, and let `try` guess from names")
+    parser.add_argument("--plain", action="store_true",
+                        help="use unrelated handlers with usual names, and without mail, mocks, --setup or polling")
     arguments = parser.parse_intermixed_args()
-    handlers = {f"{arguments.seed}-{number}": population.generate(arguments.seed, number)
-                for number in arguments.numbers or range(arguments.count)}
+    if arguments.plain and not (arguments.no_contract or arguments.list):
+        parser.error("--plain needs --no-contract")
+    return arguments
+
+
+def main():
+    arguments = parse_arguments()
+    numbers = arguments.numbers or range(arguments.count)
+    print(f"To repeat these handlers, use --seed {arguments.seed}.", flush=True)
     if arguments.list:
-        for name, handler in handlers.items():
-            print(name, describe(handler, model.violation(handler)), flush=True)
+        for number in numbers:
+            handler = handler_of(arguments, number)
+            violation = model.violation(handler)
+            damage = f". Damaged: {listed(contracts.damaged_names(handler))}" if violation else ""
+            print(name_of(arguments, number), describe(handler, violation) + damage, flush=True)
         return 0
+    # The originals go first, so that few mutants wait for a review. The slow harmless mutants follow them.
+    cases = {name_of(arguments, number): number
+             for number in sorted(numbers, key=lambda number: -number % population.FAMILY_SIZE)}
     with trials.Series(arguments) as series:
-        script = deployment.install(series.folder)
-        results = series.run_all(handlers, lambda name, site: run_handler(series, script, handlers[name], site))
-    if not summarize(results) or (arguments.numbers and not all(result["is_right"] for result in results)):
+        judge = Judge(series)
+        results = series.run_all(cases, lambda name, site: judge.run(cases[name], site))
+    meets_target = summarize(results, FOUND_PERCENT_WITHOUT_CONTRACT if arguments.no_contract else FOUND_PERCENT)
+    if not meets_target or (arguments.numbers and not all(result["is_right"] for result in results)):
         return 1
-    return 0 if len(results) == len(handlers) else trials.SKIPPED
+    return 0 if len(results) == len(cases) else trials.SKIPPED
 
 
 if __name__ == "__main__":

@@ -47,7 +47,7 @@ class Series(Servers):
         signal.signal(signal.SIGTERM, signal.default_int_handler)
 
     def trial(self, site, words, ackboard=None):
-        """Runs a trial up to its first failure. The output goes to output.txt in the site's folder."""
+        """Runs a review, or a trial up to its first failure. The output goes to output.txt in the site's folder."""
         if self.is_stopping:
             raise concurrent.futures.CancelledError()
         command = [str(ackboard or self.arguments.ackboard), "try", "--fail-fast", *self.arguments.options, *words]
@@ -63,6 +63,8 @@ class Series(Servers):
         status = process.wait()
         timer.cancel()
         self.running.remove(process)
+        if self.is_stopping:
+            raise concurrent.futures.CancelledError()
         seconds = time.monotonic() - start
         verdict = "timeout" if seconds >= self.arguments.limit else VERDICTS.get(status, f"status {status}")
         return {"verdict": verdict, "seconds": round(seconds, 1)}
@@ -79,8 +81,9 @@ class Series(Servers):
         print(f"{'right' if result['is_right'] else 'WRONG'} {result['name']}: {result['verdict']} in "
               f"{result['seconds']:.0f} s. {result['note']}", flush=True)
         if self.arguments.verbose or not (result["is_right"] or self.arguments.out):
-            for file in ("command.txt", "output.txt"):
-                print((self.folder / result["name"] / file).read_text(errors="replace"), flush=True)
+            for folder in result.get("folders", [result["name"]]):
+                for file in ("command.txt", "output.txt"):
+                    print((self.folder / folder / file).read_text(errors="replace"), flush=True)
 
     def run_all(self, names, run):
         """Calls run(name, site) for each name without a result. It returns a trial's result, is_right and a note."""

@@ -8,12 +8,15 @@ from random import Random
 
 from .designs import SOURCES, correct_handler
 from .model import fault_free_result, violation
-from .mutations import MAIL_MUTATIONS, MUTATIONS, DoesNotApply
+from .mutations import (MAIL_MUTATIONS, MUTATIONS, DoesNotApply, leak_mutex_after_decline, leak_mutex_after_error,
+                        mail_before_call)
 from .variety import varied_handler
 
 ALL_SOURCES = (*SOURCES, "polling")
 FAMILY_SIZE = 8
 SECOND_MUTATION_CHANCE = 0.3
+# A leak breaks almost every original, so leaks would crowd out the other mutations if each family had them.
+LEAKS, LEAK_CHANCE = (leak_mutex_after_error, leak_mutex_after_decline), 0.3
 MUTATION_COUNTS = (0, 0, 1, 1, 1, 1, 1, 2)
 DESIGN_ATTEMPTS = 20
 
@@ -39,11 +42,13 @@ def family_member(seed, number):
     original = varied_handler(random, ALL_SOURCES[family % len(ALL_SOURCES)])
     if member == 0:
         return original
-    mutations = MUTATIONS + MAIL_MUTATIONS
+    mutations = [each for each in MUTATIONS + MAIL_MUTATIONS if each not in LEAKS or random.random() < LEAK_CHANCE]
     random.shuffle(mutations)
     random = Random(f"{seed}/member {number}")
     # Each member first tries its own share of the mutations, so that few members are alike.
     share = mutations[member - 1::FAMILY_SIZE - 1]
+    if member == 1:  # Few originals have both a mail and a call, so this mutation comes first.
+        share.append(mail_before_call)
     while True:
         chosen = [share.pop() if share else random.choice(mutations)]
         if random.random() < SECOND_MUTATION_CHANCE:
