@@ -11,8 +11,10 @@
 
 #include "cli/input.hpp"
 #include "cli/level_input.hpp"
+#include "io/document/document.hpp"
 #include "io/files/embedded.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/json/json.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
@@ -51,6 +53,19 @@ std::vector<std::string> levels_with_exercise() {
       levels.push_back(std::to_string(at + 1) + " (" + name + ")");
   }
   return levels;
+}
+
+// The exercise states its task's effects in a comment. Differences in any other table are accepted.
+std::string exercise_settings(const std::string& exercise, const std::vector<std::string>& command) {
+  constexpr std::string_view kLabel = "Effects of one payment: ";
+  const std::size_t start = exercise.find(kLabel) + kLabel.size();
+  Json settings = {{"webhook", "/webhook"},
+                   {"jobs", 1},
+                   {"command", command},
+                   {"migrate", "rm -f shop.db shop.db-journal shop.db-wal shop.db-shm"}};
+  settings["contract"]["effects"] = parsed_json(exercise.substr(start, exercise.find('\n', start) - start));
+  settings["contract"]["accept"]["*"] = {"extra", "missing", "different", "declined", "unread", "once"};
+  return document_text(parse_document(json_line({{"try", settings}})).root.value());
 }
 
 using NamedTexts = std::vector<std::pair<std::string, std::string>>;
@@ -99,8 +114,8 @@ ExitStatus write_exercise(const ExerciseArguments& arguments, Console& console) 
   const std::string folder = arguments.folder.empty()
                                  ? level + "-" + arguments.language + (arguments.solution ? "-solution" : "")
                                  : arguments.folder;
-  const std::string settings = R"({"try": {"webhook": "/webhook", "jobs": 1, "command": [")" +
-                               language.interpreter + R"(", ")" + consumer + "\"]}}\n";
+  const std::string settings =
+      exercise_settings(language.text_of("exercise-" + level), {language.interpreter, consumer});
   const ExitStatus status = write_new_files(
       folder,
       {{consumer, code}, {"shop" + language.extension, language.text_of("shop")}, {"trial.json", settings}},

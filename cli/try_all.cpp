@@ -13,8 +13,8 @@
 #include "report/trial/try_text.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"
-#include "try/process/own_broker.hpp"
 #include "try/services/sql/prepared_database.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {

@@ -4,7 +4,7 @@
 #include <ostream>
 
 #include "cli/console.hpp"
-#include "try/core/secrets.hpp"
+#include "try/secrets/secrets.hpp"
 
 namespace ackboard {
 

@@ -89,9 +89,12 @@ std::string placeholder_error(const std::string& name, const std::string& value,
 }
 
 std::string output_conflict(const TryArguments& arguments) {
-  const std::string &settings = arguments.settings_file, &board = arguments.board_file;
+  const bool reviews = !arguments.review_file.empty();
+  const std::string &settings = reviews ? arguments.review_file : arguments.settings_file,
+                    &board = arguments.board_file;
   if (!settings.empty() && !board.empty() && name_one_regular_file(settings, board))
-    return "--save and --write-board write to the same file; give each its own";
+    return std::string(reviews ? "--review" : "--save") +
+           " and --write-board write to the same file; give each its own";
   for (const ReportTarget& report : arguments.reports) {
     for (const std::string& file : {settings, board}) {
       if (!file.empty() && name_one_regular_file(file, report.file))
@@ -104,14 +107,14 @@ std::string output_conflict(const TryArguments& arguments) {
 }  // namespace
 
 std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<std::string>& empty,
-                                        TrialBoard& board, Console& console) {
+                                        TrialBoard& board, bool is_file, Console& console) {
   if (options.command.empty()) return std::nullopt;
   const std::string path = options.command.front();
   // A source on the command line overrides the one in the file.
   const trial::TrialOptions given = options;
   const bool is_said = !selected_sources(given).empty();
-  const bool may_be_scenario = !is_said || path.ends_with(".json") || path.ends_with(".jsonc");
-  if (!may_be_scenario || is_program(path)) return std::nullopt;
+  const bool may_be_scenario = !is_said || is_file || path.ends_with(".json") || path.ends_with(".jsonc");
+  if (!may_be_scenario || (!is_file && is_program(path))) return std::nullopt;
   options.command.erase(options.command.begin());
   ScenarioFile file = read_scenario_file(path, {}, console);
   if (!file.scenario && !is_settings_file(file.text)) {
@@ -171,6 +174,11 @@ std::vector<std::string> errors_of(const TryArguments& arguments, const trial::T
                         source_choices() + " or a scenario before --");
   if (std::string error = trial::missing_id_error(options); !error.empty())
     errors.push_back(std::move(error));
+  trial::Contract contract;
+  for (const Problem& problem : trial::read_contract(options.setting("contract"), contract))
+    errors.push_back("--contract, " + place_text(problem.place) + ": " +
+                     (problem.path.empty() ? "" : problem.path + ": ") + problem.message +
+                     (problem.nearest.empty() ? "" : "; did you mean " + in_quotes(problem.nearest) + "?"));
   std::set<std::string> effects;
   for (const trial::EffectCommand& command : trial::effect_commands(options)) {
     if (command.script.find("{id}") != std::string::npos)

@@ -18,14 +18,15 @@ struct TryArguments {
   std::vector<ReportTarget> reports;
   std::string board_file;               // --write-board
   std::string settings_file;            // --save
+  std::string review_file;              // --review
   std::vector<std::string> all;         // --all
   std::set<std::string> empty_options;  // the names of the flags whose text is empty
 };
 
-// `ackboard try payments.json -- python3 worker.py`: the first word is a scenario, unless it is a program.
-// Returns a status after it has reported an error. Adds the file's empty options to `empty`.
+// `ackboard try payments.json -- python3 worker.py`: the first word is a scenario, unless it is a program and
+// not `is_file`. Returns a status after it has reported an error. Adds the file's empty options to `empty`.
 std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<std::string>& empty,
-                                        TrialBoard& board, Console& console);
+                                        TrialBoard& board, bool is_file, Console& console);
 
 // An empty option mostly comes from a variable that is not set. Prints a warning for each, or returns an
 // error if the trial would then use a database that nobody chose.

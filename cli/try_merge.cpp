@@ -54,6 +54,7 @@ ExitStatus report_trial_shards(TrialShards& shards, const TryArguments& output, 
   const trial::ShardFile& first = shards.begin()->second;
   trial::TrialAnswer answer =
       trial::answer_of(first.options, trial::merge_shards(first.options, results, results.size()));
+  answer.review_command = first.replay.first + "--review trial.json" + first.replay.second;
   TrialBoard board;
   if (!first.scenario_text.empty())
     board.file = scenario_of_text(first.consumer_file, first.scenario_text, {});

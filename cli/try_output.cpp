@@ -17,13 +17,13 @@ void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answe
                   const std::string& written, Console& console) {
   if (answer.rows.empty() && answer.end == trial::TrialEnd::budget_ended)
     console.error << trial::verdict_line(answer) << " Increase --budget.\n";
-  if (answer.rows.empty()) return;
-  if (arguments.writes_diagram) {
+  if (answer.rows.empty() && (answer.wrong_effects.empty() || !answer.trouble.empty())) return;
+  if (arguments.writes_diagram && !answer.rows.empty()) {
     console.out << trial_diagram(told_row(answer), *answer.source);
     return;
   }
   std::string text = trial_text(answer, console.out_style);
-  const std::string sentence = board_sentence(answer, board, written);
+  const std::string sentence = answer.rows.empty() ? "" : board_sentence(answer, board, written);
   if (!sentence.empty()) text += "\n" + paragraph("", printable(sentence), console.out_style.columns);
   console.out << text;
 }

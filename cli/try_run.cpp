@@ -1,7 +1,10 @@
 #include "cli/try_run.hpp"
 
+#include <unistd.h>
+
 #include <atomic>
 #include <cstdlib>
+#include <iostream>
 
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
@@ -9,12 +12,17 @@
 #include "cli/try_all.hpp"
 #include "cli/try_option_files.hpp"
 #include "cli/try_output.hpp"
+#include "cli/try_review.hpp"
+#include "io/document/node_edit.hpp"
+#include "io/files/whole_file.hpp"
 #include "io/json/json.hpp"
+#include "io/text/encoding.hpp"
+#include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/secrets.hpp"
 #include "try/division/parallel.hpp"
 #include "try/division/shard_file.hpp"
 #include "try/model/settings_file.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/script_command.hpp"
@@ -112,6 +120,64 @@ void print_input_warnings(const trial::TrialOptions& options, Console& console) 
   }
 }
 
+// A trial from a file is reviewed in that file, with the options of its command line.
+std::string review_command(const TryArguments& arguments, const trial::TrialOptions& as_given) {
+  const bool has_file = !arguments.scenario.empty() &&
+                        (as_given.command.empty() || as_given.command.front() != arguments.scenario);
+  const auto [start, command] = replay_command(has_file ? arguments.options : as_given);
+  std::string file = has_file ? arguments.scenario : "trial.json";
+  for (int number = 2; !has_file && is_there(file); ++number)
+    file = "trial-" + std::to_string(number) + ".json";
+  const std::string_view program = "ackboard try ";
+  const std::string words =
+      std::string(program) + "--review " + file_word(file) + " " + start.substr(program.size());
+  return words.substr(0, words.size() - 1) + (command == " --" ? "" : command);
+}
+
+ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options, trial::TrialOptions to_save,
+                      TrialBoard& board, MaskedConsole& masked, Console& plain) {
+  Console& console = masked.console();
+  const std::string& file = arguments.review_file;
+  const bool is_scenario = board.file && name_one_regular_file(board.file->file, file);
+  if (const std::string error =
+          why_unwritable(file, is_scenario ? FileKind::scenario : FileKind::trial_settings);
+      !error.empty())
+    return report_bad_input(error, "", Format::text, console);
+  const Node stored = parse_document(as_utf8(read_whole_file(file).value_or(""))).root.value_or(Node{});
+  if (!arguments.options.setting("contract").empty() && node_at(stored, "try").find("contract") != nullptr)
+    return report_bad_input("--contract would replace the answers in " + file + ", so leave it out", "",
+                            Format::text, console);
+  if (options.setting("contract").empty()) options.settings["contract"] = to_save.settings["contract"] = "{}";
+  options.reviews = true;
+  options.fails_fast = false;
+  trial::History history;
+  trial::TrialAnswer answer =
+      with_trial_progress(options, console, [&](const trial::TrialOptions& shown, ProgressLine& /*line*/) {
+        const InterruptWatch watch(kTrialStopTime);
+        return trial::run_trial(shown, &history);
+      });
+  bool is_saved = true;
+  if (history.is_counted &&
+      (answer.end == trial::TrialEnd::tried || answer.end == trial::TrialEnd::budget_ended)) {
+    // The questions must reach the person who answers them.
+    const bool has_terminal = &plain.in == &std::cin && isatty(STDIN_FILENO) == 1 &&
+                              (isatty(STDOUT_FILENO) == 1 || isatty(STDERR_FILENO) == 1);
+    const bool is_beside =
+        fill_standard_output(arguments.reports) || (has_terminal && isatty(STDOUT_FILENO) != 1);
+    Console beside = console.with_text_beside();
+    const Json before = parsed_json(options.setting("contract"), true);
+    ask_about_trial({options, history, answer, has_terminal}, is_beside ? beside : console);
+    if (parsed_json(options.setting("contract")) != before)
+      to_save.settings["contract"] = options.setting("contract");
+    is_saved = save_review(file, to_save, console);
+  }
+  compare_with_board(answer, board, options);
+  const ExitStatus status =
+      report_trial(arguments, {answer, board, options, status_of(answer), consumer_file(options, board)},
+                   masked, plain.out);
+  return is_saved ? status : worse(status, ExitStatus::internal_fault);
+}
+
 }  // namespace
 
 ExitStatus run_try(const TryArguments& arguments, Console& plain) {
@@ -120,7 +186,15 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   if (!arguments.scenario.empty()) options.command.insert(options.command.begin(), arguments.scenario);
   TrialBoard board;
   std::set<std::string> empty_options = arguments.empty_options;
-  if (const auto status = read_try_file(options, empty_options, board, plain)) return *status;
+  const bool reads_review = is_there(arguments.review_file) && read_whole_file(arguments.review_file) != "";
+  if (reads_review &&
+      (arguments.scenario.empty() || !name_one_regular_file(arguments.scenario, arguments.review_file))) {
+    if (arguments.scenario.ends_with(".json"))
+      return report_bad_input("--review reads its own file, so leave out " + arguments.scenario, "",
+                              Format::text, plain);
+    options.command.insert(options.command.begin(), arguments.review_file);
+  }
+  if (const auto status = read_try_file(options, empty_options, board, reads_review, plain)) return *status;
   options.jobs = arguments.jobs.value_or(options.jobs);
   options.watch = arguments.watch.value_or(options.watch);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
@@ -144,9 +218,10 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
     const char* const secret = std::getenv("WEBHOOK_SECRET");
     options.settings["secret"] = secret == nullptr ? trial::kDefaultSigningSecret : secret;
   }
-  const InterruptWatch watch(kTrialStopTime);
   options.interrupted = [] { return interrupted(); };
   options.locates = true;
+  if (!arguments.review_file.empty()) return run_review(arguments, options, as_given, board, masked, plain);
+  const InterruptWatch watch(kTrialStopTime);
   if (arguments.shards > 0) return run_trial_shard(arguments, options, board, console, plain.out);
   trial::TrialAnswer answer =
       with_trial_progress(options, console, [&](const trial::TrialOptions& shown, ProgressLine& line) {
@@ -156,6 +231,7 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
           if (console.progress == ProgressShown::never) console.error << note << std::endl;
         });
       });
+  answer.review_command = review_command(arguments, as_given);
   compare_with_board(answer, board, options);
   return report_trial(arguments, {answer, board, options, status_of(answer), consumer_file(options, board)},
                       masked, plain.out);

@@ -75,7 +75,7 @@ function(ackboard_tests folder)
     set(large LABELS long-large-${folder} TIMEOUT 3600)
   endif()
   # The first rule that matches a test decides.
-  set(others "")
+  set(others "~[.]")  # a hidden test case is a tool
   ackboard_rule(picture ${extended} ${ackboard_computes} ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)  # OpenGL drivers leak
   ackboard_discover(${target} "${others}[long][real]" ${nightly} ${ackboard_waits})
   ackboard_discover(${target} "${others}[long]~[real]" ${nightly} ${ackboard_computes})

@@ -83,6 +83,9 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part sqlite confirmation lease postgres cleanup redis rabbitmq isolation)
     ackboard_script_test("a divided trial: ${part}" long try/division.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  foreach(part IN ITEMS Review Exercises)
+    ackboard_script_test("contracts: ${part}" try try/review.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
   ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
   # A broken handler for each source, and two correct ones.
   ackboard_script_test("try judges a sample of generated consumers" extended-try try/generated_trials.py

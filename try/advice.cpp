@@ -8,6 +8,13 @@
 namespace ackboard::trial {
 namespace {
 
+std::string advice_on_untestable(const TrialRow& row) {
+  if (row.harms.empty() || row.faults.empty()) return "";
+  const std::string action(action_words(row.faults.front().action).name);
+  return "Check what your consumer did in the \"" + action +
+         "\" run. If that fault does not apply to your consumer, add --skip \"" + action + "\".";
+}
+
 std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
   switch (row.doubt) {
     case Doubt::put_off:
@@ -40,8 +47,8 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
       return "Finish a payment however late its redelivery comes. If the change rightly lasts for less than "
              "a day, add --skip \"next day\".";
     case Doubt::not_hit:
-      if (!row.found.ends_with("injection point again")) break;
-      if (row.evidence.size() == 1 && row.evidence.front().starts_with("The second process"))
+      if (row.miss == Miss::not_testable) return advice_on_untestable(row);
+      if (row.miss == Miss::no_second_process)
         return "Check that a second process can start beside the first. If you never run two, add --replicas "
                "1.";
       return "If your consumer does something only once, such as creating a table, do it before the trial.";

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "try/core/compare/account.hpp"
+#include "try/core/guess/account_fields.hpp"
 #include "try/services/mock/mocked_host.hpp"
 #include "try/trial.hpp"
 

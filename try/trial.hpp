@@ -15,15 +15,16 @@
 #include <utility>
 #include <vector>
 
+#include "try/core/code_place.hpp"
+#include "try/core/contract.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
+#include "try/core/provider_rules.hpp"
 #include "try/core/workload.hpp"
-#include "try/locations/code_place.hpp"
-#include "try/services/provider/provider_rules.hpp"
 
 namespace ackboard::trial {
 
-class Share;  // see try/core/drive/share.hpp
+class Share;  // see try/drive/share.hpp
 
 // What belongs to one copy of the consumer alone, while --parallel runs others beside it.
 struct CopyBounds {
@@ -44,6 +45,7 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
+  bool reviews = false;      // the trial goes on past differences that the user may still accept
   std::uint32_t copies = 1;  // --parallel; run_trial() itself runs only one
   Share* share = nullptr;    // selects the schedules, if the trial is divided
   std::optional<CopyBounds> copy;
@@ -127,6 +129,9 @@ enum class Doubt : std::uint8_t {
   may_have_expired,  // a row is missing on the next day
 };
 
+// Why a run with Doubt::not_hit did not test its fault.
+enum class Miss : std::uint8_t { not_testable, point_not_reached, no_second_process };
+
 inline bool is_break(Outcome outcome) { return outcome == Outcome::twice || outcome == Outcome::lost; }
 
 // Something that was seen or done.
@@ -159,6 +164,7 @@ struct TrialRow {
   std::vector<std::uint32_t> broken_jobs;
   std::set<Harm> harms{};            // what `found` describes; read this instead of parsing the text
   bool lacks_only_messages = false;  // its other effects are right, but a message or a mail is not
+  bool is_acceptable = false;        // it fails only by differences that a contract can accept
   bool was_refused = false;          // the provider met a key that had been used for another request
   bool was_redelivered = false;      // a payment that went wrong was delivered more often than usual
   bool was_overtaken = false;        // of many jobs at once, the one that was hit
@@ -172,6 +178,8 @@ struct TrialRow {
   std::vector<CodePlace> places{};  // the requests behind the wrong effect, then those that the faults hit
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
+  Miss miss = Miss::not_testable;
+  bool differs_only_in_dates = false;  // the shifted clock explains each value with Harm::wrong_state
 };
 
 // What the guest did with a job while nothing was wrong, in order.
@@ -197,7 +205,30 @@ struct Ending {
   std::string output;   // the last lines that the guest wrote, where they may help
 };
 
+// Something that one message does without faults.
+struct ObservedEffect {
+  std::string text;                       // "adds 1 row to ledger (amount=999)"
+  std::optional<ContractEffect> entry{};  // if a contract can say it
+};
+
+// The differences in one place that no contract has accepted.
+struct Question {
+  struct Case {
+    std::string fault;  // empty for a write that could not be checked
+    std::vector<std::string> evidence;
+  };
+  std::string place;
+  std::vector<Case> cases{};                             // the first run that needs each entry
+  std::map<std::string, std::set<Allowance>> entries{};  // for `accept`
+  bool is_suggested = true;                              // its names suggest that it is harmless
+};
+
 struct TrialAnswer : Ending {
+  bool has_contract = false;
+  std::vector<ObservedEffect> effects;
+  std::map<std::string, std::string> wrong_effects;  // of the contract, each with what happened instead
+  std::vector<Question> questions;                   // without a contract, the guesses behind a pass
+  std::string review_command;                        // the front end knows it
   const SourceKind* source = nullptr;
   std::vector<TrialRow> rows;   // in the order in which people think of them
   std::size_t faults = 0;       // that there are; more than rows if it ended early
@@ -231,10 +262,26 @@ struct TrialAnswer : Ending {
   std::string advice_on_loss{};                 // for the consumer's client library, if that is known
 };
 
+// Names the concurrent run in reports, where scripts read it.
+inline constexpr const char* kCrowdName = "many payments at once";
+
+// Every judged run: single faults, then pairs, then the concurrent run if it failed.
+inline std::vector<const TrialRow*> runs_of(const TrialAnswer& answer) {
+  std::vector<const TrialRow*> runs;
+  runs.reserve(answer.rows.size() + answer.pairs.size() + 1);
+  for (const TrialRow& row : answer.rows) runs.push_back(&row);
+  for (const TrialRow& row : answer.pairs) runs.push_back(&row);
+  if (answer.crowd) runs.push_back(&*answer.crowd);
+  return runs;
+}
+
 struct History;
 
 // Never throws for what a consumer does. A process can run one trial at a time. `record` receives the
 // history.
 TrialAnswer run_trial(const TrialOptions& options, History* record = nullptr);
+
+// Judges a recorded trial again, with the contract of these options. `first` is its earlier answer.
+TrialAnswer judge_again(const TrialOptions& options, History history, const TrialAnswer& first);
 
 }  // namespace ackboard::trial

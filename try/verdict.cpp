@@ -8,7 +8,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
-#include "try/core/compare/account.hpp"
+#include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/operations.hpp"
 
 namespace ackboard::trial {
@@ -116,16 +116,43 @@ std::string doubt_summary(const TrialAnswer& answer) {
   return why_incomplete(answer);
 }
 
-}  // namespace
-
-std::vector<const TrialRow*> runs_of(const TrialAnswer& answer) {
-  std::vector<const TrialRow*> runs;
-  runs.reserve(answer.rows.size() + answer.pairs.size() + 1);
-  for (const TrialRow& row : answer.rows) runs.push_back(&row);
-  for (const TrialRow& row : answer.pairs) runs.push_back(&row);
-  if (answer.crowd) runs.push_back(&*answer.crowd);
-  return runs;
+// ", if audit_log is bookkeeping; faults changed it".
+std::string guesses_text(const TrialAnswer& answer) {
+  std::map<Allowance, std::set<std::string>> names;
+  for (const Question& question : answer.questions) {
+    for (const auto& [entry, kinds] : question.entries) {
+      const PlacePattern pattern = pattern_of(entry);
+      const bool is_column = pattern.selects_value() && kinds == std::set{Allowance::different};
+      const Allowance kind = *kinds.begin() <= Allowance::different ? Allowance::extra : *kinds.begin();
+      names[kind].insert(kind == Allowance::declined ? question.place
+                         : is_column                 ? pattern.name + "." + pattern.column()
+                                                     : pattern.name);
+    }
+    if (!names[Allowance::extra].contains(question.place)) continue;
+    for (auto& group : names)
+      std::erase_if(group.second, [&](const std::string& name) {
+        return name.starts_with(question.place + ".") ||
+               (name == question.place && group.first != Allowance::extra);
+      });
+  }
+  std::string text;
+  const auto add = [&](Allowance kind, const char* start, const char* end_for_one, const char* end_for_more) {
+    const std::set<std::string>& group = names[kind];
+    if (!group.empty())
+      text.append(text.empty() ? ", if " : ", and if ")
+          .append(start)
+          .append(listed({group.begin(), group.end()}))
+          .append(group.size() == 1 ? end_for_one : end_for_more);
+  };
+  add(Allowance::unread, "", ", which Ackboard could not check, is right",
+      ", which Ackboard could not check, are right");
+  add(Allowance::once, "a customer's second payment may skip ", "", "");
+  add(Allowance::declined, "a declined payment may leave its changes in ", "", "");
+  add(Allowance::extra, "", " is bookkeeping; faults changed it", " are bookkeeping; faults changed them");
+  return text;
 }
+
+}  // namespace
 
 const TrialRow* first_failure(const TrialAnswer& answer) {
   for (const TrialRow& row : answer.rows) {
@@ -148,7 +175,15 @@ const TrialRow* decisive_run(const TrialAnswer& answer) {
   return nullptr;
 }
 
+bool is_failure(const TrialAnswer& answer) {
+  return !answer.wrong_effects.empty() || first_failure(answer) != nullptr;
+}
+
 std::string verdict_line(const TrialAnswer& answer) {
+  std::vector<std::string> wrong;
+  wrong.reserve(answer.wrong_effects.size());
+  for (const auto& each : answer.wrong_effects) wrong.push_back(each.second);
+  if (!wrong.empty()) return "FAIL: even without a fault, " + listed(wrong) + ".";
   if (const TrialRow* const row = first_failure(answer))
     return "FAIL: " + failure_summary(answer, *row) + ".";
   if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
@@ -170,7 +205,8 @@ std::string verdict_line(const TrialAnswer& answer) {
   std::string tried = counted(answer.rows.size(), "single fault") +
                       (answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair"));
   if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";
-  return "PASS: " + tried + " caused " + (harms.empty() ? "no duplicate or loss" : harms) + ".";
+  return "PASS: " + tried + " caused " + (harms.empty() ? "no duplicate or loss" : harms) +
+         guesses_text(answer) + ".";
 }
 
 std::string run_name(const TrialAnswer& answer, const TrialRow& row) {

@@ -8,15 +8,12 @@
 
 namespace ackboard::trial {
 
-// Names the concurrent run in reports, where scripts read it.
-inline constexpr const char* kCrowdName = "many payments at once";
-
-// Every judged run: single faults, then pairs, then the concurrent run if it failed.
-std::vector<const TrialRow*> runs_of(const TrialAnswer& answer);
-
 // The failure that is easiest to understand: a crash or a connection reset, else a race, else a pair, else
 // the concurrent run. Returns nullptr if nothing failed.
 const TrialRow* first_failure(const TrialAnswer& answer);
+
+// Whether a run failed, or an effect of the contract is wrong.
+bool is_failure(const TrialAnswer& answer);
 
 // The run behind a verdict other than PASS: the first failure, or else an inconclusive run. May be nullptr.
 const TrialRow* decisive_run(const TrialAnswer& answer);

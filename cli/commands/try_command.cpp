@@ -6,10 +6,10 @@
 #include "cli/try_run.hpp"
 #include "io/text/unit_text.hpp"
 #include "report/trial/try_text.hpp"
-#include "try/core/secrets.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/mock/mocked_host.hpp"
 
 namespace ackboard {
@@ -153,6 +153,13 @@ CommandAction declare_try(CLI::App& app) {
   add_shard_option(app, arguments->shard, arguments->shards, "trial");
   app.get_option("--shard")->excludes(parallel)->excludes(fault)->excludes("--all")->excludes(
       "--write-board");
+  add("--review", arguments->review_file, "FILE",
+      "Ask which differences are harmless, and save the options and the contract in FILE")
+      ->check(not_empty("--review needs the name of a file"))
+      ->excludes("--all")
+      ->excludes("--shard")
+      ->excludes("--save");
+  app.get_option("--contract")->check(not_empty("the contract is empty; {} accepts no difference"));
   app.footer(try_footer());
   return [arguments](Console& console) { return run_try(*arguments, console); };
 }

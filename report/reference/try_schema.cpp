@@ -1,6 +1,7 @@
 // The member "try"; try/model/section.cpp reads it, docs/try.md says more.
 #include "report/reference/scenario_schema.hpp"
 #include "report/reference/value_schema.hpp"
+#include "try/core/contract.hpp"
 #include "try/kinds.hpp"
 
 namespace ackboard {
@@ -23,6 +24,17 @@ Json try_schema() {
                               {"type", "object"},
                               {"additionalProperties", {{"type", {"string", "integer", "boolean"}}}}};
   }
+  members["contract"]["additionalProperties"] = false;
+  Json& contract = members["contract"]["properties"];
+  contract["effects"] = {
+      {"description",
+       "By place, a number of requests or new rows, the change of a number, or a final value."},
+      {"type", "object"},
+      {"additionalProperties", {{"type", {"number", "string", "boolean", "object"}}}}};
+  contract["accept"] = {
+      {"description", "By place, the differences that a fault may cause."},
+      {"type", "object"},
+      {"additionalProperties", {{"type", "array"}, {"items", {{"enum", trial::kAllowanceNames}}}}}};
   const auto words = [](const char* description) {
     return Json{{"description", description}, {"type", "array"}, {"items", {{"type", "string"}}}};
   };

@@ -8,6 +8,7 @@
 #include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
 #include "report/trial/try_places.hpp"
+#include "report/trial/try_questions.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/verdict.hpp"
 
@@ -161,11 +162,12 @@ std::string html_of_trial(const trial::TrialAnswer& answer) {
   html.append(std::ranges::find(files, "figure", &EmbeddedFile::name)->text).append(kTrialStyle);
   html += "</style>\n" + element("h1", title);
   if (!answer.trouble.empty()) html += element("p", "Error: " + answer.trouble);
-  if (answer.rows.empty()) return html;
-  html += runs_html(answer);
+  const std::string effects = list_html(element("h2", kEffectsTitle), effect_phrases(answer));
+  if (answer.rows.empty()) return html + effects;
+  html += runs_html(answer) + list_html(element("h2", kEntriesTitle), entry_lines(answer));
   if (const std::string details = trial_details(answer, {}); !details.empty())
     html += element("h2", "All faults") + preformatted(details);
-  return html + list_html(element("h2", "Notes"), answer.notes) +
+  return html + list_html(element("h2", "Notes"), answer.notes) + effects +
          list_html(element("h2", "Compared"), answer.compared) +
          list_html(element("h2", "Ignored"), answer.ignored) +
          list_html(element("h2", "Not tested"), untested(answer));

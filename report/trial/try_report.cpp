@@ -9,11 +9,12 @@
 #include "io/text/shell_words.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_places.hpp"
+#include "report/trial/try_questions.hpp"
 #include "report/trial/try_text.hpp"
-#include "try/core/secrets.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -54,7 +55,7 @@ std::string reference_to(const std::string& variable) {
 
 // The words that try one fault again.
 std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
-  const std::string words = report.replay.first + shell_word(row.name) + report.replay.second;
+  const std::string words = report.replay.first + "--fault " + shell_word(row.name) + report.replay.second;
   // Escaping would change the command, so one that cannot be shown as it is gets left out.
   std::string on_one_line = words;
   std::replace(on_one_line.begin(), on_one_line.end(), '\n', ' ');
@@ -87,6 +88,10 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
   const auto add = [&checks](const char* name, const std::string& message) {
     checks.push_back({.name = name, .conclusion = Conclusion::incomplete, .message = printable(message)});
   };
+  for (const auto& [place, text] : answer.wrong_effects)
+    checks.push_back({.name = "the effect " + printable(place),
+                      .conclusion = Conclusion::fail,
+                      .message = printable(text)});
   if (answer.shares_transactions)
     add("a transaction for each payment", "two handlers shared one transaction");
   for (const auto& doubt : answer.doubts) add("every result is certain", doubt.first);
@@ -101,6 +106,10 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
 
 std::string limits_of(const trial::TrialAnswer& answer) {
   std::string text;
+  if (!answer.has_contract && !answer.questions.empty())
+    text += printable(trial::verdict_line(answer)) + "\n";
+  for (const std::string& each : effect_phrases(answer))
+    text += kEffectsTitle + (" " + printable(each)) + ".\n";
   for (const std::string& note : answer.notes) text += printable(note) + "\n";
   for (const std::string& each : answer.compared) text += "Compared: " + printable(each) + ".\n";
   for (const std::string& each : answer.ignored) text += "Ignored: " + printable(each) + ".\n";
@@ -155,7 +164,7 @@ std::pair<std::string, std::string> replay_command(const trial::TrialOptions& op
   }
   std::string command = " --";
   for (const std::string& word : options.command) command += " " + secrets.shell_word(word);
-  return {words + " --fault ", command};
+  return {words + " ", command};
 }
 
 ExitStatus status_of(const trial::TrialAnswer& answer) {
@@ -173,7 +182,7 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
   }
   ExitStatus status =
       answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
-  if (trial::first_failure(answer) != nullptr) return ExitStatus::goal_missed;
+  if (trial::is_failure(answer)) return ExitStatus::goal_missed;
   if (answer.shares_transactions || !answer.doubts.empty() || !answer.unseen_effects.empty() ||
       trial::decisive_run(answer) != nullptr)
     status = worse(status, ExitStatus::inconclusive);
@@ -243,6 +252,11 @@ std::string json_of_trial(const TrialReport& report) {
                               {"evidence", cause.runs.front()->evidence},
                               {"places", places_json(*cause.runs.front())}});
   }
+  json["effects"] = effects_json(answer);
+  json["wrong_effects"] = Json::array();
+  for (const auto& [place, text] : answer.wrong_effects)
+    json["wrong_effects"].push_back({{"place", place}, {"text", text}});
+  json["questions"] = questions_json(answer);
   json["compared"] = answer.compared;
   json["ignored"] = answer.ignored;
   json["not_seen"] = answer.notes;
@@ -255,11 +269,13 @@ std::string json_of_trial(const TrialReport& report) {
 std::string markdown_of_trial(const TrialReport& report) {
   const trial::TrialAnswer& answer = report.answer;
   const bool has_run = answer.trouble.empty() || !answer.rows.empty();
-  std::string text = "<!-- ackboard report -->\n## " +
-                     std::string(report.status == ExitStatus::all_met ? "✅" : "❌") + " Ackboard " +
-                     (has_run ? trial::verdict_line(answer) : "could not test your consumer") + "\n";
+  std::string text =
+      "<!-- ackboard report -->\n## " + std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
+      " Ackboard " +
+      (has_run ? plain_markdown(trial::verdict_line(answer)) : "could not test your consumer") + "\n";
   if (!answer.trouble.empty()) text += "\nError: " + plain_markdown(answer.trouble) + "\n";
-  if (answer.rows.empty()) return text;
+  const std::string effects = markdown_list(kEffectsTitle, effect_phrases(answer));
+  if (answer.rows.empty()) return text + effects;
   const auto run_line = [&](const trial::TrialRow& row) {
     return "\n`" + trial::run_name(answer, row) + "`: " + plain_markdown(run_explanation(answer, row)) + "\n";
   };
@@ -274,8 +290,9 @@ std::string markdown_of_trial(const TrialReport& report) {
   }
   if (answer.is_one_fault) text += fenced("mermaid", trial_diagram(told_row(answer), *answer.source));
   if (const std::string details = trial_details(answer, {}); !details.empty()) text += fenced("", details);
-  return text + markdown_list("Notes", answer.notes) + markdown_list("Compared", answer.compared) +
-         markdown_list("Ignored", answer.ignored) + markdown_list("Not tested", untested(answer));
+  return text + markdown_list(kEntriesTitle, entry_lines(answer)) + markdown_list("Notes", answer.notes) +
+         effects + markdown_list("Compared", answer.compared) + markdown_list("Ignored", answer.ignored) +
+         markdown_list("Not tested", untested(answer));
 }
 
 // The first five columns are those of `ackboard run`.
@@ -291,7 +308,8 @@ std::string csv_of_trial(const TrialReport& report) {
     add_row(row->outcome, trial::run_name(report.answer, *row), row->found,
             row->simulated ? outcome_name(*row->simulated) : "");
   for (const Check& check : unjudged_checks(report.answer))
-    add_row(trial::Outcome::inconclusive, check.name, check.message, "");
+    add_row(check.conclusion == Conclusion::fail ? trial::Outcome::lost : trial::Outcome::inconclusive,
+            check.name, check.message, "");
   return text;
 }
 

@@ -11,7 +11,7 @@
 
 namespace ackboard {
 
-// The command that repeats one fault, before and after the fault's name. It takes secrets from variables.
+// The command that repeats the trial, before and after a further option. It takes secrets from variables.
 std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options);
 
 struct TrialReport {

@@ -9,6 +9,7 @@
 
 #include "io/text/unit_text.hpp"
 #include "report/trial/try_places.hpp"
+#include "report/trial/try_questions.hpp"
 #include "try/core/faults.hpp"
 #include "try/verdict.hpp"
 
@@ -317,12 +318,24 @@ std::vector<std::string> untested(const TrialAnswer& answer) {
 }
 
 std::string trial_text(const TrialAnswer& answer, const Style& style) {
+  const std::string verdict = paragraph("", printable(trial::verdict_line(answer)), style.columns);
+  const std::string effects = list_text(kEffectsTitle, effect_phrases(answer), style);
+  // These lines are not wrapped, so that they can be copied.
+  std::string review;
+  for (const std::string& line : entry_lines(answer))
+    review += (review.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
+  if (!answer.review_command.empty() && !(answer.questions.empty() && answer.wrong_effects.empty()))
+    review += "Review it: " + printable(answer.review_command) + "\n";
+  if (answer.rows.empty()) return joined_blocks({verdict, effects, review});
   const std::string trace = answer.is_one_fault ? "Trace:\n" + trial_story(told_row(answer), style) : "";
-  return joined_blocks({paragraph("", trial::verdict_line(answer), style.columns), causes_text(answer, style),
-                        trace, trial_details(answer, style), paragraphs("Note: ", answer.notes, style),
-                        list_text("Compared", answer.compared, style) +
-                            list_text("Ignored (correct either list with --compare)", answer.ignored, style),
-                        "Not tested:\n" + paragraphs("  - ", untested(answer), style)});
+  return joined_blocks(
+      {verdict + (answer.has_contract ? "" : review), causes_text(answer, style),
+       answer.has_contract ? review : "", trace, trial_details(answer, style),
+       paragraphs("Note: ", answer.notes, style),
+       effects + list_text("Compared", answer.compared, style) +
+           list_text(answer.has_contract ? "Ignored" : "Ignored (correct either list with --compare)",
+                     answer.ignored, style),
+       "Not tested:\n" + paragraphs("  - ", untested(answer), style)});
 }
 
 std::string fault_legend(std::size_t columns) {

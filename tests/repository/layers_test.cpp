@@ -1,4 +1,5 @@
 // The folders are layers. A file may include headers of its own folder and of the folders that it builds on.
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -6,6 +7,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tests/support/catch.hpp"
 
@@ -65,12 +67,43 @@ void forbid(const std::string& folder, const std::string& pattern, bool is_recur
 
 TEST_CASE("a trial is planned and judged without sockets, processes, files or a clock") {
   const std::string live =
-      R"(^#include ("try/(core/drive|core/net|process|sources|services|kinds)|<(boost/(asio|beast)|sys/|unistd|fstream|filesystem|thread)))";
-  const std::string impure = live + R"(|_clock::now|std::time\(|getenv|random_device)";
-  forbid("try/core/plan", impure);
-  forbid("try/core/judge", impure + R"(|^#include "try/core/plan)");
-  forbid("try/core", live + R"(|^#include "try/core/(plan|judge))", false);
-  forbid("try/core/net", R"(^#include "try/(core/(plan|judge|drive)|process|sources|services))");
+      R"(^#include ("try/core/net|<(boost/(asio|beast)|sys/|unistd|fstream|filesystem|thread)))";
+  for (const char* const folder : {"try/core/compare", "try/core/guess", "try/core/judge", "try/core/plan"})
+    forbid(folder, live + R"(|_clock::now|std::time\(|getenv|random_device)");
+  forbid("try/core", live, false);
+}
+
+TEST_CASE("the comparison and the judge read no word list") {
+  for (const char* const folder : {"try/core/compare", "try/core/judge"})
+    forbid(folder, R"(has_word|words_in|role_of|role_in|means_\w+\(|guess/names)");
+}
+
+TEST_CASE("the folders of try depend in one direction") {
+  const std::vector<std::string> order{
+      "core",         "secrets",   "core/net",   "core/compare", "core/guess", "core/judge",
+      "core/plan",    "diagnosis", "verdict",    "causes",       "advice",     "process",
+      "sql_or_shell", "live",      "services",   "sources",      "kinds",      "locations",
+      "drive",        "division",  "shorthands", "model"};
+  const std::regex layer_name(R"(^(core/\w+(?=/)|\w+))");
+  const auto rank_of = [&](const std::string& path) {
+    std::smatch name;
+    std::regex_search(path, name, layer_name);
+    const auto found = std::find(order.begin(), order.end(), name.str() == "trial" ? "core" : name.str());
+    INFO(path);
+    REQUIRE(found != order.end());
+    return found - order.begin();
+  };
+  const fs::path root = fs::path(ACKBOARD_SOURCE_DIR) / "try";
+  const std::string start = "#include \"try/";
+  for (const auto& entry : fs::recursive_directory_iterator(root)) {
+    if (!entry.is_regular_file()) continue;
+    std::ifstream file(entry.path());
+    for (std::string line; std::getline(file, line);) {
+      if (line.starts_with(start) &&
+          rank_of(line.substr(start.size())) > rank_of(entry.path().lexically_relative(root).string()))
+        FAIL_CHECK(entry.path().string() << ": " << line);
+    }
+  }
 }
 
 TEST_CASE("no source or service of a trial knows a fault by name") {

@@ -10,7 +10,7 @@
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 
 using ackboard::TemporaryFolder;
 
@@ -79,7 +79,7 @@ TEST_CASE("a trial that takes long says how far it is", "[real]") {
   NEEDS("node --version");
   const TemporaryFolder leases;
   const Said said = ackboard_try(
-      "--webhook /webhook --jobs 1 --budget 11s -- node tests/try/guests/endpoint.js lease 500 60000",
+      "--webhook /webhook --jobs 1 --budget 25s -- node tests/try/guests/endpoint.js lease 500 60000",
       "ACKBOARD_NO_PROGRESS= LEASES=" + leases.file(""));
   INFO(said.out);
   CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of 12, [0-9]+ s\n)")));

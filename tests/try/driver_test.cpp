@@ -193,6 +193,81 @@ TEST_CASE("driver: a lease that outlasts the wait is inconclusive") {
   CHECK(result_of(has_long_lease, "kill before the acknowledgment of job 1").starts_with("fails"));
 }
 
+TEST_CASE("driver: a run records why it is over") {
+  const auto end_of = [](ScriptedTrial::Script script, const std::string& fault) {
+    ScriptedTrial trial(script);
+    trial.options.fault = fault + " before the charge of job 1";
+    trial.run();
+    return trial.history.runs.back().end;
+  };
+  CHECK(end_of(correct, "kill") == RunEnd::finished);
+  CHECK(end_of(drops_client_errors, "rate limit") == RunEnd::incomplete);
+  CHECK(end_of(has_long_lease, "kill") == RunEnd::progress_deadline);
+  CHECK(end_of(retries_everything, "decline") == RunEnd::stopped);
+}
+
+struct RefereedRun {
+  RefereedRun() {
+    pass(0s);
+    consumer->run = &run;
+    consumer->group = std::numeric_limits<pid_t>::max();
+    trial.context().supervisor.set_current(consumer);
+    referee.emplace(trial.context(), run);
+  }
+  void pass(Millis time) {
+    trial.loop.spawn(trial.loop.sleep(time));
+    trial.loop.run_with_fake_clock();
+  }
+  bool gives_up_after(Millis time, std::size_t progress = 0) {
+    pass(time);
+    referee->silence(progress, consumer);
+    return referee->gives_up(consumer, backlog);
+  }
+  Task<> subscribe() { co_await referee->until_subscribed(Timeouts::kSubscribe); }
+
+  ScriptedTrial trial{correct};
+  Run run;
+  ConsumerPointer consumer = std::make_shared<Consumer>();
+  Backlog backlog{"it is silent", 15s};
+  std::optional<Referee> referee;
+};
+
+TEST_CASE_METHOD(RefereedRun, "driver: the referee names the limit that ended a run") {
+  SECTION("a slow start, progress and a paused step are no silence") {
+    CHECK_FALSE(gives_up_after(0s));
+    CHECK_FALSE(gives_up_after(40s));
+    consumer->is_subscribed = true;
+    CHECK_FALSE(gives_up_after(14s));
+    CHECK_FALSE(gives_up_after(14s, 1));
+    run.is_stalled = true;
+    CHECK_FALSE(gives_up_after(60s, 1));
+    run.is_stalled = false;
+    CHECK(gives_up_after(16s, 1));
+    CHECK((run.end == RunEnd::progress_deadline && run.trouble == "it is silent" && !run.awaits_retry));
+  }
+  SECTION("a restart does not last forever") {
+    CHECK_FALSE(gives_up_after(0s));
+    CHECK(gives_up_after(61s));
+  }
+  SECTION("the consumer never subscribes") {
+    trial.loop.spawn(subscribe());
+    pass(0s);
+    CHECK((run.end == RunEnd::start_deadline && trial.loop.now() == Timeouts::kSubscribe));
+  }
+  SECTION("a retry is not due") {
+    backlog.is_retry = consumer->is_subscribed = true;
+    CHECK(gives_up_after(16s));
+    CHECK((run.end == RunEnd::retry_deadline && run.awaits_retry));
+  }
+  SECTION("the first reason stays") {
+    run.trouble = "the process exited";
+    CHECK(referee->gives_up(nullptr, backlog));
+    referee->stop(RunEnd::delivery_limit);
+    CHECK((referee->conclude(RunEnd::finished) == RunEnd::exit_limit && run.trouble == "the process exited"));
+  }
+  CHECK(run.is_stuck);
+}
+
 TEST_CASE("driver: a decline excuses retries, but no hang") {
   const std::string fault = "decline before the charge of job 1";
   CHECK(result_of(leaks_lock_at_decline, fault).starts_with("fails " + fault + ": payment 2 never charged"));

@@ -11,7 +11,7 @@ Task<> read_fields(RedisReader& reader, JobId id, std::map<std::string, Millis>&
   co_await reader.read(later);
 }
 
-TEST_CASE("a hash field that expires is found, and an older Redis stays readable", "[real][servers]") {
+TEST_CASE("a hash field that expires is found, and an older Redis stays readable", "[real]") {
   NEEDS("redis-server --version");
   const OwnRedis redis;
   const JobId id = JobIds().take();

@@ -9,7 +9,7 @@
 #include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
 #include "try/model/design.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 #include "try/verdict.hpp"
 
 using namespace ackboard::trial;
@@ -82,7 +82,7 @@ TEST_CASE("a lease that a dead copy left is waited for, whatever status says so"
   NEEDS("node --version");
   for (const char* const status : {"409", "500"}) {
     const TemporaryFolder folder;
-    TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "lease", status});
+    TrialOptions options = webhook_trial({"node", guest_program("endpoint.js"), "lease", status, "8000"});
     options.environment = {{"LEASES", folder.file("")}};
     options.fault = "kill after the charge of job 1";
     const TrialAnswer answer = run_trial(options);

@@ -31,12 +31,20 @@ namespace ackboard::trial {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Moment, kind, job, count)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TrialFault, action, moment)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AcceptedMail, form, moments_before)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AcceptedMail, form, moments_before, fields)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StorePlace, store, name)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_value, is_stream, is_drained,
+                                                lifetime_s)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RowChange, place, before, after, owner)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreChanges, rows, unix_time_s, late_payments)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(LaterChanges, columns, effects)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
                                                 is_wanted_later, seen, seen_of_copy, sights, charges,
                                                 messages, lines, counts, states, mails, uncommitted_messages,
                                                 missed, delay, message_terms, put_aside, role, is_withheld,
-                                                account, seeks, is_answered, accepted_mails)
+                                                account, seeks, is_answered, accepted_mails, charge_fields,
+                                                message_fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Run, faults, job_count, pace, index, jobs, moments, exits,
@@ -45,7 +53,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Run, faults, job_count, pace, in
                                                 gave_up_early, totals, absorbed_error, account, gap,
                                                 is_next_day, awaits_rows, waves, target, target_role,
                                                 has_fresh_payment, reference, is_blocked,
-                                                moments_of_first_wave, waited)
+                                                moments_of_first_wave, waited, stores)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)
@@ -53,20 +61,20 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has
                                                 sends_second_event, sends_older_event, republishes,
                                                 redelivers, overtakes, batches, relates, shifts_clock,
                                                 sends_rivals, sends_unreadable)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Traits, further, sees_commits, shares_transactions, auto_ack,
-                                                rows_come_late, replica_fails, charges_name_jobs, has_relay,
-                                                relay_has_failed, gave_up_waiting, has_dead_letters,
-                                                unattributed_requests, longest_step, work_after_ack,
-                                                longest_lease, longest_retry, shared_queue,
-                                                filled_retry_queue, has_proxy, watches_sqlite, unseen_effects,
-                                                other_servers, repeatable_operations, aged_columns, gaps)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
+    Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
+    charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,
+    longest_step, work_after_ack, longest_lease, longest_retry, shared_queue, filled_retry_queue, has_proxy,
+    watches_sqlite, unseen_effects, other_servers, repeatable_operations, aged_columns, deadline_columns,
+    gaps, deadline_columns, looks_up_work, sqlite_files, uncompared)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
-                                                fault_free_runs)
+                                                fault_free_runs, stores)
 
 // Removes the members that are equal to their defaults.
 inline void remove_defaults(nlohmann::json& value) {
   for (auto member = value.begin(); value.is_structured() && member != value.end();) {
-    remove_defaults(*member);
+    const bool is_data = value.is_object() && (member.key() == "before" || member.key() == "after");
+    if (!is_data) remove_defaults(*member);
     bool is_default = false;
     if (value.is_object()) {
       const std::string& key = member.key();

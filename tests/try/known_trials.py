@@ -14,7 +14,7 @@ from servers import program
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis"}
-PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node", "temporary": "initdb"}
+PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
 
 
 def deploy(name, site):

@@ -4,7 +4,7 @@
 #include <sys/wait.h>
 
 #include "tests/try/programs.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 
 class LocalServer {
  public:

@@ -25,9 +25,10 @@ void add_run(History& history, std::string_view steps, FaultAction action) {
   }
 }
 
-bool is_avoidable(std::string_view steps, FaultAction action = FaultAction::kill) {
+bool is_avoidable(std::string_view steps, FaultAction action = FaultAction::kill, bool is_parallel = false) {
   History history;
   add_run(history, "AB", action);
+  if (is_parallel) std::swap(history.runs[0].moments[1], history.runs[0].moments[2]);
   add_run(history, steps, action);
   return repeats_mail_avoidably(history, history.runs.back().jobs.front());
 }
@@ -44,6 +45,12 @@ TEST_CASE("a mail may be repeated only after a fault between it and the next cal
   CHECK(!is_avoidable("c!AwAw", FaultAction::twin));
   CHECK(!is_avoidable("Aw!AwAw", FaultAction::outage));
   CHECK(is_avoidable("Ac!AcAcw", FaultAction::outage));
+}
+
+TEST_CASE("a parallel mail may be repeated after a crash, but not after the error of another call") {
+  CHECK(!is_avoidable("AB!ABww", FaultAction::kill, true));
+  CHECK(!is_avoidable("ABw!wAw", FaultAction::fail, true));
+  CHECK(is_avoidable("ABc!ABcw", FaultAction::fail, true));
 }
 
 TEST_CASE("a mail is recognized by its recipients and its subject, without IDs") {

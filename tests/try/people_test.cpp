@@ -8,8 +8,8 @@
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/programs.hpp"
 #include "tests/try/shared_servers.hpp"
-#include "try/process/own_broker.hpp"
 #include "try/process/processes.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 #include "try/verdict.hpp"
 
 using namespace ackboard::trial;

@@ -7,8 +7,8 @@
 #include <string>
 
 #include "tests/try/programs.hpp"
-#include "try/process/own_broker.hpp"
 #include "try/services/postgres/temporary_postgres.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 
 class OwnPostgres {
  public:

@@ -4,7 +4,7 @@
 #include "tests/try/local_server.hpp"
 #include "tests/try/programs.hpp"
 #include "tests/try/shared_servers.hpp"
-#include "try/core/compare/account.hpp"
+#include "try/core/guess/account_fields.hpp"
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/provider_book.hpp"

@@ -3,10 +3,11 @@
 
 #include <limits>
 
-#include "try/core/drive/driver.hpp"
-#include "try/core/drive/share.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
+#include "try/drive/driver.hpp"
+#include "try/drive/share.hpp"
+#include "try/live/referee.hpp"
 
 namespace ackboard::trial {
 
@@ -49,6 +50,7 @@ class ScriptedTrial : public Source {
     return injector_.at(point, &job, std::make_shared<Connection>(loop, process()));
   }
   [[nodiscard]] ConsumerPointer process() const { return supervisor_.current(); }
+  [[nodiscard]] const SourceContext& context() const { return context_; }
 
   TrialOptions options = queue_options();
   Loop loop;
@@ -97,12 +99,10 @@ class ScriptedTrial : public Source {
     for (const Message& message : wave.messages) {
       Job& job = run.job_of(message);
       job.is_settled = false;
-      for (const Elapsed start = loop.now(); !job.is_settled && !run.is_stuck;) {
+      for (Referee referee(context_, run); !job.is_settled && referee.goes_on();) {
         co_await attempt(job, message.form);
         if (process()->is_dead) co_await open(run);
-        if (loop.since(start) < Timeouts::kLease) continue;
-        run.is_stuck = true;
-        run.trouble = "it rejected " + job.name();
+        referee.gives_up(process(), {"it rejected " + job.name(), Timeouts::kLease - Millis(1)});
       }
     }
   }

@@ -3,7 +3,7 @@
 #include "tests/try/local_server.hpp"
 #include "tests/try/sdk.hpp"
 #include "tests/try/shared_servers.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 #include "try/sources/unsupported.hpp"
 
 using namespace ackboard::trial;

@@ -21,6 +21,18 @@ TEST_CASE("a condition on a row's age is found, unless the age is known to be sh
     CHECK(columns(condition).empty());
 }
 
+TEST_CASE("a deadline is a column that is compared with the present time itself") {
+  const auto columns = [](const std::string& condition) {
+    return columns_with_deadline("update jobs set held = now() + interval '2 s' where " + condition);
+  };
+  for (const char* const condition :
+       {"due <= now()", "jobs.\"Due\" > CURRENT_TIMESTAMP limit 1", "now(6) >= jobs.due", "(now() > due)"})
+    CHECK(columns(condition) == std::vector<std::string>{"due"});
+  for (const char* const condition : {"due < now() - $1", "due < $1", "due <> now()", "now() > due + $1",
+                                      "due + interval '1 h' < now()", "a < 1 and now("})
+    CHECK(columns(condition).empty());
+}
+
 TEST_CASE("a list of .sql files is told from SQL and from shell commands") {
   for (const char* const files : {"schema.sql", "db/*.sql  seed.SQL", "'my schema.sql' \"a b.sql\""})
     CHECK(is_list_of_sql_files(files));

@@ -21,7 +21,7 @@ using Texts = std::vector<std::string>;
 class Shop {
  public:
   struct Design {
-    std::string schema, handler, setup{}, compare{}, at_start{};
+    std::string schema, handler, setup{}, compare{}, at_start{}, contract{};
   };
 
   explicit Shop(Design design) : design_(std::move(design)) {
@@ -30,7 +30,8 @@ class Shop {
     database_.reset(opened);
     execute("pragma synchronous = off; " + design_.schema, {});
     reader_.add_file(folder_.file("shop.db"));
-    options.settings = {{"webhook", "/"}, {"compare", design_.compare}};
+    options.settings = {{"webhook", "/"}, {"compare", design_.compare}, {"contract", design_.contract}};
+    history.has_contract = !design_.contract.empty();
     for (history.fault_free_runs = 0; history.runs.empty() || needs_fault_free_run(history);) {
       add_run(Texts(++history.fault_free_runs == 2 ? 2 : 3, design_.handler));
       history.baseline = baseline_of(options, history);
@@ -112,6 +113,7 @@ class Shop {
     known_.insert(job.id = ids_.take());
     job.is_settled = true;
     job.seen[MomentKind::written] = job.attempts = 1;
+    run.moments.push_back({MomentKind::written, job.number});
     job.charges["/charges"].emplace_back();
     job.sights = {{MomentKind::requested, "/charges"}, {MomentKind::settled}};
     return job;

@@ -2,7 +2,7 @@
 #include <boost/algorithm/hex.hpp>
 
 #include "tests/try/sqlite_shop.hpp"
-#include "try/services/pickle.hpp"
+#include "try/live/pickle.hpp"
 
 namespace ackboard::trial::stored_values_test {
 
@@ -39,15 +39,40 @@ TEST_CASE("a list is compared by what was added, in any format and at any length
   }
 }
 
-TEST_CASE("a list of generated codes is compared by its length", "[state]") {
-  const Shop::Design design = shared_list("'old'", "vouchers || ',c' || hex(randomblob(8))");
-  Shop shop(design);
-  CHECK(shop.after(design.handler).empty());
-  CHECK(shop.after_repeat() == "unclear: accounts.vouchers");
+TEST_CASE("a list that may log deliveries is compared only on request", "[state]") {
+  for (const std::string entry :
+       {"'c' || hex(randomblob(8))", "'evt_{id}'", "'received'", "'invoice.updated'"}) {
+    INFO(entry);
+    Shop::Design design = shared_list("'old'", "vouchers || ',' || " + entry);
+    CHECK(Shop(design).after_repeat().empty());
+    design.compare = "accounts.vouchers";
+    CHECK(Shop(design).after_repeat() == "accounts.vouchers changed too much (new elements: 3 instead of 2)");
+  }
+  CHECK(Shop({"create table accounts(id primary key, deliveries); insert into accounts values (1, 'old')",
+              "update accounts set deliveries = deliveries || ',stripe'"})
+            .after_repeat()
+            .empty());
+}
+
+TEST_CASE("a long value shows a change beyond its kept start", "[state]") {
+  const auto with_end = [](const std::string& end) {
+    Table table;
+    pack_column(table.rows.emplace_back(), "text", std::string(3'000, 'x') + end);
+    Snapshot snapshot;
+    snapshot.tables[{"store", "notes"}] = sorted_table(std::move(table));
+    return snapshot;
+  };
+  const RowChange update = changes_between(with_end("999"), with_end("499"), {}).at(0);
+  CHECK(update.before == Values{{"text", "...999"}});
+  CHECK(update.after == Values{{"text", "...499"}});
+  CHECK(changes_between({}, with_end("999"), {}).at(0).after !=
+        changes_between({}, with_end("499"), {}).at(0).after);
 }
 
 TEST_CASE("a list may record other events, drop old elements, or log the time", "[state]") {
-  Shop shop(shared_list("'old'", "vouchers || ',{id}'"));
+  Shop::Design design = shared_list("'old'", "vouchers || ',{id}'");
+  design.compare = "accounts.vouchers";
+  Shop shop(design);
   CHECK(shop.after_repeat() == "accounts.vouchers changed too much (new elements: 3 instead of 2)");
   CHECK(shop.after("update accounts set vouchers = vouchers || ',{id},{id}_2'").empty());
   CHECK(shop.after("update accounts set vouchers = vouchers || ',{id}_2'").empty());

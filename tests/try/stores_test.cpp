@@ -9,7 +9,7 @@
 #include "tests/try/programs.hpp"
 #include "tests/try/shared_servers.hpp"
 #include "try/model/design.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::stores_test {

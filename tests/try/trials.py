@@ -54,9 +54,10 @@ class Series(Servers):
         (site.folder / "command.txt").write_text(shlex.join(command) + "\n")
         path = os.pathsep.join([PROGRAM_PATH.split(os.pathsep)[0], os.path.dirname(sys.executable), PROGRAM_PATH])
         start = time.monotonic()
+        # Linux shares the processors between sessions, so a session for each trial would starve other tests.
         with open(site.folder / "output.txt", "w") as output:
             process = subprocess.Popen(command, cwd=site.folder, env={**os.environ, "PATH": path},
-                                       stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
+                                       stdin=subprocess.DEVNULL, stdout=output, stderr=output, process_group=0)
         self.running.add(process)
         timer = threading.Timer(self.arguments.limit, process.terminate)
         timer.start()

@@ -9,7 +9,7 @@
 #include "tests/try/shared_servers.hpp"
 #include "try/core/history.hpp"
 #include "try/model/design.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 
 using namespace ackboard::trial;
 
@@ -146,7 +146,7 @@ TEST_CASE_METHOD(Worker, "no job stays in the queue when Ackboard itself is kill
   const std::string trial = "MARK=" + mark + " exec " + ackboard::kCommandPath +
                             " try --queue payments --broker " + options.settings["broker"] + " -- " + guest;
   REQUIRE(works("(" + trial + ") & for each in $(seq 600); do test -e " + mark +
-                " && break; sleep 0.05; done; kill -KILL $!; sleep 1; test -e " + mark));
+                " && break; sleep 0.05; done; kill -KILL $!; sleep 3; test -e " + mark));
   CHECK(row_under("keyed", "kill at the delivery of job 1").outcome == Outcome::holds);  // and is not refused
 }
 

@@ -9,6 +9,8 @@ namespace ackboard::trial {
 
 // A recorded change keeps at most this much of a value.
 inline constexpr std::size_t kLongestStoredValue = 2'000;
+// A column with this ending has the size and a checksum of what was cut from such a value.
+inline constexpr const char* kRestOfValue = ".(rest)";
 
 // The elements that only `after` has, wherever they stand. Returns nothing if it lacks an element of
 // `before`.

@@ -37,6 +37,8 @@ struct PlaceInfo {
   std::int64_t lifetime_s = 0;     // the longest one of its keys; 0 if none expires
 };
 
+using Owners = std::set<JobId>;  // 0 stands for the shared rows
+
 // A new row has nothing before, and a deleted one has nothing after.
 struct RowChange {
   StorePlace place;
@@ -49,6 +51,9 @@ struct StoreChanges {
   std::int64_t unix_time_s = 0;     // when they were read; 0 if the stores were not read for this run
   std::uint32_t late_payments = 0;  // unfinished ones of earlier runs, whose rows changed during this run
 };
+
+// Stands for the first delivery among the operations of StoreCatalog::after.
+inline constexpr const char* kFirstDelivery = " delivery";
 
 // What changed in the fault-free run after a request to the provider.
 struct LaterChanges {

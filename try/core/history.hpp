@@ -28,6 +28,7 @@ inline constexpr const char* kRejected = " rejected";
 struct AcceptedMail {
   std::uint32_t form = 0;          // equal for the same mail of another delivery or payment
   std::size_t moments_before = 0;  // in Run::moments
+  Values fields{};                 // its subject and recipients
 };
 
 struct Job {
@@ -49,7 +50,9 @@ struct Job {
   std::map<std::string, std::vector<Values>> charges;  // by provider operation, the terms of each execution
   std::map<std::string, std::uint32_t> messages;       // by destination
   std::map<std::string, std::vector<Values>> message_terms;  // their distinct amounts and currencies
-  std::vector<Request> requests;                             // the evidence for a cause
+  // All fields that are not secret, of the first executions and of the first messages.
+  std::map<std::string, std::vector<Values>> charge_fields, message_fields;
+  std::vector<Request> requests;  // the evidence for a cause
   // The latest output of --effects, by the form of each line, and of --effect and --state, by name.
   std::map<std::string, std::uint32_t> lines, counts;
   std::map<std::string, std::string> states;
@@ -94,21 +97,36 @@ struct FaultSchedule : Workload {
   }
 };
 
+// Why a run is over. The referee decides it.
+enum class RunEnd : std::uint8_t {
+  undecided,          // the run goes on
+  finished,           // all messages are settled, and no effect is awaited
+  incomplete,         // the consumer is idle, and an effect has not come
+  message_unsettled,  // the consumer is idle, and has not settled a message
+  stopped,            // Ackboard gave up on a job that cannot succeed, or ended the whole trial
+  exit_limit,         // the consumer keeps exiting
+  delivery_limit,     // the consumer keeps rejecting a message, for longer than a lease can explain
+  start_deadline,     // the consumer did not ask for messages
+  progress_deadline,  // the consumer made no progress with its messages
+  retry_deadline,     // a queue still holds a message for a later retry
+};
+
 // One execution of a fault schedule, with new job IDs.
 struct Run : FaultSchedule {
   std::size_t index = 0;
   Elapsed start{0};
   std::vector<Job> jobs;
-  std::optional<Job> account;  // collects the lines that name the jobs' shared customer
-  std::string gap;             // the entry for "Not tested", if the run could not test its fault
-  std::size_t reference = 0;   // the run with the same messages, in their natural order and without faults
-  bool is_blocked = false;     // the consumer retries a job that cannot succeed, or has stopped at it
-  bool is_reused = false;      // it began with the process of the run before
-  bool is_next_day = false;    // new processes get the shifted clock
-  bool is_ungated = false;     // jobs do not wait for their turn
-  bool is_watched = false;     // all jobs are done, and the driver only looks for late work
-  bool is_busy = false;        // the consumer still used the CPU when the run was given up
-  Millis waited{0};            // from the last fault until the run was given up
+  std::optional<Job> account;   // collects the lines that name the jobs' shared customer
+  std::string gap;              // the entry for "Not tested", if the run could not test its fault
+  std::size_t reference = 0;    // the run with the same messages, in their natural order and without faults
+  bool is_blocked = false;      // the consumer retries a job that cannot succeed, or has stopped at it
+  bool is_unconfirmed = false;  // it deviated, and its repetition did not
+  bool is_reused = false;       // it began with the process of the run before
+  bool is_next_day = false;     // new processes get the shifted clock
+  bool is_ungated = false;      // jobs do not wait for their turn
+  bool is_watched = false;      // all jobs are done, and the driver only looks for late work
+  bool is_busy = false;         // the consumer still used the CPU when the run was given up
+  Millis waited{0};             // from the last fault until the run was given up
   std::vector<Moment> moments;
   std::size_t moments_of_first_wave = 0;
   std::vector<StoryLine> story;
@@ -123,6 +141,7 @@ struct Run : FaultSchedule {
   bool reused_key = false, awaits_retry = false, had_ack_timeout = false, has_lost_replica = false;
   bool gave_up_early = false;   // on missing effects, because no relay was known
   bool absorbed_error = false;  // the consumer survived it and asked for no redelivery, so it may retry later
+  RunEnd end = RunEnd::undecided;
 
   [[nodiscard]] bool is_baseline() const { return index == 0; }
   [[nodiscard]] bool is_serial() const { return pace == Pace::serial; }
@@ -182,6 +201,7 @@ struct Effect {
 };
 
 struct ExpectedState;
+struct Standard;
 
 // What the fault-free run showed, and therefore what every job must have.
 struct Baseline {
@@ -190,6 +210,7 @@ struct Baseline {
   bool counts_rows = false;   // a command prints some of the effects, or a store is compared
   std::vector<Sight> sights;  // of the last job
   std::shared_ptr<const ExpectedState> stores{};  // nullptr until the stores have been read
+  std::shared_ptr<const Standard> standard{};
 };
 
 // What the runs revealed about the consumer. A relay is a background task that finishes work later.
@@ -204,6 +225,7 @@ struct Traits {
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
   std::set<std::string> aged_columns;           // a query selects the rows in which one is long past
+  std::set<std::string> deadline_columns;       // a query compares one with the present time
   bool replica_fails = false;                   // a second process cannot run beside the first
   bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
@@ -235,7 +257,8 @@ struct History {
   StoreCatalog stores;
   Traits traits;
   bool has_contract = false;  // no name of a table, column or value may then decide a result
-  bool is_counted = false;    // the effects were counted after the last run
+  bool is_review = false;
+  bool is_counted = false;  // the effects were counted after the last run
 
   [[nodiscard]] const Run& fault_free() const { return runs.front(); }
 };

@@ -48,11 +48,13 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
                                            "are in one transaction, and your consumer commits several times."
                                          : "")};
   if (seen.shows(Clue::kept_record) && seen.shows(Clue::others_go_on) && seen.row.was_redelivered)
-    return Diagnosis{"The row in " + seen.text_of(Clue::kept_record) +
-                         " is committed before the work, and makes each redelivery fail.",
-                     seen.row.harms.contains(Harm::missing_charge)
-                         ? "Let a redelivery resume a payment that is recorded but unfinished."
-                         : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
+    return Diagnosis{
+        (seen.text_of(Clue::kept_record).empty() ? "A row"
+                                                 : "The row in " + seen.text_of(Clue::kept_record)) +
+            " is committed before the work, and makes each redelivery fail.",
+        seen.row.harms.contains(Harm::missing_charge)
+            ? "Let a redelivery resume a payment that is recorded but unfinished."
+            : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
   return Diagnosis{
       "Your consumer does not recover from the fault.",
       "Find out why your consumer stopped making progress after the fault. Look for an open transaction, a "

@@ -2,9 +2,9 @@
 
 #include <boost/algorithm/string.hpp>
 
-#include "try/core/judge/checker.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/secret_columns.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {

@@ -1,9 +1,10 @@
 #include "try/division/merge.hpp"
 
-#include "try/core/judge/checker.hpp"
+#include "try/core/compare/standard.hpp"
 #include "try/core/guess/expected_state.hpp"
-#include "try/core/secrets.hpp"
+#include "try/core/judge/checker.hpp"
 #include "try/division/members.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
@@ -103,6 +104,8 @@ class Merger {
     const std::size_t offset = history_.runs.size();
     if (!std::exchange(history_.is_counted, true)) {
       history_.baseline = shard.history.baseline;
+      history_.has_contract = shard.history.has_contract;
+      history_.baseline.standard = standard_of(options_, shard.history);
       history_.fault_free_runs = shard.history.fault_free_runs;
     }
     for (const Run& run : shard.history.runs) renumber(history_.runs.emplace_back(run), offset);
@@ -132,6 +135,7 @@ class Merger {
 
   void forget_judgments() {
     history_.finished.clear();
+    history_.baseline.standard->judged.clear();
     if (!history_.baseline.stores) return;
     const auto expected = std::make_shared<ExpectedState>(*history_.baseline.stores);
     expected->equal_runs.clear();

@@ -1,10 +1,10 @@
 #include "try/division/parallel.hpp"
 
 #include "try/core/judge/checker.hpp"
-#include "try/core/secrets.hpp"
 #include "try/division/copies.hpp"
 #include "try/division/merge.hpp"
 #include "try/division/store_copies.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/prepared_database.hpp"
 #include "try/verdict.hpp"

@@ -7,7 +7,8 @@
 #include "try/core/net/address.hpp"
 #include "try/division/store_copies.hpp"
 #include "try/process/blocking_command.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/process/free_port.hpp"
+#include "try/process/processes.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -5,7 +5,7 @@
 // that are compared with it.
 #pragma once
 
-#include "try/core/drive/share.hpp"
+#include "try/drive/share.hpp"
 
 namespace ackboard::trial {
 

@@ -80,7 +80,9 @@ class Archive {
     if (state) pointer = std::make_shared<const ExpectedState>(std::move(*state));
   }
 
-  void transfer(CompareRule& /*rule*/) {}  // merge_shards() makes it from the options
+  // merge_shards() makes these two from the options.
+  void transfer(CompareRule& /*rule*/) {}
+  void transfer(std::shared_ptr<const Standard>& /*standard*/) {}
 
   // The names of options are not written, because masking could change them.
   void transfer(TrialOptions& options) {
@@ -169,7 +171,8 @@ void mask_quotations(ShardFile& file, const Secrets& secrets) {
   };
   std::ranges::for_each(file.options.command, mask);
   // The planner and the judge need the names in these options.
-  const std::set<std::string> parsed{"account", "compare", "event", "provider", "skip", "trigger"};
+  const std::set<std::string> parsed{"account",  "compare", "contract", "event",
+                                     "provider", "skip",    "trigger"};
   for (auto& [option, text] : file.options.settings) {
     auto pairs = file.options.pairs(option);
     if (!pairs.empty()) text.clear();

@@ -1,8 +1,8 @@
 // The file in which a shard or a parallel copy hands on its result. Only the release that wrote it reads it.
 #pragma once
 
-#include "try/core/secrets.hpp"
 #include "try/division/shard.hpp"
+#include "try/secrets/secrets.hpp"
 
 namespace ackboard::trial {
 

@@ -10,7 +10,7 @@
 #include <map>
 #include <string_view>
 
-#include "try/locations/code_place.hpp"
+#include "try/core/code_place.hpp"
 
 namespace ackboard::trial {
 

@@ -4,9 +4,9 @@
 
 #include <fstream>
 
+#include "try/live/source.hpp"
 #include "try/locations/location_log.hpp"
 #include "try/locations/places.hpp"
-#include "try/sources/source.hpp"
 
 namespace ackboard::trial {
 

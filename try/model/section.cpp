@@ -54,6 +54,7 @@ class SectionReader {
         if (expect(member.value, Node::Kind::boolean, path) && member.value.boolean) value = "true";
       } else if (text.value_name == "JSON" && member.value.kind == Node::Kind::object) {
         if (value.empty()) value = document_text(member.value);
+        if (text.name == "contract") check_contract(member.value);
       } else if (expect(member.value, Node::Kind::string, path) && value.empty()) {
         value = member.value.text;
         if (value.empty() && text.name == "payload") add(member.value.place, path, kEmptyPayload);
@@ -84,6 +85,12 @@ class SectionReader {
                                  "command", "allow_hosts", "parallel"});
       add(member.place, path, "there is no such member", nearest_name(member.name, known));
     }
+  }
+
+  void check_contract(const Node& value) {
+    Contract unused;
+    for (Problem& problem : read_contract(value, unused))
+      add(problem.place, "try." + problem.path, std::move(problem.message), std::move(problem.nearest));
   }
 
   void read_count(const Node& value, const std::string& path, std::int64_t most, std::uint32_t& count) {

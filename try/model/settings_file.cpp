@@ -6,11 +6,15 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
 #include "try/core/timeouts.hpp"
+#include "try/kinds.hpp"
 #include "try/model/section.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
 
 namespace ackboard::trial {
 namespace {
+
+constexpr const char* kNotUtf8 = "cannot save the options, because one of them is not valid UTF-8";
 
 Json settings_of(const TrialOptions& options) {
   Json section = section_of(options, "", OptionSpec::Scope::secret);
@@ -60,12 +64,66 @@ bool has_generated_layout(std::string text, const Node& written) {
   return text == document_text(written);
 }
 
+// Puts the stored value, or none, in the place of each option that has a secret.
+class SecretFilter {
+ public:
+  SecretFilter(const TrialOptions& given, const TrialOptions& stored, std::vector<std::string>& left_out)
+      : given_(given), stored_(stored), left_out_(left_out) {}
+
+  TrialOptions options() {
+    TrialOptions kept = given_;
+    for (const OptionSpec& spec : text_options()) {
+      const std::string name(spec.name);
+      std::string& value = kept.settings[name];
+      if (!given_.pairs(name).empty()) {
+        value.clear();
+        for (const auto& [key, text] : filtered("--" + name, given_.pairs(name), stored_.pairs(name)))
+          kept.add_pair(name, (key + "=").append(text));
+      } else if (name != "contract" && value != stored_.setting(name) &&
+                 (spec.scope == OptionSpec::Scope::secret || has_secret(value))) {
+        value = stored_.setting(name);
+        left_out_.push_back("--" + name);
+      }
+    }
+    kept.environment = filtered("--env", given_.environment, stored_.environment);
+    if (kept.command != stored_.command &&
+        std::ranges::any_of(kept.command, [this](const std::string& word) { return has_secret(word); })) {
+      kept.command = stored_.command;
+      left_out_.emplace_back("the command");
+    }
+    return kept;
+  }
+
+ private:
+  using Pairs = std::vector<std::pair<std::string, std::string>>;
+
+  [[nodiscard]] bool has_secret(const std::string& text) const {
+    return secrets_.mask(text, Secrets::Text::rendered) != text;
+  }
+
+  Pairs filtered(const std::string& flag, const Pairs& given, const Pairs& stored) {
+    Pairs kept;
+    for (const auto& pair : given) {
+      const auto old = std::ranges::find(stored, pair.first, &Pairs::value_type::first);
+      const bool is_secret = (old == stored.end() || *old != pair) &&
+                             (has_secret(pair.second) || (flag == "--env" && is_secret_name(pair.first)));
+      if (is_secret) left_out_.push_back(flag + " " + pair.first);
+      if (!is_secret || old != stored.end()) kept.push_back(is_secret ? *old : pair);
+    }
+    return kept;
+  }
+
+  const TrialOptions &given_, &stored_;
+  std::vector<std::string>& left_out_;
+  Secrets secrets_{given_};
+};
+
 }  // namespace
 
 std::string save_settings(const std::string& path, const TrialOptions& options, bool is_input) {
   if (std::string error = live_key_error(options); !error.empty()) return error;
   const std::optional<Node> wanted = settings_document(options);
-  if (!wanted) return "cannot save the options, because one of them is not valid UTF-8";
+  if (!wanted) return kNotUtf8;
   if (const std::string text = as_utf8(read_whole_file(path).value_or("")); is_settings_file(text)) {
     const Node written = parse_document(text).root.value();
     if (is_input)
@@ -78,6 +136,19 @@ std::string save_settings(const std::string& path, const TrialOptions& options, 
              path + " --save " + path + " ...";
   }
   return write_whole_file(path, document_text(*wanted), FileKind::trial_settings);
+}
+
+std::string save_reviewed_settings(const std::string& path, const TrialOptions& options,
+                                   std::vector<std::string>& left_out) {
+  const std::string text = as_utf8(read_whole_file(path).value_or(""));
+  const std::optional<Node> written = parse_document(text).root;
+  TrialOptions stored;
+  if (written) read_section(*written, stored);
+  const std::optional<Node> wanted = settings_document(SecretFilter(options, stored, left_out).options());
+  if (!wanted) return kNotUtf8;
+  const FileKind kind = written && !is_settings_file(text) ? FileKind::scenario : FileKind::trial_settings;
+  const std::string updated = written ? updated_settings(text, *written, *wanted) : document_text(*wanted);
+  return updated == text ? "" : write_whole_file(path, updated, kind, Authorship::edited);
 }
 
 }  // namespace ackboard::trial

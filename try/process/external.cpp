@@ -14,8 +14,6 @@
 #include "io/text/shell_words.hpp"
 #include "try/process/command_line.hpp"
 #include "try/process/environment.hpp"
-#include "try/services/sql/database_kind.hpp"
-#include "try/services/sql/script_command.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -107,7 +105,7 @@ std::string external_options_error(const TrialOptions& options) {
 }
 
 void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& options,
-                      const ProcessGuard& guard) {
+                      const Variables& control_variables, const ProcessGuard& guard) {
   if (options.setting("start").empty()) return;
   static std::size_t count = 0;
   const std::string name = boost::to_lower_copy(std::filesystem::path(guard.folder()).filename().string()) +
@@ -124,8 +122,7 @@ void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& op
     lines.append(variable).append("=").append(value) += '\n';
   write_control_file(files + ".env", lines);
   TrialOptions control;
-  control.command_environment =
-      script_environment(options, database_of(options), ScriptVariables::database_only);
+  control.command_environment.assign(control_variables.begin(), control_variables.end());
   write_control_file(files + ".exports", export_commands(control));
   const std::string first_line = ". " + ackboard::shell_word(files + ".exports") + "\n";
   for (const char* const signal : {"TERM", "STOP", "CONT"})

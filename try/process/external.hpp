@@ -3,6 +3,7 @@
 #pragma once
 
 #include "try/process/consumer.hpp"
+#include "try/process/environment.hpp"
 #include "try/process/processes.hpp"
 
 namespace ackboard::trial {
@@ -17,7 +18,7 @@ std::string external_options_error(const TrialOptions& options);
 
 // With --start: names the consumer, writes its files, and makes `launch` run the start command.
 void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& options,
-                      const ProcessGuard& guard);
+                      const Variables& control_variables, const ProcessGuard& guard);
 // These block the loop, so that no event overtakes the fault. They fail the trial if the command does not
 // work. The first takes any consumer, and SIGTERM, SIGSTOP or SIGCONT. The second ignores a child process.
 void signal_consumer(const Consumer& consumer, int signal, Loop& loop, const ProcessGuard& guard);

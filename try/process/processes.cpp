@@ -1,5 +1,6 @@
 #include "try/process/processes.hpp"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -14,6 +15,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <memory>
 #include <sstream>
 #include <stdexcept>
 #include <string_view>
@@ -304,9 +306,10 @@ ProcessLine process_line(const std::string& folder) {
 
 std::vector<pid_t> members_of(pid_t group) {
   std::vector<pid_t> members;
-  std::error_code failed;
-  for (const auto& entry : std::filesystem::directory_iterator("/proc", failed)) {
-    const pid_t id = std::atoi(entry.path().filename().c_str());
+  // Each sample of a wait scans all processes, for which std::filesystem is too slow.
+  const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir("/proc"), closedir);
+  while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
+    const pid_t id = std::atoi(entry->d_name);
     if (id != 0 && getpgid(id) == group) members.push_back(id);  // much faster than to read its line
   }
   return members;

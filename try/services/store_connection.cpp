@@ -2,7 +2,7 @@
 
 #include <fcntl.h>
 
-#include "try/services/snapshot.hpp"
+#include "try/live/snapshot.hpp"
 
 namespace ackboard::trial {
 

@@ -43,7 +43,7 @@ ackboard_wire_fuzzer(mock HARNESS ackboard_wire_harness_with_io
                      services/mock/response_file.cpp services/provider/fields.cpp services/provider/object_changes.cpp
                      services/provider/object_query.cpp services/provider/object_store.cpp
                      services/provider/provider_book.cpp services/provider/stripe_objects.cpp services/provider/terms.cpp
-                     core/job_ids.cpp core/guess/change_sum.cpp core/compare/effects.cpp core/guess/names.cpp
+                     core/job_ids.cpp core/values.cpp core/guess/names.cpp
                      core/elements.cpp core/net/http_request.cpp core/url.cpp secrets/credentials.cpp)
 if(TARGET ackboard_try)  # a newer clang++ builds it, and a file can be embedded only once
   target_link_libraries(ackboard_fuzz_mock PRIVATE ackboard_try)
@@ -52,11 +52,12 @@ else()
 endif()
 ackboard_wire_fuzzer(mysql services/mysql/mysql_wire.cpp services/mysql/mysql_response.cpp
                      services/mysql/mysql_session.cpp services/sql/sql_text.cpp)
+ackboard_wire_fuzzer(pickle live/pickle.cpp)
 ackboard_wire_fuzzer(postgres services/postgres/database_session.cpp services/postgres/result_rows.cpp
                      services/postgres/postgres_messages.cpp services/sql/sql_text.cpp)
 ackboard_wire_fuzzer(provider services/provider/fields.cpp services/provider/object_query.cpp core/job_ids.cpp)
 ackboard_wire_fuzzer(redis services/proxy/resp.cpp)
 ackboard_wire_fuzzer(smtp services/smtp/smtp_session.cpp)
-ackboard_wire_fuzzer(snapshot services/snapshot.cpp services/proxy/redis_tables.cpp services/proxy/resp.cpp core/job_ids.cpp
-                     core/elements.cpp services/pickle.cpp)
+ackboard_wire_fuzzer(snapshot live/snapshot.cpp services/proxy/redis_tables.cpp services/proxy/resp.cpp core/job_ids.cpp
+                     core/elements.cpp live/pickle.cpp)
 ackboard_wire_fuzzer(url core/url.cpp)

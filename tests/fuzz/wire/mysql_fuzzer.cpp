@@ -20,6 +20,7 @@ void fuzz_wire(std::string_view bytes) {
       const std::string sql = mysql::standard_sql(payload.substr(1));
       require_property(sql.size() + 1 == payload.size(), "standard SQL keeps every offset");
       session.asks_for_commit(sql);
+      for (const SqlTokens& statement : statements_of(sql)) written_tables(statement);
       mysql::on_next_day(payload.substr(1));
       std::vector<std::uint8_t> types(payload.size() % 7);
       mysql::row_text(mysql::parameters_of(payload, types, capabilities != 0));

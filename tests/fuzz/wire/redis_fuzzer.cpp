@@ -5,6 +5,7 @@
 namespace ackboard::trial {
 
 void fuzz_wire(std::string_view bytes) {
+  databases_selected_in(std::string(bytes));
   is_resp_command(bytes);
   while (const std::size_t size = resp_size(bytes)) {
     require_property(size <= bytes.size(), "a value lies within the stream");

@@ -5,6 +5,7 @@
 namespace ackboard::trial {
 
 void fuzz_wire(std::string_view bytes) {
+  mail_form(std::string(bytes));
   SmtpSession session;
   for (bool has_tls = false; !bytes.empty(); has_tls = has_tls || session.starts_tls) {
     const std::string reply = session.reply_to(std::string(take_until(bytes, '\n')), has_tls);

@@ -44,6 +44,18 @@ def credit(statement, schema="credits.sql"):
     return *REDELIVERY, "--database", schema, "--", "python3", "credits.py", statement
 
 
+def claim(worker, skip):
+    return ("--jobs", "1", "--database", "jobs.sql", "--skip", skip,
+            "--enqueue", """psql $DATABASE_URL -c "insert into jobs (payment) values ('{id}')" """,
+            "--unfinished", """psql $DATABASE_URL -Atc "select payment from jobs where status <> 'done'" """,
+            "--", "python3", "pollers.py", worker)
+
+
+def beside_endpoint(worker, fault, *options):
+    return (*options, "--jobs", "1", "--fault", fault, "--webhook", "/webhook", "--env", "DELAY=0.1",
+            "--worker", "python3 pollers.py " + worker, "--", "python3", "pollers.py", "endpoint", worker)
+
+
 def pair(name, words, **output):
     return {name: Case(words, PASS), name + ":bug": Case(words, FAIL, **output)}
 
@@ -63,18 +75,14 @@ OUTBOX = ("--webhook", "/webhook", "--database", "outbox.sql", "--", "python3", 
 CELERY = ("--queue", "celery", "--task", "charge", "--", "python3", "celery_ids.py")
 STREAM = ("--jobs", "1", "--proxy", "redis=127.0.0.1:$REDIS", "--enqueue", "redis-cli -p $REDIS xadd tasks '*' id {id}",
           "--unfinished", "redis-cli -p $REDIS xrange tasks - +", "--", "python3", "pollers.py", "stream")
-CLAIM = ("--jobs", "1", "--database", "temporary", "--skip", "republish, batch",
-         "--migrate", "create table jobs (id serial, payment text, status text default 'pending');"
-                      "create table ledger (payment text, amount int)",
-         "--enqueue", """psql $DATABASE_URL -c "insert into jobs (payment) values ('{id}')" """,
-         "--unfinished", """psql $DATABASE_URL -Atc "select payment from jobs where status <> 'done'" """,
-         "--", "python3", "pollers.py", "claim")
 UNAWAITED = ("--lambda", "unawaited.handler")
 TENANT_EVENT = json.dumps({"id": "evt_{id}", "type": "payment_intent.succeeded",
                            "data": {"object": {"tenant_id": "t{number}", "metadata": {"order_id": "{id}"}}}})
 LONG_LEASE = function("lease_of_timeout", "--function", "Timeout=60", "--fault", "kill before the charge of job 1")
 
 CASES = {
+    "counted": Case(("--webhook", "/w", "--jobs", "1", "--", "python3", "counted.py"), PASS,
+                    says=("if orders.deliveries is bookkeeping",)),
     # The end state.
     **pair("wrong_amount", endpoint("wrong_amount"), says=("499", "999")),
     **pair("two_sellers", endpoint("two_sellers")),
@@ -135,12 +143,20 @@ CASES = {
     # The steps of a queue worker that name no payment.
     **pair("polled_stream", STREAM, says=("kill after the unnamed request of job 1", "never written to orders")),
     **pair("polled_stream_sqlite", ("--fault", "kill before the SQLite write of job 1", *STREAM)),
-    **pair("polled_claim", CLAIM, says=("twin before the unnamed write of job 1", "written to ledger twice")),
+    **pair("polled_claim", claim("claim", "republish, batch"),
+           says=("twin before the unnamed write of job 1", "written to ledger twice")),
+    **pair("polled_without_lease", claim("lasting_claim", "kill, cut, fail, republish, batch"),
+           says=("twin before the unnamed write of job 1", "written to ledger twice")),
+    **pair("worker_stream", beside_endpoint("stream", "kill after the unnamed request of job 1",
+                                            "--proxy", "redis=127.0.0.1:$REDIS")),
+    **pair("worker_claim", beside_endpoint("lasting_claim", "replica before the unnamed write of job 1",
+                                           "--database", "jobs.sql"), says=("written to ledger twice",)),
     # Mail that is repeated avoidably.
     **pair("mail_then_call", mailer("then_call", "--mock", "analytics.test"), says=("mailed",)),
     **pair("mail_then_error",
            mailer("then_call", "--mock", "analytics.test", "--fault", "fail before the API call of job 1")),
     **pair("mail_then_mail", mailer("then_mail"), says=("mailed twice",)),
+    **pair("mail_in_parallel", mailer("in_parallel"), says=("mailed",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),

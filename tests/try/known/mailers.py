@@ -4,6 +4,7 @@ import json
 import os
 import smtplib
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 
 from shop import BUG, sql
 
@@ -43,6 +44,15 @@ def track(user):
 
 def then_call(event, _):
     welcome(event, track)
+
+
+def in_parallel(event, _):
+    """Bug: neither mail is recorded until both are sent."""
+    user = json.loads(event["Records"][0]["Sns"]["Message"])["id"]
+    if not sql("select 1 from processed where id = ?", user):
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(send if BUG else send_once, [user, user], ["Welcome", "Receipt"]))
+        sql("insert or ignore into processed values (?)", user)
 
 
 def then_mail(event, _):

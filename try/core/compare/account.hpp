@@ -7,17 +7,8 @@
 
 namespace ackboard::trial {
 
-// Puts the job's account into a JSON text that was made for the job. Without an account, nothing changes.
-// `field` names a member that belongs to the account, besides those whose names say so.
-std::string with_account(const std::string& json, const Job& job, const std::string& field);
-// Whether a payload's template has an account, and still tells two payments apart if they share it.
-bool can_relate(const std::string& payload, bool has_event_id, const std::string& field = "");
-// Why the field of --account cannot be shared, or an empty string.
-std::string account_error(const std::string& payload, const std::string& field);
-// Whether a provider operation creates or changes the account, and moves no money.
-bool is_account_operation(const std::string& operation);
-
 std::vector<const Job*> related_jobs(const Run& run);
+Owners account_owners(const Run& run);
 // Whether the run's reference has the same related payments, one after the other. It must then end as that
 // did.
 bool has_serial_twin(const History& history, const Run& run);
@@ -28,7 +19,7 @@ std::uint32_t judged_times(const History& history, const Effect& effect, const R
 // Whether the second payment wrote less often than a payment usually does.
 bool writes_less(const History& history, const Run& related);
 // Whether the consumer processed the first payment as usual, so that the run says something about the second.
-bool accepts_account(const History& history, const Run& related);
+bool accepts_account(const History& history, const Run& related, bool changes_store);
 // Whether the second payment left an amount of the account unchanged, or a count after fewer writes than
 // usual.
 bool ignores_second_payment(const History& history, const Run& related);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
-#include <sstream>
 
 namespace ackboard::trial {
 namespace {
@@ -62,6 +61,14 @@ std::uint32_t times_of_line(const Effect& effect, const Baseline& baseline, cons
   return count;
 }
 
+bool has_named_effect(const History& history, const Effect& effect, const Run& run, const Job& job) {
+  if (effect.kind != Effect::Kind::total) return times_of(effect, history.baseline, run, job) > 0;
+  const auto others =
+      std::ranges::count_if(run.jobs, [&](const Job& each) { return &each != &job && run.has_sent(each); });
+  return run.totals.contains(effect.name) &&
+         run.totals.at(effect.name) / effect.step > static_cast<double>(others) + 0.5;
+}
+
 }  // namespace
 
 std::vector<EffectCommand> effect_commands(const TrialOptions& options) {
@@ -95,20 +102,6 @@ void forget_lines(const EffectCommand& command, Job& job) {
   if (command.name.empty()) job.lines.clear();
   if (command.is_state()) job.states.erase(command.name);
   if (!command.is_state()) job.counts.erase(command.name);
-}
-
-std::optional<double> number_in(std::string_view text) {
-  const std::string plain = without_padding(text);
-  char* end = nullptr;
-  const double number = std::strtod(plain.c_str(), &end);
-  return *end == '\0' && std::isfinite(number) ? std::optional(number) : std::nullopt;
-}
-
-std::string number_text(double number) {
-  std::ostringstream text;
-  text.precision(12);
-  text << number;
-  return text.str();
 }
 
 std::map<std::string, std::string> reading_of(const EffectCommand& command, const Run& run, const Job& job) {
@@ -171,6 +164,32 @@ std::uint32_t times_of(const Effect& effect, const Baseline& baseline, const Run
 double expected_total(const Effect& effect, const Run& run) {
   const auto owed = std::ranges::count_if(run.jobs, [&](const Job& job) { return run.owes(job); });
   return effect.step * static_cast<double>(owed);
+}
+
+std::vector<std::string> operations_from_decline(const History& history, const Job& job) {
+  std::vector<std::string> operations;
+  for (const Sight& sight : history.baseline.sights) {
+    if (sight.kind == MomentKind::requested &&
+        (!operations.empty() || !job.charges.contains(sight.operation)))
+      operations.push_back(sight.operation);
+  }
+  return operations;
+}
+
+std::vector<const Effect*> unpaid_effects(const History& history, const Run& run, const Job& declined,
+                                          bool may_record_failure) {
+  std::vector<const Effect*> effects;
+  const std::vector<std::string> operations = operations_from_decline(history, declined);
+  if (operations.empty() || !history.stores.after.contains(operations.front())) return effects;
+  const std::set<std::string>& later = history.stores.after.at(operations.front()).effects;
+  for (const Effect& effect : history.baseline.effects) {
+    if (effect.kind != Effect::Kind::mail &&
+        later.contains(effect.kind == Effect::Kind::line ? "" : effect.name) &&
+        (effect.kind == Effect::Kind::state || !may_record_failure) &&
+        has_named_effect(history, effect, run, declined))
+      effects.push_back(&effect);
+  }
+  return effects;
 }
 
 }  // namespace ackboard::trial

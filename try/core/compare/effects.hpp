@@ -3,6 +3,7 @@
 #pragma once
 
 #include "try/core/history.hpp"
+#include "try/core/values.hpp"
 
 namespace ackboard::trial {
 
@@ -19,10 +20,6 @@ std::vector<EffectCommand> effect_commands(const TrialOptions& options);
 // Stores a line that names the job. Returns false if the line should have a count and has none.
 bool record_line(const EffectCommand& command, const std::string& line, Job& job);
 void forget_lines(const EffectCommand& command, Job& job);
-// The value of a text that is one number. An empty text, such as the sum of no rows, is 0.
-std::optional<double> number_in(std::string_view text);
-std::string number_text(double number);
-
 // What the command last printed for the job, in a form that can be compared. Empty if it printed nothing.
 std::map<std::string, std::string> reading_of(const EffectCommand& command, const Run& run, const Job& job);
 
@@ -31,5 +28,12 @@ std::vector<Effect> effects_of(const TrialOptions& options, const Run& fault_fre
 std::uint32_t times_of(const Effect& effect, const Baseline& baseline, const Run& run, const Job& job);
 // How much a total should have changed in this run.
 double expected_total(const Effect& effect, const Run& run);
+
+// The payment's operations without faults, from the first one that the declined payment lacks.
+std::vector<std::string> operations_from_decline(const History& history, const Job& job);
+// The effects that follow a successful charge, and that the declined payment has too. With
+// `may_record_failure` a count is left out, because it may include the row that records the failure.
+std::vector<const Effect*> unpaid_effects(const History& history, const Run& run, const Job& declined,
+                                          bool may_record_failure);
 
 }  // namespace ackboard::trial

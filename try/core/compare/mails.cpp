@@ -61,12 +61,36 @@ bool has_fault_in_gap(const Run& run, const Job& job, const AcceptedMail& mail) 
   });
 }
 
+// Whether the consumer takes other steps while it waits for a mail's confirmation, or a relay can publish at
+// any time.
+bool works_beside_mail(const History& history) {
+  if (!history.baseline.destinations.empty() && (history.traits.has_relay || history.traits.looks_up_work))
+    return true;
+  std::set<std::uint32_t> waiting;
+  for (const Moment& step : history.fault_free().moments) {
+    if (step.kind == MomentKind::mailed) waiting.erase(step.job);
+    if (waiting.contains(step.job) && party_at(step.kind) != Party::source) return true;
+    if (step.kind == MomentKind::mailing) waiting.insert(step.job);
+  }
+  return false;
+}
+
+// The order of parallel steps is chance, so any fault may come before a mail's record. The exception is an
+// error of another call or mail that the process survives.
+bool may_hit_parallel_gap(const Run& run, const Job& job) {
+  return run.exits > 0 || std::ranges::any_of(run.faults, [&](const TrialFault& fault) {
+           return !is_error(fault.action) || fault.moment.job != job.number ||
+                  !leaves_mail_behind(fault.moment.kind, {});
+         });
+}
+
 }  // namespace
 
 bool repeats_mail_avoidably(const History& history, const Job& job) {
   const Run& run = history.runs[job.run];
   // A burst has no order of steps, and another workload can have other mails.
   if (!run.is_serial() || run.reference != 0) return false;
+  if (works_beside_mail(history) && may_hit_parallel_gap(run, job)) return false;
   std::map<std::uint32_t, std::ptrdiff_t> sent;
   std::set<std::uint32_t> excused;
   for (const AcceptedMail& mail : job.accepted_mails) {

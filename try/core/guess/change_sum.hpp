@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "try/core/history.hpp"
+#include "try/core/values.hpp"
 
 namespace ackboard::trial {
 
@@ -39,15 +40,9 @@ struct PlaceSum {
 };
 
 using ChangeSum = std::map<StorePlace, PlaceSum>;
-using Owners = std::set<JobId>;  // 0 stands for the shared rows
 
 // The run's changes in the rows of these owners.
 ChangeSum sum_of_changes(const Run& run, const Owners& owners);
 const PlaceSum& sum_at(const ChangeSum& sum, const StorePlace& place);
-
-// The Unix time of an ISO date or timestamp, or of a number of seconds, milliseconds, microseconds or
-// nanoseconds that lies within some years of `now_s`.
-std::optional<double> time_in(const std::string& value, std::int64_t now_s);
-bool is_same_number(double one, double other);
 
 }  // namespace ackboard::trial

@@ -5,12 +5,10 @@
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
-#include "try/core/judge/checker.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/core/guess/operations.hpp"
-#include "try/verdict.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -278,12 +276,16 @@ void add_coverage(const TrialOptions& options, const History& history, TrialAnsw
     answer.doubts["the trial compared nothing"] = "Name a table with --compare, or an effect with --effect.";
   if (!history.baseline.stores) return;
   if (effect_commands(options).empty()) answer.doubts.merge(coverage_doubts(history, state));
+  check_compare_entries(history, answer);
+  question_ignored_events(history, state, answer);
+  note_unclear_differences(answer);
+}
+
+void check_compare_entries(const History& history, TrialAnswer& answer) {
   // A column or a key may appear only after a fault, so a wrong name is certain only now.
   for (const std::string& error : unknown_entries(history, true))
     answer.doubts[error] = "Correct the name in --compare.";
   for (const std::string& error : unknown_entries(history, false)) answer.notes.push_back(error + ".");
-  question_ignored_events(history, state, answer);
-  note_unclear_differences(answer);
 }
 
 std::string compare_option_error(const History& history) {

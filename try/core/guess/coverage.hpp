@@ -7,6 +7,8 @@ namespace ackboard::trial {
 
 // Fills in `compared` and `ignored`, and adds a doubt for what should have been compared and could not.
 void add_coverage(const TrialOptions& options, const History& history, TrialAnswer& answer);
+// Adds a doubt or a note for each entry of --compare that matched nothing.
+void check_compare_entries(const History& history, TrialAnswer& answer);
 // What is wrong with --compare, once the fault-free runs have shown the names. Empty if nothing is.
 std::string compare_option_error(const History& history);
 // "orders in PostgreSQL", or the name of a whole store.

@@ -8,17 +8,6 @@
 namespace ackboard::trial {
 namespace {
 
-// The payment's operations without faults, from the first one that the declined payment lacks.
-std::vector<std::string> operations_from_decline(const History& history, const Job& job) {
-  std::vector<std::string> operations;
-  for (const Sight& sight : history.baseline.sights) {
-    if (sight.kind == MomentKind::requested &&
-        (!operations.empty() || !job.charges.contains(sight.operation)))
-      operations.push_back(sight.operation);
-  }
-  return operations;
-}
-
 // Whether the rows differ from those of a success in more than what is missing, or name a failure.
 bool tells_of_failure(const ExpectedPlace& expected, const PlaceSum& actual) {
   return std::ranges::any_of(actual.columns, [&](const auto& column) {
@@ -180,14 +169,6 @@ class DeclineJudge {
   bool is_alone_ = true;    // no other unfinished payment can explain a shared change
 };
 
-bool has_named_effect(const History& history, const Effect& effect, const Run& run, const Job& job) {
-  if (effect.kind != Effect::Kind::total) return times_of(effect, history.baseline, run, job) > 0;
-  const auto others =
-      std::ranges::count_if(run.jobs, [&](const Job& each) { return &each != &job && run.has_sent(each); });
-  return run.totals.contains(effect.name) &&
-         run.totals.at(effect.name) / effect.step > static_cast<double>(others) + 0.5;
-}
-
 }  // namespace
 
 UnpaidChanges unpaid_changes(const History& history, const Run& run, const Job& declined) {
@@ -205,15 +186,7 @@ UnpaidChanges unpaid_changes(const History& history, const Run& run, const Job& 
   const LaterChanges& later = history.stores.after.at(operations.front());
   const DeclineJudge judge(history, run, declined, later);
   unpaid.in_stores = judge.differences();
-  for (const Effect& effect : history.baseline.effects) {
-    if (effect.kind == Effect::Kind::mail ||
-        !later.effects.contains(effect.kind == Effect::Kind::line ? "" : effect.name))
-      continue;
-    // A count may include the row that records the failure.
-    if ((effect.kind == Effect::Kind::state || !judge.has_noticed()) &&
-        has_named_effect(history, effect, run, declined))
-      unpaid.effects.push_back(&effect);
-  }
+  unpaid.effects = unpaid_effects(history, run, declined, judge.has_noticed());
   return unpaid;
 }
 

@@ -5,11 +5,10 @@
 #include <sstream>
 
 #include "io/text/quoted_text.hpp"
-#include "try/core/judge/checker.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/secret_columns.hpp"
-#include "try/core/secrets.hpp"
+#include "try/secrets/secrets.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -51,11 +50,7 @@ class EvidenceFinder {
 
   void find(const Differences& differences) {
     show_operations();
-    for (const Difference& each : differences) {
-      if (each.is_clear != differences.front().is_clear && !each.is_clear) break;
-      if (differing_.insert(each.place).second && differing_.size() <= kMostPlacesShown)
-        show_difference(each);
-    }
+    show_differences(differences);
     if (!is_break(row_.outcome) && row_.doubt != Doubt::put_off) return;
     if (!differences.empty()) inspect_writes(differences.front());
     const auto& usual = history_.fault_free().jobs.back().seen;
@@ -75,6 +70,14 @@ class EvidenceFinder {
     if (!differences.empty() && adds_other_amount(differences.front())) row_.clues.erase(Clue::kept_record);
     inspect_deliveries();
     inspect_last_delivery();
+  }
+
+  void show_differences(const Differences& differences) {
+    for (const Difference& each : differences) {
+      if (each.is_clear != differences.front().is_clear && !each.is_clear) break;
+      if (differing_.insert(each.place).second && differing_.size() <= kMostPlacesShown)
+        show_difference(each, differences);
+    }
   }
 
  private:
@@ -187,10 +190,24 @@ class EvidenceFinder {
     return difference.owners.size() > 1 || difference.owners.contains(0);
   }
 
-  void show_difference(const Difference& difference) {
-    if (!difference.values.empty())
-      show(difference.name() + (difference.values.starts_with("by ") ? " changed " : ": ") +
-           shortened(difference.values, 160));
+  // Names each column of the difference's place that differs.
+  void show_columns(const Difference& first, const Differences& all) {
+    std::set<std::string> columns;
+    std::vector<std::string> others;
+    for (const Difference& each : all) {
+      if (each.place != first.place || each.values.empty() || !columns.insert(each.column).second) continue;
+      if (columns.size() > kMostColumnsShown) {
+        others.push_back(each.column);
+      } else {
+        show(each.name() + (each.values.starts_with("by ") ? " changed " : ": ") +
+             shortened(each.values, 160));
+      }
+    }
+    if (!others.empty()) show("Also different: " + shortened(listed(others), 400));
+  }
+
+  void show_difference(const Difference& difference, const Differences& all) {
+    show_columns(difference, all);
     std::size_t rows = 0, requests = 0;
     for (const RowChange& row : run_.stores.rows) {
       if (row.place == difference.place && difference.owners.contains(row.owner) && rows++ < kMostRowsShown)
@@ -200,7 +217,8 @@ class EvidenceFinder {
     for (const Job& job : run_.jobs) {
       if (shows_all ? job.role == JobRole::fresh : &job != &job_) continue;
       for (const Request& request : job.requests) {
-        if (writes_to(request, difference.place) && requests++ < kMostRequestsShown)
+        const bool is_its_call = request.took_effect && request.text == difference.place.name;
+        if ((is_its_call || writes_to(request, difference.place)) && requests++ < kMostRequestsShown)
           show_request(request, "", shows_all ? &job : nullptr);
       }
     }
@@ -352,6 +370,23 @@ class EvidenceFinder {
     return std::nullopt;
   }
 
+  // The tables whose row may have stopped the redelivery. Of several, the one that it used last did.
+  [[nodiscard]] std::set<StorePlace> possible_records() const {
+    std::set<StorePlace> places;
+    for (const RowChange& row : run_.stores.rows) {
+      if (row.owner == job_.id && !row.after.empty() && !differing_.contains(row.place) &&
+          clue_in(row) == Clue::kept_record)
+        places.insert(row.place);
+    }
+    for (auto request = job_.requests.rbegin(); request != job_.requests.rend() && request->delivery > 1;
+         ++request) {
+      for (const StorePlace& place : places) {
+        if (writes_to({Request::Kind::write, request->text}, place)) return {place};
+      }
+    }
+    return places;
+  }
+
   // What an unfinished payment has left, apart from logs. An outbox and a deduplication record come first.
   void find_leftovers() {
     std::multimap<int, const RowChange*> rows;
@@ -363,12 +398,14 @@ class EvidenceFinder {
                                                                                               : 2,
                      &row);
     }
+    const std::set<StorePlace> records = possible_records();
     for (const auto& [rank, row] : rows) {
       const std::optional<Clue> clue = clue_in(*row);
-      if (!clue || (clue == Clue::kept_record && differing_.contains(row->place)) ||
+      if (!clue || (clue == Clue::kept_record && !records.contains(row->place)) ||
           !row_.clues.emplace(*clue, row->place.name).second)
         continue;
       if (clue == Clue::kept_record) note_store_of(*row);
+      if (clue == Clue::kept_record && records.size() > 1) row_.clues[*clue].clear();
       show("Left in " + row->place.name + ": " + row_text(*row) +
            (clue == Clue::lasting_lock ? ", with no expiry" : ""));
       const auto write = std::ranges::find_if(
@@ -445,6 +482,16 @@ class EvidenceFinder {
 void add_evidence(const TrialOptions& options, const History& history, const Run& run,
                   const Differences& differences, TrialRow& row) {
   EvidenceFinder(options, history, run, row).find(differences);
+}
+
+std::vector<std::string> evidence_of(const TrialOptions& options, const History& history, const Run& run,
+                                     const Differences& differences) {
+  TrialRow row;
+  for (const Job& job : run.jobs) {
+    if (differences.front().owners.contains(job.id)) row.broken_jobs.push_back(job.number);
+  }
+  EvidenceFinder(options, history, run, row).show_differences(differences);
+  return std::move(row.evidence);
 }
 
 bool writes_to(const Request& request, const StorePlace& place) {

@@ -18,7 +18,7 @@ enum class Clue : std::uint8_t {
   guarded_write,        // another business change was not repeated; its table
   outside_transaction,  // the differing place was written outside the payment's transaction
   atomic_update,        // it was changed in one statement or script, or under a lock; "script" or nothing
-  kept_record,          // a row says that the payment is done, although it is not; its table
+  kept_record,          // a row says that the payment is done, although it is not; its table, if certain
   pending_row,          // the payment's work is still in an outbox or inbox; the table
   write_after_error,    // the delivery that got the error went on to write
   lasting_lock,         // a key without expiry remains, which no fault-free run leaves; its form
@@ -45,6 +45,10 @@ enum class Clue : std::uint8_t {
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.
 void add_evidence(const TrialOptions& options, const History& history, const Run& run,
                   const Differences& differences, TrialRow& row);
+
+// Only the lines that show these differences.
+std::vector<std::string> evidence_of(const TrialOptions& options, const History& history, const Run& run,
+                                     const Differences& differences);
 
 // Whether the request names the table, or a key of that form.
 bool writes_to(const Request& request, const StorePlace& place);

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "try/core/compare/effects.hpp"
+#include "try/core/elements.hpp"
 #include "try/core/guess/operations.hpp"
 
 namespace ackboard::trial {
@@ -25,9 +26,7 @@ bool agree_on(const Samples& samples, const std::string& column,
   });
 }
 
-// A list of generated IDs may record each message, so its length says nothing about the payment.
-std::optional<Invariant> invariant_of_list(const Samples& samples, const std::string& column,
-                                           ColumnRole role) {
+std::optional<Invariant> invariant_of_list(const Samples& samples, const std::string& column) {
   const auto same_growth = [](const ColumnSum& one, const ColumnSum& other) {
     return !one.is_replaced && one.growth > 0 && is_same_number(one.growth, other.growth);
   };
@@ -38,9 +37,25 @@ std::optional<Invariant> invariant_of_list(const Samples& samples, const std::st
   };
   const bool is_json = samples.back().columns.contains(column + ".length");  // which is compared as a number
   if (is_json || !agree_on(samples, column, same_growth)) return std::nullopt;
-  if (agree_on(samples, column, same_elements)) return Invariant::elements;
-  if (role == ColumnRole::identifier) return std::nullopt;
-  return Invariant::growth;
+  return agree_on(samples, column, same_elements) ? Invariant::elements : Invariant::growth;
+}
+
+// A list is an effect if it holds assets, or if a business row gains the same plain words with each payment.
+// IDs, event types, states and generated texts may only record each delivery.
+bool may_log_deliveries(const ExpectedPlace& expected, const std::string& column, Invariant of_list) {
+  const auto names_record = [](const std::string& name) {
+    const PlaceRole as_table = role_of_place({"", name}, {}, {});
+    return as_table != PlaceRole::business && as_table != PlaceRole::unnamed;
+  };
+  const auto is_entry = [&](const auto& each) {
+    const std::string& element = each.first;
+    return element.find_first_of("{./:") != element.npos || names_record(element) || means_paid(element) ||
+           means_done(element) || means_pending(element);
+  };
+  if (expected.role != PlaceRole::business || names_record(column)) return true;
+  const ColumnRole role = role_of_column(expected.place, column);
+  return role != ColumnRole::amount && (role != ColumnRole::unnamed || of_list == Invariant::growth ||
+                                        std::ranges::any_of(expected.step.column(column).elements, is_entry));
 }
 
 std::optional<Invariant> invariant_of(const Samples& samples, const std::string& column, ColumnRole role) {
@@ -66,7 +81,6 @@ std::optional<Invariant> invariant_of(const Samples& samples, const std::string&
     return Invariant::change;
   if (is_constant) return Invariant::value;
   if (last.days > 0 && agree_on(samples, column, same_days)) return Invariant::days;
-  if (const std::optional<Invariant> of_list = invariant_of_list(samples, column, role)) return of_list;
   if (last.filled > 0 && agree_on(samples, column, same_presence)) return Invariant::presence;
   return std::nullopt;
 }
@@ -90,6 +104,16 @@ bool is_marker(const ExpectedPlace& expected, const PlaceInfo& info) {
            (!is_filler && (column.second.invariant != Invariant::presence || is_reference));
   };
   return std::ranges::any_of(info.unique, is_id) && std::ranges::none_of(expected.columns, is_data);
+}
+
+// `is_forced` means that --compare names the column.
+std::optional<Invariant> invariant_at(const ExpectedPlace& expected, const Samples& samples,
+                                      const std::string& column, bool is_forced) {
+  const std::optional<Invariant> plain =
+      invariant_of(samples, column, role_of_column(expected.place, column));
+  if (plain.value_or(Invariant::presence) != Invariant::presence) return plain;
+  const std::optional<Invariant> of_list = invariant_of_list(samples, column);
+  return of_list && (is_forced || !may_log_deliveries(expected, column, *of_list)) ? of_list : plain;
 }
 
 // Whether each payment adds one row, whose number is a constant step away from that of the payment before.
@@ -254,7 +278,7 @@ class StateLearner {
     if (said != true && (expected.role == PlaceRole::bookkeeping || expected.role == PlaceRole::outbox))
       return;
     if (sum.has_id && agree_on(samples, column, has_same_values)) expected.id_columns.insert(column);
-    if (column == kExpiryColumn) return;
+    if (column == kExpiryColumn || (column.ends_with(kRestOfValue) && said != true)) return;
     const std::string top = column.substr(0, column.find('.'));
     const bool is_in_ignored_json = role_of_column(expected.place, top) == ColumnRole::bookkeeping ||
                                     state_.rule.says(expected.place.name, top) == false;
@@ -263,9 +287,9 @@ class StateLearner {
       state_.ignored_columns[name] = said ? IgnoredAs::option : IgnoredAs::bookkeeping;
       return;
     }
-    const std::optional<Invariant> invariant = invariant_of(samples, column, role);
+    const std::optional<Invariant> invariant = invariant_at(expected, samples, column, said == true);
     if (invariant) expected.columns[column] = {*invariant, role};
-    if (!invariant && sum.growth > 0)
+    if (!invariant && sum.growth > 0 && !invariant_of_list(samples, column))
       state_.has_uneven_changes = true;  // the first run may have begun the list
     if (role == ColumnRole::identifier && has_own_object(samples, column)) expected.distinct.insert(column);
     const bool is_generated = sum.has_id || (sum.has_time && sum.days <= 0) || role == ColumnRole::identifier;
@@ -313,11 +337,6 @@ void note_vanished_places(const History& history, ExpectedState& state) {
 
 }  // namespace
 
-const PlaceInfo& info_at(const History& history, const StorePlace& place) {
-  static const PlaceInfo unknown;
-  return history.stores.places.contains(place) ? history.stores.places.at(place) : unknown;
-}
-
 bool is_comparable(const History& history, const ExpectedPlace& expected) {
   const auto& unread = history.stores.unread;
   if (unread.contains(expected.place) || unread.contains({expected.place.store, ""})) return false;
@@ -327,12 +346,6 @@ bool is_comparable(const History& history, const ExpectedPlace& expected) {
 PlaceRole role_in(const History& history, const CompareRule& rule, const StorePlace& place,
                   const PlaceSum& sum) {
   return role_by_contents(history, rule, place, sum, false);
-}
-
-bool is_same_shift(double days, double expected_days, double payments) {
-  constexpr double kMonthsDifferByDays = 3.5;
-  return std::abs(days - expected_days) <=
-         std::min(kMonthsDifferByDays * payments, std::abs(expected_days) / std::max(payments, 1.0) / 2);
 }
 
 ExpectedState expected_state_of(const TrialOptions& options, const History& history) {

@@ -1,6 +1,7 @@
 // What one payment changes in the stores, learned from the last two fault-free runs.
 #pragma once
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/guess/change_sum.hpp"
 #include "try/core/guess/names.hpp"
 
@@ -59,8 +60,4 @@ PlaceRole role_in(const History& history, const CompareRule& rule, const StorePl
                   const PlaceSum& sum);
 // False if a later snapshot could not read the place, or if a relay deletes the rows of an outbox.
 bool is_comparable(const History& history, const ExpectedPlace& expected);
-const PlaceInfo& info_at(const History& history, const StorePlace& place);
-// Whether two shifts of a time differ by no more than the lengths of that many months can.
-bool is_same_shift(double days, double expected_days, double payments);
-
 }  // namespace ackboard::trial

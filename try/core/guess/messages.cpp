@@ -2,10 +2,11 @@
 
 #include <algorithm>
 
-#include "try/core/judge/checker.hpp"
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/fact.hpp"
 #include "try/core/guess/expected_state.hpp"
 #include "try/core/guess/operations.hpp"
+#include "try/core/guess/sent_fields.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -60,6 +61,24 @@ std::set<Values> compared_prices(const History& history, const Job& job, const s
   return all;
 }
 
+// The JSON value with which the content ends.
+Values fields_of_message(std::string_view content, const Job& job) {
+  constexpr std::size_t kLargestMessage = 65'536, kMostStarts = 8;
+  Values fields;
+  if (content.size() > kLargestMessage) return prices_in(content);
+  std::size_t at = content.find_first_of("{[");
+  for (std::size_t tries = 0; at != content.npos && tries < kMostStarts;
+       ++tries, at = content.find_first_of("{[", at + 1)) {
+    const auto body = nlohmann::json::parse(content.substr(at), nullptr, false);
+    if (body.is_discarded()) continue;
+    add_sent_fields(fields, body, [&job](const std::string& text) {
+      return with_ids_named(with_ids_named(text, job.id), job.account == 0 ? job.id : job.account);
+    });
+    return fields;
+  }
+  return prices_in(content);
+}
+
 }  // namespace
 
 void record_message(Job& job, const std::string& destination, std::string_view content) {
@@ -68,6 +87,8 @@ void record_message(Job& job, const std::string& destination, std::string_view c
   std::vector<Values>& forms = job.message_terms[destination];
   Values prices = prices_in(content);
   if (forms.size() < kMostForms && std::ranges::count(forms, prices) == 0) forms.push_back(std::move(prices));
+  std::vector<Values>& messages = job.message_fields[destination];
+  if (messages.size() < kMostRecordedSends) messages.push_back(fields_of_message(content, job));
 }
 
 // A message with other members is of another kind, unless no usual one came or can still come. An older event

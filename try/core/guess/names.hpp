@@ -1,9 +1,11 @@
-// Tells business data from bookkeeping by the words in a name, and reads the corrections of --compare.
+// Tells business data from bookkeeping by the words in a name. These lists are frozen: where
+// they are wrong, a contract is the remedy.
 #pragma once
 
 #include <optional>
 #include <string_view>
 
+#include "try/core/compare_rule.hpp"
 #include "try/core/facts.hpp"
 
 namespace ackboard::trial {
@@ -40,28 +42,5 @@ bool may_be_secret(const StorePlace& place, const std::string& column);  // its 
 bool means_paid(std::string_view value);
 bool means_done(std::string_view value);  // the consumer has finished with the message, whatever the result
 bool means_pending(std::string_view value);
-
-// The value of --compare: "credit_log, not orders.visits, not cache:*".
-class CompareRule {
- public:
-  struct Entry {
-    std::string pattern;
-    bool is_compared = true;
-
-    [[nodiscard]] bool matches(const std::string& name) const;
-  };
-
-  explicit CompareRule(const std::string& text = "");
-
-  // What the last entry for the table or operation says, if there is one.
-  [[nodiscard]] std::optional<bool> says(const std::string& name) const;
-  // An entry for a JSON column also covers its members.
-  [[nodiscard]] std::optional<bool> says(const std::string& name, const std::string& column) const;
-  [[nodiscard]] bool ignores_everything() const;
-  [[nodiscard]] const std::vector<Entry>& entries() const { return entries_; }
-
- private:
-  std::vector<Entry> entries_;
-};
 
 }  // namespace ackboard::trial

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/expected_state.hpp"
-#include "try/core/judge/findings.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -167,6 +167,12 @@ bool is_payment_operation(const std::string& operation) {
          has_word(operation,
                   " charge pay payment transfer refund capture order invoice invoiceitem checkout "
                   "transaction subscription bill billing ");
+}
+
+std::string charge_verb(const History& history, const std::string& operation) {
+  const bool is_only = history.baseline.operations.size() == 1 && is_payment_operation(operation) &&
+                       !is_api_operation(operation) && !has_word(operation, " transfer payout ");
+  return is_only ? "charged" : "sent to " + operation;
 }
 
 std::string differing_terms(Values wrong, Values right) {

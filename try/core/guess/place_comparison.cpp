@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "try/core/compare/effects.hpp"
+#include "try/core/elements.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -210,25 +211,27 @@ class PlaceComparison {
           "rows with a value: " + instead(filled, step));
   }
 
+  void compare_start_of_list(const std::string& name) {
+    if (step_.column(name).filled > 0) compare_presence(name);
+  }
+
   // Other elements than the usual ones may record a second event or an error, in addition or instead.
   void compare_elements(const std::string& name) {
     const ColumnSum &sum = actual_.column(name), &usual = step_.column(name);
     // A list with a limit drops its oldest elements.
-    if (sum.is_replaced || usual.is_replaced || usual.elements.empty()) return;
+    if (sum.is_replaced || usual.is_replaced || usual.elements.empty()) return compare_start_of_list(name);
     const bool is_more = std::ranges::all_of(
         usual.elements, [&](const auto& each) { return is_above(sum.times_added(each.first), each.second); });
     if (is_more || is_below(sum.growth, usual.growth))
-      add(is_more ? Kind::repeated : Kind::missing,
-          expected_.role == PlaceRole::business || is_only_change() || actual_.columns.empty(), name,
+      add(is_more ? Kind::repeated : Kind::missing, true, name,
           "new elements: " + instead(sum.growth, usual.growth));
   }
 
-  void compare_growth(const std::string& name, const ExpectedColumn& column) {
+  void compare_growth(const std::string& name) {
     const ColumnSum &sum = actual_.column(name), &usual = step_.column(name);
-    if (sum.is_replaced || usual.is_replaced) return;
+    if (sum.is_replaced || usual.is_replaced) return compare_start_of_list(name);
     if (is_above(sum.growth, usual.growth) || is_below(sum.growth, usual.growth))
-      add(is_above(sum.growth, usual.growth) ? Kind::repeated : Kind::missing,
-          column.role == ColumnRole::amount || is_only_change() || actual_.columns.empty(), name,
+      add(is_above(sum.growth, usual.growth) ? Kind::repeated : Kind::missing, true, name,
           "new elements: " + instead(sum.growth, usual.growth));
   }
 
@@ -245,7 +248,7 @@ class PlaceComparison {
       case Invariant::elements:
         return compare_elements(name);
       case Invariant::growth:
-        return compare_growth(name, column);
+        return compare_growth(name);
     }
   }
 
@@ -256,7 +259,8 @@ class PlaceComparison {
       if (step_.columns.contains(name) || name.find_first_of("0123456789", name.find('.')) != name.npos)
         continue;
       const ColumnRole role = role_of_column(expected_.place, name);
-      const bool is_noise = role == ColumnRole::bookkeeping || role == ColumnRole::identifier || sum.has_time;
+      const bool is_noise = role == ColumnRole::bookkeeping || role == ColumnRole::identifier ||
+                            sum.has_time || name.ends_with(kRestOfValue);
       if (!state_.rule.says(expected_.place.name, name).value_or(!is_noise)) continue;
       add(Kind::extra, role == ColumnRole::amount && sum.net() != 0, name,
           (sum.is_number() ? "by " + number_text(sum.net()) : values_text(sum, 1)) + " instead of no change");

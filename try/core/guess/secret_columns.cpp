@@ -3,6 +3,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "try/core/guess/names.hpp"
+#include "try/secrets/credentials.hpp"
 
 namespace ackboard::trial {
 
@@ -18,6 +19,10 @@ std::string without_secret_columns(std::string text, const Run& run, const Job& 
     }
   }
   return text;
+}
+
+bool hides_values(const StorePlace& place, const std::string& column) {
+  return may_be_secret(place, column) || is_secret_name(column);
 }
 
 }  // namespace ackboard::trial

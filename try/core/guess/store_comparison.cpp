@@ -7,12 +7,6 @@
 namespace ackboard::trial {
 namespace {
 
-Owners account_owners(const Run& run) {
-  Owners owners;
-  for (const Job* const job : related_jobs(run)) owners.insert({job->id, job->account});
-  return owners;
-}
-
 class StoreComparison {
  public:
   StoreComparison(const History& history, const Run& run)
@@ -250,16 +244,6 @@ class StoreComparison {
 };
 
 }  // namespace
-
-PaymentRange payments_of(const Run& run) {
-  PaymentRange payments{0, 0};
-  for (const Job& job : run.jobs) {
-    if (run.owes(job)) ++payments.least;
-    // Each retry of a payment that cannot succeed may record its attempt.
-    if (!job.is_withheld) payments.most += job.can_succeed() ? 1 : std::max(job.attempts, 1U);
-  }
-  return payments;
-}
 
 Differences store_differences(const History& history, const Run& run, const Job& job) {
   if (!history.baseline.stores || run.stores.unix_time_s == 0) return {};

@@ -10,7 +10,4 @@ Differences store_differences(const History& history, const Run& run);
 // Only those in the rows of one payment. The first payment that is owed also stands for shared rows.
 Differences store_differences(const History& history, const Run& run, const Job& job);
 
-// From the payments that the run owes to those that it has sent.
-PaymentRange payments_of(const Run& run);
-
 }  // namespace ackboard::trial

@@ -3,11 +3,15 @@
 #include <algorithm>
 
 #include "io/text/quoted_text.hpp"
-#include "try/core/judge/checker.hpp"
-#include "try/core/guess/coverage.hpp"
 #include "try/core/compare/effects.hpp"
-#include "try/core/judge/findings.hpp"
+#include "try/core/guess/coverage.hpp"
+#include "try/core/guess/expected_state.hpp"
+#include "try/core/guess/guessed_state.hpp"
 #include "try/core/guess/operations.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/contract_coverage.hpp"
+#include "try/core/judge/findings.hpp"
+#include "try/core/judge/message_effects.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -30,8 +34,21 @@ std::string effect_error(const Effect& effect, std::uint32_t count, const Job& j
                                                "design, turn that off for the trial."));
 }
 
+// Under a contract, the comparison reports requests that vary. Identical ones are right only if it lists
+// them.
+bool is_left_to_contract(const History& history, const std::string& operation) {
+  if (!history.has_contract) return false;
+  const Standard& standard = *history.baseline.standard;
+  const auto habit = standard.own.find({kRequestStore, operation});
+  return habit == standard.own.end() || habit->second.unread.contains("") ||
+         std::ranges::none_of(habit->second.step.added, [](const auto& each) { return each.second > 1; }) ||
+         std::ranges::any_of(standard.contract.effects,
+                             [&](const ContractEffect& each) { return each.place.name == operation; });
+}
+
 // Different operations at one path are legal, such as transfers to two sellers. Identical ones are not.
 std::string operation_error(const History& history, const std::string& operation, const Job& job) {
+  if (is_left_to_contract(history, operation)) return "";
   const std::string start = job.name() + " was " + charge_verb(history, operation) + " ";
   const std::string advice = is_payment_operation(operation)
                                  ? ""
@@ -46,58 +63,34 @@ std::string operation_error(const History& history, const std::string& operation
   return copies > 1 ? start + times_text(copies) + " (expected once)" + advice : "";
 }
 
-// The places that the job has changed so far and that are no bookkeeping.
-std::map<StorePlace, PlaceRole> changed_places(const TrialOptions& options, const History& history,
-                                               const Owners& owners) {
-  const CompareRule rule(options.setting("compare"));
-  std::map<StorePlace, PlaceRole> places;
-  for (const auto& each : sum_of_changes(history.fault_free(), owners)) {
-    const bool has_forced_column = std::ranges::any_of(each.second.columns, [&](const auto& column) {
-      return rule.says(each.first.name, column.first).value_or(false);
-    });
-    const PlaceRole role =
-        has_forced_column ? PlaceRole::business : role_in(history, rule, each.first, each.second);
-    if (role != PlaceRole::bookkeeping) places[each.first] = role;
-  }
-  return places;
+Contract given_contract(const TrialOptions& options) {
+  Contract contract;
+  read_contract(options.setting("contract"), contract);
+  return contract;
 }
 
 }  // namespace
 
 bool has_effect(const TrialOptions& options, const History& history, const Job& job) {
+  if (!given_contract(options).effects.empty()) return true;  // their absence is a failure
   // The reason why a store cannot be read is known at the end of the run.
   return !job.charges.empty() || job.mails > 0 || !job.messages.empty() ||
-         !changed_places(options, history, {job.id, 0}).empty() || job.seen.contains(MomentKind::committed) ||
+         changes_business_data(options, history, {job.id, 0}) || job.seen.contains(MomentKind::committed) ||
          job.seen.contains(MomentKind::written) || job.seen.contains(MomentKind::called);
 }
 
 bool awaits_effect(const TrialOptions& options, const History& history, const Job& job) {
-  const Job& first = history.fault_free().jobs.front();
-  if (!job.charges.empty() || job.mails > 0) return false;
-  if (&job != &first) {
-    return !first.charges.empty() || first.mails > 0 || job.messages.size() < first.messages.size() ||
-           changed_places(options, history, {job.id}).size() <
-               changed_places(options, history, {first.id}).size();
-  }
-  const bool is_pending = std::ranges::any_of(history.fault_free().stores.rows, [&](const RowChange& row) {
-    return row.owner == job.id &&
-           (has_word(row.place.name, " outbox queue job task ") ||
-            std::ranges::any_of(row.after, [](const auto& column) { return means_pending(column.second); }));
-  });
-  return job.messages.empty() && (is_pending || changed_places(options, history, {job.id, 0}).empty());
+  const Contract contract = given_contract(options);
+  if (contract.effects.empty()) return seems_unfinished(options, history, job);
+  const Run& run = history.fault_free();
+  return absent_effects(contract, history, job) >
+         (job.number == 1 ? 0 : absent_effects(contract, history, run.jobs.front()));
 }
 
 std::string nothing_to_compare(const History& history) {
   std::set<std::string> changed;
-  std::string of_payment;  // the table that most likely stores the message: once, and with all its fields
-  std::pair<bool, std::size_t> best;
-  for (const RowChange& row : history.fault_free().stores.rows) {
-    changed.insert(row.place.name);
-    const std::pair rank(!has_word(row.place.name, " audit log attempt history state "), row.after.size());
-    if (row.owner == 0 || !row.before.empty() || rank <= best) continue;
-    best = rank;
-    of_payment = row.place.name;
-  }
+  for (const RowChange& row : history.fault_free().stores.rows) changed.insert(row.place.name);
+  const std::string of_payment = likely_inbox(history);
   std::string text =
       "there is nothing to count: your consumer sent no write to PAYMENTS_URL or to a host of --mock, "
       "published no message, and "
@@ -118,6 +111,9 @@ std::string nothing_to_compare(const History& history) {
 }
 
 bool needs_fault_free_run(const History& history) {
+  if (history.has_contract)
+    return history.fault_free_runs == 1 ||
+           (history.fault_free_runs == 2 && !history.baseline.standard->uneven(history).empty());
   if (history.fault_free_runs == 1) return !history.fault_free().stores.rows.empty();
   return history.fault_free_runs == 2 && history.baseline.stores->has_uneven_changes;
 }
@@ -138,6 +134,9 @@ Baseline baseline_of(const TrialOptions& options, const History& history) {
   stores.has_other_effects =
       !baseline.operations.empty() || !baseline.destinations.empty() || !baseline.effects.empty();
   baseline.stores = std::make_shared<const ExpectedState>(std::move(stores));
+  baseline.standard = standard_of(options, history);
+  if (history.has_contract)
+    baseline.counts_rows = !effect_commands(options).empty() || compares_stores(*baseline.standard);
   return baseline;
 }
 

@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
-#include "try/core/guess/coverage.hpp"
 #include "try/core/compare/effects.hpp"
+#include "try/core/guess/coverage.hpp"
 #include "try/core/guess/evidence.hpp"
+#include "try/core/judge/contract_coverage.hpp"
 #include "try/core/judge/findings.hpp"
+#include "try/core/judge/message_effects.hpp"
 #include "try/core/judge/progress.hpp"
+#include "try/core/judge/questions.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {
@@ -80,30 +83,22 @@ bool retries_request(const History& history, const Run& run) {
   return job.attempts == 1 && job.seen.at(moment.kind) > usual.seen.at(moment.kind);
 }
 
-}  // namespace
-
-std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history) {
-  std::vector<std::reference_wrapper<const Run>> runs;
-  runs.reserve(history.finished.size());
-  for (const std::size_t run : history.finished) runs.emplace_back(history.runs[run]);
+// A difference that did not come again is no failure, but it prevents a pass until it is accepted.
+std::vector<const Run*> unconfirmed_runs(const TrialOptions& options, const History& history,
+                                         TrialAnswer& answer) {
+  std::vector<const Run*> runs;
+  for (const Run& run : history.runs) {
+    const std::optional<TrialRow> row = run.is_unconfirmed ? row_of(options, history, run) : std::nullopt;
+    if (!row || !is_break(row->outcome)) continue;
+    runs.push_back(&run);
+    answer.doubts['"' + row->name + "\" caused a difference once, and not in a new process"] =
+        "Accept a value that may vary, such as a duration. Otherwise look for a delayed retry (add --wait "
+        "10s), and for state that outlives a payment.";
+  }
   return runs;
 }
 
-const Job& fault_free_job(const History& history, std::uint32_t number) {
-  const std::vector<Job>& jobs = history.fault_free().jobs;
-  return jobs.at(std::min<std::size_t>(number, jobs.size()) - 1);
-}
-
-bool has_concurrent_run(const History& history) {
-  return std::ranges::any_of(finished_runs(history), [](const Run& run) { return !run.is_serial(); });
-}
-
-bool works_after_ack(const History& history) {
-  const auto is_late = [](const Job& job) {
-    return job.sights.empty() || job.sights.back().kind != MomentKind::settled;
-  };
-  return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
-}
+}  // namespace
 
 bool is_stalled_fresh_payment(const History& history, const Job& job) {
   const auto is_missing = [&](const Sight& usual) {
@@ -135,7 +130,7 @@ std::optional<TrialRow> row_of(const TrialOptions& options, const History& histo
 bool has_counted_failure(const TrialOptions& options, const History& history) {
   return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
     const std::optional<TrialRow> row = row_of(options, history, run);
-    return row && is_break(row->outcome);
+    return row && is_break(row->outcome) && !(history.is_review && row->is_acceptable);
   });
 }
 
@@ -167,10 +162,16 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
       std::ranges::any_of(options.command,
                           [](const std::string& word) { return boost::icontains(word, "celery"); }) ||
       boost::icontains(options.setting("worker"), "celery");
+  answer.has_contract = history.has_contract;
+  answer.wrong_effects = wrong_effects(history);
+  if (history.baseline.standard) answer.effects = observed_effects(history);
   if (!history.is_counted) return answer;
+  std::vector<const Run*> questioned = unconfirmed_runs(options, history, answer);
   for (const Run& run : finished_runs(history)) {
     std::optional<TrialRow> judged = row_of(options, history, run);
     if (!judged && !answer.is_one_fault) doubt_unjudged_run(run, answer);
+    if (judged || (!history.has_contract && !run.is_serial() && history.traits.charges_name_jobs))
+      questioned.push_back(&run);
     if (!judged) continue;
     TrialRow& row = *judged;
     if (run.is_serial() || answer.is_one_fault) {
@@ -192,7 +193,11 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
                 !row.harms.contains(Harm::missing_charge) && !row.harms.contains(Harm::duplicate_charge));
       });
   add_notes(options, history, answer);
-  add_coverage(options, history, answer);
+  (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);
+  if (history.has_contract) check_compare_entries(history, answer);
+  if (history.baseline.standard &&
+      (history.has_contract || std::ranges::none_of(runs_of(answer), is_break, &TrialRow::outcome)))
+    add_questions(options, history, questioned, answer);
   return answer;
 }
 

@@ -1,9 +1,7 @@
 // Judges a history. All of these functions are pure.
 #pragma once
 
-#include <functional>
-
-#include "try/core/history.hpp"
+#include "try/core/compare/runs.hpp"
 
 namespace ackboard::trial {
 
@@ -23,14 +21,11 @@ Baseline baseline_of(const TrialOptions& options, const History& history);
 // Why faults would show nothing. Empty if the fault-free run processed each job exactly once.
 std::string baseline_error(const History& history);
 
-std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history);
-// The job to compare with. A run can have more jobs than the fault-free one, whose last job then stands in.
-const Job& fault_free_job(const History& history, std::uint32_t number);
-bool has_concurrent_run(const History& history);
-bool works_after_ack(const History& history);
 // Whether a fresh payment lacks a step of the fault-free run. A source must not rescue such a payment with a
 // restart or a timeout, which would hide a lock that the fault has leaked.
 bool is_stalled_fresh_payment(const History& history, const Job& job);
+// Whether the first of two related payments went as usual, so that the run says something about the second.
+bool accepts_account(const History& history, const Run& related);
 bool has_late_rows(const History& history, const Run& run);
 // These three serve while the trial runs. They ignore rows unless those come late, because counting is slow.
 std::set<std::string> missing_effects(const History& history, const Job& job);

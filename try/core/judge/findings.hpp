@@ -2,7 +2,7 @@
 // named, and its changes in the stores.
 #pragma once
 
-#include "try/core/guess/place_comparison.hpp"
+#include "try/core/compare/damage.hpp"
 
 namespace ackboard::trial {
 
@@ -13,13 +13,6 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
 void judge_open_questions(const TrialOptions& options, const History& history, const Run& run,
                           const Differences& differences, TrialRow& row);
 
-std::string times_text(std::uint32_t count);
-// Whether the consumer had finished the job before it received the job again. Even an at-least-once effect
-// must not repeat then.
-bool repeats_finished_job(const History& history, const Run& run);
-
-// "charged", or "sent to /v1/transfers".
-std::string charge_verb(const History& history, const std::string& operation);
 std::string state_text(const std::string& name, const Job& job);
 
 }  // namespace ackboard::trial

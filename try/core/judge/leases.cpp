@@ -3,69 +3,134 @@
 #include <algorithm>
 #include <boost/algorithm/string/case_conv.hpp>
 
-#include "try/core/judge/checker.hpp"
-#include "try/core/guess/evidence.hpp"
 #include "try/core/guess/expected_state.hpp"
+#include "try/core/guess/lease_words.hpp"
+#include "try/core/judge/checker.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-bool names_deadline(const std::string& name) {
-  return has_word(name,
-                  " until expire expiry expiration deadline next retry run after available visible due "
-                  "schedule scheduled delayed vt ") &&
-         !has_word(name, " last ");
-}
+constexpr std::int64_t kLongestLeaseSeconds =
+    std::int64_t{12} * 3'600;  // a later time is business data, or a retention period
 
-// Whether the row is not yet what a payment leaves without faults, and the relay has not given up on it.
-bool is_unfinished_row(const History& history, const RowChange& row) {
-  const auto is_given_up = [&](const auto& column) {
-    return role_of_column(row.place, column.first) == ColumnRole::status &&
-           has_word(column.second, " dead discarded abandoned cancelled canceled ");
-  };
-  if (std::ranges::any_of(row.after, is_given_up)) return false;
-  Owners payments;
-  for (const Job& job : history.fault_free().jobs) payments.insert(job.id);
-  const ChangeSum usual = sum_of_changes(history.fault_free(), payments);
-  return !usual.contains(row.place) ||
-         std::ranges::any_of(usual.at(row.place).columns, [&](const auto& each) {
+// Whether the row lacks a value that every payment of the fault-free runs ends with.
+bool lacks_final_value(const History& history, const RowChange& row) {
+  PlaceSum usual;
+  for (std::size_t index = 0; index < history.fault_free_runs; ++index) {
+    const Run& run = history.runs.at(index);
+    for (const Job& job : run.jobs) usual.add(sum_at(sum_of_changes(run, {job.id}), row.place), 1);
+  }
+  return usual.columns.empty() || std::ranges::any_of(usual.columns, [&](const auto& each) {
            const auto& [name, sum] = each;
-           if (role_of_column(row.place, name) == ColumnRole::bookkeeping) return false;
            if (!row.after.contains(name)) return sum.times("null") == 0;
            return !sum.has_time && !sum.has_id && sum.values.size() == 1 &&
                   sum.times(row.after.at(name)) == 0;
          });
 }
 
-std::string delay_in(const History& history, const RowChange& row, std::int64_t now_s) {
-  constexpr double kLongestDelaySeconds = 12 * 3'600;  // a later time is business data, or a retention period
-  const bool is_key = info_at(history, row.place).is_key_value;
-  if (row.after.contains(kExpiryColumn) && names_lock(row.place.name))
-    return "the key " + row.place.name + " has not expired";
+// A lock's value may start with its owner, as in "worker-1:1767225600". A date alone is too coarse for a
+// lease.
+std::optional<double> lease_time_in(const std::string& value, std::int64_t now_s) {
+  if (value.find('-') != value.npos && value.find(':') == value.npos) return std::nullopt;
+  const std::optional<double> time = time_in(value, now_s);
+  return time ? time : time_in(value.substr(value.rfind(':') + 1), now_s);
+}
+
+// Describes the row's lease: a key's lifetime, or a time that the consumer's SQL compares with the clock.
+// Where no SQL is visible, any time in the near future counts. Returns an empty string if the row has no
+// lease.
+std::string lease_in(const History& history, const RowChange& row, std::int64_t now_s) {
+  const Traits& traits = history.traits;
+  const PlaceInfo& info = info_at(history, row.place);
+  if (row.after.contains(kExpiryColumn)) return "the key " + row.place.name + " has not expired";
+  const bool sees_sql = traits.sees_commits && !info.is_key_value && traits.sqlite_files.empty();
   for (const auto& [column, value] : row.after) {
-    const std::optional<double> time = time_in(value, now_s);
-    if (!time) continue;
-    const std::string name = row.place.name + "." + column;
-    const double ahead = *time - static_cast<double>(now_s);
-    if (names_deadline(is_key ? name : column)) {
-      if (ahead > 0 && ahead < kLongestDelaySeconds) return name + " is still in the future";
-    } else if (history.traits.aged_columns.contains(boost::to_lower_copy(column))) {
-      return "your consumer selects rows by the age of " + name;
-    } else if (!history.traits.sees_commits && names_lock(column)) {  // no SQL shows how it is used
-      return name + " may be the start of a lease";
-    }
+    const std::optional<double> time = lease_time_in(value, now_s);
+    const double ahead = time.value_or(0) - static_cast<double>(now_s);
+    if (!time || ahead >= kLongestLeaseSeconds) continue;
+    const std::string name = row.place.name + "." + column, in_sql = boost::to_lower_copy(column);
+    const bool is_deadline = traits.deadline_columns.contains(in_sql),
+               is_aged = !is_deadline && traits.aged_columns.contains(in_sql);
+    // The time of a snapshot is rounded down to a second.
+    if (ahead >= 1 && (is_deadline || is_aged || !sees_sql)) return name + " is still in the future";
+    if (is_aged) return "your consumer selects rows by the age of " + name;
   }
   return "";
 }
 
-// The lock at which the payment's latest delivery ended, if it has one.
-const RowChange* refused_lock_of(const History& history, const Run& run, const Job& job) {
-  const auto lock = std::ranges::find_if(run.stores.rows, [&](const RowChange& row) {
-    return row.owner == job.id && !row.after.empty() && info_at(history, row.place).is_key_value &&
-           names_lock(row.place.name) && !job.requests.empty() && job.requests.back().delivery > 1 &&
-           writes_to(job.requests.back(), row.place);
+// Application code may compare the time in an unfinished row, if it asks for a later delivery.
+bool may_start_lease(const History& history, const Job& job, const RowChange& row) {
+  const auto is_time = [&](const auto& column) {
+    return lease_time_in(column.second, history.runs.at(job.run).stores.unix_time_s).has_value();
+  };
+  return job.is_wanted_later && history.traits.deadline_columns.empty() &&
+         !info_at(history, row.place).unique.empty() && std::ranges::any_of(row.after, is_time) &&
+         lacks_final_value(history, row);
+}
+
+// Whether the job lacks a charge that comes before the acknowledgment without faults.
+bool lacks_charge_of_handler(const History& history, const Job& job) {
+  return job.charges.empty() && std::ranges::all_of(history.fault_free().jobs, [](const Job& usual) {
+           return std::ranges::find(usual.sights, MomentKind::requested, &Sight::kind) <
+                  std::ranges::find(usual.sights, MomentKind::settled, &Sight::kind);
+         });
+}
+
+// A lease that made the handler skip a redelivery is the bug, and no excuse.
+bool is_for_relay(const History& history, const Job& job, const RowChange& row) {
+  const bool polls = history.traits.looks_up_work, works_late = works_after_ack(history);
+  if (job.attempts <= 1 || (polls && works_late)) return true;
+  if (!history.has_contract) return names_work_of_relay(row.place);
+  return polls || (works_late && !lacks_charge_of_handler(history, job));
+}
+
+// Retries may leave a higher count, and a text such as their last error where there usually is none.
+bool may_be_trace_of_retry(const ColumnSum& found, const ColumnSum& usual) {
+  return found.is_number() ? usual.is_number() && found.gain > usual.gain
+                           : found.has_text && usual.values.empty();
+}
+
+// Whether each shared number, which may be the position of a relay, has moved as far as it does without
+// faults.
+bool has_usual_shared_rows(const History& history, const Run& run) {
+  const Run& reference = history.runs.at(history.fault_free_runs - 1);
+  const auto owed = std::ranges::count_if(run.jobs, [&](const Job& job) { return run.owes(job); });
+  const double scale = static_cast<double>(owed) / static_cast<double>(reference.jobs.size());
+  const ChangeSum found = sum_of_changes(run, {0});
+  for (const auto& [place, usual] : sum_of_changes(reference, {0})) {
+    bool has_number = false;
+    for (const auto& [name, column] : usual.columns) {
+      if (!column.is_number()) continue;
+      if (!is_same_number(sum_at(found, place).column(name).net(), scale * column.net())) return false;
+      has_number = true;
+    }
+    if (!has_number) return false;
+  }
+  return true;
+}
+
+// `usual` and `other` are two payments without faults.
+bool ends_alike(const History& history, const PlaceSum& found, const PlaceSum& usual, const PlaceSum& other) {
+  const auto is_alike = [&](const auto& each) {
+    const ColumnSum &column = found.column(each.first), &right = usual.column(each.first);
+    if (history.has_contract ? may_be_trace_of_retry(column, right)
+                             : names_trace_of_retry(each.first, column))
+      return true;
+    return is_same_number(column.filled, right.filled) && is_same_shift(column.days, right.days, 1) &&
+           (right.has_time || right.values != other.column(each.first).values ||
+            column.values == right.values);
+  };
+  return is_same_number(found.added, usual.added) && is_same_number(found.removed, usual.removed) &&
+         std::ranges::all_of(found.columns, is_alike) && std::ranges::all_of(usual.columns, is_alike);
+}
+
+// A row that is only claimed can look like a finished one, but no commit has followed its work.
+bool ends_with_commit(const Job& job) {
+  const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(), [](const Sight& each) {
+    return each.kind != MomentKind::delivered && each.kind != MomentKind::acknowledged &&
+           each.kind != MomentKind::settled;
   });
-  return lock == run.stores.rows.end() ? nullptr : &*lock;
+  return last != job.sights.rend() && last->kind == MomentKind::committed;
 }
 
 }  // namespace
@@ -76,17 +141,13 @@ std::optional<bool> leaves_expiring_state(const History& history, const Run& run
     const auto job = std::ranges::find_if(run.jobs, [&](const Job& each) {
       return !each.is_settled && (row.owner == each.id || row.owner == each.account);
     });
-    if (job == run.jobs.end() || has_word(row.place.name, " log audit history activity attempt ")) continue;
-    if (const RowChange* const lock = refused_lock_of(history, run, *job);
-        lock != nullptr && lock->place.store != row.place.store &&
-        delay_in(history, row, run.stores.unix_time_s).empty())
-      continue;  // a mere timestamp in another store does not end that lock
-    for (const auto& [name, value] : row.after) {
-      if (name == kExpiryColumn || time_in(value, run.stores.unix_time_s) ||
-          time_in(value.substr(value.rfind(':') + 1), run.stores.unix_time_s))
-        return true;
-    }
-    if (row.owner != 0) expires = false;
+    if (job == run.jobs.end()) continue;
+    const std::optional<bool> is_lease =
+        history.has_contract
+            ? !lease_in(history, row, run.stores.unix_time_s).empty() || may_start_lease(history, *job, row)
+            : guess_expiry(history, *job, row);
+    if (is_lease.value_or(false)) return true;
+    if (is_lease.has_value() && row.owner != 0) expires = false;
   }
   // The lease may be in a store that Ackboard cannot read.
   return history.stores.unread.empty() && history.traits.other_servers.empty() ? expires : std::nullopt;
@@ -96,13 +157,31 @@ std::string relay_delay(const History& history, const Job& job) {
   if (!history.traits.has_relay || !job.is_settled) return "";
   const StoreChanges& changes = history.runs.at(job.run).stores;
   for (const RowChange& row : changes.rows) {
-    // A lease that made the handler skip a redelivery is the bug, and no excuse.
-    const bool is_for_relay = job.attempts <= 1 || has_word(row.place.name, " outbox job task queue ") ||
-                              (history.traits.looks_up_work && works_after_ack(history));
-    if (row.owner != job.id || !is_for_relay || !is_unfinished_row(history, row)) continue;
-    if (std::string delay = delay_in(history, row, changes.unix_time_s); !delay.empty()) return delay;
+    if (row.owner != job.id || !is_for_relay(history, job, row)) continue;
+    std::string delay = !history.has_contract             ? guess_delay(history, row, changes.unix_time_s)
+                        : lacks_final_value(history, row) ? lease_in(history, row, changes.unix_time_s)
+                                                          : "";
+    if (!delay.empty()) return delay;
   }
   return "";
+}
+
+bool has_finished_rows(const History& history, const Run& run) {
+  const Run& first = history.fault_free();
+  const ChangeSum usual = sum_of_changes(first, {first.jobs.front().id}),
+                  other = sum_of_changes(first, {first.jobs.back().id});
+  if (usual.empty() || !history.stores.unread.empty() ||
+      !(history.has_contract ? has_usual_shared_rows(history, run) : shares_only_business_rows(history)))
+    return false;
+  return std::ranges::all_of(run.jobs, [&](const Job& job) {
+    const ChangeSum found = sum_of_changes(run, {job.id});
+    const auto is_alike = [&](const auto& each) {
+      return ends_alike(history, sum_at(found, each.first), sum_at(usual, each.first),
+                        sum_at(other, each.first));
+    };
+    return !run.owes(job) || (ends_with_commit(job) && std::ranges::all_of(found, is_alike) &&
+                              std::ranges::all_of(usual, is_alike));
+  });
 }
 
 }  // namespace ackboard::trial

@@ -1,4 +1,5 @@
 // Finds leases and retry delays in the stores. While one may be running, an unfinished payment is not lost.
+// With a contract, no name of a table, column, key or status has a meaning here.
 #pragma once
 
 #include <optional>
@@ -14,5 +15,9 @@ std::optional<bool> leaves_expiring_state(const History& history, const Run& run
 // Why a relay may be right not to have finished an acknowledged payment yet, such as "outbox.locked_until is
 // still in the future". Returns an empty string if the latest snapshot shows no reason.
 std::string relay_delay(const History& history, const Job& job);
+
+// Whether the stores show that a relay has nothing left to do: each payment's rows, including its
+// bookkeeping, are those of a finished one.
+bool has_finished_rows(const History& history, const Run& run);
 
 }  // namespace ackboard::trial

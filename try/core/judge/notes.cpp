@@ -5,7 +5,6 @@
 #include "io/text/unit_text.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/progress.hpp"
-#include "try/verdict.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -1,20 +1,55 @@
 #include "try/core/judge/progress.hpp"
 
-#include <cmath>
-#include <regex>
+#include <algorithm>
 
 #include "try/core/compare/account.hpp"
-#include "try/core/guess/change_sum.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-void leave_open(TrialRow& row, Doubt doubt, std::string found) {
-  row.outcome = Outcome::inconclusive;
-  row.doubt = doubt;
-  row.found = std::move(found);
+// What one check says about a run. The default is a pass.
+struct RunFinding {
+  Outcome outcome = Outcome::holds;
+  std::string found{};
+  std::set<Harm> harms{};
+  std::vector<std::uint32_t> jobs{};
+  Doubt doubt = Doubt::not_hit;
+};
+
+// A reason why a run that looks wrong or unfinished may be right.
+struct Excuse {
+  Doubt doubt;
+  std::string found;
+};
+
+RunFinding finding_in(const TrialRow& row) {
+  return {row.outcome, row.found, row.harms, row.broken_jobs, row.doubt};
+}
+
+// Waiting can bring an effect that is missing, but cannot take back one that is wrong.
+bool is_irreversible(const RunFinding& finding) {
+  return finding.outcome == Outcome::twice || finding.harms.contains(Harm::wrong_charge) ||
+         finding.harms.contains(Harm::unpaid_effect) || finding.harms.contains(Harm::reversed_charge);
+}
+
+// An excuse makes a finding inconclusive, and never a pass.
+RunFinding doubted(const RunFinding& finding, const std::optional<Excuse>& excuse) {
+  if (!excuse) return finding;
+  return {Outcome::inconclusive, excuse->found, finding.harms, finding.jobs, excuse->doubt};
+}
+
+// The first of several equally bad findings wins.
+void report_worst(std::initializer_list<RunFinding> findings, TrialRow& row) {
+  constexpr std::array kWorstFirst{Outcome::twice, Outcome::lost, Outcome::inconclusive, Outcome::holds};
+  const RunFinding& worst = *std::ranges::min_element(
+      findings, {}, [&](const RunFinding& each) { return std::ranges::find(kWorstFirst, each.outcome); });
+  row.outcome = worst.outcome;
+  row.found = worst.found;
+  row.harms = worst.harms;
+  row.broken_jobs = worst.jobs;
+  row.doubt = worst.doubt;
 }
 
 std::string wait_text(const Run& run) {
@@ -54,65 +89,65 @@ bool may_be_overloaded(const Run& run) {
   return !run.is_serial() && (run.is_busy || run.exits > 0 || std::ranges::any_of(run.jobs, is_rejected));
 }
 
-void judge_stuck_run(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
-  const Job* const unsettled = run.unsettled();
-  // A long pause before the next attempt looks like a hang, and keeps the fresh payment waiting too.
-  const auto is_settled = [&](std::uint32_t number) { return run.jobs.at(number - 1).is_settled; };
-  if (unsettled != nullptr && unsettled->role == JobRole::declined && row.outcome == Outcome::lost &&
-      !row.harms.contains(Harm::unpaid_effect) && std::ranges::none_of(row.broken_jobs, is_settled)) {
-    row.outcome = Outcome::holds;
-    row.harms.clear();
-    row.broken_jobs.clear();
-  }
-  if (is_break(row.outcome)) {
-    row.found += " (your consumer did not recover: " + run.trouble + ")";
-    row.harms.insert(Harm::no_recovery);
-  } else if (unsettled != nullptr && run.owes(*unsettled)) {
-    row.outcome = Outcome::lost;
-    row.broken_jobs.push_back(unsettled->number);
-    row.harms.insert(Harm::never_accepted);
-    row.found =
-        unsettled->name() + " done, but never " + std::string(source.accepted) + " (" + run.trouble + ")";
-  } else {
-    return leave_open(row, Doubt::still_waits, run.trouble + "; " + wait_text(run));
-  }
-  if (row.outcome != Outcome::lost) return;
-  if (awaits_leases(history, run, source)) {
-    leave_open(row, Doubt::put_off,
-               row.found + "; " + wait_text(run) +
-                   ", so either a lease has not expired yet, or your consumer will never accept the retry");
-  } else if (may_be_overloaded(run)) {
-    leave_open(row, Doubt::still_waits,
-               row.found + "; " + wait_text(run) + ", and your consumer may only be slow");
-  }
-}
-
-void judge_retries(const Run& run, const Traits& traits, TrialRow& row) {
+const Job* job_in_retry(const Run& run) {
   const auto job = std::ranges::find_if(run.jobs, [&](const Job& each) {
     return run.owes(each) && (!each.put_aside.empty() || (each.is_retry && !each.is_settled));
   });
-  if (job == run.jobs.end() || row.outcome == Outcome::twice) return;
-  if (run.awaits_retry) {
-    leave_open(row, Doubt::still_waits, job->name() + " still waits for its retry; " + wait_text(run));
-  } else if (row.outcome == Outcome::lost && !run.is_stuck && !job->put_aside.empty()) {
-    const std::string& place = job->put_aside.back();
-    if (place != kRejected) row.found += " (its message went to " + place + " and was not redelivered)";
-    if (place == kRejected && traits.has_dead_letters)
-      row.found += " (its message was dead-lettered and not redelivered)";
-  }
+  return job == run.jobs.end() ? nullptr : &*job;
 }
 
-// Waiting can bring an effect that is missing, but cannot take back one that is wrong.
-void judge_delayed_work(const Run& run, TrialRow& row) {
+// Adds to a wrong end state what became of the consumer, or of the lost message.
+RunFinding check_effects(const Run& run, const Traits& traits, RunFinding effects) {
+  const Job* const job = job_in_retry(run);
+  if (is_break(effects.outcome) && run.is_stuck) {
+    effects.found += " (your consumer did not recover: " + run.trouble + ")";
+    effects.harms.insert(Harm::no_recovery);
+  } else if (effects.outcome == Outcome::lost && !run.awaits_retry && job != nullptr &&
+             !job->put_aside.empty()) {
+    const std::string& place = job->put_aside.back();
+    if (place != kRejected) effects.found += " (its message went to " + place + " and was not redelivered)";
+    if (place == kRejected && traits.has_dead_letters)
+      effects.found += " (its message was dead-lettered and not redelivered)";
+  }
+  return effects;
+}
+
+RunFinding check_settlement(const Run& run, const SourceKind& source) {
+  const Job* const job = run.unsettled();
+  if (!run.is_stuck || job == nullptr || !run.owes(*job)) return {};
+  return {Outcome::lost,
+          job->name() + " done, but never " + std::string(source.accepted) + " (" + run.trouble + ")",
+          {Harm::never_accepted},
+          {job->number}};
+}
+
+std::optional<Excuse> pending_retry(const Run& run) {
+  const Job* const job = job_in_retry(run);
+  if (job == nullptr || !run.awaits_retry) return std::nullopt;
+  return Excuse{Doubt::still_waits, job->name() + " still waits for its retry; " + wait_text(run)};
+}
+
+RunFinding check_ending(const Run& run) {
+  if (!run.is_stuck) return doubted({}, pending_retry(run));
+  return doubted(
+      {}, pending_retry(run).value_or(Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)}));
+}
+
+// A long pause before the next attempt looks like a hang, and keeps the fresh payment waiting too.
+bool waits_behind_decline(const Run& run, const RunFinding& loss) {
+  const auto is_settled = [&](std::uint32_t number) { return run.jobs.at(number - 1).is_settled; };
+  return run.is_stuck && run.unsettled() != nullptr && run.unsettled()->role == JobRole::declined &&
+         std::ranges::none_of(loss.jobs, is_settled);
+}
+
+// Returns an empty string unless a relay may be right to delay each of the lost payments.
+std::string delay_of_loss(const Run& run, const RunFinding& loss) {
   const auto is_delayed = [&](std::uint32_t number) { return !run.jobs.at(number - 1).delay.empty(); };
-  const auto is_final = [](Harm harm) {
-    return harm == Harm::wrong_charge || harm == Harm::unpaid_effect || harm == Harm::reversed_charge;
-  };
   const auto delayed = std::ranges::find_if(run.jobs, is_delayed, &Job::number);
-  if (row.outcome != Outcome::lost || run.is_stuck || run.reused_key || delayed == run.jobs.end() ||
-      !std::ranges::all_of(row.broken_jobs, is_delayed) || std::ranges::any_of(row.harms, is_final))
-    return;
-  leave_open(row, Doubt::put_off, row.found + "; " + wait_text(run) + ", and " + delayed->delay);
+  return run.is_stuck || run.reused_key || delayed == run.jobs.end() ||
+                 !std::ranges::all_of(loss.jobs, is_delayed)
+             ? ""
+             : delayed->delay;
 }
 
 std::string gap_in_reference(const TrialOptions& options, const History& history, const Run& run,
@@ -138,71 +173,75 @@ bool omits_write(const History& history, const Job& job) {
   });
 }
 
-bool lacks_row(const History& history, const Run& run, const TrialRow& row) {
-  const auto is_absent = [&](const Effect& each) {
+bool lacks_named_state(const History& history, const Run& run) {
+  return std::ranges::any_of(history.baseline.effects, [&](const Effect& each) {
     return each.kind == Effect::Kind::state && !run.jobs.front().states.contains(each.name);
-  };
-  return row.harms.contains(Harm::missing_effect) || std::ranges::any_of(history.baseline.effects, is_absent);
+  });
+}
+
+bool lacks_row(const History& history, const Run& run, const std::set<Harm>& harms) {
+  return harms.contains(Harm::missing_effect) || lacks_named_state(history, run);
 }
 
 bool may_work_later(const History& history, const Run& run) {
   return run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
 }
 
-// Long numbers are dates only if all are days of the calendar, or if two are Unix times that lie whole hours
-// apart.
-bool differs_in_date(const std::string& text, std::int64_t now_s) {
-  constexpr double kHour = 3'600;
-  if (std::regex_search(text, std::regex(R"(\d{4}[-/]\d\d|\d\d?[-/.]\d{4})"))) return true;
-  const std::string year = R"(20\d\d)", month = "(0[1-9]|1[0-2])", day = R"((0[1-9]|[12]\d|3[01]))";
-  const std::regex date("^(" + year + month + day + "|" + day + month + year + "|" + month + day + year +
-                        ")");
-  const std::regex long_number(R"(\d{8,20})");
-  const std::vector<std::string> numbers(std::sregex_token_iterator(text.begin(), text.end(), long_number),
-                                         {});
-  const auto is_date = [&](const std::string& number) { return std::regex_search(number, date); };
-  const auto are_hours_apart = [now_s](const std::string& one, const std::string& other) {
-    const std::optional<double> first = time_in(one, now_s), second = time_in(other, now_s);
-    return first && second && first != second && std::fmod(*first - *second, kHour) == 0;
-  };
-  return (!numbers.empty() && std::ranges::all_of(numbers, is_date)) ||
-         std::ranges::adjacent_find(numbers, are_hours_apart) != numbers.end();
-}
-
 // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
 // contain the date.
 std::string gap_on_next_day(const History& history, const Run& run, const TrialRow& row) {
   const bool may_come = may_work_later(history, run);
-  if (run.reused_key || row.outcome == Outcome::twice || row.harms.contains(Harm::wrong_charge) ||
-      row.harms.contains(Harm::reversed_charge))
-    return "";
-  const bool has_wrong_state =
-      row.harms.contains(Harm::wrong_state) && !differs_in_date(row.found, run.stores.unix_time_s);
+  if (run.reused_key || is_irreversible(finding_in(row))) return "";
+  const bool has_wrong_state = row.harms.contains(Harm::wrong_state) && !row.differs_only_in_dates;
   const bool lacks_request = row.harms.contains(Harm::missing_charge) ||
                              row.harms.contains(Harm::missing_message) ||
                              row.harms.contains(Harm::missing_mail);
-  if (!may_come && (lacks_request || has_wrong_state || lacks_row(history, run, row))) return "";
+  const bool lacks_work = lacks_request || lacks_row(history, run, row.harms);
+  if (!may_come && (lacks_work || has_wrong_state)) return "";
+  if (history.has_contract && !lacks_work && !run.is_stuck && !row.differs_only_in_dates) return "";
   if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call) return "";
   if (!may_come) return "the end state on the next day (it differs in a date)";
   return "a redelivery on the next day (with the shifted clock, your consumer did not finish the payment)";
 }
 
 // A row that the consumer wrote before the crash may rightly have expired since.
-void doubt_expired_row(const History& history, const Run& run, TrialRow& row) {
-  const bool lacks_only_rows = std::ranges::all_of(
-      row.harms, [](Harm harm) { return harm == Harm::missing_effect || harm == Harm::wrong_state; });
-  const bool only_hit_first =
-      std::ranges::all_of(row.broken_jobs, [](std::uint32_t job) { return job == 1; });
-  if (row.outcome == Outcome::lost && lacks_row(history, run, row) && lacks_only_rows && only_hit_first &&
-      !run.reused_key && !may_work_later(history, run) && !omits_write(history, run.jobs.front()))
-    leave_open(row, Doubt::may_have_expired, row.found + ", which may be due to an expiry");
+bool may_have_expired(const History& history, const Run& run, const RunFinding& loss) {
+  const bool allows_wrong_state = !history.has_contract || lacks_named_state(history, run);
+  const bool lacks_only_rows = std::ranges::all_of(loss.harms, [&](Harm harm) {
+    return harm == Harm::missing_effect || (harm == Harm::wrong_state && allows_wrong_state);
+  });
+  const bool only_hit_first = std::ranges::all_of(loss.jobs, [](std::uint32_t job) { return job == 1; });
+  return run.is_next_day && lacks_row(history, run, loss.harms) && lacks_only_rows && only_hit_first &&
+         !run.reused_key && !may_work_later(history, run) && !omits_write(history, run.jobs.front());
+}
+
+std::optional<Excuse> excuse_for(const History& history, const Run& run, const SourceKind& source,
+                                 const RunFinding& loss) {
+  if (!is_break(loss.outcome) || is_irreversible(loss)) return std::nullopt;
+  if (std::optional<Excuse> retry = pending_retry(run)) return retry;
+  if (waits_behind_decline(run, loss)) return Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)};
+  const std::string waited = loss.found + "; " + wait_text(run);
+  if (run.is_stuck && awaits_leases(history, run, source))
+    return Excuse{
+        Doubt::put_off,
+        waited + ", so either a lease has not expired yet, or your consumer will never accept the retry"};
+  if (run.is_stuck && may_be_overloaded(run))
+    return Excuse{Doubt::still_waits, waited + ", and your consumer may only be slow"};
+  if (const std::string delay = delay_of_loss(run, loss); !delay.empty())
+    return Excuse{Doubt::put_off, waited + ", and " + delay};
+  if (may_have_expired(history, run, loss))
+    return Excuse{Doubt::may_have_expired, loss.found + ", which may be due to an expiry"};
+  return std::nullopt;
 }
 
 // A queue worker's step that names no payment may be a rare heartbeat, which fell into a payment by chance.
 bool may_be_heartbeat(const TrialOptions& options, const Moment& moment) {
   constexpr std::array kUnnamed{MomentKind::unnamed_query, MomentKind::unnamed_calling,
-                                MomentKind::unnamed_called, MomentKind::writing, MomentKind::written};
-  return !options.setting("enqueue").empty() && std::ranges::count(kUnnamed, moment.kind) > 0;
+                                MomentKind::unnamed_called};
+  if (moment.kind == MomentKind::writing && !options.setting("worker").empty()) return true;
+  if (moment.kind == MomentKind::writing || moment.kind == MomentKind::written)
+    return !options.setting("enqueue").empty();
+  return std::ranges::count(kUnnamed, moment.kind) > 0;
 }
 
 // The points of the fault-free run must come again. Others can depend on timing and on the size of a batch.
@@ -217,7 +256,8 @@ std::string gap_of_missed_point(const TrialOptions& options, const Run& run) {
     return "some pairs of faults (your consumer did not reach the second point again)";
   if (run.makes(Move::send_rival))
     return "some races between two messages for one payment (your consumer did not reach their points)";
-  if (run.hits == 0 && may_be_heartbeat(options, run.faults.front().moment))
+  if (run.hits == 0 && options.setting("contract").empty() &&
+      may_be_heartbeat(options, run.faults.front().moment))
     return "some steps that name no payment (your worker did not take them again)";
   return "";
 }
@@ -238,13 +278,57 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
                                        : "Its last step: " + moment_sentence(*last, source));
 }
 
+// Whether a run that could not test its fault still prevents a pass. Without a contract, a loss there is
+// taken for a result of the unusual workload, and is only listed under "Not tested".
+bool outweighs_gap(const History& history, const Run& run, const TrialRow& row) {
+  if (row.differs_only_in_dates && row.harms.size() == 1) return false;
+  if (run.is_next_day && (run.is_stuck || run.awaits_retry)) return false;  // doubt_unjudged_run() reports it
+  return history.has_contract ? !row.harms.empty() : row.harms.contains(Harm::duplicate_charge);
+}
+
+RunFinding check_missed_fault(RunFinding result) {
+  const std::string miss = "your consumer did not reach this injection point again";
+  if (!is_irreversible(result)) return doubted(result, Excuse{Doubt::not_hit, miss});
+  result.found += " (although " + miss + ")";
+  return result;
+}
+
+RunFinding check_blocking(const TrialOptions& options, const Run& run) {
+  const Job* const job = blocked_job(run);
+  if (job == nullptr || options.setting("strict").empty()) return {};
+  return {Outcome::lost,
+          job->name() + " is held up by the unreadable message",
+          {Harm::never_accepted},
+          {job->number}};
+}
+
+// Whether the run is only the reference of the one that --fault selects.
+bool prepares_selected_fault(const TrialOptions& options, const Run& run) {
+  return run.is_reference() && std::ranges::any_of(fault_kinds(), [&](const FaultKind& kind) {
+           return kind.reference == run.faults.front().action && kind.reference != kind.action &&
+                  options.fault.starts_with(kind.words.name);
+         });
+}
+
+// In a burst, a charge that names no payment may have been counted for another one, and late work is not
+// awaited.
+bool may_be_miscounted(const History& history, const Run& run, const TrialRow& row) {
+  if (history.traits.charges_name_jobs || row.outcome == Outcome::twice || run.is_stuck || run.awaits_retry)
+    return false;
+  const bool has_wrong_rows =
+      row.harms.contains(Harm::missing_effect) || row.harms.contains(Harm::wrong_state);
+  return !history.has_contract || !has_wrong_rows || may_work_later(history, run);
+}
+
 }  // namespace
 
 void judge_progress(const History& history, const Run& run, const SourceKind& source, TrialRow& row) {
-  if (run.is_stuck) judge_stuck_run(history, run, source, row);
-  judge_retries(run, history.traits, row);
-  judge_delayed_work(run, row);
-  if (run.is_next_day) doubt_expired_row(history, run, row);
+  const auto weighed = [&](const RunFinding& each) {
+    return doubted(each, excuse_for(history, run, source, each));
+  };
+  report_worst({weighed(check_effects(run, history.traits, finding_in(row))),
+                weighed(check_settlement(run, source)), check_ending(run)},
+               row);
 }
 
 void doubt_unjudged_run(const Run& run, TrialAnswer& answer) {
@@ -281,28 +365,23 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
 
 std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,
                                      TrialRow row) {
+  RunFinding result = finding_in(row);
   if (const std::string gap = gap_in(options, history, run, row); !gap.empty()) {
-    if (options.fault.empty()) return std::nullopt;
-    leave_open(row, Doubt::not_hit, "not tested: " + gap);
+    const bool has_failed = outweighs_gap(history, run, row);
+    if (!has_failed && options.fault.empty()) return std::nullopt;
+    result =
+        doubted(result, Excuse{Doubt::not_hit, (has_failed ? row.found + "; " : "") + "not tested: " + gap});
   } else if (!run.has_hit() && !run.has_batch() && (run.hits == 0 || run.has_lost_replica)) {
-    leave_open(row, Doubt::not_hit, "your consumer did not reach this injection point again");
+    result = check_missed_fault(result);
+    row.miss = run.has_lost_replica ? Miss::no_second_process : Miss::point_not_reached;
     row.evidence.push_back(reason_for_miss(history, run, source_of(options)));
   }
-  const Job* const blocked = blocked_job(run);
-  if (blocked != nullptr && !is_break(row.outcome) && !options.setting("strict").empty()) {
-    row.outcome = Outcome::lost;
-    row.harms = {Harm::never_accepted};
-    row.broken_jobs = {blocked->number};
-    row.found = blocked->name() + " is held up by the unreadable message";
-  }
-  if (!options.fault.empty()) {
-    const std::string start = row.name.substr(0, row.name.find(" the "));
-    return run.is_reference() && !options.fault.starts_with(start) ? std::nullopt : std::optional(row);
-  }
-  // In a burst, a charge that names no payment may have been counted for another one.
-  const bool is_miscounted = row.outcome != Outcome::twice && !run.is_stuck && !run.awaits_retry &&
-                             !history.traits.charges_name_jobs;
-  if (!run.is_serial() && (row.outcome == Outcome::holds || is_miscounted)) return std::nullopt;
+  report_worst({result, check_blocking(options, run)}, row);
+  const bool is_omitted =
+      options.fault.empty()
+          ? !run.is_serial() && (row.outcome == Outcome::holds || may_be_miscounted(history, run, row))
+          : prepares_selected_fault(options, run) && !(history.has_contract && is_break(row.outcome));
+  if (is_omitted) return std::nullopt;
   return row;
 }
 

@@ -14,7 +14,8 @@ const Job* blocked_job(const Run& run);
 // These two take a row whose effects and progress are judged.
 // The entry for "Not tested", or an empty string if the row is a result.
 std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row);
-// Returns nothing for a gap, a burst that passed, and a run that only prepared the one of --fault.
+// Returns nothing for a gap, a burst that passed, and a run that only prepared the one of --fault. A gap
+// whose end state violates a contract, or has a duplicate charge, is inconclusive instead.
 std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,
                                      TrialRow row);
 

@@ -9,7 +9,7 @@ namespace ackboard::trial {
 namespace {
 
 // Shares a number of runs evenly between groups of candidates.
-class Allowance {
+class PairQuota {
  public:
   void request(std::size_t candidate, const std::string& group) {
     requests_.emplace(sizes_[group]++, candidate);
@@ -160,7 +160,7 @@ class Pairs {
   std::set<std::tuple<WorkloadKind, std::string, FaultAction>> taken_;
   std::set<std::size_t> slowed_;  // the runs that a move which takes seconds already follows
   bool has_second_error_ = false;
-  Allowance revealed_, workloads_;
+  PairQuota revealed_, workloads_;
   std::vector<Candidate> found_;
 };
 

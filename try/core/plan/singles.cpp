@@ -9,6 +9,11 @@ TrialFault workload_fault(const FaultKind& kind) {
   return {kind.action, {kind.named_at, workload_of(kind.workload, 1).target}};
 }
 
+bool is_unnamed_point(MomentKind kind) {
+  return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
+         kind == MomentKind::unnamed_called;
+}
+
 class Singles {
  public:
   Singles(const Choices& choices, Stage stage) : choices_(choices), stage_(stage) {}
@@ -47,6 +52,8 @@ class Singles {
           workload_of(kind.workload, 1).waves.front().messages.front().form != form ||
           !choices_.allows(kind, point))
         continue;
+      // In a batch, a write that names no payment could belong to any message.
+      if (kind.hits_first_point_only && is_unnamed_point(point.moment.kind)) continue;
       if (kind.spread == Spread::next_payment) ++fault.moment.job;  // good messages surround the failed ones
       if (placed_.insert(kind.action).second || !kind.hits_first_point_only) add(fault);
     }
@@ -98,6 +105,9 @@ class Singles {
     const Run* const run = choices_.run_of({FaultAction::fail, moment});
     if (run == nullptr || moment.job != 1) return false;
     const Job &job = run->jobs.front(), &usual = choices_.history.fault_free().jobs.front();
+    // A restart, or another claim of a job that was never fetched, is a redelivery that Ackboard cannot
+    // count.
+    if (is_unnamed_point(moment.kind) && (run->exits > 0 || run->moments_at_hit == 1)) return false;
     return job.attempts - job.seeks == usual.attempts - usual.seeks &&
            count_of(job.seen, moment.kind) > count_of(usual.seen, moment.kind);
   }

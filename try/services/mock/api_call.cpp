@@ -7,8 +7,8 @@
 #include <cmath>
 #include <ctime>
 
-#include "try/core/guess/change_sum.hpp"
 #include "try/core/compare/effects.hpp"
+#include "try/core/guess/change_sum.hpp"
 #include "try/core/guess/names.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/credentials.hpp"
@@ -106,12 +106,12 @@ std::string short_digest(const std::string& text) {
 
 // The path of a Slack webhook or a Telegram bot has a secret in it.
 std::string without_long_segments(const std::string& path) {
-  constexpr std::size_t kShortestSecret = 20;
+  constexpr std::size_t kShortestToken = 20;
   std::vector<std::string> segments;
   boost::split(segments, path, [](char each) { return each == '/'; });
   for (std::string& segment : segments) {
     const auto capitals = static_cast<std::size_t>(std::ranges::count_if(segment, boost::is_upper()));
-    if (segment.size() >= kShortestSecret &&
+    if (segment.size() >= kShortestToken &&
         (std::ranges::any_of(segment, boost::is_digit()) || capitals > segment.size() / 5))
       segment = short_digest(segment);
   }

@@ -4,8 +4,8 @@
 
 #include "try/core/net/http.hpp"
 #include "try/core/net/local_tls.hpp"
+#include "try/live/service.hpp"
 #include "try/services/mock/outside_log.hpp"
-#include "try/services/service.hpp"
 
 namespace ackboard::trial {
 

@@ -1,7 +1,7 @@
 // The DNS server of the private network. It forwards nothing.
 #pragma once
 
-#include "try/process/ports.hpp"
+#include "try/live/ports.hpp"
 #include "try/services/mock/dns_message.hpp"
 
 namespace ackboard::trial {

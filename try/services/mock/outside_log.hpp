@@ -1,7 +1,7 @@
 // What the consumer tried to reach besides the trial's own servers, and what the user should do about it.
 #pragma once
 
-#include "try/core/drive/recorder.hpp"
+#include "try/live/recorder.hpp"
 #include "try/services/mock/api_call.hpp"
 
 namespace ackboard::trial {

@@ -1,6 +1,6 @@
 // MySQL's side of the SQL proxy. A command is forwarded only when the one before has its whole response, so
 // the state of the transaction is always known.
-#include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string.hpp>
 
 #include "try/core/net/address.hpp"
 #include "try/process/processes.hpp"
@@ -88,6 +88,11 @@ class Proxy : public SqlProxy {
   }
 
   [[nodiscard]] std::string goodbye() const override { return packet(std::string(1, kQuit)); }
+
+  [[nodiscard]] std::string outside_place(const SqlLink& link, const TableName& name) const override {
+    const std::string& schema = name.schema.empty() ? link.database : name.schema;
+    return schema.empty() || boost::iequals(schema, database_.name) ? "" : schema + "." + name.table;
+  }
 
   Task<> read_client(SqlLinkPointer any) override {
     const auto link = std::static_pointer_cast<Link>(any);
@@ -184,6 +189,7 @@ class Proxy : public SqlProxy {
     const std::string text = payload.substr(std::min(payload.size(), start_of_sql(link, command)));
     const bool escapes = link.session.has_backslash_escapes();
     if (command == kQuery) return {standard_sql(text, escapes), ""};
+    if (command == kUseDatabase) link.database = boost::to_lower_copy(text);
     if (command == kPrepare) link.preparing = standard_sql(text, escapes);
     if (command == kReset || command == kChangeUser) return {"rollback", ""};
     if (command == kLongData) return {"", text};
@@ -271,6 +277,8 @@ class Proxy : public SqlProxy {
     const auto id = static_cast<pid_t>(std::strtol(thread.c_str(), nullptr, 10));
     if (is_among(process_name(id), " mariadbd mysqld connection one_connection "))
       link->client->server_process = id;
+    const std::string database = co_await ask_server(link, "select database()");
+    link->database = boost::to_lower_copy(database.substr(0, database.find(' ')));
     if (std::exchange(has_logged_in_, true)) co_return;
     const std::string isolation = co_await ask_server(link, "show variables like 't%_isolation'");
     traits.further.commits_fail = traits.further.commits_fail || boost::contains(isolation, "SERIALIZABLE");

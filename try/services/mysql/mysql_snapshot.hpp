@@ -1,8 +1,8 @@
 // Reads every table of a MySQL database, in one read-only transaction on a session that stays open.
 #pragma once
 
+#include "try/live/snapshot.hpp"
 #include "try/services/mysql/mysql_response.hpp"
-#include "try/services/snapshot.hpp"
 #include "try/services/store_connection.hpp"
 
 namespace ackboard::trial::mysql {

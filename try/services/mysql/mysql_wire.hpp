@@ -22,8 +22,9 @@ inline constexpr std::uint16_t kInTransaction = 1, kAutocommit = 2, kMoreResults
 // Errors.
 inline constexpr std::uint16_t kTooManyConnections = 1040, kLockWaitTimeout = 1205, kDeadlock = 1213;
 // The first byte of a command.
-inline constexpr char kQuit = 0x01, kQuery = 0x03, kFieldList = 0x04, kChangeUser = 0x11, kPrepare = 0x16,
-                      kExecute = 0x17, kLongData = 0x18, kClose = 0x19, kFetch = 0x1c, kReset = 0x1f;
+inline constexpr char kQuit = 0x01, kUseDatabase = 0x02, kQuery = 0x03, kFieldList = 0x04, kChangeUser = 0x11,
+                      kPrepare = 0x16, kExecute = 0x17, kLongData = 0x18, kClose = 0x19, kFetch = 0x1c,
+                      kReset = 0x1f;
 
 // The size of the first packet with its header. It is 0 if that is not complete yet.
 std::size_t packet_size(std::string_view bytes);

@@ -35,19 +35,28 @@ PostgresMessage with_shifted_clock(const PostgresMessage& message) {
   return shifted;
 }
 
+std::string requested_database(const std::string& startup) {
+  std::istringstream parameters(startup.size() < 8 ? "" : startup.substr(8));
+  std::string user, database;
+  for (std::string key, value;
+       std::getline(parameters, key, '\0') && std::getline(parameters, value, '\0');) {
+    if (key == "user") user = value;
+    if (key == "database") database = value;
+  }
+  return database.empty() ? user : database;
+}
+
 std::string with_database_replaced(const std::string& startup, std::string_view name,
                                    std::string_view replacement) {
   constexpr std::uint32_t kCancelRequest = 80877102;
   if (startup.size() < 8 || read_int32(startup.substr(4)) == kCancelRequest) return startup;
   std::istringstream parameters(startup.substr(8));
-  std::string body = startup.substr(4, 4), user, database;
+  std::string body = startup.substr(4, 4);
   for (std::string key, value;
        std::getline(parameters, key, '\0') && std::getline(parameters, value, '\0');) {
-    if (key == "user") user = value;
-    if (key == "database") database = value;
     if (key != "database") body.append(key).append(1, '\0').append(value) += '\0';
   }
-  if ((database.empty() ? user : database) != name) return "";
+  if (requested_database(startup) != name) return "";
   return message_with(0, {body + "database", replacement, ""}).bytes.substr(1);
 }
 

@@ -20,6 +20,8 @@ struct PostgresMessage {
 PostgresMessage message_with(char type, std::initializer_list<std::string_view> texts);
 // A Query or Parse message, with the database's clock one day ahead.
 PostgresMessage with_shifted_clock(const PostgresMessage& message);
+// The database that a startup message asks for.
+std::string requested_database(const std::string& startup);
 // A startup message that asks for `replacement` instead of `name`. It is empty if the client wants another
 // database.
 std::string with_database_replaced(const std::string& startup, std::string_view name,

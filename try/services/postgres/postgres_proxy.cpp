@@ -1,5 +1,5 @@
 // PostgreSQL's side of the SQL proxy. Source: the PostgreSQL manual, "Frontend/Backend Protocol".
-#include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string.hpp>
 
 #include "try/core/limits.hpp"
 #include "try/core/net/address.hpp"
@@ -110,6 +110,13 @@ class PostgresProxy : public SqlProxy {
 
   [[nodiscard]] std::string goodbye() const override { return message_with('X', {}).bytes; }
 
+  [[nodiscard]] std::string outside_place(const SqlLink& link, const TableName& name) const override {
+    const std::string table =
+        name.schema.empty() || name.schema == "public" ? name.table : name.schema + "." + name.table;
+    if (!boost::iequals(link.database, database_.name)) return link.database + "." + table;
+    return reader_.is_foreign(table) ? table : "";
+  }
+
   Task<> read_client(SqlLinkPointer any) override {
     const auto link = std::static_pointer_cast<PostgresLink>(any);
     bool is_open = co_await start_session(link);
@@ -203,6 +210,7 @@ class PostgresProxy : public SqlProxy {
       loop.refuse("your consumer uses a second database, which its copies would share");
       co_return false;
     }
+    link->database = boost::to_lower_copy(requested_database(startup));
     co_await write_bytes(link->server, startup);
     co_return true;
   }

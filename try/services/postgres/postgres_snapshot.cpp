@@ -1,5 +1,6 @@
 #include "try/services/postgres/postgres_snapshot.hpp"
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <sstream>
 
 namespace ackboard::trial {
@@ -35,9 +36,10 @@ select case when n.nspname = 'public' then '' else n.nspname || '.' end || c.rel
       when t.typcategory = 'C' or t.typoutput::text ~ 'hstore_out$' then 'to_json(%1$I) as %1$I'
       else '%I' end, a.attname), ', ' order by a.attnum)
     from pg_attribute a join pg_type t on t.oid = a.atttypid
-    where a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped)
+    where a.attrelid = c.oid and a.attnum > 0 and not a.attisdropped),
+  c.relkind
 from pg_class c join pg_namespace n on n.oid = c.relnamespace
-where c.relkind in ('r', 'p') and not c.relispartition and n.nspname !~ '^(pg_|information_schema$)'
+where c.relkind in ('r', 'p', 'f') and not c.relispartition and n.nspname !~ '^(pg_|information_schema$)'
   and (has_schema_privilege(n.oid, 'usage') and has_table_privilege(c.oid, 'select') and not row_security_active(c.oid)
     or not exists (select from pg_depend d
       where d.classid = 'pg_class'::regclass and d.objid = c.oid and d.deptype = 'e')))";
@@ -67,6 +69,10 @@ Task<> PostgresReader::read_catalog() {
   if (std::exchange(catalog_version_, version) == version) co_return;
   tables_.clear();
   const RowHandler on_table = [this](const Row& row) {
+    if (cell_of(row, 5) == "f") {
+      foreign_tables_.insert(boost::to_lower_copy(cell_of(row, 0)));
+      return;
+    }
     tables_[cell_of(row, 0)] = {cell_of(row, 4), cell_of(row, 1), info_from_indexes(cell_of(row, 3)),
                                 cell_of(row, 2)};
   };

@@ -1,8 +1,8 @@
 // Reads every table of a PostgreSQL database, in one read-only transaction on a session that stays open.
 #pragma once
 
+#include "try/live/snapshot.hpp"
 #include "try/services/postgres/postgres_client.hpp"
-#include "try/services/snapshot.hpp"
 
 namespace ackboard::trial {
 
@@ -13,6 +13,8 @@ class PostgresReader {
       : client_(loop, url, {{"DateStyle", "ISO"}, {"TimeZone", "UTC"}}) {}
 
   Task<> read(Snapshot& snapshot);
+  // Whether another server has the table's rows, which are not read. The name is in lower case.
+  [[nodiscard]] bool is_foreign(const std::string& table) const { return foreign_tables_.contains(table); }
 
  private:
   struct KnownTable {
@@ -34,6 +36,7 @@ class PostgresReader {
 
   PostgresClient client_;
   std::map<std::string, KnownTable> tables_;
+  std::set<std::string> foreign_tables_;
   std::string catalog_version_;
 };
 

@@ -2,8 +2,11 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
-#include "try/core/compare/account.hpp"
+#include "try/core/compare/fact.hpp"
+#include "try/core/guess/account_fields.hpp"
+#include "try/core/guess/sent_fields.hpp"
 #include "try/core/net/http.hpp"
+#include "try/live/service.hpp"
 #include "try/process/preloads.hpp"
 #include "try/services/mock/api_objects.hpp"
 #include "try/services/mock/gateway.hpp"
@@ -14,7 +17,6 @@
 #include "try/services/provider/provider_files.hpp"
 #include "try/services/provider/terms.hpp"
 #include "try/services/request_log.hpp"
-#include "try/services/service.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -189,8 +191,8 @@ class MockProvider : public Service, private ServiceContext {
   }
 
   // The IDs of the payment and of the objects that were created for it become placeholders.
-  Values terms_for(const Job& job, const ApiCall& call) {
-    const auto normalized = [&](const std::string& given) {
+  Normalizer normalizer_for(const Job& job) {
+    return [this, &job](const std::string& given) {
       std::string text =
           with_ids_named(with_ids_named(given, job.id), job.account == 0 ? job.id : job.account);
       for (const auto& object : owners_[job.run]) {
@@ -198,7 +200,19 @@ class MockProvider : public Service, private ServiceContext {
       }
       return text;
     };
-    return call.terms({normalized, periods_});
+  }
+
+  Values terms_for(const Job& job, const ApiCall& call) {
+    return call.terms({normalizer_for(job), periods_});
+  }
+
+  void record_fields(Job& job, const ApiCall& call) {
+    std::vector<Values>& all = job.charge_fields[call.operation];
+    if (all.size() == kMostRecordedSends) return;
+    const std::string& body = call.request.body;
+    const Fields list = body.starts_with('[') ? Fields::parse(body, nullptr, false) : Fields();
+    add_sent_fields(all.emplace_back(), list.is_array() ? list : request_fields(body), normalizer_for(job));
+    add_sent_fields(all.back(), request_fields(call.request.query), normalizer_for(job));
   }
 
   std::size_t log_write(Job& job, const ApiCall& call) {
@@ -231,6 +245,7 @@ class MockProvider : public Service, private ServiceContext {
     if (call.effect == ApiEffect::idempotent && std::ranges::count(executions, terms) > 0) return;
     if (call.effect == ApiEffect::at_least_once) traits.repeatable_operations.insert(call.operation);
     executions.push_back(std::move(terms));
+    record_fields(job, call);
     if (executions.size() <=
         std::max(1U, count_of(history.fault_free().jobs.front().charges, call.operation)))
       return;

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "try/core/kind.hpp"
-#include "try/services/provider/provider_rules.hpp"
+#include "try/core/provider_rules.hpp"
 
 namespace ackboard::trial {
 

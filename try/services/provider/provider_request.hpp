@@ -1,8 +1,8 @@
 // A request to the mock provider and its response, apart from HTTP.
 #pragma once
 
+#include "try/core/provider_rules.hpp"
 #include "try/services/provider/fields.hpp"
-#include "try/services/provider/provider_rules.hpp"
 
 namespace ackboard::trial {
 

@@ -1,7 +1,7 @@
 // Reads the keys of the Redis databases that the consumer uses, with read commands only.
 #pragma once
 
-#include "try/services/snapshot.hpp"
+#include "try/live/snapshot.hpp"
 #include "try/services/store_connection.hpp"
 
 namespace ackboard::trial {
@@ -15,6 +15,7 @@ class RedisReader {
 
   // Learns the login and the database from a command of the consumer, whose name is in capitals.
   void observe(const std::string& name, const Command& command);
+  [[nodiscard]] bool reads(const std::string& database) const { return databases_.contains(database); }
   Task<> read(Snapshot& snapshot);
   // The time that each hash field has left, if it names the payment and expires. A name reads "KEY (field
   // FIELD)". Call this after read().

@@ -2,7 +2,7 @@
 // no I/O.
 #pragma once
 
-#include "try/services/snapshot.hpp"
+#include "try/live/snapshot.hpp"
 
 namespace ackboard::trial {
 

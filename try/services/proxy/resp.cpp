@@ -49,6 +49,36 @@ bool is_resp_housekeeping(const std::string& name) {
   return kNames.find(" " + name + " ") != kNames.npos;
 }
 
+bool is_resp_read(const std::string& name) {
+  constexpr std::string_view kNames =
+      " BITCOUNT DBSIZE DISCARD ECHO EVAL_RO EVALSHA_RO EXISTS FCALL_RO GET GETBIT GETRANGE HEXISTS HGET "
+      "HGETALL "
+      "HKEYS HLEN HMGET HSCAN HVALS JSON.GET KEYS LINDEX LLEN LPOS LRANGE MGET PFCOUNT PTTL PUBLISH SCAN "
+      "SCARD "
+      "SDIFF SINTER SISMEMBER SMEMBERS SMISMEMBER SPUBLISH SRANDMEMBER SSCAN STRLEN SUNION TIME TTL TYPE "
+      "UNWATCH WAIT "
+      "WATCH XINFO XLEN XPENDING XRANGE XREAD XREVRANGE ZCARD ZCOUNT ZMSCORE ZRANGE ZRANGEBYLEX "
+      "ZRANGEBYSCORE "
+      "ZRANK ZREVRANGE ZREVRANGEBYSCORE ZREVRANK ZSCAN ZSCORE ";
+  return kNames.find(" " + name + " ") != kNames.npos;
+}
+
+std::vector<std::string> databases_selected_in(const std::string& script) {
+  constexpr std::string_view kCall = "('select',";
+  constexpr std::size_t kLongestArgument = 8;
+  std::string text = boost::to_lower_copy(script);
+  std::erase_if(text, [](char each) { return static_cast<unsigned char>(each) <= ' '; });
+  std::ranges::replace(text, '"', '\'');
+  std::vector<std::string> databases;
+  for (std::size_t at = text.find(kCall); at != text.npos; at = text.find(kCall, at + 1)) {
+    std::string argument = text.substr(at + kCall.size(), kLongestArgument);
+    std::erase(argument, '\'');
+    const std::size_t end = argument.find_first_not_of("0123456789");
+    databases.push_back(end != argument.npos && argument[end] == ')' ? argument.substr(0, end) : "?");
+  }
+  return databases;
+}
+
 std::vector<std::string> resp_words(std::string_view command) {
   std::vector<std::string> words;
   for (command.remove_prefix(command.find('\n') + 1); command.starts_with('$') && resp_size(command) > 0;

@@ -15,6 +15,10 @@ std::size_t resp_size(std::string_view bytes);
 std::string resp_command(std::string_view command);
 // Whether the command only sets up or checks the connection.
 bool is_resp_housekeeping(const std::string& name);
+// Whether the command is known to change no key.
+bool is_resp_read(const std::string& name);
+// The databases that a Lua script selects. A computed one is "?".
+std::vector<std::string> databases_selected_in(const std::string& script);
 
 // The name and the arguments of a complete command.
 std::vector<std::string> resp_words(std::string_view command);

@@ -7,16 +7,17 @@
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
+#include <ctime>
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/live/service.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
 #include "try/services/proxy/redis_tables.hpp"
 #include "try/services/proxy/resp.hpp"
-#include "try/services/queue_worker.hpp"
 #include "try/services/request_log.hpp"
-#include "try/services/service.hpp"
+#include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -73,16 +74,35 @@ std::string request_form(std::string_view bytes) {
   return form.empty() ? std::to_string(bytes.size()) : form;
 }
 
-// A Redis command with the form of its key. A queue's scripts share their keys, so a script is known by its
-// SHA-1.
-std::string command_form(std::string_view bytes, const std::string& command) {
-  const std::vector<std::string> words = resp_words(bytes);
+std::string script_digest(const std::string& script) {
+  std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
+  SHA1(reinterpret_cast<const unsigned char*>(script.data()), script.size(), digest.data());
+  return boost::algorithm::hex_lower(std::string(digest.begin(), digest.end()));
+}
+
+// A Redis command with the form of its key and field. A queue's scripts share their keys, so a script is
+// known by its SHA-1.
+std::string command_form(const std::vector<std::string>& words, const std::string& command) {
   if (words.size() < 2) return command;
   if (command == "EVALSHA" || command == "FCALL") return words[1];
-  if (command != "EVAL") return command + " " + redis_key_form(words[1]);
-  std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
-  SHA1(reinterpret_cast<const unsigned char*>(words[1].data()), words[1].size(), digest.data());
-  return boost::algorithm::hex_lower(std::string(digest.begin(), digest.end()));
+  if (command == "EVAL") return script_digest(words[1]);
+  const bool has_field = command.starts_with('H') && words.size() > 2;
+  return command + " " + redis_key_form(words[1]) + (has_field ? " " + redis_key_form(words[2]) : "");
+}
+
+// The first key of a Redis command. It is empty if there is none.
+std::string command_key(const std::vector<std::string>& words, const std::string& command) {
+  const std::size_t key = command.starts_with("EVAL") || command.starts_with("FCALL") ? 3 : 1;
+  return key < words.size() && (key == 1 || words[2] != "0") ? words[key] : "";
+}
+
+// Whether a Redis command can give a key its first value. A heartbeat expires, or stores the time.
+bool may_initialize(const std::vector<std::string>& words, const std::string& command) {
+  const std::string present = std::to_string(std::time(nullptr) / 1'000'000);
+  return boost::contains(" SET MSET HSET HMSET SADD ZADD DEL ", " " + command + " ") &&
+         std::ranges::none_of(words, [&](const std::string& word) {
+           return boost::iequals(word, "EX") || boost::iequals(word, "PX") || word.starts_with(present);
+         });
 }
 
 // A ping or a goodbye can overtake the acknowledgment. `command` is empty in an unknown protocol.
@@ -107,9 +127,7 @@ std::string request_target(std::string_view bytes, const std::string& command, J
   constexpr std::size_t kShortestToken = 12, kLongestTarget = 120;
   std::string target;
   if (!command.empty()) {
-    const std::vector<std::string> words = resp_words(bytes);
-    const std::size_t key = command.starts_with("EVAL") || command.starts_with("FCALL") ? 3 : 1;
-    if (key < words.size() && (key == 1 || words[2] != "0")) target = words[key];
+    target = command_key(resp_words(bytes), command);
   } else if (is_http_request(bytes)) {
     const std::string_view rest = bytes.substr(bytes.find(' ') + 1);
     target = rest.substr(0, rest.find_first_of(" ?"));
@@ -135,7 +153,8 @@ struct ProxiedServer {
   bool is_redis = false, is_used = false;
   bool speaks_redis = is_redis;     // by its name, or by what the consumer has sent
   std::set<std::string> routine{};  // the forms of requests that the consumer sends while it has no job
-  std::map<std::string, Millis> expiring_fields{};  // in the latest snapshot of the fault-free run
+  std::map<std::string, Millis> expiring_fields{};             // in the latest snapshot of the fault-free run
+  std::map<std::string, std::vector<std::string>> selected{};  // the databases of each script, by its SHA-1
 };
 
 struct ProxyLink {
@@ -163,7 +182,9 @@ struct ProxyLink {
   bool is_in_multi = false;
   std::set<std::string> unprobed_keys;
   std::deque<Request> unanswered;
-  Job* uncommitted = nullptr;  // named on this connection since its last commit
+  Job* uncommitted = nullptr;      // named on this connection since its last commit
+  Job* queued_in_multi = nullptr;  // the job of the open transaction's unnamed writes
+  std::string database = "0";
 };
 using ProxyLinkPointer = std::shared_ptr<ProxyLink>;
 
@@ -286,10 +307,62 @@ class AnyProxy : public Service, private ServiceContext {
     return is_in_progress && !link.target.routine.contains(form) ? run.current() : nullptr;
   }
 
-  Job* queued_job_of(const ProxyLink& link, std::string_view request, const std::string& command) {
-    if (!worker_.exists() || is_signal(request, command)) return nullptr;
-    const std::string form = link.is_redis ? command_form(request, command) : request_form(request);
-    return worker_.job_of(*link.client->consumer->run, link.target.name + " " + form);
+  // The databases of Redis that a command may write to.
+  static std::vector<std::string> databases_of(ProxyLink& link, const std::vector<std::string>& words,
+                                               const std::string& command) {
+    if (words.size() < 2) return {};
+    auto& selected = link.target.selected;
+    if (command == "SELECT") link.database = words[1];
+    if (command == "EVAL" || command == "SCRIPT") {
+      const std::string& script = command == "EVAL" ? words[1] : words.back();
+      if (auto found = databases_selected_in(script); !found.empty())
+        selected[script_digest(script)] = std::move(found);
+    }
+    std::vector<std::string> databases;
+    if (const auto script = selected.find(command_form(words, command)); script != selected.end())
+      databases = script->second;
+    if (command == "MOVE") databases.push_back(words.back());
+    for (std::size_t i = 3; command == "COPY" && i + 1 < words.size(); ++i) {
+      if (boost::iequals(words[i], "DB")) databases.push_back(words[i + 1]);
+    }
+    databases.push_back(link.database);
+    return databases;
+  }
+
+  // Records a write that cannot be compared or reached, and returns the job of a write that names none.
+  Job* follow_redis_write(ProxyLink& link, std::string_view request, const std::string& command,
+                          bool has_point) {
+    constexpr const char* kReason = "Ackboard does not read that database of Redis";
+    const std::vector<std::string> words = resp_words(request),
+                                   databases = databases_of(link, words, command);
+    if (command == "MULTI") link.queued_in_multi = nullptr;
+    if (command == "EXEC") return link.queued_in_multi;
+    if (is_resp_housekeeping(command) || is_resp_read(command)) return nullptr;
+    Run& run = *link.client->consumer->run;
+    const bool is_named = recorder.job_named_in(request) != nullptr;
+    const UnnamedWrites::Write write{link.target.name + " " + command_form(words, command),
+                                     may_initialize(words, command)};
+    Job* const job = is_named ? nullptr : unnamed_.job_of(run, write, loop.now());
+    if (job != nullptr) link.queued_in_multi = job;
+    const std::string key = redis_key_form(command_key(words, command));
+    if (key.starts_with("bull:")) return job;
+    for (const std::string& database : databases) {
+      if (link.target.reader.reads(database)) continue;
+      const std::string place = link.target.name + (database == "?" ? ".other" : ".db" + database);
+      if (is_named) unnamed_.record_named(place, kReason);
+      if (!is_named) unnamed_.record_unnamed(run, write.form, place, kReason);
+    }
+    if (!has_point && job == nullptr)
+      unnamed_.record_unnamed(run, write.form, key.empty() ? link.target.name : valid_utf8(key),
+                              kUnreachedWrite);
+    return job;
+  }
+
+  // In an unknown protocol, each request of a worker may be a write.
+  Job* queued_job_of(const ProxyLink& link, std::string_view request) {
+    if (!(unnamed_.has_stored_queue() || unnamed_.has_worker()) || is_signal(request, "")) return nullptr;
+    return unnamed_.job_of(*link.client->consumer->run, {link.target.name + " " + request_form(request)},
+                           loop.now());
   }
 
   Task<bool> pass(MomentKind point, ProxyLink::Request request, ConnectionPointer client) {
@@ -348,7 +421,11 @@ class AnyProxy : public Service, private ServiceContext {
     const std::string name = link->is_redis ? command : request_name(bytes);
     request.sight.operation = name + " to " + link->target.name;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
-    if (!continues && request.job == nullptr) request.queued_job = queued_job_of(*link, bytes, command);
+    if (link->is_redis) {
+      request.queued_job = follow_redis_write(*link, bytes, command, request.job != nullptr);
+    } else if (!continues && request.job == nullptr) {
+      request.queued_job = queued_job_of(*link, bytes);
+    }
     if (const Job* const job = request.job != nullptr ? request.job : request.queued_job)
       request.shown = name + " " + request_target(bytes, command, job->id) + "to " + link->target.name;
     record_request(*link, request, bytes, command);
@@ -392,7 +469,7 @@ class AnyProxy : public Service, private ServiceContext {
     Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;
     if (named == nullptr || named->run != link.client->consumer->run->index) return request;
     request.job = named;
-    if (worker_.exists()) ++named->attempts;  // this is the queue's delivery
+    if (unnamed_.has_stored_queue()) ++named->attempts;  // this is the queue's delivery
     return request;
   }
 
@@ -417,7 +494,7 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   std::deque<ProxiedServer> servers_;
-  QueueWorker worker_{options};
+  UnnamedWrites unnamed_{options, traits};
 };
 
 std::unique_ptr<Service> make_tcp_proxy(const ServiceContext& context) {

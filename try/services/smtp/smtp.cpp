@@ -1,12 +1,15 @@
 // Follows RFC 5321, RFC 3207 for STARTTLS and RFC 4954 for logins. It accepts any login.
 #include "try/services/smtp/smtp.hpp"
 
+#include <boost/algorithm/string.hpp>
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/erase.hpp>
+#include <sstream>
 
+#include "try/core/guess/sent_fields.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/local_tls.hpp"
-#include "try/services/service.hpp"
+#include "try/live/service.hpp"
 #include "try/services/smtp/smtp_session.hpp"
 
 namespace ackboard::trial {
@@ -56,6 +59,29 @@ struct SmtpWire {
     co_return text;
   }
 };
+
+// A word with many digits may be a code that only the recipient should see.
+Values mail_fields(const std::string& mail, const Job& job) {
+  constexpr std::size_t kLongestField = 200;
+  constexpr std::ptrdiff_t kDigitsOfCode = 6;
+  const std::string head = mail.substr(0, mail.find("\r\n\r\n", mail.find("\r\n\r\n") + 2));
+  std::istringstream lines(
+      with_ids_named(with_ids_named(head, job.id), job.account == 0 ? job.id : job.account));
+  Values fields;
+  for (std::string line; std::getline(lines, line);) {
+    const bool is_subject = boost::istarts_with(line, "subject:");
+    if (!is_subject && !boost::istarts_with(line, "rcpt to:")) continue;
+    std::string& field = fields[is_subject ? "subject" : "to"];
+    std::istringstream words(line.substr(line.find(':') + 1));
+    for (std::string word; words >> word && field.size() + word.size() < kLongestField;)
+      field.append(field.empty() ? "" : " ")
+          .append(std::ranges::count_if(word, boost::is_digit()) < kDigitsOfCode ||
+                          word.find_first_of("-:/.,") < word.size() - 1
+                      ? word
+                      : field_digest(word));
+  }
+  return fields;
+}
 
 class MailSink : public Service, private ServiceContext {
  public:
@@ -133,17 +159,26 @@ class MailSink : public Service, private ServiceContext {
     return run.current();
   }
 
+  // The fault-free run delays the confirmation. A step in that time shows that the consumer does not wait for
+  // its mail. After the acknowledgment, only the first payment is watched long enough for that.
+  Task<> reveal_parallel_work(Job& job) {
+    if (job.run != 0 || (job.number > 1 && job.is_settled)) co_return;
+    co_await loop.sleep(Timeouts::kBlocked);
+    job.last_seen_at = loop.now();  // the delay is no step of the consumer
+  }
+
   // Returns the reply, or nothing if a fault has ended the connection.
   Task<std::string> accept(std::string mail, ConnectionPointer connection) {
     const std::uint32_t form = mail_form(mail);
-    Job* const job = job_of(std::move(mail), *connection->consumer->run);
+    Job* const job = job_of(mail, *connection->consumer->run);
     const bool may_arrive = co_await injector.at(MomentKind::mailing, job, connection);
     if (!may_arrive) co_return "";
     if (std::exchange(connection->error, {})) co_return "451 4.3.0 Try again later";
     if (job != nullptr) {
       ++job->mails;
-      job->accepted_mails.push_back({form, recorder.run_of(*job).moments.size()});
+      job->accepted_mails.push_back({form, recorder.run_of(*job).moments.size(), mail_fields(mail, *job)});
     }
+    if (job != nullptr) co_await reveal_parallel_work(*job);
     const bool may_return = co_await injector.at(MomentKind::mailed, job, connection);
     co_return may_return ? "250 OK" : "";
   }

@@ -6,9 +6,9 @@
 #include "io/text/nearest.hpp"
 #include "io/text/shell_words.hpp"
 #include "try/core/net/address.hpp"
+#include "try/live/service.hpp"
 #include "try/services/mysql/mysql.hpp"
 #include "try/services/postgres/postgres.hpp"
-#include "try/services/service.hpp"
 #include "try/services/sql/database_kind.hpp"
 
 namespace ackboard::trial {

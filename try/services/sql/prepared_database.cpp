@@ -5,9 +5,10 @@
 #include <cstdlib>
 
 #include "try/core/net/loop.hpp"
-#include "try/core/secrets.hpp"
 #include "try/process/blocking_command.hpp"
-#include "try/process/own_broker.hpp"
+#include "try/process/free_port.hpp"
+#include "try/process/processes.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database.hpp"

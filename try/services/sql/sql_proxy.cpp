@@ -7,6 +7,11 @@
 #include "try/services/sql/database_variables.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+bool is_table_of_queue_library(const TableName& name) { return is_among(name.schema, " pgboss bullmq "); }
+
+}  // namespace
 
 SqlProxy::SqlProxy(const ServiceContext& context)
     : ServiceContext(context),
@@ -125,6 +130,10 @@ void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& qu
     if (traits.aged_columns.size() < kMostAgedColumns)
       traits.aged_columns.insert(column.substr(0, kLongestColumn));
   }
+  for (const std::string& column : columns_with_deadline(sql)) {
+    if (traits.deadline_columns.size() < kMostAgedColumns)
+      traits.deadline_columns.insert(column.substr(0, kLongestColumn));
+  }
   traits.further.commits_fail = traits.further.commits_fail || boost::icontains(sql, "serializable");
   if (query.commits && link.empty_since.value_or(lone_writes_) != lone_writes_)
     traits.splits_transactions = true;
@@ -149,19 +158,61 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   }
   // A read that names no job may come from a relay, at any time.
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
-  const bool is_unnamed_write =
-      worker_.exists() && link->job == nullptr && (query.writes || query.writes_unseen);
+  Job* const unnamed_job = job_of_unnamed_write(*link, sql, query);
+  record_outside_writes(*link, sql, query);
   SqlPassage passage;
   if (is_event) passage = co_await pass_query(link, sql);
-  if (passage.is_open && is_unnamed_write) passage = co_await pass_unnamed_write(link, sql);
+  if (passage.is_open && unnamed_job != nullptr)
+    passage = co_await pass_unnamed_write(link, sql, unnamed_job);
   co_return passage;
 }
 
+// Returns nullptr if the statement needs no point of its own, as during a delivery.
+Job* SqlProxy::job_of_unnamed_write(const SqlLink& link, const std::string& sql, const Query& query) {
+  if (link.job != nullptr || !(query.writes || query.writes_unseen)) return nullptr;
+  const UnnamedWrites::Write write{
+      .form = without_values(sql),
+      .may_be_setup = statement_name(sql).starts_with("insert") && !query.writes_unseen,
+      .may_be_claim = true};
+  Job* const job = unnamed_.job_of(link.run(), write, loop.now());
+  const bool is_worker = unnamed_.has_worker() || source_of(options).has_queue;
+  return is_worker && job_of_query(link, sql) == nullptr ? job : nullptr;
+}
+
+void SqlProxy::record_outside_writes(SqlLink& link, const std::string& sql, const Query& query) {
+  constexpr const char* kReason = "it is outside the database of --database";
+  for (const SqlTokens& statement : statements_of(sql)) {
+    if (statement.size() == 2 && statement.front() == "use")
+      link.database = boost::erase_all_copy(statement.back(), "\"");
+    std::vector<TableName> names = written_tables(statement);
+    if (names.empty() && query.writes_unseen && read_query(boost::join(statement, " ")).writes_unseen &&
+        !boost::icontains(sql, "pgboss.") && !boost::icontains(sql, "bullmq."))
+      names.push_back({"", "(function)"});
+    for (const TableName& name : names) {
+      const std::string place = outside_place(link, name);
+      if (place.empty() || is_table_of_queue_library(name)) continue;
+      if (link.job != nullptr) unnamed_.record_named(place, kReason);
+      if (link.job == nullptr) unnamed_.record_unnamed(link.run(), without_values(sql), place, kReason);
+    }
+  }
+}
+
+// A payment's write can have the same text as the consumer's setup. A worker has a point before that write.
+void SqlProxy::record_unreached_commit(const SqlLink& link) {
+  if (!link.transaction().has_changed_rows() || unnamed_.has_worker() || source_of(options).has_queue) return;
+  const std::string& sql = link.transaction().last_write();
+  for (const SqlTokens& statement : statements_of(sql)) {
+    for (const TableName& name : written_tables(statement)) {
+      if (!is_table_of_queue_library(name))
+        unnamed_.record_unnamed(link.run(), without_values(sql), name.table, kUnreachedWrite);
+    }
+  }
+}
+
 // A duplicate at a worker's claim makes two processes race for the row that both have selected.
-Task<SqlPassage> SqlProxy::pass_unnamed_write(SqlLinkPointer link, std::string sql) {
+Task<SqlPassage> SqlProxy::pass_unnamed_write(SqlLinkPointer link, std::string sql, Job* job) {
   const Sight sight{MomentKind::unnamed_query, without_values(sql)};
   const std::string detail = ": " + statement_summary(sql);
-  Job* const job = worker_.job_of(link->run(), sight.operation);
   SqlPassage passage;
   passage.is_open = co_await injector.at(sight.kind, job, link->client, &sight, detail);
   if (std::exchange(link->client->error, {}) != nullptr) passage.fails_at = 0;
@@ -198,8 +249,10 @@ Task<SqlPassage> SqlProxy::pass_commit(MomentKind point, SqlLinkPointer link) {
   const std::vector<std::string>& writes = link->transaction().writes();
   const bool asks = point == MomentKind::committing;
   const std::string detail = asks && !writes.empty() ? ": " + boost::join(writes, ", ") : "";
+  Job* const job = job_of_commit(*link);
+  if (job == nullptr && !asks) record_unreached_commit(*link);
   SqlPassage passage;
-  passage.is_open = co_await injector.at(point, job_of_commit(*link), link->client, nullptr, detail);
+  passage.is_open = co_await injector.at(point, job, link->client, nullptr, detail);
   if (asks && std::exchange(link->client->error, {}) != nullptr) passage.fails_at = 0;
   co_return passage;
 }
@@ -207,7 +260,7 @@ Task<SqlPassage> SqlProxy::pass_commit(MomentKind point, SqlLinkPointer link) {
 Job* SqlProxy::note_row(SqlLink& link, const std::string& values) {
   Job* const found = recorder.job_named_in(values);
   if (found == nullptr) return nullptr;
-  const bool is_of_run = found->run == link.run().index, has_queue = worker_.exists();
+  const bool is_of_run = found->run == link.run().index, has_queue = unnamed_.has_stored_queue();
   if (link.job == nullptr && is_of_run && has_queue) ++found->attempts;  // this is the queue's delivery
   if (link.job == nullptr && (found == link.run().current() || !found->missed.empty())) {
     link.job = found;  // a relay has looked it up

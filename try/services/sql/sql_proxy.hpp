@@ -2,11 +2,11 @@
 // the hints. A derived class reads one wire protocol, reports what it sees, and encodes the injected errors.
 #pragma once
 
-#include "try/services/queue_worker.hpp"
-#include "try/services/service.hpp"
+#include "try/live/service.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/missing_data.hpp"
 #include "try/services/sql/sql_session.hpp"
+#include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
 
@@ -25,6 +25,7 @@ struct SqlLink {
   std::pair<Job*, std::size_t> last_query;  // its place in Job::requests, until it has its response
   std::string last_sql;                     // in the fault-free run, if it was sent during a job
   bool last_sql_names_job = false;
+  std::string database;                          // that the session uses, in lower case
   Job* job = nullptr;                            // whose ID this transaction named last
   Job* opened_for = client->consumer->last_job;  // a guess, until the first query confirms it
 };
@@ -53,6 +54,9 @@ class SqlProxy : public Service, protected ServiceContext {
   virtual Task<> read_server(SqlLinkPointer link) = 0;
   // The message that ends a session.
   [[nodiscard]] virtual std::string goodbye() const = 0;
+  // The name of a table that is outside the database of --database, such as "billing.credits". It is empty
+  // for any other table.
+  [[nodiscard]] virtual std::string outside_place(const SqlLink& link, const TableName& name) const = 0;
 
   // Call this at a login. Returns true if the proxy must refuse it.
   Task<bool> refuses_login(SqlLinkPointer link);
@@ -82,14 +86,17 @@ class SqlProxy : public Service, protected ServiceContext {
   Task<> serve(ConnectionPointer client);
   Task<> serve_responses(SqlLinkPointer link);
   Task<SqlPassage> pass_query(SqlLinkPointer link, std::string sql);
-  Task<SqlPassage> pass_unnamed_write(SqlLinkPointer link, std::string sql);
+  Task<SqlPassage> pass_unnamed_write(SqlLinkPointer link, std::string sql, Job* job);
+  Job* job_of_unnamed_write(const SqlLink& link, const std::string& sql, const Query& query);
+  void record_outside_writes(SqlLink& link, const std::string& sql, const Query& query);
+  void record_unreached_commit(const SqlLink& link);
   Job* job_in(const std::string& text);
   Job* job_of_query(const SqlLink& link, const std::string& sql);
   Job* job_of_commit(const SqlLink& link);
   void note_query(SqlLink& link, const std::string& sql, const Query& query);
 
   MissingData missing_;
-  QueueWorker worker_{options};
+  UnnamedWrites unnamed_{options, traits};
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
   std::multiset<std::string> early_writes_;
   std::size_t lone_writes_ = 0;  // outside a transaction

@@ -66,6 +66,30 @@ bool has_interval_below(const SqlTokens& statement, double seconds) {
   return has_interval;
 }
 
+// The number of tokens with which the statement reads the clock at this index, as in "now(6)". May be 0.
+std::size_t clock_size(const SqlTokens& statement, std::size_t at) {
+  if (!is_among(statement[at],
+                " now current_timestamp localtimestamp clock_timestamp statement_timestamp "
+                "transaction_timestamp utc_timestamp sysdate "))
+    return 0;
+  return statement[at + 1] != "(" ? 1 : statement[at + 2] == ")" ? 3 : 4;
+}
+
+// `start` is the index after a verb, a comma or a JOIN.
+void add_table_at(const SqlTokens& words, std::size_t start, std::vector<TableName>& tables) {
+  constexpr std::size_t kLongestName = 66;
+  const auto name = [&](std::size_t at) {
+    return boost::erase_all_copy(words[at].substr(0, kLongestName), "\"");
+  };
+  while (start < words.size() &&
+         is_among(words[start], " into from only table ignore quick delayed low_priority high_priority "))
+    ++start;
+  if (start >= words.size() || !is_sql_name(words[start])) return;
+  std::string schema;
+  for (; start + 2 < words.size() && words[start + 1] == "."; start += 2) schema = name(start);
+  tables.push_back({schema, name(start)});
+}
+
 }  // namespace
 
 bool is_among(const std::string& word, std::string_view words) {
@@ -134,6 +158,28 @@ std::vector<std::string> columns_with_age(std::string_view sql, double seconds) 
   return columns;
 }
 
+std::vector<std::string> columns_with_deadline(std::string_view sql) {
+  constexpr std::size_t kPadding = 10;  // lets the loop look at the neighbors of each token
+  std::vector<std::string> columns;
+  if (sql.find_first_of("<>") == sql.npos) return columns;
+  for (SqlTokens& words : statements_of(sql)) {
+    if (words.front() == "delete") continue;
+    std::erase(words, "=");
+    words.insert(words.begin(), kPadding, ";");
+    words.insert(words.end(), kPadding, ";");
+    for (std::size_t at = kPadding; at + kPadding < words.size(); ++at) {
+      const std::size_t end = at + clock_size(words, at);
+      const bool follows_column = is_among(words[at - 1], " < > ");
+      if (end == at || (!follows_column && !is_among(words[end], " < > "))) continue;
+      const std::size_t column = follows_column ? at - 2 : end + (words[end + 2] == "." ? 3 : 1);
+      const std::string& next = words[follows_column ? end : column + 1];
+      if (is_sql_name(words[column]) && words[column - 1] != "+" && !is_among(next, " + - at : "))
+        columns.push_back(boost::erase_all_copy(words[column], "\""));
+    }
+  }
+  return columns;
+}
+
 std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement) {
   std::vector<std::size_t> offsets;
   bool has_written = false, has_committed = false, has_begun = false;
@@ -189,6 +235,25 @@ std::string statement_summary(std::string_view sql) {
     return without_values(std::string(sql.substr(0, list)).append(" ... ").append(sql.substr(at)));
   }
   return without_values(sql);
+}
+
+std::vector<TableName> written_tables(const SqlTokens& statement) {
+  std::vector<TableName> tables;
+  const std::string& verb = statement.front();
+  if (verb == "copy" && std::ranges::count(statement, "to") > 0) return tables;
+  if (is_write_word(verb) || is_among(verb, " truncate call ")) add_table_at(statement, 1, tables);
+  // MySQL can update or delete from each table of a join.
+  bool is_in_join = verb == "update" || (verb == "delete" && statement.size() > 1 && statement[1] != "from");
+  int depth = 0;
+  for (std::size_t at = 1; at < statement.size(); ++at) {
+    const std::string& word = statement[at];
+    depth += word == "(" ? 1 : word == ")" ? -1 : 0;
+    is_in_join = is_in_join && (depth > 0 || !is_among(word, " set where "));
+    if ((is_in_join && depth == 0 && is_among(word, " , join from ")) || (verb == "load" && word == "into") ||
+        (verb == "with" && is_among(statement[at - 1], " ( ) ") && is_write_word(word)))
+      add_table_at(statement, at + 1, tables);
+  }
+  return tables;
 }
 
 std::string statement_name(std::string_view sql) {

@@ -21,6 +21,8 @@ bool commits_in_block(std::string_view sql);
 // The columns by whose age a condition may select rows, as in "claimed_at < now() - $1", in lower case. An
 // age does not count if the text gives it as an interval of less than `seconds`.
 std::vector<std::string> columns_with_age(std::string_view sql, double seconds);
+// The columns that are compared with the present time itself, as in "run_at <= now()", in lower case.
+std::vector<std::string> columns_with_deadline(std::string_view sql);
 
 // The text with a question mark for each string and number, without comments, and on one line.
 std::string without_values(std::string_view sql);
@@ -28,6 +30,13 @@ std::string without_values(std::string_view sql);
 std::string statement_summary(std::string_view sql);
 // The verb and the table: "insert into orders".
 std::string statement_name(std::string_view sql);
+
+struct TableName {
+  std::string schema, table;  // in lower case; the schema is empty unless the text names it
+};
+// The tables that a statement may change, and the procedure that it calls. It takes the result of
+// statements_of().
+std::vector<TableName> written_tables(const std::vector<std::string>& statement);
 
 // The size of the word, comment, quotation or sign at the start of a text that is not empty.
 std::size_t sql_token_size(std::string_view sql);

@@ -4,13 +4,13 @@
 #include <filesystem>
 #include <fstream>
 
+#include "try/live/service.hpp"
 #include "try/process/shared_access.hpp"
 #include "try/process/system_calls.hpp"
-#include "try/services/queue_worker.hpp"
 #include "try/services/request_log.hpp"
-#include "try/services/service.hpp"
 #include "try/services/sqlite/busy_lock.hpp"
 #include "try/services/sqlite/sqlite_snapshot.hpp"
+#include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -221,9 +221,14 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   // A lock names no job. A relay that polls with a write would create injection points that never recur, so
-  // outside a delivery only a commit that changed something counts.
+  // outside a delivery only a commit that changed something counts, and the lock of a --worker that has no
+  // such poll.
   Job* job_of(MomentKind point, Run& run) {
-    if (worker_.exists()) return job_of_worker(point, run);
+    if (unnamed_.has_stored_queue()) return job_of_worker(point, run);
+    if (unnamed_.has_worker() && point == MomentKind::writing) {
+      const UnnamedWrites::Write lock{.form = "lock", .may_be_setup = true};
+      if (Job* const queued = unnamed_.job_of(run, lock, loop.now())) return queued;
+    }
     Job* const job = run.current();
     if (!run.is_serial() || job == nullptr || !job->seen.contains(MomentKind::delivered)) return nullptr;
     return point == MomentKind::written || job->is_in_progress() ? job : nullptr;
@@ -236,10 +241,11 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (!first_commit_at_) first_commit_at_ = loop.now();
       has_heartbeat_ = loop.since(*first_commit_at_) > Timeouts::kBlockedInBaseline / 2;
     }
-    Job* const job = commits && run.is_serial() && !has_heartbeat_ ? run.current() : worker_.queued_job(run);
+    Job* const job = run.is_serial() ? run.current() : nullptr;
+    if (job == nullptr || (job->is_settled && (!commits || has_heartbeat_))) return nullptr;
     // A worker that has not fetched the payment may still be starting. An unknown protocol hides the fetch.
     const bool sees_fetch = traits.uses_redis || traits.sees_commits;
-    return job != nullptr && sees_fetch && job->attempts == 1 && job->seen.empty() ? nullptr : job;
+    return sees_fetch && job->attempts == 1 && job->seen.empty() ? nullptr : job;
   }
 
   // The same watch shows which servers need --proxy. Returns "HOST:PORT" for those.
@@ -255,7 +261,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   SqliteReader reader_{folder};
-  QueueWorker worker_{options};
+  UnnamedWrites unnamed_{options, traits};
   std::optional<Elapsed> first_commit_at_;
   bool has_heartbeat_ = false;          // the worker kept committing before its first job
   std::map<pid_t, SystemCall> paused_;  // by thread

@@ -4,7 +4,7 @@
 
 #include <array>
 
-#include "try/services/snapshot.hpp"
+#include "try/live/snapshot.hpp"
 
 namespace ackboard::trial {
 

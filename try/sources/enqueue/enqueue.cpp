@@ -5,12 +5,15 @@
 #include <algorithm>
 #include <csignal>
 
+#include "try/live/referee.hpp"
 #include "try/sources/enqueue/stored_queue.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 constexpr std::array kEnqueuePoints{
+    // No delivery is observed, but the names of some workloads use this point.
+    InjectionPoint{MomentKind::delivered, PointFaults::none, "at the delivery", "when {} was delivered"},
     InjectionPoint{MomentKind::acknowledged, PointFaults::none, "before the acknowledgment",
                    "when the queue finished {}", "The queue no longer holds {}", "{} is finished"},
     InjectionPoint{MomentKind::settled, PointFaults::none, "after the acknowledgment",
@@ -38,7 +41,7 @@ class EnqueueSource : public Source, private SourceContext {
   Task<> open(Run& run) override {
     // The worker may have to create the queue first.
     const ConsumerPointer first = co_await supervisor.running(run);
-    if (first) co_await waiter.until_idle(first, waiter.blocked_window(), Timeouts::kSubscribe);
+    co_await waiter.until_idle_after_start(first);
     if (run.is_baseline() && traits.sees_commits && first && !first->is_dead)
       co_await loop.sleep(Timeouts::kQueueWarmUp);
   }
@@ -61,21 +64,36 @@ class EnqueueSource : public Source, private SourceContext {
     paused->is_retired = true;
     supervisor.send_signal(*paused, SIGSTOP);
     co_await queue_.expire(run);
+    bool may_have_lease = true;
+    if (longest_recovery_ == Millis(0)) may_have_lease = co_await queue_.may_have_lease(run);
+    const Elapsed started_at = loop.now();
     const ConsumerPointer second = supervisor.start(run);
     supervisor.set_current(second);
     const Condition has_job = [&job] { return job.is_settled || !job.seen_of_copy.empty(); };
-    if (second) co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kSubscribe, has_job);
+    co_await waiter.until_idle_after_start(second, has_job);
     const bool knows_recovery = longest_recovery_ > Millis(0);
-    const Elapsed end =
-        loop.now() + (knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop : patience_);
+    Elapsed end = loop.now() + (knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop
+                                               : std::min(patience_, lease_patience_));
     const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.is_ok(); };
     const auto is_at_work = [&job] {
       return job.seen_of_copy.contains(MomentKind::requested) ||
              job.seen_of_copy.contains(MomentKind::queried);
     };
-    while (is_pending() && !is_at_work() && loop.now() < end) co_await loop.changed();
+    // Without a lease, a second worker that has polled a few times will never get the job.
+    const auto is_only_polling = [&] { return !may_have_lease && traits.last_query_at > started_at; };
+    const Millis polls = std::max({Timeouts::kGrace, options.wait, 2 * longest_job_});
+    while (is_pending() && !is_at_work() && loop.now() < end) {
+      if (is_only_polling()) end = std::min(end, loop.now() + polls);
+      co_await loop.changed();
+    }
     // If the queue recovers from a kill in less time, it is a lock of the first copy that keeps the job back.
-    run.has_lost_replica = !job.is_settled && job.seen_of_copy.empty() && !knows_recovery;
+    run.has_lost_replica = !job.is_settled && job.seen_of_copy.empty() && !knows_recovery &&
+                           !(is_only_polling() && is_pending());
+    if (is_only_polling() && is_pending() && job.seen_of_copy.empty())
+      traits.gaps.emplace(
+          "a second worker that takes a frozen one's job after more than a few seconds (add --wait 30s)");
+    // The trial can no longer pass, so later duplicates do not wait so long again.
+    if (run.has_lost_replica && is_pending()) lease_patience_ = polls;
     const Condition is_settled = [&job] { return job.is_settled; };
     for (std::size_t before = 0;
          is_pending() && before != run.story.size() && loop.now() < end + Timeouts::kHold;) {
@@ -93,7 +111,7 @@ class EnqueueSource : public Source, private SourceContext {
     job.is_sent_early = true;
     const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
     if (!receiver) co_return nullptr;
-    co_await waiter.until_idle(receiver, waiter.blocked_window(), Timeouts::kSubscribe);
+    co_await waiter.until_idle_after_start(receiver);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
     co_await enqueue(job, Form::usual);
     const Elapsed end = loop.now() + Timeouts::kGrace;  // outlasts the usual polling intervals
@@ -156,12 +174,11 @@ class EnqueueSource : public Source, private SourceContext {
   Task<> until_finished(Run& run, std::vector<Job*> jobs) {
     const Elapsed start = loop.now();
     const std::size_t hits_before = run.hits;
-    std::size_t events = 0;
-    for (Elapsed since = start, last_event = start; loop.is_ok() && !run.is_stuck && !jobs.empty();) {
+    Referee events(*this, run), referee(*this, run);
+    for (std::size_t progress = 0; referee.goes_on() && !jobs.empty();) {
       co_await loop.sleep(Timeouts::kPoll);
       if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
-      if (std::exchange(events, run.progress()) != run.progress()) last_event = loop.now();
-      co_await expire_abandoned(run, loop.since(last_event));
+      co_await expire_abandoned(run, events.silence(run.progress()));
       const ConsumerPointer consumer = co_await supervisor.running(run);
       std::vector<Job*> left = co_await queue_.unfinished(jobs);
       // A command that reads several lists can miss a job while it moves between them.
@@ -172,21 +189,22 @@ class EnqueueSource : public Source, private SourceContext {
       for (Job* const job : jobs) {
         if (consumer && std::ranges::count(left, job) == 0) co_await settle(*job, consumer);
       }
-      if (std::erase_if(jobs, [](const Job* job) { return job->is_settled; }) > 0 || run.is_duplicating ||
-          run.is_stalled)
-        since = loop.now();
-      if (!jobs.empty() && (!consumer || loop.since(since) > patience_))
-        co_return give_up(run, jobs, consumer != nullptr);
+      if (std::erase_if(jobs, [](const Job* job) { return job->is_settled; }) > 0 || run.is_duplicating)
+        ++progress;
+      if (jobs.empty()) break;
+      referee.silence(progress);
+      const Backlog backlog{.trouble = "the queue still holds " + jobs.front()->name(),
+                            .patience = patience_,
+                            .is_retry = !run.is_baseline()};
+      if (referee.gives_up(consumer, backlog)) co_return mark_retries(run, jobs);
     }
+    if (run.is_baseline()) longest_job_ = std::max(longest_job_, loop.since(start));
     if (run.is_serial() && run.hits > hits_before && run.makes(Move::kill))
       longest_recovery_ = std::max(longest_recovery_, loop.since(start));
   }
 
-  void give_up(Run& run, const std::vector<Job*>& jobs, bool is_running) {
-    run.is_stuck = true;
-    if (run.trouble.empty()) run.trouble = "the queue still holds " + jobs.front()->name();
-    if (!is_running || run.is_baseline()) return;
-    run.awaits_retry = true;
+  void mark_retries(const Run& run, const std::vector<Job*>& jobs) {
+    if (!run.awaits_retry) return;
     for (Job* const job : jobs) job->is_retry = true;
     patience_ = std::min(patience_, Timeouts::kAcknowledgment);  // later runs do not wait so long again
   }
@@ -194,6 +212,8 @@ class EnqueueSource : public Source, private SourceContext {
   StoredQueue queue_;
   const std::string command_ = options.setting("enqueue");
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
+  Millis lease_patience_ = patience_;  // for a second worker to get the job of a frozen one
+  Millis longest_job_{0};              // without faults, including the wait for a poll
   Millis longest_recovery_{0};  // from adding a job until the queue had finished it, with a kill in between
 };
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "try/core/guess/change_sum.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -88,6 +90,18 @@ Task<std::vector<Job*>> StoredQueue::unfinished(std::vector<Job*> jobs) {
   std::erase_if(
       jobs, [&](const Job* job) { return output && output->find(std::to_string(job->id)) == output->npos; });
   co_return jobs;
+}
+
+Task<bool> StoredQueue::may_have_lease(const Run& run) {
+  if (library_ || traits.has_proxy || !history.stores.unread.empty() || !traits.aged_columns.empty())
+    co_return true;
+  co_await supervisor.stores.update();
+  for (const RowChange& row : run.stores.rows) {
+    for (const auto& column : row.after) {
+      if (time_in(column.second, run.stores.unix_time_s)) co_return true;
+    }
+  }
+  co_return run.stores.rows.empty();
 }
 
 Task<> StoredQueue::expire(Run& run) {

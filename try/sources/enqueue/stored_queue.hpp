@@ -1,8 +1,8 @@
 // The consumer's queue in its store. The command --unfinished lists its jobs, or else a known library's does.
 #pragma once
 
+#include "try/live/source.hpp"
 #include "try/sources/enqueue/queue_libraries.hpp"
-#include "try/sources/source.hpp"
 
 namespace ackboard::trial {
 
@@ -20,6 +20,8 @@ class StoredQueue : private SourceContext {
   // Times out the active jobs without waiting for the queue's timers. It does nothing with --unfinished.
   Task<> expire(Run& run);
   [[nodiscard]] bool keeps_dropped_jobs() const { return library_ && !library_->renews_locks; }
+  // Whether a job that a frozen worker has claimed could time out. That needs a time in a store.
+  Task<bool> may_have_lease(const Run& run);
 
  private:
   [[nodiscard]] std::string lines_of_queue(const std::string& listing) const;

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <sstream>
 
+#include "try/live/referee.hpp"
+#include "try/services/unnamed_writes.hpp"
+
 namespace ackboard::trial {
 
 Task<> WorkerQueue::start() {
@@ -87,7 +90,7 @@ Task<ConsumerPointer> WorkerQueue::running(Run& run) {
 Task<> WorkerQueue::until_first_work(const Run& run) {
   const Job& first = run.jobs.front();
   if (run.last_delivered != 1 || !supervisor.commands().empty()) co_return;
-  const auto has_worked = [&] { return first.sights.back().kind != MomentKind::settled; };
+  const auto has_worked = [&] { return has_named_late_step(first); };
   const Elapsed end = loop.now() + std::max(Timeouts::kLateEffect, options.wait);
   while (!has_worked() && loop.is_ok() && run.exits == 0 && loop.now() < end) co_await loop.changed();
   // A quick worker can finish before the endpoint responds.
@@ -105,7 +108,9 @@ void WorkerQueue::give_up(Run& run, const std::vector<QueuedJob>& held) {
         "with --unfinished.";
     return;
   }
-  run.is_stuck = run.awaits_retry = true;
+  Referee referee(*this, run);
+  referee.leave_retry();
+  referee.stop(RunEnd::retry_deadline);
   run.trouble = "the worker's queue still holds " + held.front().job->name();
   for (const QueuedJob& each : held) {
     each.job->is_retry = true;

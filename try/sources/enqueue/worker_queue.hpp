@@ -1,8 +1,8 @@
 // The queue between an endpoint and the process of --worker. Without that option, it does nothing.
 #pragma once
 
+#include "try/live/source.hpp"
 #include "try/sources/enqueue/queue_libraries.hpp"
-#include "try/sources/source.hpp"
 
 namespace ackboard::trial {
 

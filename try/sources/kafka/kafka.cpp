@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
+#include "try/live/referee.hpp"
 #include "try/sources/kafka/kafka_proxy.hpp"
 #include "try/sources/kafka/record_batch.hpp"
 #include "try/sources/kafka/topics.hpp"
@@ -87,8 +88,10 @@ class KafkaSource : public Source, private SourceContext {
     for (LogEntry* const entry : proxy_.log_of(recorder.run_of(job)).uncommitted())
       entry->released_to = owner_of(*entry, paused);
     loop.notify();
-    const Elapsed end = loop.now() + (second_ ? Timeouts::kIdleLimit : Timeouts::kSlowPoll);
-    while (job.attempts == 0 && loop.now() < end) co_await loop.changed();
+    const Condition has_job = [&] { return job.attempts > 0; };
+    const ConsumerPointer receiver = second_ ? second_ : paused;
+    const Millis allowed = second_ ? Timeouts::kIdleLimit : Timeouts::kSlowPoll;
+    co_await waiter.until_started(receiver, allowed, has_job);
     co_return recorder.run_of(job).has_two_processes ? second_ : paused;
   }
 
@@ -143,8 +146,10 @@ class KafkaSource : public Source, private SourceContext {
     auto& partitions = proxy_.log_of(run).partitions;
     co_await supervisor.running(run);
     const ConsumerPointer started = supervisor.start(run);
-    const Elapsed end = loop.now() + Timeouts::kSubscribe;
-    for (bool has_rebalanced = false; started && !started->is_dead && loop.now() < end;) {
+    StartDeadline deadline(loop.now(), Timeouts::kSubscribe);
+    const Condition is_busy = [&] { return activity_of(started->group).is_running; };
+    for (bool has_rebalanced = false;
+         started && !started->is_dead && !deadline.has_passed(loop.now(), is_busy);) {
       co_await loop.sleep(Timeouts::kPoll);
       if (!has_rebalanced) {
         has_rebalanced =
@@ -179,26 +184,18 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   Task<> until_fetching(Run& run) {
-    const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
-    ConsumerPointer consumer = co_await supervisor.running(run);
-    while (consumer && !consumer->is_subscribed && loop.is_ok() && loop.now() < end) {
-      co_await loop.changed();
-      consumer = co_await supervisor.running(run);
-    }
-    if (consumer && consumer->is_subscribed) co_return;
+    Referee referee(*this, run);
+    const ConsumerPointer consumer = co_await referee.until_subscribed(Timeouts::kBaselineProgress);
+    if (consumer) co_return;
     // Java's client sends nothing when it finds that its protocol is not offered, but it names the setting.
     if (const std::string output = supervisor.last_output();
         run.exits > 0 && output.find("group.protocol=classic") != output.npos)
       loop.fail(TrialEnd::bad_input, "set your consumer's group.protocol to classic for the trial", output);
     const std::string& other = proxy_.other_topic;
-    mark_stuck(run, other.empty() ? "it never fetched from the broker at KAFKA_BOOTSTRAP_SERVERS"
+    if (run.trouble.empty())
+      run.trouble = other.empty() ? "it never fetched from the broker at KAFKA_BOOTSTRAP_SERVERS"
                                   : "it reads the topic " + other + ", not " + proxy_.input.first +
-                                        " (try --kafka " + other + ")");
-  }
-
-  static void mark_stuck(Run& run, const std::string& trouble) {
-    run.is_stuck = true;
-    if (run.trouble.empty()) run.trouble = trouble;
+                                        " (try --kafka " + other + ")";
   }
 
   [[nodiscard]] bool commits_late() const { return traits.commit_delay > Timeouts::kSlowPoll; }
@@ -227,10 +224,11 @@ class KafkaSource : public Source, private SourceContext {
   bool resolve_uncommitted(Run& run, const std::vector<LogEntry*>& open, Consumer& consumer) {
     const auto is_first_delivery = [](const LogEntry* each) { return each->job->attempts == 1; };
     if (!run.is_baseline() && std::ranges::any_of(open, &LogEntry::is_from_consumer)) {
-      run.awaits_retry = true;
+      Referee(*this, run).leave_retry();
     } else if (run.is_baseline() || is_stalled_fresh_payment(history, *open.back()->job) ||
                (open.size() > 1 && is_first_delivery(open.back()) && !is_commit_cut(run))) {
-      mark_stuck(run, "it did not commit the offset of " + open.front()->job->name());
+      Referee(*this, run)
+          .stop(RunEnd::message_unsettled, "it did not commit the offset of " + open.front()->job->name());
     } else if (is_first_delivery(open.back()) && run.exits++ == 0) {
       recorder.trace(run, "The last record stays uncommitted, so Ackboard restarts your consumer.");
       supervisor.kill(consumer);
@@ -259,7 +257,8 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   // Releases the next record or waits a little. Returns false when the consumer will commit nothing more.
-  Task<bool> advance(Run& run, ConsumerPointer consumer, Millis silence) {
+  Task<bool> advance(Run& run, ConsumerPointer consumer, Referee& events) {
+    const Millis silence = events.silence(run.progress(), consumer);
     const std::vector<LogEntry*> open = proxy_.log_of(run).uncommitted();
     if (open.empty()) co_return false;
     const auto next = std::ranges::find_if(
@@ -269,7 +268,7 @@ class KafkaSource : public Source, private SourceContext {
       if (has_stopped) has_stopped = co_await is_idle(run, consumer);
       if (has_stopped) co_return resolve_uncommitted(run, open, *consumer);
     } else if ((*next)->released_to == owner_of(**next, consumer)) {
-      if (silence > Timeouts::kLease) mark_stuck(run, "it stopped fetching before " + (*next)->job->name());
+      events.gives_up(consumer, {"it stopped fetching before " + (*next)->job->name(), Timeouts::kLease});
     } else if (!run.is_stalled && (!run.is_duplicating || (*next)->holder)) {
       bool is_due = next == open.begin() || !run.is_serial() || run.is_ungated;
       const bool awaits_race = run.has_race() && !run.has_hit() && silence < Timeouts::kRetryTimer;
@@ -282,20 +281,18 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   Task<> until_committed(Run& run) {
-    std::size_t progress = 0, left = 0;
-    Elapsed event_at = loop.now(), commit_at = loop.now();
+    Referee events(*this, run), commits(*this, run);
+    std::size_t reductions = 0, left = 0;
     for (bool goes_on = true; goes_on && loop.is_ok();) {
       const std::vector<LogEntry*> open = proxy_.log_of(run).uncommitted();
       if (open.empty()) break;
       const ConsumerPointer consumer = co_await supervisor.running(run);
-      if (std::exchange(progress, run.progress()) != run.progress() || run.is_stalled) event_at = loop.now();
-      if (std::exchange(left, open.size()) > open.size() || run.is_stalled) commit_at = loop.now();
-      if (!consumer || loop.since(commit_at) > 2 * Timeouts::kLease + options.wait) {
-        mark_stuck(run, "it keeps retrying " + open.front()->job->name());
-        break;
-      }
-      const Millis silence = loop.since(event_at);
-      goes_on = co_await advance(run, consumer, silence);
+      if (std::exchange(left, open.size()) > open.size()) ++reductions;
+      commits.silence(reductions, consumer);
+      const Backlog backlog{"it keeps retrying " + open.front()->job->name(),
+                            2 * Timeouts::kLease + options.wait};
+      if (commits.gives_up(consumer, backlog)) break;
+      goes_on = co_await advance(run, consumer, events);
     }
     while (run.is_duplicating || run.is_stalled) co_await loop.changed(Timeouts::kFastPoll);
   }

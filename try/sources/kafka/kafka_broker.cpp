@@ -8,6 +8,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "try/core/net/address.hpp"
+#include "try/process/start_deadline.hpp"
 #include "try/sources/kafka/record_batch.hpp"
 #include "try/sources/kafka/topics.hpp"
 #include "try/sources/source_files.hpp"
@@ -87,8 +88,9 @@ Task<> Broker::start_mock() {
                        fileno(error.get())};
   const Launched launched = launch(command, guard);
   if (launched.fault == 0) mock_ = launched.group;
-  for (const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
-       mock_ > 0 && loop.is_ok() && loop.now() < end;) {
+  StartDeadline deadline(loop.now(), Timeouts::kBaselineProgress);
+  const auto is_busy = [this] { return activity_of(mock_).is_running; };
+  while (mock_ > 0 && loop.is_ok() && !deadline.has_passed(loop.now(), is_busy)) {
     co_await loop.sleep(Timeouts::kFastPoll);
     const std::string line = read_whole_file(address).value_or("");
     url_ = Url(line);

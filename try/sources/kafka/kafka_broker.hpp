@@ -2,8 +2,8 @@
 #pragma once
 
 #include "try/core/url.hpp"
+#include "try/live/source.hpp"
 #include "try/sources/kafka/kafka_socket.hpp"
-#include "try/sources/source.hpp"
 
 namespace ackboard::trial::kafka {
 

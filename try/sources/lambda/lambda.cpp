@@ -5,7 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "try/core/compare/account.hpp"
+#include "try/core/guess/account_fields.hpp"
+#include "try/live/referee.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/lambda/runtime_api.hpp"
 #include "try/sources/source_files.hpp"
@@ -140,9 +141,7 @@ class LambdaSource : public Source, private SourceContext {
     if (api_.last_status == 502)
       return "A REST API needs a response with a statusCode and a string as its body. For an HTTP API or a "
              "function URL, use --trigger http-api.";
-    return history.fault_free().trouble.starts_with("the handler timed out")
-               ? "Allow more time with --function Timeout=SECONDS."
-               : "";
+    return api_.has_timed_out ? "Allow more time with --function Timeout=SECONDS." : "";
   }
 
  private:
@@ -213,17 +212,11 @@ class LambdaSource : public Source, private SourceContext {
   }
 
   Task<ConsumerPointer> ready_environment(Run& run) {
-    for (;;) {
-      const ConsumerPointer environment = co_await supervisor.running(run);
-      bool is_ready = false;
-      if (environment) is_ready = co_await api_.until_ready(environment);
-      if (is_ready) co_return environment;
-      if (environment && environment->is_dead) continue;
-      run.is_stuck = true;
-      if (run.trouble.empty())
-        run.trouble = "the runtime never asked AWS_LAMBDA_RUNTIME_API for an invocation";
-      co_return nullptr;
-    }
+    Referee referee(*this, run);
+    const ConsumerPointer environment = co_await referee.until_subscribed(Timeouts::kBaselineProgress);
+    if (!environment && run.trouble.empty())
+      run.trouble = "the runtime never asked AWS_LAMBDA_RUNTIME_API for an invocation";
+    co_return environment;
   }
 
   // Ackboard retries at once, where Lambda waits for minutes. So that a lease can expire, a failure without a
@@ -239,7 +232,7 @@ class LambdaSource : public Source, private SourceContext {
   }
 
   void give_up(Run& run) {
-    run.is_stuck = true;
+    Referee(*this, run).stop(RunEnd::delivery_limit);
     if (!run.is_baseline() &&
         std::chrono::seconds(api_.function.timeout_seconds) >= std::max(Timeouts::kLease, options.wait))
       traits.notes.insert(
@@ -249,7 +242,7 @@ class LambdaSource : public Source, private SourceContext {
 
   Task<> drain(Run& run, bool is_batch) {
     constexpr std::uint32_t kQuickReceives = 3, kMostReceives = 6;
-    while (!queue_.empty() && loop.is_ok() && !run.is_stuck) {
+    for (const Referee referee(*this, run); !queue_.empty() && referee.goes_on();) {
       LambdaMessage& first = *queue_.front();
       if (first.receives >= kQuickReceives && !run.has_hopeless_job())
         co_await loop.sleep(Timeouts::kSlowAttempt);
@@ -265,7 +258,7 @@ class LambdaSource : public Source, private SourceContext {
         count_failure(run, first, run.hits > hits);
       std::erase_if(queue_, [](const LambdaMessage* each) { return each->is_deleted; });
       if (!first.is_deleted &&
-          (run.is_baseline() || (first.receives > kMostReceives && !waiter.may_wait_for_lease(*first.job))))
+          (run.is_baseline() || referee.is_endless(*first.job, first.receives, kMostReceives)))
         give_up(run);
       if (first.is_deleted || run.is_stuck) waiter.learn_lease(*first.job);
       if (first.is_deleted && run.is_serial()) co_await waiter.until_processed(*batch.back()->job);

@@ -146,9 +146,8 @@ Task<HttpAnswer> RuntimeApi::finish(HttpRequest request, ConnectionPointer conne
 }
 
 Task<bool> RuntimeApi::until_ready(ConsumerPointer environment) {
-  const Elapsed end = loop.now() + Timeouts::kBaselineProgress;
-  while (!environment->is_subscribed && !environment->is_dead && loop.is_ok() && loop.now() < end)
-    co_await loop.changed();
+  const Condition is_subscribed = [&] { return environment->is_subscribed; };
+  co_await waiter.until_started(environment, Timeouts::kBaselineProgress, is_subscribed);
   co_return environment->is_subscribed && !environment->is_dead;
 }
 
@@ -163,6 +162,7 @@ Task<> RuntimeApi::invoke(ConsumerPointer environment, LambdaBatch batch) {
     co_await loop.changed();
     if (!supervisor.is_probing) left -= loop.now() - before;
     if (left > Millis(0) || !is_busy(environment)) continue;
+    has_timed_out = true;
     run.trouble = "the handler timed out after " + std::to_string(function.timeout_seconds) + " s";
     recorder.trace(run, "The invocation times out, and Lambda ends its environment.");
     supervisor.kill(*environment);

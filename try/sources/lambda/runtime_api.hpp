@@ -2,9 +2,9 @@
 #pragma once
 
 #include "try/core/net/http.hpp"
+#include "try/live/source.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
 #include "try/sources/lambda/trigger.hpp"
-#include "try/sources/source.hpp"
 
 namespace ackboard::trial {
 
@@ -23,7 +23,8 @@ class RuntimeApi : private SourceContext {
 
   const LambdaFunction function{options};
   const Trigger& trigger = trigger_of(options);
-  int last_status = 0;  // that API Gateway returned
+  int last_status = 0;         // that API Gateway returned
+  bool has_timed_out = false;  // an invocation has reached the timeout of the function
 
  private:
   struct Invocation {

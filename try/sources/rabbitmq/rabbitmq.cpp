@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
+#include "try/live/referee.hpp"
 #include "try/sources/message/properties.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/rabbitmq/envelope.hpp"
@@ -44,12 +45,9 @@ bool is_held_back(const Run& run) {
   return run.is_baseline() && std::ranges::none_of(run.jobs, &Job::is_in_progress);
 }
 
-void give_up(Run& run) {
-  run.is_stuck = true;
-  const Job& job = *run.unsettled();
-  if (run.trouble.empty())
-    run.trouble = job.attempts == 0 ? job.name() + " was never delivered"
-                                    : "the worker neither acknowledged nor requeued " + job.name();
+std::string trouble_with(const Job& job) {
+  return job.attempts == 0 ? job.name() + " was never delivered"
+                           : "the worker neither acknowledged nor requeued " + job.name();
 }
 
 class RabbitMqSource : public Source, private SourceContext {
@@ -96,6 +94,7 @@ class RabbitMqSource : public Source, private SourceContext {
     proxy_.release(run);
     loop.notify();
     if (is_published) co_await until_no_retry_is_left(run);
+    if (run.awaits_retry) retry_patience_ = 2 * Timeouts::kQueueHop;  // later runs do not wait so long again
   }
 
   Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer paused) override {
@@ -174,8 +173,8 @@ class RabbitMqSource : public Source, private SourceContext {
   Task<> start_second(Run& run) {
     if (supervisor.runs_two()) co_return;
     const ConsumerPointer second = traits.replica_fails ? nullptr : supervisor.start(run);
-    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
-    while (second && !second->is_dead && !second->is_subscribed && loop.now() < end) co_await loop.changed();
+    const Condition is_subscribed = [&] { return second->is_subscribed; };
+    co_await waiter.until_started(second, Timeouts::kSecondWorker, is_subscribed);
     traits.replica_fails = !second || !second->is_subscribed;
     // The broker must have the subscription before the jobs.
     if (!traits.replica_fails) co_await waiter.until_idle(second, Timeouts::kAfterJob, Timeouts::kIdleLimit);
@@ -192,7 +191,8 @@ class RabbitMqSource : public Source, private SourceContext {
   }
 
   Task<> until_subscribed(Run& run) {
-    co_await supervisor.until_subscribed(run);
+    Referee referee(*this, run);
+    co_await referee.until_subscribed(Timeouts::kSubscribe);
     const std::string& other = proxy_.other_queue();
     if (run.is_stuck && run.trouble.empty())
       run.trouble = other.empty() ? "the worker never read from a queue at AMQP_URL"
@@ -211,48 +211,35 @@ class RabbitMqSource : public Source, private SourceContext {
     proxy_.disconnect(*consumer, true);
   }
 
-  // Later runs do not wait for such a slow retry again.
-  void give_up_on_retry(Run& run) {
-    run.awaits_retry = true;
-    retry_patience_ = 2 * Timeouts::kQueueHop;
-  }
-
   Task<> until_settled(Run& run) {
     const Millis patience = run.is_baseline() ? Timeouts::kBaselineProgress : Timeouts::kProgress;
     const bool kills_child = run.makes(Move::kill_child);
     const Millis ack_timeout = kills_child ? Timeouts::kAcknowledgmentOfChild : Timeouts::kAcknowledgment;
-    const auto is_endless = [this](const Job& job) {
-      return job.attempts > kMostDeliveries && !waiter.may_wait_for_lease(job);
+    Referee referee(*this, run);
+    const auto is_endless = [&](const Job& job) {
+      return referee.is_endless(job, job.attempts, kMostDeliveries);
     };
     // Celery, for one, keeps a retry unacknowledged until it is due.
     const auto is_held_retry = [](const Job& job) { return job.is_retry && job.is_out && !job.is_settled; };
-    std::size_t progress = 0;
-    ConsumerPointer expired;
-    for (Elapsed since = loop.now(); loop.is_ok() && !are_all_settled(run) && !run.is_stuck;) {
+    for (ConsumerPointer expired; referee.goes_on() && !are_all_settled(run);) {
       const ConsumerPointer consumer = co_await supervisor.running(run);
-      if (std::exchange(progress, progress_of(run)) != progress_of(run) || run.is_stalled) since = loop.now();
-      const Millis idle = loop.since(since);
+      const Millis idle = referee.silence(progress_of(run), consumer);
       if (consumer && idle > std::max(Timeouts::kHeartbeat, 2 * waiter.blocked_window()) &&
           proxy_.close_abandoned(*consumer))
         continue;
       if (are_all_settled(run) || run.is_stuck) break;
-      // A worker that has not subscribed yet gets longer, because a busy machine starts it slowly.
-      const bool is_subscribed = consumer && consumer->is_subscribed,
-                 is_overdue = idle > (is_subscribed ? 1 : 4) * patience;
-      const bool is_hopeless = !consumer || std::ranges::any_of(run.jobs, is_endless);
+      Backlog backlog{trouble_with(*run.unsettled()), patience, std::ranges::any_of(run.jobs, is_endless)};
+      const bool is_hopeless = !consumer || backlog.is_endless;
       if (!is_hopeless && std::ranges::any_of(run.jobs, is_held_retry)) {
         if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
-        run.is_stuck = idle > retry_patience_;
-        if (run.is_stuck) give_up_on_retry(run);
-      } else if (!is_hopeless && is_subscribed && idle > ack_timeout && expired != consumer &&
+        backlog = {.trouble = "", .patience = retry_patience_, .is_retry = true};
+      } else if (!is_hopeless && consumer->is_subscribed && idle > ack_timeout && expired != consumer &&
                  !is_held_back(run) && !is_stalled_fresh_payment(history, *run.unsettled())) {
         expired = consumer;
         co_await expire_acknowledgments(run, consumer);
         continue;
-      } else if (is_hopeless || is_overdue) {
-        give_up(run);
       }
-      if (!run.is_stuck) co_await loop.changed();
+      if (!referee.gives_up(consumer, backlog)) co_await loop.changed();
     }
     for (const Job& job : run.jobs) waiter.learn_lease(job);
   }
@@ -280,7 +267,7 @@ class RabbitMqSource : public Source, private SourceContext {
         queue_.dead_ends.insert(places.begin(), places.end());
       } else {
         traits.filled_retry_queue = filled;
-        give_up_on_retry(run);
+        Referee(*this, run).leave_retry();
       }
       co_return false;
     }
@@ -298,7 +285,7 @@ class RabbitMqSource : public Source, private SourceContext {
       if (!has_returned) has_returned = co_await until_one_returns(run);
       if (!has_returned) co_return;
     }
-    run.is_stuck = true;
+    Referee(*this, run).stop(RunEnd::delivery_limit);
     run.trouble = "the worker keeps moving a payment to a retry queue";
     if (!queue_.retry_queues.empty()) traits.filled_retry_queue = *queue_.retry_queues.begin();
   }

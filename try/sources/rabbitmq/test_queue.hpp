@@ -1,9 +1,9 @@
 // The queue of a trial on its broker. Ackboard uses it only if nobody else does, and leaves it empty.
 #pragma once
 
-#include "try/process/own_broker.hpp"
+#include "try/live/source.hpp"
 #include "try/sources/rabbitmq/amqp_client.hpp"
-#include "try/sources/source.hpp"
+#include "try/sources/rabbitmq/own_broker.hpp"
 
 namespace ackboard::trial {
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "try/live/referee.hpp"
 #include "try/sources/sqs/sqs_proxy.hpp"
 
 namespace ackboard::trial {
@@ -84,10 +85,10 @@ class SqsSource : public Source, private SourceContext {
     const std::vector<Message> group(1, Message{job.number});
     co_await queue_.send(run, group);
     const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
-    const Elapsed end = loop.now() + Timeouts::kSecondWorker;
-    while (receiver && !receiver->is_dead && job.attempts == 0 && loop.now() < end &&
-           (receiver != paused || proxy_.is_polled_by(*paused)))
-      co_await loop.changed();
+    const Condition is_over = [&] {
+      return job.attempts > 0 || (receiver == paused && !proxy_.is_polled_by(*paused));
+    };
+    co_await waiter.until_started(receiver, Timeouts::kSecondWorker, is_over);
     co_return receiver;
   }
 
@@ -103,7 +104,8 @@ class SqsSource : public Source, private SourceContext {
   }
 
   Task<> until_polling(Run& run) {
-    co_await supervisor.until_subscribed(run);
+    Referee referee(*this, run);
+    co_await referee.until_subscribed(Timeouts::kSubscribe);
     const std::string& other = proxy_.other_queue();
     if (run.is_stuck && run.trouble.empty())
       run.trouble = other.empty() ? "the worker never polled the queue SQS_QUEUE_URL at AWS_ENDPOINT_URL"
@@ -149,26 +151,20 @@ class SqsSource : public Source, private SourceContext {
 
   Task<> until_deleted(Run& run) {
     constexpr std::uint32_t kQuickDeliveries = 6;
-    const auto is_endless = [this](const auto& each) {
-      const Job& job = *each.second.job;
-      return job.attempts > kQuickDeliveries && !waiter.may_wait_for_lease(job);
+    Referee referee(*this, run);
+    const auto is_endless = [&](const auto& each) {
+      return referee.is_endless(*each.second.job, each.second.job->attempts, kQuickDeliveries);
     };
-    std::size_t progress = 0;
-    for (Elapsed since = loop.now(); loop.is_ok() && !run.is_stuck && !queue_.messages.empty();) {
+    while (referee.goes_on() && !queue_.messages.empty()) {
       const ConsumerPointer consumer = co_await supervisor.running(run);
-      if (std::exchange(progress, run.progress()) != run.progress() || run.is_stalled) since = loop.now();
+      const std::size_t progress = run.progress();
+      referee.silence(progress, consumer);
       if (queue_.messages.empty()) break;
-      // A worker that has not polled yet gets longer, because a busy machine starts it slowly.
-      if (!consumer || std::ranges::any_of(queue_.messages, is_endless) ||
-          loop.since(since) > (consumer->is_subscribed ? 1 : 4) * Timeouts::kProgress) {
-        run.is_stuck = true;
-        const SqsMessage& message = queue_.messages.begin()->second;
-        if (run.trouble.empty())
-          run.trouble = message.job->attempts == 0
-                            ? "the worker stopped polling before " + message.job->name()
-                            : "the worker did not delete the message of " + message.job->name();
-        co_return;
-      }
+      const Job& job = *queue_.messages.begin()->second.job;
+      const Backlog backlog{job.attempts == 0 ? "the worker stopped polling before " + job.name()
+                                              : "the worker did not delete the message of " + job.name(),
+                            Timeouts::kProgress, std::ranges::any_of(queue_.messages, is_endless)};
+      if (referee.gives_up(consumer, backlog)) co_return;
       bool has_expired = co_await expire(run, nullptr);
       const std::vector<ConsumerPointer> holders =
           run.has_two_processes ? supervisor.all() : std::vector(1, consumer);

@@ -3,8 +3,8 @@
 
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
+#include "try/live/source.hpp"
 #include "try/services/provider/fields.hpp"
-#include "try/sources/source.hpp"
 
 namespace ackboard::trial {
 

@@ -4,14 +4,15 @@
 #include <algorithm>
 #include <csignal>
 
-#include "try/core/compare/account.hpp"
+#include "try/core/guess/account_fields.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
+#include "try/live/referee.hpp"
+#include "try/live/source.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/process/start_deadline.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
-#include "try/sources/source.hpp"
 #include "try/sources/webhook/senders.hpp"
 #include "try/sources/webhook/signature.hpp"
 
@@ -343,6 +344,7 @@ class WebhookSender : public Source, private SourceContext {
     const bool is_optional = event.form != Form::usual;
     run.last_delivered = job.number;
     Elapsed end = loop.now() + Timeouts::kAllAttempts + options.wait;
+    RunEnd why = RunEnd::delivery_limit;
     const auto has_attempts = [&] {
       return event.attempts < (is_optional ? kExtraAttempts : kQuickAttempts) && loop.now() < end;
     };
@@ -359,14 +361,16 @@ class WebhookSender : public Source, private SourceContext {
       const Elapsed before = loop.now();
       while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
       const ConsumerPointer consumer = co_await worker_.running(run);
+      why = consumer ? RunEnd::start_deadline : RunEnd::exit_limit;
       if (!consumer) break;
       if (rival_ != nullptr && rival_ != &event) co_await retry_rival(run, consumer);
       const ConnectionPointer connection = co_await connect(consumer);
       if (!connection) continue;
       end += loop.now() - before;  // a slow start on a busy machine is not the consumer's fault
       co_await attempt(run, event, connection);
+      why = job.is_out ? RunEnd::progress_deadline : RunEnd::delivery_limit;
     }
-    if (!(is_optional ? event.is_answered : event.is_done)) run.is_stuck = true;
+    if (!(is_optional ? event.is_answered : event.is_done)) Referee(*this, run).stop(why);
     if (is_optional) finish_event(event);
     if (!is_optional) waiter.learn_lease(job);
   }

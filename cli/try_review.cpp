@@ -1,0 +1,149 @@
+#include "cli/try_review.hpp"
+
+#include <boost/algorithm/string.hpp>
+#include <istream>
+#include <ostream>
+
+#include "cli/input.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/shell_words.hpp"
+#include "report/trial/try_questions.hpp"
+#include "try/model/settings_file.hpp"
+
+namespace ackboard {
+namespace {
+
+class Interview : private Review {
+ public:
+  Interview(const Review& review, Console& console) : Review(review), console_(console) {}
+
+  void run() {
+    const bool are_effects_right = confirm_effects();
+    judge();  // an effect can raise a question about a customer's second payment
+    for (std::size_t number = 0; const trial::Question& question : answer.questions) {
+      console_.out << "\nQuestion " << ++number << " of " << answer.questions.size() << ": "
+                   << printable(question.place) << '\n'
+                   << question_text(question, console_.out_style);
+      if (question.is_suggested)
+        console_.out
+            << "  Only its name suggests that this is harmless. Check that nothing acts on these rows.\n";
+      if (has_terminal) {
+        ask(question);
+      } else {
+        console_.out << "  Suggested answer: " << (question.is_suggested ? "accept it" : "do not accept it")
+                     << '\n';
+      }
+    }
+    if (!has_terminal && !answer.questions.empty())
+      console_.out << "\nWithout a terminal, nothing is accepted. Add the entries of harmless differences to "
+                      "the file.\n";
+    console_.out << '\n';
+    judge();
+    if (!are_effects_right && answer.wrong_effects.empty())
+      answer.wrong_effects["effects"] = "one message does not do what you expect";
+  }
+
+ private:
+  void judge() {
+    options.settings["contract"] = json_line(contract_);
+    answer = trial::judge_again(options, history, answer);
+  }
+
+  // Returns the first letter of one of the words, or 0 at the end of the input.
+  char choice(const std::string& prompt, const std::vector<std::string>& words, char suggested) {
+    for (std::string line; has_terminal;) {
+      console_.out << prompt << " [" << suggested << "] " << std::flush;
+      has_terminal = static_cast<bool>(std::getline(console_.in, line));
+      if (!has_terminal) break;
+      line = boost::to_lower_copy(boost::trim_copy(line));
+      if (line.empty()) return suggested;
+      if (std::ranges::any_of(words, [&](const std::string& word) { return word.starts_with(line); }))
+        return line.front();
+    }
+    return 0;
+  }
+
+  bool confirm_effects() {
+    if (answer.effects.empty()) return true;
+    console_.out << kEffectsTitle << ":\n";
+    for (const std::string& each : effect_phrases(answer))
+      console_.out << paragraph("  - ", printable(each), console_.out_style.columns);
+    for (const auto& wrong : answer.wrong_effects)
+      console_.out << paragraph("The contract differs: ", printable(wrong.second) + ".",
+                                console_.out_style.columns);
+    const Json seen = effects_json(answer), stored = contract_.value("effects", Json::object());
+    const bool differs = !answer.wrong_effects.empty();
+    const char said = choice(
+        differs ? "Change the contract to this? (y)es, (n)o" : "Is that right and complete? (y)es, (n)o",
+        {"yes", "no"}, differs ? 'n' : 'y');
+    if (said == 'n') return false;
+    Json effects = stored;
+    for (const auto& wrong : answer.wrong_effects) {
+      if (said == 'y' && !seen.contains(wrong.first)) effects.erase(wrong.first);
+    }
+    std::vector<std::string> news;
+    for (const auto& each : seen.items()) {
+      if (!stored.contains(each.key())) news.push_back(each.key());
+      if (!stored.contains(each.key()) || answer.wrong_effects.contains(each.key()))
+        effects[each.key()] = each.value();
+    }
+    if (said == 'y' || stored.empty()) contract_["effects"] = effects;
+    if (said != 'y' && !news.empty())
+      console_.out << paragraph("",
+                                "These new effects are unconfirmed: " + printable(listed(news)) +
+                                    (stored.empty() ? ". Check them in the file." : ". They are not saved."),
+                                console_.out_style.columns);
+    return true;
+  }
+
+  void accept(const std::string& entry, trial::Allowance kind) {
+    Json& kinds = contract_["accept"][valid_utf8(entry)];
+    if (std::find(kinds.begin(), kinds.end(), Json(trial::name_of(kind))) == kinds.end())
+      kinds.push_back(trial::name_of(kind));
+  }
+
+  void ask(const trial::Question& question) {
+    using trial::Allowance;
+    const bool has_several = question.entries.size() > 1 || question.entries.begin()->second.size() > 1;
+    const char said = choice(std::string("Is that harmless? (y)es, (n)o, (a)nything but lost rows") +
+                                 (has_several ? ", (s)ome of it" : ""),
+                             {"yes", "no", "anything", "some"}, question.is_suggested ? 'y' : 'n');
+    if (said == 'a') {
+      for (const Allowance kind : {Allowance::extra, Allowance::different, Allowance::declined})
+        accept(trial::PlacePattern{question.place, trial::kAnyRow}.text(), kind);
+    }
+    for (const auto& [entry, kinds] : question.entries) {
+      for (const Allowance kind : kinds) {
+        if (said == 'y' || (said == 'a' && kind == Allowance::unread) ||
+            (said == 's' &&
+             choice("  Accept " + printable(entry) + ": " + trial::name_of(kind) + "? (y)es, (n)o",
+                    {"yes", "no"}, 'n') == 'y'))
+          accept(entry, kind);
+      }
+    }
+  }
+
+  Console& console_;
+  Json contract_ = json_of(parse_document(options.setting("contract")).root.value());
+};
+
+}  // namespace
+
+void ask_about_trial(const Review& review, Console& console) { Interview(review, console).run(); }
+
+bool save_review(const std::string& file, const trial::TrialOptions& options, Console& console) {
+  std::vector<std::string> left_out;
+  if (const std::string error = trial::save_reviewed_settings(file, options, left_out); !error.empty()) {
+    report_bad_input(error, "", Format::text, console);
+    console.error << "The contract was: " + printable(options.setting("contract")) + "\n";
+    return false;
+  }
+  console.error << "The file has the settings and the contract. Repeat the trial with: ackboard try "
+                << file_word(file) << '\n';
+  if (!left_out.empty())
+    console.error << "note: the file keeps no new password or token, so give these again each time: "
+                  << printable(listed(left_out)) << '\n';
+  return true;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,121 @@
+#!/usr/bin/python3 -B
+"""review.py ACKBOARD [CLASS]: tests --review, --contract and the contracts of exercises through the command."""
+import json
+import os
+import pty
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import suite
+
+ACKBOARD = os.path.abspath(sys.argv.pop(1))
+REDELIVERY = ("--fault", "cut before the answer of job 1", "--watch", "0s")
+CONSUMER = '''
+import json, os, sqlite3
+from contextlib import closing
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+class Hook(BaseHTTPRequestHandler):
+    def do_POST(self):
+        order = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["data"]["object"]["id"]
+        with closing(sqlite3.connect("shop.db")) as db, db:
+            db.execute("insert into audit_log values (?)", [order])
+            if db.execute("insert or ignore into orders values (?, 'paid')", [order]).rowcount or os.getenv("BUG"):
+                db.executemany("insert into print_runs values (?)", [[order]] * int(os.getenv("COPIES", 1)))
+        self.send_response(200)
+        self.end_headers()
+
+sqlite3.connect("shop.db").executescript("""create table if not exists orders (id primary key, status);
+    create table if not exists audit_log (id); create table if not exists print_runs (id)""")
+HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Hook).serve_forever()
+'''
+TRIAL = ("--webhook", "/webhook", "--jobs", "1", "--", "python3", "consumer.py")
+
+
+class InFolder(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.file = self.folder / "trial.json"
+
+    def trial(self, status, *words, answers=None, **variables):
+        """With `answers`, standard input and standard error are a terminal. Returns the output on one line."""
+        main, terminal = pty.openpty()
+        self.addCleanup(os.close, main)
+        self.addCleanup(os.close, terminal)
+        os.write(main, (answers or "").encode() + b"\x04")
+        result = subprocess.run([ACKBOARD, "try", *REDELIVERY, *words], cwd=self.folder, text=True, timeout=300,
+                                env={**os.environ, "ACKBOARD_NO_PROGRESS": "1", **variables}, stdout=subprocess.PIPE,
+                                stdin=terminal if answers else subprocess.DEVNULL,
+                                stderr=terminal if answers else subprocess.STDOUT)
+        self.assertEqual(result.returncode, status, result.stdout)
+        self.lines = result.stdout.splitlines()
+        return " ".join(result.stdout.split())
+
+
+class Review(InFolder):
+    def setUp(self):
+        super().setUp()
+        (self.folder / "consumer.py").write_text(CONSUMER)
+
+    def contract(self):
+        return json.loads(self.file.read_text().replace("// mine", ""))["try"]["contract"]
+
+    def test_a_guess_leads_to_a_review_whose_answers_last(self):
+        self.assertIn("if audit_log and print_runs are bookkeeping; faults changed them. Review it:",
+                      self.trial(0, *TRIAL, BUG="1"))
+        command = shlex.split(next(line for line in self.lines if line.startswith("Review it: ackboard try ")))[4:]
+        self.assertIn("written to print_runs twice", self.trial(1, *command, answers="y\nwhat\ny\nn\n", BUG="1"))
+        self.assertEqual(self.contract(), {
+            "effects": {"audit_log": 1, "orders": 1, "orders.status": "paid", "print_runs": 1},
+            "accept": {"audit_log": ["extra"]}})
+        self.assertNotIn("Review it", self.trial(0, "trial.json"))
+        self.file.write_text(self.file.read_text().replace('"accept": {', '"accept": { // mine\n'))
+        self.trial(0, "--review", "trial.json", answers="\nany\n", BUG="1")
+        self.assertIn("// mine", self.file.read_text())
+        self.assertEqual(list(self.contract()["accept"]), ["audit_log", "print_runs[*]"])
+
+    def test_without_a_terminal_nothing_is_accepted_and_no_secret_is_saved(self):
+        output = self.trial(1, "--review", "trial.json", "--report", "json=report.json", "--secret", "hunter2",
+                            "--env", "API_TOKEN=hunter3", "--env", "CACHE=redis://:hunter4@127.0.0.1:1",
+                            "--env", "MODE=test", *TRIAL)
+        self.assertIn("new effects are unconfirmed", output)
+        self.assertIn('"audit_log": ["extra"]', output)
+        questions = json.loads((self.folder / "report.json").read_text())["questions"]
+        self.assertEqual([each["accept"] for each in questions], [{"audit_log": ["extra"]}])
+        saved = self.file.read_text()
+        self.assertNotIn("hunter", saved)
+        self.assertIn("MODE", saved)
+        self.assertNotIn("accept", self.contract())
+        self.assertIn("print_runs a count of 2 instead of 1", self.trial(1, "--review", "trial.json", COPIES="2"))
+        self.assertEqual(self.file.read_text(), saved)
+
+    def test_an_unknown_key_is_an_error(self):
+        self.assertIn('did you mean "accept"?', self.trial(2, "--contract", '{"acept": {}}', *TRIAL))
+        self.file.write_text('{"try": {"contract": {"acept": {}}}}')
+        self.assertIn("trial.json:1:23", self.trial(2, "--review", "trial.json", *TRIAL))
+
+
+class Exercises(InFolder):
+    def solution(self, level, old, new):
+        subprocess.run([ACKBOARD, "levels", "exercise", level, "--solution", "--out", "."], cwd=self.folder,
+                       check=True, capture_output=True)
+        consumer = self.folder / "consumer.py"
+        self.assertIn(old, consumer.read_text())
+        consumer.write_text(consumer.read_text().replace(old, new))
+
+    def test_the_task_must_be_done(self):
+        self.solution("half-done", 'post("/v1/transfers", ', "dict(")
+        self.assertIn("the effect /v1/transfers never happened", self.trial(1, "trial.json", "--fail-fast"))
+
+    def test_each_trial_has_a_new_database(self):
+        self.solution("charged-once", "processed", "other_table")
+        (self.folder / "shop.db").write_text("no database")
+        self.trial(0, "trial.json")
+
+
+if __name__ == "__main__":
+    suite.main()

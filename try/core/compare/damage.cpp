@@ -1,0 +1,63 @@
+#include "try/core/compare/damage.hpp"
+
+#include <algorithm>
+
+namespace ackboard::trial {
+namespace {
+
+Damage damage_of(const Difference& difference, bool is_of_payment) {
+  using Kind = Difference::Kind;
+  const bool is_more =
+      difference.kind == Kind::repeated || (difference.kind == Kind::extra && difference.column.empty());
+  const Harm harm = is_more                            ? Harm::duplicate_effect
+                    : difference.kind == Kind::missing ? Harm::missing_effect
+                                                       : Harm::wrong_state;
+  const std::string name = difference.name(),
+                    values = difference.values.size() > 120 ? "see the rows" : difference.values;
+  if (difference.kind == Kind::unpaid)
+    return {Harm::unpaid_effect,
+            "declined, but written to " + name + (values.empty() ? " as if it were paid" : ""), 1};
+  if (is_of_payment && difference.column.empty() && difference.times != 1)
+    return {harm, "written to " + name, difference.times};
+  if (is_of_payment) return {harm, "left with the wrong " + name, is_more ? 2U : 0U, {}, values};
+  return {harm,
+          name + (harm == Harm::wrong_state ? " is wrong"
+                  : is_more                 ? " changed too much"
+                                            : " changed too little"),
+          is_more ? 2U : 0U,
+          {},
+          values};
+}
+
+const Job* job_with(const Difference& difference, const Run& run) {
+  const auto job = std::ranges::find_if(run.jobs, [&](const Job& each) {
+    return difference.kind == Difference::Kind::unpaid ? each.role == JobRole::declined
+                                                       : difference.owners == Owners{each.id};
+  });
+  return job == run.jobs.end() ? nullptr : &*job;
+}
+
+}  // namespace
+
+void add_damage(Damages& all, const Damage& damage, const Job* job) {
+  auto same = std::ranges::find_if(all, [&](const Damage& each) {
+    return each.verb == damage.verb && each.count == damage.count && each.values == damage.values;
+  });
+  if (same == all.end()) same = all.insert(same, damage);
+  if (job != nullptr && std::ranges::count(same->jobs, job->number) == 0) same->jobs.push_back(job->number);
+}
+
+// What a payment without a charge lacks is no news.
+void add_store_damage(Damages& all, const Differences& differences, const Run& run) {
+  constexpr std::size_t kMostPlaces = 2;
+  const bool lacks_charge = std::ranges::count(all, Harm::missing_charge, &Damage::harm) > 0;
+  std::map<const Job*, std::set<StorePlace>> named;
+  for (const Difference& each : differences) {
+    const Job* const job = job_with(each, run);
+    if (!each.is_clear || (lacks_charge && each.kind != Difference::Kind::repeated)) continue;
+    if (named[job].size() < kMostPlaces && named[job].insert(each.place).second)
+      add_damage(all, damage_of(each, job != nullptr), job);
+  }
+}
+
+}  // namespace ackboard::trial

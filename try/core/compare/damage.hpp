@@ -1,0 +1,40 @@
+// What is wrong with the end state of a run, in the form from which its summary is written.
+#pragma once
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+struct Difference {
+  enum class Kind : std::uint8_t { missing, repeated, different, extra, unpaid };
+  Kind kind = Kind::missing;
+  bool is_clear = true;  // otherwise it may be bookkeeping
+  StorePlace place;
+  std::string column{};     // empty if the number of rows differs
+  std::string values{};     // "by 1998 instead of 999"
+  std::uint32_t times = 0;  // how often a payment's rows were written
+  Owners owners{};
+
+  // As --compare accepts it.
+  [[nodiscard]] std::string name() const { return column.empty() ? place.name : place.name + "." + column; }
+};
+using Differences = std::vector<Difference>;
+
+// An effect that these jobs had `count` times instead of once.
+struct Damage {
+  Harm harm;
+  std::string verb;  // "charged"
+  std::uint32_t count = 0;
+  std::vector<std::uint32_t> jobs{};  // empty for a total
+  std::string values{};               // of a state or a total: "3 instead of 2"
+
+  [[nodiscard]] bool is_duplicate() const { return count > 1; }
+};
+using Damages = std::vector<Damage>;
+
+// Joins equal damage of several jobs. `job` may be null.
+void add_damage(Damages& all, const Damage& damage, const Job* job);
+// Adds the clear differences in a few tables, each once for a payment.
+void add_store_damage(Damages& all, const Differences& differences, const Run& run);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,46 @@
+// Rows, keys, requests, messages and mails in one form, which depends neither on payment IDs nor on the
+// clock.
+#pragma once
+
+#include "try/core/compare_rule.hpp"
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+// Stand for the store in the place of something that the consumer sent.
+inline constexpr const char *kRequestStore = "(request)", *kMessageStore = "(message)",
+                            *kMailStore = "(mail)";
+inline constexpr std::string_view kMessagePrefix = "message:";
+inline bool is_sent(const StorePlace& place) {
+  return place.store == kRequestStore || place.store == kMessageStore || place.store == kMailStore;
+}
+
+// Of the requests or messages of one payment to one place.
+inline constexpr std::size_t kMostRecordedSends = 200;
+
+struct FactValue {
+  std::string text;  // with placeholders such as {id} and {date}
+  std::optional<double> number{};
+  std::optional<double> days{};  // from the present, if it can be a time
+  bool is_present = false;       // that time is the present in some time zone
+};
+
+struct FactColumn {
+  std::optional<FactValue> before, after;
+};
+
+struct Fact {
+  enum class Action : std::uint8_t { added, changed, deleted };
+  Action action = Action::added;
+  JobId owner = 0;
+  std::map<std::string, FactColumn> columns{};  // those that changed
+  Values keys{};  // the columns that may tell its row from others, also if they did not change
+};
+using Facts = std::map<StorePlace, std::vector<Fact>>;
+
+// Leaves out what --compare excludes, and the places of known queue libraries.
+Facts facts_of(const History& history, const Run& run, const Owners& owners, const CompareRule& rule);
+const std::vector<Fact>& facts_at(const Facts& facts, const StorePlace& place);
+bool belongs_to_library(const StorePlace& place);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,325 @@
+#include "try/core/compare/run_comparison.hpp"
+
+#include "try/core/compare/account.hpp"
+#include "try/core/compare/mails.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/values.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+std::size_t recorded_size(const Run& run) {
+  std::size_t size = run.stores.rows.size();
+  for (const Job& job : run.jobs) {
+    for (const auto& each : job.charges) size += each.second.size();
+    for (const auto& each : job.messages) size += each.second;
+    size += job.mails;
+  }
+  return size;
+}
+
+bool has_only_rows(const Deviations& all, Allowance kind) {
+  return std::ranges::all_of(
+      all, [kind](const Deviation& each) { return each.column.empty() && each.kind == kind; });
+}
+
+// In their natural order, an older event may add rows and changes of its own. It must neither repeat the
+// usual ones nor prevent them.
+Deviations beside_older_event(Deviations all, const PlaceTally& actual, const PlaceTally& usual) {
+  const bool adds_rows = actual.rows() > usual.rows();
+  std::erase_if(all, [&](const Deviation& each) {
+    return !each.is_copy && (!each.lacks_usual || (adds_rows && !each.column.empty() && !each.is_unusual));
+  });
+  return all;
+}
+
+// In another order, a place must end as in the natural order, or as after the newer event alone.
+Deviations from_both_orders(Deviations natural, const Deviations& alone, bool has_natural_rows,
+                            bool has_usual_rows) {
+  if (natural.empty() || alone.empty()) return {};
+  if (!has_natural_rows && has_usual_rows) return alone;
+  if (has_only_rows(natural, Allowance::missing) && has_only_rows(alone, Allowance::extra)) return {};
+  if (has_usual_rows)
+    std::erase_if(natural, [&](const Deviation& each) {
+      return std::ranges::count(alone, each.column, &Deviation::column) == 0;
+    });
+  return natural;
+}
+
+class RunComparison {
+ public:
+  RunComparison(const History& history, const Job& job) : history_(history), job_(job) {}
+
+  Deviations deviations() {
+    const bool is_declined = job_.role == JobRole::declined && run_.has_hit();
+    if (run_.has_sent(job_) && job_.account == 0 && (job_.can_succeed() || is_declined))
+      compare_payment(is_declined);
+    const auto first = std::ranges::find_if(run_.jobs, [this](const Job& each) { return run_.owes(each); });
+    if (&job_ == (first == run_.jobs.end() ? &run_.jobs.front() : &*first)) {
+      if (run_.account) compare_account();
+      compare_shared();
+      compare_distinct();
+    }
+    return std::move(found_);
+  }
+
+ private:
+  // The facts of some owners in one place, and those of the same owners in the reference run.
+  struct Subject {
+    const StorePlace& place;
+    const Habit& habit;
+    const std::vector<Fact>& facts;
+    PlaceTally actual, reference;
+  };
+
+  [[nodiscard]] bool has_older_event() const { return run_.reference != 0 && !run_.account; }
+
+  void compare_places(const Owners& owners, const Owners& in_reference,
+                      const std::function<Deviations(Subject&)>& compare) {
+    static const Habit unchanged;
+    const bool is_shared = owners.contains(0);
+    const Habits& habits = is_shared ? standard_.shared : standard_.own;
+    Facts facts = facts_of(history_, run_, owners, standard_.rule);
+    const Facts others =
+        run_.reference == 0 ? Facts() : facts_of(history_, reference_, in_reference, standard_.rule);
+    for (const auto& each : habits) facts[each.first];
+    for (const auto& each : others) facts[each.first];
+    for (const auto& [place, own] : facts) {
+      if (!was_read(place) || (is_shared && standard_.of_start.contains(place))) continue;
+      const bool is_known = habits.contains(place);
+      const Habit& habit = is_known ? habits.at(place) : unchanged;
+      const PlaceMeasures measures =
+          run_.reference == 0 ? habit.measures : with_new_columns(habit.measures, facts_at(others, place));
+      Subject subject{place, habit, own, tally_of(own, measures, run_.is_next_day),
+                      tally_of(facts_at(others, place), measures, false)};
+      for (Deviation& each : compare(subject)) {
+        each.place = place;
+        each.owners = owners;
+        const bool is_of_rows =
+            each.column.empty() || (each.is_new_value && !habit.measures.of_changed.contains(each.column));
+        if (const PlacePattern named = pattern_of(each.column); named.selects_value()) {
+          if (each.row.contains(each.column)) each.row[named.name] = each.row.at(each.column);
+          each.column = named.name;
+          each.row_key = named.column();
+          each.row[each.row_key] = named.selector.substr(each.row_key.size() + 1);
+        } else if (!measures.only_row.empty()) {
+          each.row.emplace(measures.row_key, measures.only_row);
+        }
+        if (!(is_of_rows && habit.unread.contains("")) && !is_allowed_by_protocol(each, is_known))
+          found_.push_back(std::move(each));
+      }
+    }
+  }
+
+  // One reference run cannot show which of its own values are generated.
+  static PlaceMeasures with_new_columns(PlaceMeasures measures, const std::vector<Fact>& reference) {
+    for (const Fact& fact : reference) {
+      auto& known = fact.action == Fact::Action::added ? measures.of_added : measures.of_changed;
+      for (const auto& [name, cell] : fact.columns) {
+        if (!cell.before && cell.after && cell.after->text.find_first_of("0123456789") != std::string::npos)
+          known.try_emplace(name, ColumnMeasure{Measure::presence});
+      }
+    }
+    return measures;
+  }
+
+  [[nodiscard]] bool was_read(const StorePlace& place) const {
+    const auto& unread = history_.stores.unread;
+    return is_sent(place) ||
+           (run_.stores.unix_time_s != 0 && !unread.contains(place) && !unread.contains({place.store, ""}));
+  }
+
+  [[nodiscard]] bool is_allowed_by_protocol(const Deviation& each, bool is_known) const {
+    const StorePlace& place = each.place;
+    const bool is_row = each.column.empty(),
+               is_repeat = is_row && is_known && each.kind == Allowance::extra && !each.is_unusual;
+    if (place.store == kMessageStore) return is_repeat;
+    if (place.store == kMailStore)
+      return is_repeat && !repeats_finished_job(history_, run_) && !repeats_mail_avoidably(history_, job_);
+    if (place.store == kRequestStore) {
+      if (is_preparation(place.name, history_.baseline.operations)) return !is_row || !each.lacks_usual;
+      return is_repeat && history_.traits.repeatable_operations.contains(place.name) &&
+             !repeats_finished_job(history_, run_);
+    }
+    // A lock may be left behind, and may have expired.
+    const bool expires = info_at(history_, place).lifetime_s > 0;
+    if (expires && (!is_known || each.action == kDeletedRow)) return true;
+    return is_short_lived(history_, place) && (is_row || each.lacks_usual);
+  }
+
+  [[nodiscard]] Deviations against_steps(const Habit& habit, const PlaceTally& actual, PaymentRange payments,
+                                         bool is_declined = false) const {
+    TallyBounds bounds{{}, {}, habit.step, payments.least != payments.most, is_declined, run_.is_next_day};
+    bounds.least.add(habit.step, payments.least);
+    bounds.most.add(habit.step, payments.most);
+    return compare_tallies(bounds, actual);
+  }
+
+  static Deviations against_reference(const Subject& subject) {
+    return compare_tallies({subject.reference, subject.reference, subject.habit.step}, subject.actual);
+  }
+
+  [[nodiscard]] Deviations with_older_event(const Subject& subject, PaymentRange payments) const {
+    PlaceTally usual;
+    usual.add(subject.habit.step, payments.least);
+    const Deviations alone = against_steps(subject.habit, subject.actual, payments);
+    if (&run_ == &reference_ || payments.least != payments.most)
+      return beside_older_event(alone, subject.actual, usual);
+    const Deviations natural = against_reference(subject);
+    // The natural order is no excuse for what is wrong with it.
+    if (natural.empty()) return beside_older_event(alone, subject.actual, usual);
+    const double rows = subject.actual.rows();
+    return from_both_orders(natural, alone, is_same_number(rows, subject.reference.rows()),
+                            is_same_number(rows, usual.rows()));
+  }
+
+  // By column, the changes of numbers that the contract lists as effects.
+  [[nodiscard]] Counts listed_changes(const StorePlace& place) const {
+    Counts changes;
+    for (const auto& [pattern, number, value] : standard_.contract.effects) {
+      if (number.value_or(0) != 0 && pattern.selector.empty() && pattern.name.starts_with(place.name + "."))
+        changes[pattern.name.substr(place.name.size() + 1)] = *number;
+    }
+    return changes;
+  }
+
+  // A new row that records the decline may also hold a balance.
+  [[nodiscard]] Deviations of_declined_payment(const Subject& subject) const {
+    Deviations all = against_steps(subject.habit, subject.actual, {0, 0}, true);
+    for (const auto& [column, step] : listed_changes(subject.place)) {
+      const double change = net_change(subject.facts, column);
+      if (change != 0 && !is_sent(subject.place) && std::ranges::count(all, column, &Deviation::column) == 0)
+        all.push_back({Allowance::declined, {}, column, "by " + number_text(change) + " instead of 0"});
+    }
+    return all;
+  }
+
+  void compare_payment(bool is_declined) {
+    const bool has_natural =
+        has_older_event() && job_.role != JobRole::fresh && job_.number <= reference_.jobs.size();
+    const PaymentRange payments{run_.owes(job_) ? 1.0 : 0.0, 1};
+    compare_places({job_.id}, has_natural ? Owners{reference_.jobs[job_.number - 1].id} : Owners(),
+                   [&](const Subject& subject) {
+                     if (is_declined) return of_declined_payment(subject);
+                     return has_natural ? with_older_event(subject, payments)
+                                        : against_steps(subject.habit, subject.actual, payments);
+                   });
+  }
+
+  void compare_account() {
+    const std::vector<const Job*> jobs = related_jobs(run_);
+    const auto owed = std::ranges::count_if(jobs, [this](const Job* job) { return run_.owes(*job); });
+    const PaymentRange payments{static_cast<double>(owed), static_cast<double>(jobs.size())};
+    compare_places(account_owners(run_), account_owners(reference_), [&](const Subject& subject) {
+      return has_serial_twin(history_, run_) ? against_reference(subject)
+                                             : of_serial_payments(subject, payments);
+    });
+  }
+
+  // A later payment of a customer may rightly have other values. Only the user knows whether it may do less.
+  [[nodiscard]] Deviations of_serial_payments(const Subject& subject, PaymentRange payments) const {
+    const bool is_of_account = std::ranges::all_of(subject.facts, [this](const Fact& each) {
+      return each.owner == run_.account->id || each.owner == 0;
+    });
+    const bool may_be_ignored = !is_of_account || writes_less(history_, run_);
+    Deviations all = against_steps(subject.habit, subject.actual, payments);
+    std::erase_if(all, [&](Deviation& each) {
+      if (each.kind != Allowance::missing) return !each.is_copy || !each.column.empty();
+      each.kind = Allowance::once;
+      const bool exists_once =
+          is_of_account && !subject.facts.empty() && subject.facts.front().owner != 0 &&
+          (each.column.empty() ? !info_at(history_, subject.place).unique.empty()
+                               : !subject.habit.step.changed.at(each.column).values.empty());
+      return !may_be_ignored || exists_once;
+    });
+    if (!is_of_account || subject.facts.empty() || payments.least != payments.most) return all;
+    for (const auto& [column, step] : listed_changes(subject.place)) {
+      const double change = net_change(subject.facts, column), usual = step * payments.least;
+      if (!is_same_number(change, usual) && std::ranges::count(all, column, &Deviation::column) == 0)
+        all.emplace_back(Deviation{Allowance::once,
+                                   {},
+                                   column,
+                                   "by " + number_text(change) + " instead of " + number_text(usual)})
+            .lacks_usual = change / usual < 1;
+    }
+    return all;
+  }
+
+  void compare_shared() {
+    PaymentRange payments = payments_of(run_);
+    payments.most += run_.stores.late_payments;
+    const bool is_declined = run_.target_role == JobRole::declined && run_.has_hit() &&
+                             run_.stores.late_payments == 0 &&
+                             std::ranges::all_of(run_.jobs, [this](const Job& each) {
+                               return !each.can_succeed() || run_.owes(each) || !run_.has_sent(each);
+                             });
+    if (is_declined) payments.most = payments.least;
+    compare_places({0}, {0}, [&](Subject& subject) {
+      if (run_.reference == 0) return against_steps(subject.habit, subject.actual, payments, is_declined);
+      subject.reference.add(subject.habit.step, payments.least - payments_of(reference_).least);
+      if (has_older_event()) return with_older_event(subject, payments);
+      return payments.least == payments.most && has_serial_twin(history_, run_)
+                 ? against_reference(subject)
+                 : of_serial_payments(subject, payments);
+    });
+  }
+
+  void compare_distinct() {
+    std::map<std::tuple<StorePlace, std::string, std::string>, JobId> owners;
+    for (const RowChange& row : run_.stores.rows) {
+      const auto job = std::ranges::find(run_.jobs, row.owner, &Job::id);
+      if (job == run_.jobs.end() || !run_.owes(*job) || run_.reference != 0 ||
+          !standard_.own.contains(row.place))
+        continue;
+      for (const std::string& column : standard_.own.at(row.place).distinct) {
+        const auto value = row.after.find(column);
+        if (value == row.after.end() || value->second.empty() || std::ranges::count(row.before, *value) > 0)
+          continue;
+        const JobId first = owners.try_emplace({row.place, column, value->second}, row.owner).first->second;
+        if (first != row.owner)
+          found_.emplace_back(Deviation{Allowance::different, row.place, column, "the same for two payments"})
+              .owners = {first, row.owner};
+      }
+    }
+  }
+
+  const History& history_;
+  const Job& job_;
+  const Standard& standard_ = *history_.baseline.standard;
+  const Run& run_ = history_.runs.at(job_.run);
+  const Run& reference_ = history_.runs.at(run_.reference);
+  Deviations found_;
+};
+
+}  // namespace
+
+double net_change(const std::vector<Fact>& facts, const std::string& column) {
+  double sum = 0;
+  for (const Fact& fact : facts) {
+    if (!fact.columns.contains(column)) continue;
+    const auto& [before, after] = fact.columns.at(column);
+    sum += (after ? after->number.value_or(0) : 0) - (before ? before->number.value_or(0) : 0);
+  }
+  return sum;
+}
+
+Deviations deviations_of(const History& history, const Job& job) {
+  const Run& run = history.runs.at(job.run);
+  // A finished run changes only when late work is added to it.
+  const bool is_final =
+      std::ranges::count(history.finished, run.index) > 0 &&
+      std::ranges::all_of(run.jobs, [](const Job& each) { return each.is_settled && each.missed.empty(); });
+  if (!is_final) return RunComparison(history, job).deviations();
+  const std::size_t size = recorded_size(run) + recorded_size(history.runs.at(run.reference));
+  const auto [known, is_new] = history.baseline.standard->judged.try_emplace(job.id);
+  if (is_new || known->second.first != size) known->second = {size, RunComparison(history, job).deviations()};
+  return known->second.second;
+}
+
+Deviations deviations_of(const History& history, const Run& run) {
+  Deviations all;
+  for (const Job& job : run.jobs) std::ranges::move(deviations_of(history, job), std::back_inserter(all));
+  return all;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,53 @@
+#include "try/core/compare/runs.hpp"
+
+#include <algorithm>
+
+namespace ackboard::trial {
+
+std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history) {
+  std::vector<std::reference_wrapper<const Run>> runs;
+  runs.reserve(history.finished.size());
+  for (const std::size_t run : history.finished) runs.emplace_back(history.runs[run]);
+  return runs;
+}
+
+const Job& fault_free_job(const History& history, std::uint32_t number) {
+  const std::vector<Job>& jobs = history.fault_free().jobs;
+  return jobs.at(std::min<std::size_t>(number, jobs.size()) - 1);
+}
+
+bool has_concurrent_run(const History& history) {
+  return std::ranges::any_of(finished_runs(history), [](const Run& run) { return !run.is_serial(); });
+}
+
+bool works_after_ack(const History& history) {
+  const auto is_late = [](const Job& job) {
+    return job.sights.empty() || job.sights.back().kind != MomentKind::settled;
+  };
+  return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
+}
+
+bool repeats_finished_job(const History& history, const Run& run) {
+  if (!run.is_serial() || run.faults.size() != 1) return false;
+  const auto [action, moment] = run.faults.front();
+  return action == FaultAction::second_event || action == FaultAction::republish ||
+         action == FaultAction::batch ||
+         (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
+}
+
+const PlaceInfo& info_at(const History& history, const StorePlace& place) {
+  static const PlaceInfo unknown;
+  return history.stores.places.contains(place) ? history.stores.places.at(place) : unknown;
+}
+
+PaymentRange payments_of(const Run& run) {
+  PaymentRange payments{0, 0};
+  for (const Job& job : run.jobs) {
+    if (run.owes(job)) ++payments.least;
+    // Each retry of a payment that cannot succeed may record its attempt.
+    if (!job.is_withheld) payments.most += job.can_succeed() ? 1 : std::max(job.attempts, 1U);
+  }
+  return payments;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,31 @@
+// What every run is measured against: the habits of the runs without faults, and the contract.
+#pragma once
+
+#include "try/core/compare/deviation.hpp"
+#include "try/core/compare/habit.hpp"
+
+namespace ackboard::trial {
+
+using Habits = std::map<StorePlace, Habit>;
+
+struct Standard {
+  Contract contract;  // empty if the trial has none
+  CompareRule rule;
+  Habits own, shared;             // for the facts that name the payment, and for all other rows
+  std::set<StorePlace> of_start;  // shared rows that change only before the first delivery
+  Deviations vanished;            // what only the first run changed, which alone is watched for long
+
+  // A cache, because each stage judges all runs again: by job, the size of the run and the deviations.
+  mutable std::map<JobId, std::pair<std::size_t, Deviations>> judged;
+
+  // The tables and columns that no measure fits.
+  [[nodiscard]] Deviations uneven(const History& history) const;
+};
+
+std::shared_ptr<const Standard> standard_of(const TrialOptions& options, const History& history);
+// The runs from which habits are learned. A first run can create rows that later ones reuse.
+std::vector<std::reference_wrapper<const Run>> sample_runs(const History& history);
+// Whether the place's keys can expire during a run.
+bool is_short_lived(const History& history, const StorePlace& place);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,60 @@
+// A contract says what one message does, and which differences a fault may cause. docs/try-contract.md has
+// the format.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <string_view>
+
+#include "io/document/document.hpp"
+#include "try/core/facts.hpp"
+
+namespace ackboard::trial {
+
+// `once`: the second payment of a customer does not repeat a change.
+enum class Allowance : std::uint8_t { extra, missing, different, declined, unread, once };
+inline constexpr std::array<std::string_view, 6> kAllowanceNames{"extra",    "missing", "different",
+                                                                 "declined", "unread",  "once"};
+inline std::string name_of(Allowance kind) {
+  return std::string(kAllowanceNames.at(static_cast<std::size_t>(kind)));
+}
+
+// The selectors that name no column.
+inline constexpr const char *kAnyRow = "*", *kNewRow = "new", *kDeletedRow = "deleted";
+
+// "outbox[type=order.delayed]" or "orders.status".
+struct PlacePattern {
+  std::string name, selector{};
+
+  [[nodiscard]] std::string text() const { return selector.empty() ? name : name + "[" + selector + "]"; }
+  [[nodiscard]] std::string column() const { return selector.substr(0, selector.find('=')); }
+  [[nodiscard]] bool selects_value() const { return selector.find('=') != std::string::npos; }
+  // Whether the row has the selected value. In that value, * stands for any text, and null for no value.
+  [[nodiscard]] bool selects(const Values& row) const;
+};
+PlacePattern pattern_of(const std::string& text);
+// A * in the pattern stands for any text without one of the separators.
+bool matches_pattern(std::string_view pattern, std::string_view text, std::string_view separators = "");
+
+struct ContractEffect {
+  PlacePattern place;
+  std::optional<double> number{};  // of requests or new rows, or the change of a number
+  std::string value{};             // otherwise the final value
+};
+
+struct Acceptance {
+  PlacePattern place;
+  std::set<Allowance> kinds;
+};
+
+struct Contract {
+  std::vector<ContractEffect> effects;
+  std::vector<Acceptance> accepted;
+};
+
+// The path of each problem starts with "contract".
+std::vector<Problem> read_contract(const Node& root, Contract& contract);
+// An empty text is an empty contract.
+std::vector<Problem> read_contract(std::string_view text, Contract& contract);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,16 @@
+// Matches deviations with the entries of a contract's `accept`.
+#pragma once
+
+#include "try/core/compare/standard.hpp"
+
+namespace ackboard::trial {
+
+// Whether the pattern names this table, key form, operation or column. It is no wildcard if a place has
+// exactly its name, as "order:*" can.
+bool names_place(const History& history, const std::string& pattern, const std::string& name);
+bool covers(const History& history, const Acceptance& entry, const Deviation& deviation);
+bool is_accepted(const History& history, const Deviation& deviation);
+// The narrowest entry that covers the deviation, and shows no secret.
+PlacePattern entry_for(const Deviation& deviation);
+
+}  // namespace ackboard::trial

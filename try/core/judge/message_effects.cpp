@@ -1,0 +1,279 @@
+#include "try/core/judge/message_effects.hpp"
+
+#include <boost/algorithm/string.hpp>
+#include <cmath>
+
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "try/core/compare/account.hpp"
+#include "try/core/compare/run_comparison.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/guess/secret_columns.hpp"
+#include "try/core/guess/store_comparison.hpp"
+#include "try/core/values.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Each store has its own spelling of a flag and of a decimal number.
+std::string plain_value(const std::string& text) {
+  if (text == "t" || text == "true") return "1";
+  if (text == "f" || text == "false") return "0";
+  const std::optional<double> number = amount_in(text);
+  return number && text.find('.') != text.npos ? number_text(*number) : text;
+}
+
+struct EffectReading {
+  bool is_seen = false, is_of_column = false;
+  double number = 0;
+  Owners owners;      // of the rows that end with the effect's value
+  std::string other;  // a value that a row has instead
+};
+
+void add_to_reading(EffectReading& reading, const ContractEffect& effect, const StorePlace& place,
+                    const Fact& fact, const std::string& column) {
+  Values row = fact.keys;
+  for (const auto& [name, cell] : fact.columns) row[name] = cell.after ? cell.after->text : "null";
+  if (effect.place.selects_value() && !effect.place.selects(row)) return;
+  if (column.empty()) {
+    reading.is_seen = true;
+    if (fact.action == (effect.place.selector == kDeletedRow ? Fact::Action::deleted : Fact::Action::added))
+      ++reading.number;
+    return;
+  }
+  const auto cell =
+      std::ranges::find_if(row, [&](const auto& each) { return boost::iequals(each.first, column); });
+  if (cell == row.end()) return;
+  reading.is_seen = reading.is_of_column = true;
+  reading.number += net_change({fact}, cell->first);
+  if (plain_value(cell->second) == plain_value(effect.value)) {
+    reading.owners.insert(fact.owner);
+  } else {
+    reading.other = hides_values(place, column) ? "another value" : in_quotes(cell->second);
+  }
+}
+
+EffectReading read_effect(const History& history, const ContractEffect& effect, const Run& run,
+                          const Owners& owners) {
+  EffectReading reading;
+  const std::string& name = effect.place.name;
+  for (const auto& [place, facts] : facts_of(history, run, owners, CompareRule("*"))) {
+    const bool is_whole = boost::iequals(name, place.name);
+    if (!is_whole && !boost::istarts_with(name, place.name + ".")) continue;
+    // A Redis key has its value in a column of that name.
+    const std::string column = !is_whole ? name.substr(place.name.size() + 1) : effect.number ? "" : "value";
+    for (const Fact& fact : facts) add_to_reading(reading, effect, place, fact, column);
+  }
+  return reading;
+}
+
+std::string absence_text(const History& history, const PlacePattern& place) {
+  std::vector<std::string> names = seen_names(history);
+  const bool is_known = std::erase(names, place.name) > 0;
+  const std::string nearest =
+      is_known ? "" : nearest_name(place.name, std::vector<std::string_view>(names.begin(), names.end()));
+  return "the effect " + place.text() + " never happened" +
+         (nearest.empty() ? "" : " (did you mean " + nearest + "?)");
+}
+
+std::string contract_effect_error(const History& history, const ContractEffect& effect) {
+  const std::string name = effect.place.text();
+  for (const Run& run : sample_runs(history)) {
+    Owners owners{0};
+    for (const Job& job : run.jobs) owners.insert(job.id);
+    const EffectReading reading = read_effect(history, effect, run, owners);
+    const double step = reading.number / static_cast<double>(run.jobs.size());
+    if (effect.number ? is_same_number(step, *effect.number)
+                      : reading.owners.contains(0) || reading.owners.size() == run.jobs.size())
+      continue;
+    // A shared row keeps the value that the first run gave it.
+    if (!effect.number && !reading.is_seen &&
+        read_effect(history, effect, history.fault_free(), {0}).owners.contains(0))
+      continue;
+    if (!reading.is_seen) return absence_text(history, effect.place);
+    if (!effect.number)
+      return name + " ends as " + (reading.other.empty() ? "its old value" : reading.other) + " instead of " +
+             in_quotes(effect.value);
+    return "one message " +
+           (reading.is_of_column ? "changes " + name + " by " : "gives " + name + " a count of ") +
+           number_text(step) + " instead of " + number_text(*effect.number);
+  }
+  return "";
+}
+
+struct EffectWriter {
+  const History& history;
+  const StorePlace& place;
+  std::vector<ObservedEffect>& effects;
+
+  // An effect that the check of a contract would count in another way is only described.
+  void add(const ContractEffect& effect, const std::string& text) const {
+    effects.push_back(
+        {text, contract_effect_error(history, effect).empty() ? std::optional(effect) : std::nullopt});
+  }
+
+  [[nodiscard]] bool is_constant(const std::string& column, const std::string& value) const {
+    constexpr std::size_t kLongestConstant = 40;
+    return value.size() <= kLongestConstant && value.find('{') == value.npos && !value.starts_with('#') &&
+           !time_in(value, history.fault_free().stores.unix_time_s) && printable(value) == value &&
+           !hides_values(place, column);
+  }
+
+  // The values that the text shows become effects too, because the user confirms them. A 0 may be a duration.
+  [[nodiscard]] std::string add_constants(const PlaceTally& step) const {
+    constexpr std::size_t kMostConstants = 6;
+    std::map<std::string, std::set<std::string>> columns;
+    for (const auto& each : step.added) {
+      for (const auto& [name, value] : each.first) {
+        if (name.find('.') == name.npos && !value.empty() && is_constant(name, value))
+          columns[name].insert(value);
+      }
+    }
+    std::string text;
+    for (std::size_t shown = 0; const auto& [name, values] : columns) {
+      if (shown++ == kMostConstants) return text + ", ...)";
+      text += (text.empty() ? " (" : ", ") + name + "=" + boost::join(values, "|");
+      if (values.size() == 1 && *values.begin() != "0")
+        add({{place.name + "." + name}, std::nullopt, *values.begin()}, "");
+    }
+    return text.empty() ? text : text + ")";
+  }
+
+  [[nodiscard]] std::string rows_text(double rows) const {
+    const auto some = [rows](const char* noun) {
+      return number_text(rows) + " " + noun + (rows == 1 ? "" : "s");
+    };
+    if (place.store == kMailStore) return "sends " + some("mail");
+    if (place.store == kRequestStore) return "sends " + some("request") + " to " + place.name;
+    if (place.store == kMessageStore)
+      return "publishes " + some("message") + " to " + place.name.substr(kMessagePrefix.size());
+    return "adds " + some(info_at(history, place).is_key_value ? "item" : "row") + " to " + place.name;
+  }
+
+  void add_rows(const PlaceTally& step) const {
+    if (step.rows() > 0) {
+      const std::size_t index = effects.size();
+      add({{place.name}, step.rows()}, rows_text(step.rows()));
+      const std::string constants = add_constants(step);
+      effects[index].text += constants;
+    }
+    if (step.deleted > 0)
+      add({{place.name, kDeletedRow}, step.deleted},
+          "deletes " + number_text(step.deleted) + " of the rows in " + place.name);
+    if (step.rows() != 1) return;
+    // A customer's first payment may create the row with the balance.
+    for (const auto& [name, value] : step.added.begin()->first) {
+      const double number = amount_in(value).value_or(0);
+      if (number != 0 && is_constant(name, value) && accumulates(name, number).value_or(false))
+        add_change(name, number);
+    }
+  }
+
+  // Whether two payments of a customer change the number in the customer's row twice. Where the names suggest
+  // that they should, the proposal says so too, and the user gets a question.
+  [[nodiscard]] std::optional<bool> accumulates(const std::string& column, double step) const {
+    for (const Run& run : finished_runs(history)) {
+      if (!run.account || !run.is_reference()) continue;
+      const Facts facts = facts_of(history, run, {run.account->id, 0}, CompareRule());
+      if (facts_at(facts, place).size() != 1) break;
+      return !is_same_number(net_change(facts.at(place), column), step) ||
+             std::ranges::count(store_differences(history, run), place.name + "." + column,
+                                &Difference::name) > 0;
+    }
+    return std::nullopt;
+  }
+
+  void add_change(const std::string& column, double change) const {
+    add({pattern_of(place.name + "." + column), change},
+        "changes " + place.name + "." + column + " by " + (change > 0 ? "+" : "") + number_text(change));
+  }
+
+  void add_value(const std::string& column, const std::string& value) const {
+    const std::string name = place.name + "." + column;
+    if (!is_constant(column, value)) return effects.push_back({"changes " + name});
+    add({pattern_of(name), std::nullopt, value},
+        "sets " + name + " to " + (amount_in(value) || value == "null" ? value : in_quotes(value)));
+  }
+
+  [[nodiscard]] std::string last_value(const std::string& column) const {
+    std::string value = kAnyValue;
+    for (const RowChange& row : sample_runs(history).back().get().stores.rows) {
+      if (row.place == place && row.after.contains(column)) value = row.after.at(column);
+    }
+    return value;
+  }
+
+  void add_update(const std::string& name, const ColumnTally& column) const {
+    const double change = column.gain - column.loss;
+    if (const PlacePattern named = pattern_of(name); hides_values(place, named.column()))
+      return add_value(named.name, kAnyValue);
+    if (change == 0 || column.second > 0 || !is_constant(name, std::to_string(change))) {
+      add_value(name, column.values.size() == 1 ? column.values.begin()->first : kAnyValue);
+    } else if (accumulates(name, change).value_or(true)) {
+      add_change(name, change);
+    } else {
+      add_value(name, last_value(name));
+    }
+  }
+};
+
+}  // namespace
+
+std::vector<ObservedEffect> observed_effects(const History& history) {
+  std::map<StorePlace, PlaceTally> steps;
+  std::set<StorePlace> uneven;
+  for (const Habits* const habits : {&history.baseline.standard->own, &history.baseline.standard->shared}) {
+    for (const auto& [place, habit] : *habits) {
+      steps[place].add(habit.step, 1);
+      if (habit.unread.contains("")) uneven.insert(place);
+    }
+  }
+  std::vector<ObservedEffect> effects;
+  for (const auto& [place, step] : steps) {
+    if (is_short_lived(history, place)) continue;
+    EffectWriter writer{history, place, effects};
+    if (!uneven.contains(place)) writer.add_rows(step);
+    for (const auto& [name, column] : step.changed) writer.add_update(name, column);
+  }
+  for (const Deviation& each : history.baseline.standard->uneven(history))
+    effects.push_back({"changes " + each.name() + " unevenly"});
+  return effects;
+}
+
+std::map<std::string, std::string> wrong_effects(const History& history) {
+  std::map<std::string, std::string> wrong;
+  if (!history.baseline.standard) return wrong;
+  for (const ContractEffect& effect : history.baseline.standard->contract.effects) {
+    // An effect in a place that was not read is unknown, and not absent.
+    const bool is_unread = std::ranges::any_of(history.stores.unread, [&](const auto& each) {
+      const std::string& table = each.first.name;
+      if (!table.empty()) return boost::istarts_with(effect.place.name + ".", table + ".");
+      return each.second != kUnknownProtocol && effect.place.name.find('/') == std::string::npos;
+    });
+    if (const std::string error = is_unread ? "" : contract_effect_error(history, effect); !error.empty())
+      wrong[effect.place.text()] = error;
+  }
+  return wrong;
+}
+
+std::size_t absent_effects(const Contract& contract, const History& history, const Job& job) {
+  return static_cast<std::size_t>(std::ranges::count_if(contract.effects, [&](const ContractEffect& effect) {
+    const EffectReading reading = read_effect(history, effect, history.fault_free(), {job.id, 0});
+    return effect.number ? *effect.number != 0 && reading.number == 0 : reading.owners.empty();
+  }));
+}
+
+std::vector<std::string> seen_names(const History& history) {
+  std::set<std::string> names;
+  for (const Run& run : history.runs) {
+    for (const auto& [place, facts] : facts_of(history, run, {0, run.jobs.front().id}, CompareRule("*"))) {
+      names.insert(place.name);
+      for (const Fact& fact : facts) {
+        for (const auto& column : fact.columns) names.insert(place.name + "." + column.first);
+      }
+    }
+  }
+  return {names.begin(), names.end()};
+}
+
+}  // namespace ackboard::trial

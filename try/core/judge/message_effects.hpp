@@ -1,0 +1,16 @@
+// What one message does without faults, and whether that is what the contract's `effects` say.
+#pragma once
+
+#include "try/core/compare/standard.hpp"
+
+namespace ackboard::trial {
+
+std::vector<ObservedEffect> observed_effects(const History& history);
+// By the effect's name, what the runs without faults did instead.
+std::map<std::string, std::string> wrong_effects(const History& history);
+// How many of the effects have not begun for this job of the first run.
+std::size_t absent_effects(const Contract& contract, const History& history, const Job& job);
+// Each table, key form, operation and column that a run has shown.
+std::vector<std::string> seen_names(const History& history);
+
+}  // namespace ackboard::trial

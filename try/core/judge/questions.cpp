@@ -1,0 +1,131 @@
+#include "try/core/judge/questions.hpp"
+
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "try/core/compare/run_comparison.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/guess/evidence.hpp"
+#include "try/core/guess/guessed_state.hpp"
+#include "try/core/judge/acceptance.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/contract_coverage.hpp"
+#include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/message_effects.hpp"
+#include "try/secrets/secrets.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+class QuestionList {
+ public:
+  QuestionList(const TrialOptions& options, const History& history, std::vector<Question>& questions)
+      : options_(options), history_(history), questions_(questions) {}
+
+  void add_run(const Run& run) {
+    std::map<StorePlace, Deviations> by_place;
+    // Accepting what a waiting payment lacks would give no pass, and would hide real losses.
+    const bool is_waiting = (run.is_stuck || run.awaits_retry) &&
+                            !is_break(row_of(options_, history_, run).value_or(TrialRow()).outcome);
+    for (const Deviation& each : unaccepted_deviations(history_, run)) {
+      if (!is_waiting || each.is_copy) by_place[each.place].push_back(each);
+    }
+    if (by_place.empty()) return;
+    const std::set<StorePlace> suspects = suspected_places(history_, run);
+    for (const auto& [place, deviations] : by_place) {
+      Question& question = question_for(place.name);
+      Differences news;
+      for (const Deviation& each : deviations) {
+        if (question.entries[entry_text(each, deviations)].insert(each.kind).second)
+          news.push_back(difference_of(each));
+        if (is_sent(place) || suspects.contains(place) || each.kind == Allowance::missing)
+          question.is_suggested = false;
+      }
+      const std::string fault = run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
+      if (!news.empty()) question.cases.push_back({fault, evidence_of(options_, history_, run, news)});
+    }
+  }
+
+  void add_unread(const Deviation& write) {
+    Question& question = question_for(write.place.name);
+    question.is_suggested = false;
+    if (question.entries[write.name()].insert(write.kind).second)
+      question.cases.push_back({"", {write.name() + ": " + write.values}});
+  }
+
+ private:
+  Question& question_for(const std::string& place) {
+    const auto found = std::ranges::find(questions_, place, &Question::place);
+    return found != questions_.end() ? *found : questions_.emplace_back(Question{place});
+  }
+
+  // Many members of one JSON value differ if it is a copy of another event.
+  [[nodiscard]] std::string entry_text(const Deviation& deviation, const Deviations& all) const {
+    constexpr std::ptrdiff_t kMostMembers = 3;
+    const std::string parent = deviation.column.substr(0, deviation.column.find('.'));
+    std::set<std::string> members;
+    for (const Deviation& each : all) {
+      if (each.column.starts_with(parent + ".")) members.insert(each.column);
+    }
+    if (std::ssize(members) > kMostMembers ||
+        secrets_.mask(deviation.column, Secrets::Text::rendered) != deviation.column)
+      return deviation.place.name + "." + parent;
+    PlacePattern entry = entry_for(deviation);
+    if (entry.selects_value() && secrets_.mask(entry.selector, Secrets::Text::evidence) != entry.selector)
+      entry.selector = entry.column() + "=*";
+    return entry.text();
+  }
+
+  const TrialOptions& options_;
+  const History& history_;
+  std::vector<Question>& questions_;
+  Secrets secrets_{options_};
+};
+
+void note_unmatched_entries(const History& history, Deviations all, bool is_complete, TrialAnswer& answer) {
+  for (const Run& run : finished_runs(history))
+    std::ranges::move(deviations_of(history, run), std::back_inserter(all));
+  std::vector<std::string> names;
+  for (const Acceptance& entry : history.baseline.standard->contract.accepted) {
+    const std::string& name = entry.place.name;
+    if (name == "*" ||
+        std::ranges::any_of(all, [&](const Deviation& each) { return covers(history, entry, each); }))
+      continue;
+    if (names.empty()) names = seen_names(history);
+    const bool is_known = std::ranges::any_of(names, [&](const std::string& each) {
+      return names_place(history, name, each) || each.starts_with(name + ".");
+    });
+    if (is_known && !is_complete) continue;
+    const std::string nearest =
+        is_known ? "" : nearest_name(name, std::vector<std::string_view>(names.begin(), names.end()));
+    answer.notes.push_back("The contract accepts \"" + entry.place.text() +
+                           "\", but no difference matched that entry." +
+                           (nearest.empty() ? "" : " Did you mean \"" + nearest + "\"?"));
+  }
+}
+
+}  // namespace
+
+void add_questions(const TrialOptions& options, const History& history, const std::vector<const Run*>& judged,
+                   TrialAnswer& answer) {
+  QuestionList list(options, history, answer.questions);
+  const Deviations unread = unread_writes(history);
+  for (const Run* const run : judged) list.add_run(*run);
+  for (const Deviation& each : unread) {
+    if (is_accepted(history, each)) continue;
+    list.add_unread(each);
+    if (history.has_contract)
+      answer.doubts["Ackboard could not check " + each.name() + ": " + each.values] =
+          std::string(history.traits.other_servers.contains(each.place.name)
+                          ? "Put that server behind --proxy or --database. "
+                          : "") +
+          "If you cannot remove the reason, and a duplicate or a loss in " + each.name() +
+          " is harmless, accept it as unread.";
+  }
+  // A trial that stopped early has not met every difference.
+  const bool is_complete =
+      options.fault.empty() && std::ranges::none_of(runs_of(answer), is_break, &TrialRow::outcome);
+  if (!history.baseline.standard->contract.accepted.empty())
+    note_unmatched_entries(history, unread, is_complete, answer);
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,183 @@
+#include "try/drive/late_work.hpp"
+
+#include <algorithm>
+
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/leases.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The last fault of a run, as if it had hit the first job.
+TrialFault fault_pattern(const Run& run) {
+  TrialFault fault = run.faults.empty() ? TrialFault{} : run.faults.back();
+  fault.moment.job = 1;
+  return fault;
+}
+
+// Whether the consumer used its store after the fault, as it does when it schedules a retry there.
+bool stores_after_fault(const Run& run) {
+  const auto later = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
+  return std::any_of(later, run.moments.end(), [&](const Moment& each) {
+    return each.job == run.faults.back().moment.job &&
+           (each.kind == MomentKind::committed || each.kind == MomentKind::written ||
+            each.kind == MomentKind::called);
+  });
+}
+
+}  // namespace
+
+bool LateWork::absorbs_error(const Run& run) const {
+  if (!run.is_serial() || run.faults.empty() || !run.has_hit()) return false;
+  const auto [action, moment] = run.faults.back();
+  const ConsumerPointer hit = injector.last_hit();
+  return (action == FaultAction::cut || is_error(action)) && hit && !hit->is_dead &&
+         run.jobs[moment.job - 1].attempts <= fault_free_job(history, moment.job).attempts;
+}
+
+// How long to wait for the next missing effect.
+Millis LateWork::patience(const Run& run) const {
+  constexpr int kMostFailedWaits = 3;
+  if (traits.has_relay && !traits.relay_has_failed) return std::max(Timeouts::kLease, options.wait);
+  // Work that other faults have lost says nothing about the retries of a process that survives this one.
+  const bool is_hopeless = std::ranges::count(run.faults, FaultAction::kill, &TrialFault::action) > 0 ||
+                           losing_faults_.contains(fault_pattern(run));
+  if (!traits.has_relay && failed_waits_ >= kMostFailedWaits && is_hopeless) return Millis(0);
+  const bool lacks_only_messages = std::ranges::all_of(run.jobs, [this](const Job& job) {
+    std::set<std::string> missing = missing_effects(history, job);
+    std::erase_if(missing, [this](const std::string& key) { return is_missed_message(history, key); });
+    return missing.empty();
+  });
+  const bool expects_relay = (lacks_only_messages || (run.absorbed_error && stores_after_fault(run))) &&
+                             longest_failed_wait_ < Timeouts::kMessageRelay;
+  return std::max(expects_relay ? Timeouts::kMessageRelay : Timeouts::kUnknownRelay, options.wait) +
+         std::max(2 * traits.work_after_ack, longest_delay_);
+}
+
+// A process that survived an error may have set a timer that charges again, which no connection shows. It
+// gets --wait or the delay of its earlier retries, and a fixed time at the point where a retry would hurt
+// most.
+Millis LateWork::time_for_timers(const Run& run) const {
+  if (!run.is_serial() || run.faults.empty() || !run.has_hit()) return Millis(0);
+  const auto [action, moment] = run.faults.back();
+  if (action != FaultAction::cut && action != FaultAction::stall && !is_error(action)) return Millis(0);
+  const bool is_done = moment.kind == MomentKind::charged || moment.kind == MomentKind::committed;
+  const bool is_worst = is_done && moment.job == 1 && run.faults.size() == 1 && !has_failure(history);
+  const Millis observed = is_done && !works_after_ack(history) ? longest_delay_ * 3 / 2 : Millis(0);
+  return std::max({options.wait, observed, is_worst ? Timeouts::kRetryTimer : Millis(0)});
+}
+
+Task<std::size_t> LateWork::count_missing(const Run& run) {
+  if (has_late_rows(history, run)) co_await supervisor.count_effects(true);
+  std::size_t count = 0;
+  for (const Job& job : run.jobs) count += missing_effects(history, job).size();
+  co_return count;
+}
+
+Task<bool> LateWork::tick(Run& run, Elapsed since) {
+  const bool goes_on = co_await waiter.tick(run);
+  traits.has_relay = traits.has_relay || traits.last_query_at > since + Timeouts::kRelaySign;
+  co_return goes_on;
+}
+
+Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
+  for (Elapsed since = loop.now(); missing > 0;) {
+    if (const Millis limit = patience(run); loop.since(since) >= limit) {
+      // On a busy machine, the consumer may be in the middle of the work.
+      const ConsumerPointer consumer = supervisor.current();
+      if (consumer && limit > Millis(0)) {
+        co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
+        const std::size_t still_missing = co_await count_missing(run);
+        if (still_missing < std::exchange(missing, still_missing)) since = loop.now();
+        if (loop.since(since) < limit) continue;
+      }
+      losing_faults_.insert(fault_pattern(run));
+      ++failed_waits_;
+      traits.relay_has_failed = traits.has_relay;
+      longest_failed_wait_ = std::max(longest_failed_wait_, limit);
+      traits.gave_up_waiting = longest_failed_wait_ > Millis(0);
+      co_return false;
+    }
+    const bool goes_on = co_await tick(run, since);
+    if (!goes_on) co_return false;
+    const std::size_t left = co_await count_missing(run);
+    if (left >= std::exchange(missing, left)) continue;
+    longest_delay_ = std::max(longest_delay_, loop.since(since));
+    failed_waits_ = 0;
+    since = loop.now();
+  }
+  co_return true;
+}
+
+// Until its last commit, a relay may not know that the work is done, and may repeat it.
+Task<> LateWork::until_committed(Run& run) {
+  const auto commits = [](const auto& seen) { return count_of(seen, MomentKind::committed); };
+  const auto lacks_commit = [&](const Job& job) {
+    return run.owes(job) &&
+           commits(job.seen) + commits(job.seen_of_copy) < commits(history.fault_free().jobs.back().seen);
+  };
+  for (const Elapsed since = loop.now(); !omits_commits_ && std::ranges::any_of(run.jobs, lacks_commit);) {
+    const bool goes_on = co_await tick(run, since);
+    if (!goes_on) co_return;
+    const Millis limit =
+        traits.has_relay ? Timeouts::kLease : Timeouts::kUnknownRelay + 2 * traits.work_after_ack;
+    omits_commits_ = loop.since(since) > limit;
+    // One commit can serve several payments, as when a relay claims two rows at once.
+    if (loop.since(since) < Timeouts::kRetryTimer) continue;
+    co_await supervisor.stores.update();
+    if (has_finished_rows(history, run)) break;
+  }
+  // A restarted relay repeats commits, so it reaches the usual number before it has finished. It uses no CPU
+  // while it waits for a slow database, so only a pause in its events shows the end.
+  const Millis pause = std::max(waiter.blocked_window(), Timeouts::kBlindIdle);
+  const Elapsed end = loop.now() + Timeouts::kLongIdleLimit;
+  for (std::size_t events = 0; traits.has_relay && events < run.moments.size() && loop.now() < end;) {
+    events = run.moments.size();
+    co_await loop.sleep(pause);
+  }
+}
+
+Task<bool> LateWork::wait(Run& run, bool follows_fault) {
+  if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
+  while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
+  const ConsumerPointer hit = injector.last_hit();
+  const Elapsed end = loop.now() + (follows_fault ? time_for_timers(run) : Millis(0));
+  while (hit && !hit->is_dead && loop.now() < end) co_await loop.changed(end - loop.now());
+  run.absorbed_error = absorbs_error(run);
+  const std::size_t missing = co_await count_missing(run);
+  const bool counts_rows = history.baseline.counts_rows,
+             is_awaited = missing > 0 && patience(run) > Millis(0);
+  if ((counts_rows || is_awaited) && supervisor.current() && supervisor.current()->is_dead) {
+    // The wait begins when the new process is up, because a busy machine starts it slowly.
+    const ConsumerPointer consumer = co_await supervisor.running(run);
+    const Condition is_up = [&] { return !counts_rows && consumer->is_subscribed; };
+    co_await waiter.until_idle_after_start(consumer, is_up);
+  }
+  const bool is_done = co_await until_none_missing(run, missing);
+  if (!run.is_serial()) co_return true;
+  // A quick relay may have finished before each acknowledgment of the fault-free run.
+  if (is_done && (works_after_ack(history) || traits.looks_up_work)) co_await until_committed(run);
+  run.gave_up_early = !is_done && !traits.has_relay;
+  co_return is_done;
+}
+
+Task<> LateWork::record_missed(Run& run) {
+  co_await count_missing(run);
+  co_await supervisor.stores.update();
+  run.waited = loop.since(std::max(run.start, injector.last_hit_at()));
+  for (Job& job : run.jobs) {
+    job.missed.merge(missing_effects(history, job));
+    job.delay = relay_delay(history, job);
+  }
+}
+
+void LateWork::look_for_relay() {
+  for (const Run& run : finished_runs(history)) {
+    for (const Job& job : run.jobs)
+      traits.has_relay =
+          traits.has_relay || !std::ranges::includes(missing_effects(history, job), job.missed);
+  }
+}
+
+}  // namespace ackboard::trial

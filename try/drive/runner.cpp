@@ -1,0 +1,416 @@
+// Connects the parts of a trial, and executes what the planner asks for, one run at a time.
+#include "try/core/guess/account_fields.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/message_effects.hpp"
+#include "try/core/limits.hpp"
+#include "try/core/net/http.hpp"
+#include "try/core/plan/points.hpp"
+#include "try/drive/driver.hpp"
+#include "try/drive/share.hpp"
+#include "try/drive/stages.hpp"
+#include "try/kinds.hpp"
+#include "try/locations/locator.hpp"
+#include "try/process/memory_watch.hpp"
+#include "try/process/shifted_clock.hpp"
+#include "try/secrets/secrets.hpp"
+#include "try/services/provider/events.hpp"
+#include "try/services/sql/database_kind.hpp"
+#include "try/services/sql/prepared_database.hpp"
+#include "try/services/sql/script_command.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Facts that change how a trial runs. A trial that discovers one of them begins again.
+struct Foreknowledge {
+  std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
+  bool has_late_rows = false;
+
+  friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
+};
+
+class Runner {
+ public:
+  Runner(const TrialOptions& options, Foreknowledge known)
+      : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
+    history_.traits.privileged_program = known_.privileged_program;
+    history_.has_contract = !options.setting("contract").empty();
+    history_.is_review = options.reviews;
+    const auto control = script_environment(options, database_of(options), ScriptVariables::database_only);
+    supervisor_.scripts = {
+        [this](const std::string& script) { return script_command(script, options_, guard_.folder()); },
+        {control.begin(), control.end()}};
+    injector_.set_source(*source_);
+    const Events events = events_of(options);
+    const bool has_queue = source_of(options).has_queue;
+    if (!events.error.empty()) loop_.refuse(events.error);
+    FurtherFaults& further = history_.traits.further;
+    const std::string account = options.setting("account"), given = options.setting("payload");
+    const std::string payload = !has_queue      ? events.usual
+                                : given.empty() ? std::string(source_of(options).payload)
+                                                : given;
+    if (const std::string error = account_error(payload, account); !error.empty()) loop_.refuse(error);
+    further.relates = can_relate(payload, !has_queue && !events.second.empty(), account);
+    // Without a known format, no message is surely unreadable.
+    further.sends_unreadable =
+        further.sends_unreadable && Fields::parse(fill_template(payload, 1), nullptr, false).is_structured();
+    if (has_queue) further.sends_older_event = !options.setting("older").empty();
+    for (const ServiceKind* const kind : Services::all()) {
+      if (auto service = kind->make(context_)) services_.push_back(std::move(service));
+    }
+    for (const auto& service : services_) supervisor_.stores.add(*service);
+  }
+
+  TrialAnswer execute(History* record) {
+    try {
+      if (loop_.is_ok()) {
+        loop_.spawn(supervisor_.watch_exits());
+        loop_.spawn(watch_interrupts());
+        loop_.spawn(run_all());
+        handle_events();
+      }
+    } catch (const std::exception& error) {
+      loop_.fail(TrialEnd::harness_fault, std::string("internal error: ") + error.what());
+    }
+    const History& judged = judged_ ? *judged_ : history_;
+    TrialAnswer answer = check_history(options_, judged);
+    add_untested(options_, judged, answer);
+    static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
+    if (stops_at_effects_) static_cast<Ending&>(answer) = {};
+    if (answer.end == TrialEnd::guest_failed && history_.finished.empty()) add_obstacles(answer.trouble);
+    answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
+    locator_.add_places(answer);
+    hide_secrets(options_, answer);
+    if (options_.share != nullptr) options_.share->located_runs = locator_.runs();
+    if (record != nullptr) *record = judged;
+    return answer;
+  }
+
+  [[nodiscard]] Foreknowledge knowledge() const {
+    return {history_.traits.privileged_program, known_.has_late_rows};
+  }
+
+ private:
+  void attach(const ConsumerPointer& consumer) {
+    source_->attach(consumer);
+    for (const auto& service : services_) service->attach(consumer);
+    if (consumer->run->is_next_day) shift_clock(consumer->variables, guard_.folder());
+    ports_.check_names();
+    ports_.confine(*consumer);
+  }
+
+  void abort(TrialEnd end) {
+    loop_.fail(end);
+    for (const ConsumerPointer& consumer : supervisor_.all()) supervisor_.kill(*consumer);
+  }
+
+  // After a limit is exceeded the loop goes on, so that the source can clean up.
+  void handle_events() {
+    MemoryWatch memory;
+    while (!loop_.io().stopped()) {
+      try {
+        loop_.io().run_one();
+        if (!is_over_limit_ && memory.is_exceeded(history_.runs.size() * options_.jobs_per_run()))
+          throw LimitExceeded("the memory needed for what your consumer sent and stored",
+                              limits::kMemoryGrowth);
+      } catch (const LimitExceeded& excess) {
+        abort_at_limit(excess);
+      } catch (const std::length_error& error) {
+        const auto excess = as_http_field_limit(error.what());
+        if (!excess) throw;
+        abort_at_limit(*excess);
+      }
+    }
+  }
+
+  void abort_at_limit(const LimitExceeded& excess) {
+    is_over_limit_ = true;
+    loop_.fail(TrialEnd::guest_failed, excess.what());
+    abort(TrialEnd::guest_failed);
+  }
+
+  Task<> watch_interrupts() {
+    while (!options_.interrupted() && !is_over_limit_) {
+      co_await loop_.sleep(Timeouts::kPoll);
+      if (supervisor_.current() && waiter_.is_over_budget(Timeouts::kBudgetGrace))
+        abort(TrialEnd::budget_ended);
+    }
+    abort(TrialEnd::interrupted);
+    co_await loop_.sleep(Timeouts::kInterruptGrace);
+    loop_.io().stop();
+  }
+
+  Task<> run_all() {
+    co_await source_->start();
+    try {
+      if (loop_.is_ok()) co_await run_baseline();
+      if (loop_.is_ok() && late_rows_.needs_pacing()) {
+        known_.has_late_rows = true;
+        loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
+      }
+      if (loop_.is_ok()) co_await stages_.run_all();
+    } catch (const LimitExceeded& excess) {
+      abort_at_limit(excess);
+    }
+    if (loop_.is_ok() && history_.runs.back().target_role == JobRole::declined) {
+      judged_ = history_;
+      co_await driver_.finish_declined();
+    }
+    if (loop_.is_ok()) co_await run_for_locations();
+    co_await source_->finish();
+    loop_.io().stop();
+  }
+
+  // The preloads change the consumer's timing, so these runs are never judged.
+  Task<> run_for_locations() {
+    const std::vector<FaultSchedule> schedules = locator_.schedules(judged_ ? *judged_ : history_);
+    if (schedules.empty()) co_return;
+    if (!judged_) judged_ = history_;
+    for (const FaultSchedule& schedule : schedules) {
+      if (!loop_.is_ok() || waiter_.is_over_budget()) break;
+      locator_.begin_run();
+      co_await run_schedule(schedule, false);
+      locator_.end_run();
+      if (loop_.is_ok() && schedule.target_role == JobRole::declined) co_await driver_.finish_declined();
+    }
+    co_await waiter_.retire_all();
+  }
+
+  [[nodiscard]] std::string response_sentence(const Run& run) const {
+    constexpr std::size_t kMostBytes = 300;
+    std::string response = without_secrets(options_, run.response);
+    // Of a framework's error page, only the title says what went wrong.
+    const std::string_view opening = "<title>";
+    const std::size_t title = response.find(opening), end = response.find("</title>", title);
+    if (end != std::string::npos) response = response.substr(0, end).substr(title + opening.size());
+    std::ranges::replace_if(
+        response, [](char each) { return each == '\n' || each == '\r'; }, ' ');
+    if (response.empty()) return "";
+    return " Its response was: " + response.substr(0, kMostBytes) +
+           (response.size() > kMostBytes ? "..." : ".");
+  }
+
+  // The consumer's response to the delivery that failed, and the options that may help. Sets last_advice_.
+  std::string baseline_hints(const Run& run) {
+    std::string hints = source_->hint();
+    for (const auto& service : services_) hints += service->hint();
+    if (!hints.empty() && !hints.starts_with(' ')) hints.insert(0, " ");
+    const bool has_job = run.jobs.front().seen.contains(MomentKind::delivered);
+    if (!has_job && supervisor_.has_exited_cleanly)
+      return " It ended with status 0 before any payment, so the command starts no server or worker. For a "
+             "Lambda handler, use --lambda.";
+    // A user who sends a message of their own needs no advice on Stripe's events.
+    last_advice_ = !has_job
+                       ? " If it reads its port or an address from another variable, set that with --env."
+                   : options_.setting("payload").empty()
+                       ? kWhatToTry
+                       : " If your consumer needs rows for each payment, create them with --setup.";
+    return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints;
+  }
+
+  // Whether the consumer accepted the first payment without an effect. Its response often says why.
+  [[nodiscard]] bool has_ignored_payment() const {
+    if (history_.runs.empty() || !history_.fault_free().trouble.empty()) return false;
+    const Job& first = history_.fault_free().jobs.front();
+    return first.is_settled && first.charges.empty() && first.messages.empty() && first.mails == 0 &&
+           !history_.baseline.counts_rows && supervisor_.commands().empty();
+  }
+
+  // What the services saw comes before the general advice.
+  void add_obstacles(std::string& error) const {
+    std::string obstacles = has_ignored_payment() ? response_sentence(history_.fault_free()) : "";
+    for (const auto& service : services_) obstacles += service->obstacles();
+    if (!obstacles.empty() && !error.ends_with('.')) error += '.';
+    error += obstacles + last_advice_;
+  }
+
+  void reject_consumer(const std::string& error) {
+    if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error, supervisor_.last_output());
+  }
+
+  // Effects that break the contract are a verdict, also if they leave nothing to inject faults into.
+  void learn_baseline() {
+    history_.baseline = baseline_of(options_, history_);
+    const std::string error = baseline_error(history_);
+    const auto wrong = wrong_effects(history_);
+    const bool is_whole = options_.share == nullptr;
+    if (wrong.empty() ||
+        (error.empty() && !(options_.fails_fast && is_whole && !needs_fault_free_run(history_))))
+      return reject_consumer(error);
+    stops_at_effects_ = is_whole && loop_.is_ok();
+    reject_consumer("even without a fault, " + wrong.begin()->second);
+  }
+
+  Task<> run_baseline() {
+    const FaultSchedule no_faults{workload_of(WorkloadKind::plain, options_.jobs_per_run())};
+    co_await run_schedule(no_faults, false);
+    const Run& run = history_.fault_free();
+    Millis& after_ack = history_.traits.work_after_ack;
+    for (const Job& job : run.jobs) after_ack = std::max(after_ack, job.work_after_ack());
+    for (const auto& service : services_) {
+      if (run.exits > 0 && service->is_bypassed())
+        reject_consumer(service->baseline_error() + " It also exited without a fault.");
+    }
+    if (loop_.is_ok() && (run.is_stuck || run.exits > 0))
+      reject_consumer("your consumer fails even without a fault: " + run.trouble + "." + baseline_hints(run));
+    for (const auto& service : services_) reject_consumer(service->baseline_error());
+    if (!loop_.is_ok()) co_return;
+    co_await supervisor_.count_effects();
+    learn_baseline();
+    co_await probe_.finish();
+    if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
+    // A paced first run takes time for each payment, so a periodic counter grows evenly in it. Only the last
+    // two runs are compared.
+    const std::size_t least_runs = known_.has_late_rows ? 3 : 1;
+    while (loop_.is_ok() && (history_.fault_free_runs < least_runs || needs_fault_free_run(history_)))
+      co_await repeat_baseline();
+  }
+
+  // Another process and another number of payments show which values vary, and what happens only at a start.
+  Task<> repeat_baseline() {
+    const FaultSchedule no_faults{
+        workload_of(WorkloadKind::plain, history_.runs.back().job_count == 2 ? 3U : 2U)};
+    // A value that comes from the clock must not look constant.
+    const Millis age = loop_.since(history_.runs.back().jobs.front().settled_at);
+    if (history_.has_contract && age < std::chrono::seconds(1))
+      co_await loop_.sleep(std::chrono::seconds(1) - age);
+    ++history_.fault_free_runs;
+    co_await run_schedule(no_faults, false);
+    const Run& run = history_.runs.back();
+    if (run.is_stuck)
+      reject_consumer("your consumer fails after a restart, even without a fault: " + run.trouble + ".");
+    if (!loop_.is_ok()) co_return;
+    learn_baseline();
+  }
+
+  // A process from the run before may hold a lock. A failure then only makes the run repeat.
+  Task<> set_up(Run& run) {
+    const std::string script = options_.setting("setup");
+    std::vector<JobId> ids;
+    if (run.account) ids.push_back(run.account->id);
+    for (const Job& job : run.jobs) ids.push_back(job.id);
+    for (const JobId id : ids) {
+      if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
+      const std::optional<std::string> output =
+          co_await supervisor_.run_command("setup", fill_template(script, id), run.is_reused);
+      run.is_stuck = !output;
+    }
+    if (loop_.is_ok() && !run.is_stuck) co_await supervisor_.start_totals(run);
+  }
+
+  // Only a consumer whose work ends with its acknowledgment can serve another run. A relay would mix two
+  // runs.
+  [[nodiscard]] bool may_keep_process(const Run& run) const {
+    const Traits& traits = history_.traits;
+    // A new connection may be set up by other code than the first one.
+    const bool has_reconnected = run.makes(Move::cut) && run.exits == 0;
+    if (!source_->can_keep_processes() ||
+        (source_of(options_).has_queue && (has_reconnected || may_depend_on_process_age(history_))))
+      return false;
+    const bool is_plain =
+        traits.charges_name_jobs && !traits.has_relay && !traits.looks_up_work && !works_after_ack(history_);
+    return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
+           run.is_serial() && run.index >= history_.fault_free_runs && !run.is_stuck && !run.is_next_day &&
+           !run.is_duplicating;
+  }
+
+  void check_clock(Run& run, const Consumer& consumer) {
+    if (run.is_baseline()) {
+      const std::string why = consumer.is_external() ? "Ackboard cannot shift the clock with --start"
+                                                     : why_clock_stays(consumer.group);
+      history_.traits.further.shifts_clock = why.empty();
+      if (!why.empty()) history_.traits.gaps.insert("date-based keys and expiring records (" + why + ")");
+    } else if (run.is_next_day && !consumer.is_dead && !has_shifted_clock(consumer.group)) {
+      run.gap = "date-based keys and expiring records (your consumer did not load libfaketime)";
+    }
+  }
+
+  Task<> run_schedule(const FaultSchedule& schedule, bool may_reuse) {
+    const ConsumerPointer kept = supervisor_.current();
+    const bool reuses = may_reuse && kept && !kept->is_dead;
+    const std::vector<ConsumerPointer> earlier = supervisor_.all();
+    for (const ConsumerPointer& consumer : earlier) {
+      if (!reuses || consumer->is_dead || (consumer != kept && !schedule.has_two_processes))
+        co_await waiter_.retire(consumer);
+    }
+    Run& run = recorder_.start_run(schedule);
+    run.is_reused = reuses;
+    if (!reuses) supervisor_.set_current(nullptr);
+    for (const ConsumerPointer& consumer : supervisor_.all()) {
+      consumer->run = &run;
+      consumer->last_job = nullptr;
+    }
+    supervisor_.skip_output();
+    co_await set_up(run);
+    if (!loop_.is_ok() || run.is_stuck) co_return;
+    const RunEnd end = co_await driver_.execute(run);
+    supervisor_.trace_output(run);
+    const ConsumerPointer last = supervisor_.current();
+    if (!last) co_return;
+    if (!run.is_next_day) supervisor_.skip_shim(*last);
+    check_clock(run, *last);
+    if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
+      co_await waiter_.until_run_has_ended(run);
+      bool is_kept = co_await source_->is_clean_after(run);
+      if (is_kept) is_kept = co_await supervisor_.end_totals(true);
+      if (is_kept) co_return;
+    }
+    supervisor_.set_current(nullptr);
+    if (run.is_stuck || run.is_blocked) co_await source_->stop_deliveries();
+    co_await waiter_.retire_all();
+    if (end == RunEnd::incomplete) co_await late_work_.record_missed(run);
+    co_await supervisor_.end_totals();
+    source_->reset();
+  }
+
+  const TrialOptions& options_;
+  Foreknowledge known_;
+  ProcessGuard guard_;  // first, so that its process inherits no socket
+  Loop loop_;
+  bool is_over_limit_ = false, stops_at_effects_ = false;
+  std::string last_advice_;  // ends the error of a consumer that fails without a fault
+  Recorder recorder_{loop_};
+  History& history_ = recorder_.history;
+  TrialContext shared_{options_, loop_, recorder_};
+  Supervisor supervisor_{shared_, guard_, [this](const auto& consumer) { attach(consumer); }};
+  Waiter waiter_{shared_, supervisor_};
+  EffectProbe probe_{shared_, supervisor_};
+  Injector injector_{shared_, supervisor_, waiter_, probe_};
+  Ports ports_{shared_};
+  SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
+  LateWork late_work_{context_};
+  LateRows late_rows_{context_, known_.has_late_rows};
+  Locator locator_{context_};
+  std::unique_ptr<Source> source_;
+  Driver driver_{context_, *source_, late_work_, late_rows_};
+  std::optional<History> judged_;  // as it was before the cleanup
+  std::vector<std::unique_ptr<Service>> services_;
+  Stages stages_{context_, late_work_, [this](const FaultSchedule& schedule, bool may_reuse) {
+                   return run_schedule(schedule, may_reuse);
+                 }};
+};
+
+}  // namespace
+
+TrialAnswer run_trial(const TrialOptions& options, History* record) {
+  try {
+    const PreparedDatabase database(options);
+    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
+    const auto start = std::chrono::steady_clock::now();
+    for (Foreknowledge known;;) {
+      const TrialOptions attempt = with_time_left(database.options(), start);
+      Runner runner(attempt, known);
+      known = runner.knowledge();
+      TrialAnswer answer = runner.execute(record);
+      if (runner.knowledge() == known) return answer;
+      known = runner.knowledge();
+    }
+  } catch (const std::exception& error) {
+    TrialAnswer answer;
+    answer.end = TrialEnd::harness_fault;
+    answer.trouble = std::string("internal error: ") + error.what();
+    return answer;
+  }
+}
+
+}  // namespace ackboard::trial

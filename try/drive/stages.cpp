@@ -1,0 +1,246 @@
+#include "try/drive/stages.hpp"
+
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/contract_state.hpp"
+#include "try/core/plan/order.hpp"
+#include "try/drive/share.hpp"
+#include "try/secrets/secrets.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The events of a job up to this one. A pool that is already filled needs no new connection.
+std::vector<Moment> path_to(const Moment& last, const Run& run) {
+  std::vector<Moment> path(run.moments.begin(), std::ranges::find(run.moments, last));
+  std::erase_if(
+      path, [&](const Moment& each) { return each.job != last.job || each.kind == MomentKind::connecting; });
+  return path;
+}
+
+bool went_as_usual(const History& history, const Run& run) {
+  const auto [action, moment] = run.faults.front();
+  return run.has_hit() && !run.is_stuck &&
+         (is_extra(action) || path_to(moment, run) == path_to(moment, history.fault_free()) ||
+          path_to(moment, run) == path_to(moment, history.runs[run.reference]));
+}
+
+}  // namespace
+
+Task<> Stages::run_all() {
+  Share* const share = options.share;
+  if (share != nullptr) share->begin(options, history);
+  for (const Stage stage : kStages) {
+    const Plan plan =
+        share != nullptr ? share->plan(stage, options, history) : plan_stage(stage, options, history);
+    if (!plan.error.empty()) co_return loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
+    // On the next day, the consumer may rightly expire the rows of earlier runs.
+    if (stage == Stage::next_day && !plan.schedules.empty()) supervisor.closed_runs = history.runs.size();
+    if (!plan.schedules.empty()) co_await run_plan(plan);
+    if (!goes_on()) break;
+  }
+  if (planned_ == 0 && options.fault.empty() && share == nullptr) loop.refuse(kNothingToInject);
+  // Stages were left out because of a failure, so another count must not take it back.
+  history.is_counted = counted_runs_ == history.runs.size() && has_counted_failure(options, history);
+  co_await waiter.retire_all();
+  if (!history.is_counted) history.is_counted = co_await supervisor.count_effects();
+}
+
+bool Stages::may_reuse_for(const FaultSchedule& schedule) {
+  if (!trusts_reuse_ || schedule.pace != Pace::serial || is_plain_redelivery(schedule, options)) return false;
+  const Moment& moment = schedule.faults.front().moment;
+  const bool is_first = !schedule.has_batch() && fresh_jobs_.insert(moment.job).second;
+  // A refused SQLite lock needs a watch that only a new process can get.
+  return !is_first && moment.kind != MomentKind::connecting && !schedule.has_error_at(MomentKind::writing);
+}
+
+// History::finished keeps the planner's order.
+Task<> Stages::run_plan(const Plan& plan) {
+  const bool is_serial = plan.schedules.front().pace == Pace::serial;
+  const std::vector<std::size_t> order = order_of(plan.schedules, options);
+  if (is_serial) planned_ += order.size();
+  std::vector<std::size_t> taken;
+  for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {
+    options.progress(done_, planned_);
+    if (is_serial && options.interrupted()) loop.fail(TrialEnd::interrupted);
+    if (is_serial && waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
+    const FaultSchedule& schedule = plan.schedules[*next];
+    const bool may_reuse = may_reuse_for(schedule);  // a run in another shard counts too
+    if (options.share != nullptr && !options.share->takes(schedule)) {
+      if (is_serial) ++done_;
+      continue;
+    }
+    if (loop.is_ok()) co_await execute_(schedule, may_reuse);
+    std::size_t run = history.runs.back().index;
+    if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) {
+      const Run& reused = history.runs[run];
+      if (reused.is_stuck && !reused.account) trusts_reuse_ = false;
+      co_await repeat(run);
+      doubt_replaced_run(reused, history.runs[run]);
+    }
+    co_await repeat_if_missed(run);
+    if (!loop.is_ok()) co_return;
+    const auto later = std::ranges::count_if(taken, [&](std::size_t each) { return each > *next; });
+    history.finished.insert(history.finished.end() - later, run);
+    taken.push_back(*next);
+    if (is_serial) ++done_;
+    if (loop.now() < next_count_at_) continue;
+    co_await count();
+    for (std::size_t& each : history.finished) co_await review(each);
+  }
+  co_await end_stage();
+}
+
+// A background task of the consumer can take a step out of turn once. Repeats end when they do not help.
+Task<> Stages::repeat_if_missed(std::size_t& run) {
+  constexpr int kMostUselessRepeats = 2;
+  const Run& seen = history.runs[run];
+  if (!loop.is_ok() || seen.faults.size() != 1 || seen.hits > 0 || seen.is_stuck || seen.awaits_retry ||
+      !seen.is_serial() || seen.has_batch() || seen.makes(Move::send_rival) ||
+      useless_repeats_ >= kMostUselessRepeats)
+    co_return;
+  co_await count();
+  const std::optional<TrialRow> row = row_of(options, history, seen);
+  if (!row || !row->harms.empty() || !row->unclear.empty())
+    co_return;  // a repeat must not hide a wrong result
+  co_await repeat(run);
+  if (history.runs[run].hits == 0) ++useless_repeats_;
+}
+
+Task<> Stages::repeat(std::size_t& run, bool awaits_rows) {
+  FaultSchedule schedule = static_cast<const FaultSchedule&>(history.runs[run]);
+  schedule.awaits_rows = awaits_rows;
+  if (loop.is_ok()) co_await execute_(schedule, false);
+  if (loop.is_ok()) run = history.runs.back().index;
+}
+
+// Counting takes at most about a tenth of the time.
+Task<> Stages::count() {
+  if (counted_runs_ == history.runs.size() || !loop.is_ok()) co_return;
+  const Elapsed start = loop.now();
+  bool is_counted = co_await supervisor.count_effects(true);
+  if (!is_counted) {  // the consumer may hold a lock
+    co_await waiter.retire_all();
+    is_counted = co_await supervisor.count_effects();
+  }
+  if (is_counted) counted_runs_ = history.runs.size();
+  next_count_at_ = start + 10 * (loop.now() - start);
+}
+
+Task<> Stages::review(std::size_t& run) {
+  for (bool is_repeat = false; goes_on() && options.fault.empty() && reviewed_.insert(run).second;
+       is_repeat = true) {
+    Run& seen = history.runs[run];
+    const std::optional<TrialRow> row = row_of(options, history, seen);
+    if (!row || row->outcome == Outcome::holds) co_return;
+    const bool fails = is_break(row->outcome);
+    const std::string cause = fails ? cause_of_failure(check_history(options, history), *row).text : "";
+    if (causes_.contains(cause)) co_return;
+    // A sweeper that only acts after a crash shows in no other run.
+    const bool awaits_rows = !has_awaited_rows_ && row->outcome == Outcome::lost && seen.is_serial() &&
+                             !seen.is_stuck && seen.starts_with(FaultAction::kill) &&
+                             !has_wrong_effects(history, seen) && !has_late_rows(history, seen);
+    const bool is_stuck_burst =
+        fails && seen.is_stuck && !seen.is_serial() && !std::exchange(has_repeated_burst_, true);
+    // A value such as a duration can look constant.
+    const bool may_be_chance =
+        fails && row->is_acceptable && seen.is_serial() && !is_repeat &&
+        std::ranges::all_of(unaccepted_deviations(history, seen),
+                            [](const Deviation& each) { return !each.column.empty(); });
+    if (!seen.is_reused && !awaits_rows && !is_stuck_burst && !may_be_chance) {
+      if (fails) causes_.insert(cause);
+      if (fails && !(options.reviews && row->is_acceptable))
+        options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " +
+                           without_secrets(options, row->found));
+      co_return;
+    }
+    has_awaited_rows_ = has_awaited_rows_ || awaits_rows;
+    co_await repeat(run, awaits_rows);
+    co_await count();
+    if (loop.is_ok()) compare_with_confirmation(*row, seen, history.runs[run]);
+  }
+}
+
+// A reused process may reject a payment because of a lease, for which such a run does not wait, or because it
+// has not read the rows of --setup. Anything else that a new process does not repeat comes from its age.
+void Stages::doubt_replaced_run(const Run& reused, const Run& fresh) {
+  const auto charges_twice = [&](const Run& run) {
+    const std::optional<TrialRow> row = row_of(options, history, run);
+    return row && row->harms.contains(Harm::duplicate_charge);
+  };
+  if (charges_twice(reused) && !charges_twice(fresh))
+    traits.doubts[std::string("your consumer ") +
+                  (source_of(options).calls_api ? "repeated an API call" : "charged twice") +
+                  " after several runs in one process, but not in a new one"] =
+        "Look for state that outlives a payment, such as a counter or a cache.";
+  const bool may_reject =
+      reused.account || traits.longest_lease > Timeouts::kShortestLease ||
+      (!options.setting("setup").empty() && std::ranges::none_of(reused.jobs, &Job::is_settled));
+  const auto is_unexplained = [&](const Job& job) {
+    const bool was_hit = reused.hits > 0 && job.number == reused.faults[reused.hits - 1].moment.job;
+    return job.attempts > 0 && !job.is_settled &&
+           (!(job.is_answered || job.first_rejected_at) || !(may_reject || was_hit || job.is_wanted_later));
+  };
+  if (!reused.is_stuck || fresh.is_stuck || std::ranges::none_of(reused.jobs, is_unexplained)) return;
+  traits.doubts["your consumer stopped working after several runs in one process (" + reused.trouble + ")"] =
+      "Look for a connection or a lock that an error does not release. If your consumer reads the rows of "
+      "--setup only when it starts, add --fresh.";
+}
+
+void Stages::compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh) {
+  const std::optional<TrialRow> row = row_of(options, history, fresh);
+  if (row && row->outcome == reused.outcome) return;
+  trusts_reuse_ = false;
+  if (!is_break(reused.outcome) || (row && is_break(row->outcome))) return;
+  const bool came_late = std::ranges::any_of(history.runs, [&](const Run& first) {
+    const std::optional<TrialRow> now = first.faults == fresh.faults && first.index < fresh.index
+                                            ? row_of(options, history, first)
+                                            : std::nullopt;
+    return now && now->outcome == Outcome::holds;
+  });
+  traits.has_relay = traits.has_relay || came_late;
+  earlier.is_unconfirmed = !came_late && reused.is_acceptable;
+  if (!came_late && !reused.is_acceptable)
+    traits.doubts["\"" + (fresh.is_serial() ? reused.name : kCrowdName) + "\" failed once (" +
+                  without_secrets(options, reused.found) + ") and passed in a new process"] =
+        "Look for a delayed retry (add --wait 10s), and for state that outlives a payment, such as a counter "
+        "or a leaked "
+        "connection. If your consumer reads the rows of --setup only when it starts, add --fresh.";
+}
+
+// Whether one fault has different results for different payments.
+bool Stages::has_uneven_results() const {
+  std::map<TrialFault, Outcome> outcomes;
+  return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
+    const std::optional<TrialRow> row =
+        run.is_serial() && run.faults.size() == 1 ? row_of(options, history, run) : std::nullopt;
+    if (!row) return false;
+    TrialFault fault = run.faults.front();
+    fault.moment.job = 1;
+    return outcomes.try_emplace(fault, row->outcome).first->second != row->outcome;
+  });
+}
+
+// A relay that was discovered late may have needed more time, or a restart. A long wait shows which.
+Task<> Stages::end_stage() {
+  for (std::size_t runs = 0; runs != history.runs.size() && loop.is_ok();) {
+    runs = history.runs.size();
+    co_await count();
+    reviewed_.clear();
+    for (std::size_t& run : history.finished) co_await review(run);
+    late_work_.look_for_relay();
+    const bool repeats_reused = goes_on() && has_uneven_results();
+    trusts_reuse_ = trusts_reuse_ && !repeats_reused;
+    for (std::size_t& run : history.finished) {
+      const Run& seen = history.runs[run];
+      const bool was_impatient = traits.has_relay && seen.gave_up_early;
+      if (was_impatient || (repeats_reused && seen.is_reused)) co_await repeat(run);
+      if (was_impatient && !loop.is_ok()) run = 0;
+    }
+    done_ -= std::erase(history.finished, 0U);
+  }
+  // --fail-fast must not leave out stages for a failure that was taken back.
+  if (options.fails_fast && unfinished() == 0 && !has_counted_failure(options, history)) causes_.clear();
+}
+
+}  // namespace ackboard::trial

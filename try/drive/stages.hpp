@@ -1,0 +1,49 @@
+// Executes the planner's stages, likely failures first, and judges the runs as it goes.
+//
+// A run may take over the process of the run before. Its result stands only if it went as it would in a new
+// process, and the first failure of each cause is confirmed in a new one. If one fault has different
+// results for different payments, the age of the process may matter, and all such runs are repeated.
+#pragma once
+
+#include "try/core/plan/planner.hpp"
+#include "try/drive/late_work.hpp"
+
+namespace ackboard::trial {
+
+class Stages : private SourceContext {
+ public:
+  // Executes one run, which is then the last of the history.
+  using Execute = std::function<Task<>(const FaultSchedule&, bool may_reuse)>;
+
+  Stages(const SourceContext& context, LateWork& late_work, Execute execute)
+      : SourceContext(context), late_work_(late_work), execute_(std::move(execute)) {}
+
+  Task<> run_all();
+  // The serial runs that were planned but not finished.
+  [[nodiscard]] std::size_t unfinished() const { return planned_ - done_; }
+
+ private:
+  Task<> run_plan(const Plan& plan);
+  [[nodiscard]] bool may_reuse_for(const FaultSchedule& schedule);
+  Task<> repeat(std::size_t& run, bool awaits_rows = false);
+  Task<> repeat_if_missed(std::size_t& run);
+  Task<> count();
+  Task<> review(std::size_t& run);
+  Task<> end_stage();
+  void doubt_replaced_run(const Run& reused, const Run& fresh);
+  void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);
+  [[nodiscard]] bool has_uneven_results() const;
+  [[nodiscard]] bool goes_on() const { return loop.is_ok() && !(options.fails_fast && !causes_.empty()); }
+
+  LateWork& late_work_;
+  Execute execute_;
+  std::size_t planned_ = 0, done_ = 0, counted_runs_ = 0;
+  int useless_repeats_ = 0;
+  Elapsed next_count_at_{0};
+  bool trusts_reuse_ = true, has_awaited_rows_ = false, has_repeated_burst_ = false;
+  std::set<std::size_t> reviewed_;
+  std::set<std::uint32_t> fresh_jobs_;  // their most likely fault has run in a new process
+  std::set<std::string> causes_;        // of confirmed failures
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,141 @@
+#include "try/live/injector.hpp"
+
+#include <algorithm>
+
+#include "try/core/judge/checker.hpp"
+#include "try/live/source.hpp"
+
+namespace ackboard::trial {
+
+namespace {
+
+bool lets_event_arrive(FaultAction action) {
+  return makes_copy(action) || is_error(action) || is_race(action) || is_sigterm(action);
+}
+
+}  // namespace
+
+void Injector::trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
+                     std::string_view detail, bool arrives) {
+  if (moment.kind == MomentKind::settled) return;  // the trace already shows the acknowledgment
+  std::string text = moment_sentence(moment, kind_);
+  Crossing crossing = crossing_of(moment, kind_);
+  const std::string operation = request == nullptr ? "" : request->operation;
+  const std::string shown = detail.empty() && !operation.empty() ? ": " + operation : std::string(detail);
+  text.insert(text.size() - 1, shown);
+  crossing.what += shown;
+  if (run.is_duplicating) text.insert(0, "Second copy: ");
+  if ((run.is_duplicating && (kind_.has_queue || run.has_two_processes)) ||
+      (run.has_two_processes && run.has_race() && moment.job == 2))
+    (crossing.from == Party::consumer ? crossing.from : crossing.to) = Party::second;
+  recorder.trace(run, text, StoryLine::Kind::crossing, crossing);
+  StoryLine& line = run.story.back();
+  line.arrives = arrives;
+  line.moment = moment;
+  line.request = shown.starts_with(": ") ? shown.substr(2) : operation;
+  on_event(line, connection);
+}
+
+Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request,
+                        std::string_view detail) {
+  Consumer& consumer = *connection->consumer;
+  if (consumer.is_dead || job == nullptr) co_return !consumer.is_dead;
+  Run& run = recorder.run_of(*job);
+  if (point == MomentKind::delivered) consumer.last_job = job;
+  if (run.pace == Pace::saturated) co_return co_await at_in_saturated_run(point, *job, connection);
+  if (!run.is_serial()) co_return co_await at_in_concurrent_run(point, *job, connection);
+  // A SQLite commit names no payment, so one that comes long after the last step may be a heartbeat.
+  if (run.is_watched && point == MomentKind::written && job->sights.back().kind == MomentKind::settled)
+    co_return true;
+  supervisor_.trace_output(run);
+  if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
+    ++job->seen_of_copy[point];
+    trace(run, {point, job->number, 1}, *connection, request, detail, true);
+    co_return true;
+  }
+  const Moment moment{point, job->number, ++job->seen[point]};
+  if (run.is_baseline() && !run.is_watched && job->seen.size() > 1)
+    traits.longest_step = std::max(traits.longest_step, loop.since(job->last_seen_at));
+  job->last_seen_at = loop.now();
+  if (run.is_baseline() && point_of(point, kind_).faults == PointFaults::kill_child &&
+      source_->is_from_child(*connection))
+    traits.further.works_in_child = true;
+  if (run.has_race() && point == MomentKind::settled && run.jobs.at(1).is_in_progress())
+    run.last_delivered = 2;
+  run.moments.push_back(moment);
+  job->sights.push_back(request != nullptr ? *request : Sight{point});
+  const bool hits =
+      &run == consumer.run && run.hits_at(moment);  // late work for an earlier run meets no fault
+  trace(run, moment, *connection, request, detail, !hits || lets_event_arrive(run.faults[run.hits].action));
+  loop.notify();
+  if (run.is_baseline()) co_await probe_.at(point, *job);
+  if (const ServiceError* const error = hits ? nullptr : spread_error(moment, *job)) {
+    announce(run, error->trace);
+    connection->error = error;
+  }
+  if (!hits) co_return true;
+  run.moments_at_hit = run.moments.size();
+  bool may_pass = true;
+  while (may_pass && run.hits_at(moment))  // a copy that was paused here can meet a second fault here
+    may_pass = co_await apply_next_fault(*job, connection);
+  co_return may_pass;
+}
+
+Task<bool> Injector::at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection) {
+  for (Job* const job : jobs) {
+    const bool may_pass = co_await at(point, job, connection);
+    if (!may_pass) co_return false;
+  }
+  co_return true;
+}
+
+Task<bool> Injector::at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection) {
+  Run& run = recorder.run_of(job);
+  ++job.seen[point];
+  const bool is_overtaken = run.pace == Pace::overtaken;
+  std::uint32_t events = 0;
+  for (const Job& each : run.jobs)
+    events += !is_overtaken || each.number == 1 ? count_of(each.seen, point) : 0;
+  if ((is_overtaken && job.number != 1) || !run.hits_at({point, events, 1})) co_return true;
+  if (is_overtaken) {  // a slow job reveals what jobs share: a transaction, or an acknowledgment
+    source_->deliver_others(job, connection->consumer);
+    const Condition are_done = [&] {
+      return std::ranges::all_of(
+          run.jobs, [&](const Job& each) { return &each == &job || each.is_settled || each.is_withheld; });
+    };
+    co_await waiter_.until_idle(connection->consumer, waiter_.blocked_window(), Timeouts::kIdleLimit,
+                                are_done);
+  }
+  co_return co_await apply_next_fault(job, connection);
+}
+
+// All jobs arrive at once, and the database stalls until they wait for the connections of the consumer's
+// pool. Then it serves them slowly.
+Task<bool> Injector::at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection) {
+  const Run& run = recorder.run_of(job);
+  if (++job.seen[point] == 1 && point == MomentKind::delivered && job.number == 1) {
+    is_database_stalled_ = true;
+    source_->deliver_others(job, connection->consumer);
+    loop.spawn(kill_when_one_is_settled(job, connection));
+  }
+  const bool is_query = point == MomentKind::queried || point == MomentKind::calling;
+  if (run.hits > 0 || (!is_query && point != MomentKind::committing)) co_return true;
+  while (is_database_stalled_) co_await loop.changed();
+  database_free_at_ =
+      std::max(database_free_at_, loop.now()) + (is_query ? Timeouts::kSlowQuery : Timeouts::kSlowCommit);
+  co_await loop.sleep(std::chrono::ceil<Millis>(database_free_at_ - loop.now()));
+  co_return !connection->consumer->is_dead;
+}
+
+Task<> Injector::kill_when_one_is_settled(Job& job, ConnectionPointer connection) {
+  const Run& run = recorder.run_of(job);
+  const Consumer& consumer = *connection->consumer;
+  co_await waiter_.until_idle(connection->consumer, waiter_.blocked_window(), Timeouts::kIdleLimit);
+  is_database_stalled_ = false;
+  loop.notify();
+  while (!consumer.is_dead && std::ranges::none_of(run.jobs, &Job::is_settled))
+    co_await loop.changed(Timeouts::kExitPoll);
+  if (!consumer.is_dead) co_await apply_next_fault(job, connection);
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,74 @@
+// Records each event at an injection point, and applies the fault that is scheduled there.
+#pragma once
+
+#include "try/core/kind.hpp"
+#include "try/live/probe.hpp"
+#include "try/live/waiter.hpp"
+
+namespace ackboard::trial {
+
+class Injector : private TrialContext {
+ public:
+  Injector(const TrialContext& context, Supervisor& supervisor, Waiter& waiter, EffectProbe& probe)
+      : TrialContext(context), supervisor_(supervisor), waiter_(waiter), probe_(probe) {}
+  void set_source(Source& source) { source_ = &source; }
+
+  // Returns false if the caller must forward nothing more on this connection. An event without a job passes.
+  // `request` describes a provider request, and `detail` extends the line in the trace.
+  Task<bool> at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request = nullptr,
+                std::string_view detail = "");
+  // One event that covers several jobs, such as a cumulative acknowledgment.
+  Task<bool> at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection);
+
+  // Whether the job's next requests will fail too. A source does not slow down its retries then.
+  [[nodiscard]] bool has_lasting_error(const Job& job) const;
+  void end_errors() { lasting_.clear(); }
+
+  [[nodiscard]] Elapsed last_hit_at() const { return last_hit_at_; }
+  [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
+
+  // Receives the trace's line for each event, before any fault is applied.
+  std::function<void(StoryLine&, const Connection&)> on_event = [](StoryLine&, const Connection&) {};
+
+ private:
+  void trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
+             std::string_view detail, bool arrives);
+  Task<bool> at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection);
+  Task<bool> at_in_saturated_run(MomentKind point, Job& job, ConnectionPointer connection);
+  Task<> kill_when_one_is_settled(Job& job, ConnectionPointer connection);
+
+  // These are in moves.cpp. The first two return what at() returns.
+  Task<bool> apply_next_fault(Job& job, ConnectionPointer connection);
+  Task<bool> make(Move move, TrialFault fault, Job& job, ConnectionPointer connection);
+  void announce(Run& run, std::string_view text);
+  void fail(const TrialFault& fault, Job& job, Connection& connection);
+  [[nodiscard]] const ServiceError* spread_error(const Moment& moment, const Job& job) const;
+  Task<> send_rival(TrialFault fault, Job& job, ConsumerPointer paused);
+  Task<> until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver);
+  [[nodiscard]] Millis race_window() const;
+  Task<> race(Job& job, ConsumerPointer paused);
+  Task<> terminate(ConsumerPointer consumer);
+  Task<> stall(Run& run, ConnectionPointer connection);
+  Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);
+
+  const SourceKind& kind_ = source_of(options);
+  Supervisor& supervisor_;
+  Waiter& waiter_;
+  EffectProbe& probe_;
+  Source* source_ = nullptr;
+  std::weak_ptr<Consumer> last_hit_;
+  Elapsed last_hit_at_{0};
+  Elapsed database_free_at_{0};  // in a saturated run
+  bool is_database_stalled_ = false;
+  struct LastingError {
+    const ServiceError* error = nullptr;
+    Spread spread{};
+    MomentKind point{};
+    std::string operation;
+    std::uint32_t delivery = 0;
+    Elapsed end{0};
+  };
+  std::map<JobId, LastingError> lasting_;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,232 @@
+// The part of the injector that makes moves. The consumer stays paused at its point until a move returns.
+#include <csignal>
+
+#include "try/core/judge/checker.hpp"
+#include "try/live/injector.hpp"
+#include "try/live/source.hpp"
+
+namespace ackboard::trial {
+
+void Injector::announce(Run& run, std::string_view text) {
+  recorder.trace(run, std::string(text), StoryLine::Kind::fault);
+}
+
+Task<bool> Injector::apply_next_fault(Job& job, ConnectionPointer connection) {
+  Run& run = recorder.run_of(job);
+  const TrialFault fault = run.faults.at(run.hits++);
+  last_hit_ = connection->consumer;
+  last_hit_at_ = loop.now();
+  bool may_pass = true;
+  for (const Move move : kind_of(fault.action).moves) {
+    if (move != Move::none) may_pass = co_await make(move, fault, job, connection);
+  }
+  co_return may_pass;
+}
+
+Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPointer connection) {
+  Run& run = recorder.run_of(job);
+  const ConsumerPointer consumer = connection->consumer;
+  switch (move) {
+    case Move::none:
+      break;
+    case Move::kill:
+      announce(run, run.is_next_day
+                        ? "Ackboard kills your consumer and restarts it with a clock that is one day ahead."
+                        : "Ackboard kills your consumer and restarts it.");
+      supervisor_.kill(*consumer);
+      break;
+    case Move::kill_child:
+      announce(run,
+               "Ackboard kills the child process that is doing this work. The other processes keep running.");
+      if (const pid_t child = connection->process(); child > 0) ::kill(child, SIGKILL);
+      connection->close();
+      co_return false;
+    case Move::cut:
+      announce(run, "Ackboard resets this connection.");
+      connection->reset();
+      co_return false;
+    case Move::fail:
+      fail(fault, job, *connection);
+      break;
+    case Move::delay:
+      co_await stall(run, connection);
+      break;
+    case Move::redeliver:
+      co_await duplicate(fault, job, consumer);
+      co_return true;
+    case Move::send_rival:
+      co_await send_rival(fault, job, consumer);
+      break;
+    case Move::overtake:
+      co_await race(job, consumer);
+      break;
+    case Move::terminate:
+      co_await terminate(consumer);
+      // The consumer did not wait for the response, so its request need not have arrived.
+      if (consumer->is_reaped && party_at(fault.moment.kind) != Party::source) co_return false;
+      break;
+    case Move::outlast_commit_timer:
+      announce(run, "Ackboard pauses this step, as if it were slow.");
+      co_await source_->until_commit_timer(job);
+      break;
+    case Move::shift_clock:
+      run.is_next_day = true;
+      break;
+  }
+  co_return !consumer->is_dead;
+}
+
+void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
+  const FaultKind& kind = kind_of(fault.action);
+  connection.error = point_of(fault.moment.kind, kind_).error_of(kind.error);
+  if (connection.error == nullptr) throw std::logic_error("the injection point does not have this error");
+  announce(recorder.run_of(job), connection.error->trace);
+  if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts)
+    lasting_[job.id] = {connection.error,         kind.spread,
+                        fault.moment.kind,        job.sights.back().operation,
+                        job.attempts - job.seeks, loop.now() + Timeouts::kOutage};
+}
+
+bool Injector::has_lasting_error(const Job& job) const {
+  constexpr std::uint32_t kMostSeeks = 15;  // Spring Kafka gives up after 9
+  const auto found = lasting_.find(job.id);
+  if (found == lasting_.end()) return false;
+  const LastingError& error = found->second;
+  return error.spread == Spread::all_attempts ||
+         (error.delivery == job.attempts - job.seeks && job.seeks <= kMostSeeks && loop.now() < error.end);
+}
+
+const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) const {
+  if (has_lasting_error(job)) {
+    const LastingError& lasting = lasting_.at(job.id);
+    const bool fits = lasting.spread == Spread::retries || lasting.operation == job.sights.back().operation;
+    return fits && lasting.point == moment.kind ? lasting.error : nullptr;
+  }
+  // The payments of a batch can reach the point in any order.
+  for (const auto& [action, at] : history.runs[job.run].faults) {
+    if (kind_of(action).spread == Spread::next_payment && job.attempts == 1 &&
+        moment == Moment{at.kind, at.job + 1})
+      return point_of(at.kind, kind_).error_of(kind_of(action).error);
+  }
+  return nullptr;
+}
+
+// The event stays paused while the consumer's signal handler runs. With --wait, it outlasts a drain timeout.
+Task<> Injector::terminate(ConsumerPointer consumer) {
+  announce(*consumer->run, "Ackboard sends SIGTERM to your consumer.");
+  supervisor_.terminate(*consumer);
+  const Condition has_exited = [&] { return consumer->is_reaped; };
+  const Millis window = std::clamp(options.wait, Timeouts::kBlocked, Timeouts::kHold);
+  Run& run = *consumer->run;
+  run.is_stalled = true;
+  // Messages keep coming until the consumer stops them.
+  if (!run.is_ungated && traits.charges_name_jobs &&
+      party_at(run.faults.front().moment.kind) != Party::source) {
+    co_await waiter_.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kGrace, has_exited);
+    run.is_ungated = !has_exited();
+    loop.notify();
+    if (run.is_ungated) co_await source_->overtake(run.jobs.at(1), consumer);
+  }
+  co_await waiter_.until_idle(consumer, window, std::max(window, Timeouts::kGrace), has_exited);
+  run.is_stalled = false;
+  loop.notify();
+  loop.spawn(waiter_.end_grace_period(consumer));
+}
+
+// The pause ends when the other job is done, or when it waits for the paused one: idle, or in a retry loop.
+Task<> Injector::race(Job& job, ConsumerPointer paused) {
+  Run& run = recorder.run_of(job);
+  Job& other = run.jobs.at(1);
+  announce(run, std::string("Ackboard pauses this payment here and delivers the next one") +
+                    (run.has_two_processes ? " to a second process." : "."));
+  run.is_stalled = run.is_ungated = true;
+  paused->is_paused = run.has_two_processes;
+  loop.notify();
+  const ConsumerPointer receiver = co_await source_->overtake(other, paused);
+  const Condition is_over = [&] {
+    return (other.is_settled && !works_after_ack(history)) ||
+           other.sights.size() > 3 * history.baseline.sights.size();
+  };
+  if (receiver) co_await waiter_.until_blocked(receiver, race_window(), is_over);
+  if (run.has_two_processes && (!receiver || other.seen.empty() || paused->last_job == &other))
+    run.gap = "some races between two processes (the second process did not receive the payment)";
+  recorder.trace(run, other.is_settled ? "Payment 1 continues." : "Payment 2 waits, so payment 1 continues.");
+  run.is_stalled = paused->is_paused = false;
+  run.last_delivered = job.number;
+  loop.notify();
+}
+
+Task<> Injector::stall(Run& run, ConnectionPointer connection) {
+  announce(run, "The provider delays its response.");
+  run.is_stalled = true;
+  const Elapsed end = loop.now() + options.wait;
+  while (loop.now() < end && !connection->has_hung_up()) co_await loop.sleep(Timeouts::kFastPoll);
+  run.is_stalled = false;
+  recorder.trace(run, connection->has_hung_up() ? "Your consumer stops waiting for the response."
+                                                : "The provider finally responds.");
+  loop.notify();
+}
+
+Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer) {
+  Run& run = recorder.run_of(job);
+  announce(run, "Ackboard pauses the first copy here" + std::string(kind_.before_duplicate) +
+                    " and delivers the same payment " +
+                    (kind_.has_queue || run.has_two_processes ? "to a second process." : "again."));
+  run.is_duplicating = true;
+  co_await source_->redeliver(job, consumer);
+  const Millis relay_poll = std::min(Timeouts::kHold, 2 * traits.work_after_ack);
+  co_await loop.sleep(relay_poll);  // a relay may produce the duplicate
+  run.is_duplicating = false;
+  if (run.hits_at(fault.moment)) co_return;
+  recorder.trace(run, fault.moment.kind == MomentKind::published
+                          ? "The message that the first copy published is lost with its connection."
+                      : consumer->is_dead ? "The first process has exited, but its request still arrives."
+                                          : "The first copy continues.");
+}
+
+// The pause ends when the rival is acknowledged, or when it waits for the paused message.
+Task<> Injector::send_rival(TrialFault fault, Job& job, ConsumerPointer paused) {
+  Run& run = recorder.run_of(job);
+  announce(run,
+           std::string("Ackboard pauses this message here and delivers the other one for the same payment") +
+               (run.has_two_processes ? " to a second process." : "."));
+  run.is_duplicating = run.is_stalled = true;
+  paused->is_paused = run.has_two_processes;
+  const Message rival{job.number, kind_of(fault.action).rival};
+  const ConsumerPointer receiver = co_await source_->send_rival(run, rival, paused);
+  const Condition has_rival = [&] { return !job.seen_of_copy.empty(); };
+  co_await waiter_.until_started(receiver, Timeouts::kSecondWorker, has_rival);
+  if (job.seen_of_copy.empty())
+    run.gap = "some races between two messages for one payment (no process received the second)";
+  if (receiver) co_await until_rival_rests(job, paused, receiver);
+  run.is_duplicating = run.is_stalled = paused->is_paused = false;
+  if (!run.hits_at(fault.moment)) recorder.trace(run, "The first message continues.");
+  loop.notify();
+}
+
+// A rejected rival comes again for as long as the paused message may hold a lease.
+Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver) {
+  std::map<MomentKind, std::uint32_t> before;
+  const auto is_accepted = [&] { return job.seen_of_copy.contains(MomentKind::acknowledged); };
+  const Condition is_over = [&] {
+    const auto is_in_loop = [&](const auto& each) {
+      return each.second > count_of(before, each.first) + history.baseline.sights.size();
+    };
+    return (is_accepted() && !works_after_ack(history)) || std::ranges::any_of(job.seen_of_copy, is_in_loop);
+  };
+  for (const Elapsed since = loop.now(); loop.is_ok();) {
+    co_await waiter_.until_blocked(receiver, race_window(), is_over);
+    if (is_accepted() || receiver->is_dead || !job.first_rejected_at || job.seen_of_copy == before ||
+        !waiter_.holds_for_lease(since, true))
+      co_return;
+    before = job.seen_of_copy;
+    co_await loop.sleep(Timeouts::kSlowAttempt);
+    if (!source_->resend_rival(paused, loop.since(since))) co_return;
+  }
+}
+
+Millis Injector::race_window() const {
+  return std::max(waiter_.blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,183 @@
+#include "try/live/ports.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "io/text/quoted_text.hpp"
+#include "try/core/url.hpp"
+#include "try/process/external.hpp"
+#include "try/process/processes.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+Task<> accept_all(tcp::acceptor& acceptor, ConsumerPointer consumer, Loop& loop, Ports::Serve serve) {
+  for (;;) {
+    const auto connection = std::make_shared<Connection>(loop, consumer);
+    ErrorCode error;
+    co_await acceptor.async_accept(connection->socket, asio::redirect_error(kAwait, error));
+    if (error || consumer->is_dead) co_return;
+    register_connection(connection);
+    loop.spawn(serve(connection));
+  }
+}
+
+// If the system does not tell who opened the connection, it belongs to the newest process.
+ConsumerPointer owner_of(const tcp::socket& socket, const std::vector<ConsumerPointer>& consumers) {
+  ErrorCode closed;
+  const std::uint16_t from = socket.remote_endpoint(closed).port(), to = socket.local_endpoint(closed).port();
+  return *std::find_if(consumers.begin(), consumers.end() - 1,
+                       [&](const ConsumerPointer& each) { return has_connection(from, to, each->group); });
+}
+
+// The port that a server of this scheme has unless it is told otherwise, or 0.
+int default_port_of(const std::string& scheme) {
+  constexpr std::array<std::pair<std::string_view, int>, 6> kDefaults{{{"postgres", 5432},
+                                                                       {"mysql", 3306},
+                                                                       {"mariadb", 3306},
+                                                                       {"redis", 6379},
+                                                                       {"amqp", 5672},
+                                                                       {"kafka", 9092}}};
+  const auto* const known =
+      std::ranges::find_if(kDefaults, [&](const auto& each) { return scheme.starts_with(each.first); });
+  return known == kDefaults.end() ? 0 : known->second;
+}
+
+}  // namespace
+
+Ports::Ports(const TrialContext& context) : TrialContext(context) {
+  if (!options.setting("isolate").empty()) isolate();
+  for (const auto& [name, port] : options.pairs("listen")) open(name, port);
+  if (!network_) return;
+  std::vector<std::pair<std::string, Url>> servers{
+      {"database", Url(options.setting("database"))},
+      {"queue", Url(options.setting("broker") + options.setting("emulator"))}};
+  if (!options.setting("queue").empty()) servers.back().second.scheme = "amqp";
+  if (!options.setting("kafka").empty()) servers.back().second.scheme = "kafka";
+  for (const auto& [name, address] : options.pairs("proxy"))
+    servers.emplace_back(name, Url(address.find("://") == address.npos ? "://" + address : address));
+  // A port that one server really has goes before the default of another.
+  for (const auto& [name, url] : servers)
+    add_usual_port(name, url.port.value_or(default_port_of(url.scheme)));
+  for (const auto& [name, url] : servers) add_usual_port(name, default_port_of(url.scheme));
+}
+
+void Ports::isolate() {
+  if (!(options.setting("start") + options.setting("address")).empty())
+    return loop.refuse(
+        "--isolate cannot confine a consumer of --start or --address. Give its container an internal network "
+        "instead");
+  const std::string error = network_.emplace().error();
+  if (error.empty()) return;
+  network_.reset();
+  loop.refuse("--isolate cannot work here, because " + error);
+}
+
+void Ports::confine(Consumer& consumer) const {
+  if (!network_) return;
+  consumer.before_exec = [inside = network(), next = std::move(consumer.before_exec)] {
+    inside->enter();
+    if (next) next();
+  };
+}
+
+tcp::acceptor Ports::acceptor_at(const tcp::endpoint& endpoint) const {
+  tcp::acceptor acceptor(loop.io());
+  if (const ErrorCode error = open_inside(acceptor, endpoint)) throw boost::system::system_error(error);
+  acceptor.set_option(tcp::acceptor::reuse_address(true));
+  acceptor.bind(endpoint);
+  acceptor.listen();
+  return acceptor;
+}
+
+void Ports::add_usual_port(const std::string& name, int number) {
+  if (number <= 0 || number > 65535 || number == Url(options.setting("webhook")).port) return;
+  FixedPort& usual = usual_[name];
+  for (const char* const address : {"127.0.0.1", "::1"}) {
+    try {
+      const tcp::endpoint endpoint(asio::ip::make_address(address), static_cast<std::uint16_t>(number));
+      loop.spawn(accept_shared(&usual.acceptors.emplace_back(acceptor_at(endpoint)), &usual));
+    } catch (const boost::system::system_error&) {
+      continue;  // another service has the port, or there is no IPv6
+    }
+  }
+}
+
+void Ports::open(const std::string& name, const std::string& port) {
+  if (fixed_.contains(name)) return loop.refuse("--listen gives two ports for " + name);
+  FixedPort& fixed = fixed_[name];
+  const char* const end = port.data() + port.size();
+  if (std::from_chars(port.data(), end, fixed.number).ptr != end || fixed.number == 0)
+    return loop.refuse("--listen " + name + " needs a port from 1 to 65535");
+  // "localhost" may mean either address, but a machine need not have IPv6.
+  for (const tcp::endpoint& endpoint : {tcp::endpoint(listen_address(options), fixed.number),
+                                        tcp::endpoint(asio::ip::address_v6::loopback(), fixed.number)}) {
+    try {
+      tcp::acceptor& acceptor = fixed.acceptors.emplace_back(acceptor_at(endpoint));
+      loop.spawn(accept_shared(&acceptor, &fixed));
+    } catch (const boost::system::system_error& error) {
+      if (error.code() == asio::error::address_in_use) {
+        loop.refuse("port " + std::to_string(fixed.number) +
+                    " of --listen is already in use. If that is your test server, move it to another port");
+      } else if (endpoint.address().is_v4()) {
+        loop.refuse("cannot listen on port " + std::to_string(fixed.number) + ": " + error.code().message());
+      }
+    }
+  }
+}
+
+std::uint16_t Ports::listen(const std::string& name, const ConsumerPointer& consumer, Serve serve) {
+  const bool is_new = names_.insert(name).second;
+  if (const auto usual = usual_.find(name); usual != usual_.end()) {
+    if (is_new) usual->second.serve = serve;
+    usual->second.consumers.push_back(consumer);
+  }
+  if (const auto found = fixed_.find(name); found != fixed_.end()) {
+    FixedPort& fixed = found->second;
+    if (std::ranges::count(fixed.consumers, consumer) > 0)
+      loop.refuse("--listen " + name + " is ambiguous: give the --proxy another name");
+    if (is_new) fixed.serve = std::move(serve);
+    fixed.consumers.push_back(consumer);
+    return fixed.number;
+  }
+  auto& acceptor = consumer->acceptors.emplace_back(acceptor_at({listen_address(options), 0}));
+  loop.spawn(accept_all(acceptor, consumer, loop, std::move(serve)));
+  return acceptor.local_endpoint().port();
+}
+
+void Ports::check_names() {
+  for (const auto& [name, port] : fixed_) {
+    if (!names_.contains(name))
+      loop.refuse("--listen names " + name + ", but this trial has only " +
+                  listed({names_.begin(), names_.end()}));
+  }
+}
+
+bool Ports::is_open_for(const Consumer& consumer, std::uint16_t port) const {
+  const auto has_port = [port](const tcp::acceptor& acceptor) {
+    ErrorCode closed;
+    return acceptor.local_endpoint(closed).port() == port;
+  };
+  const auto is_usual = [&](const auto& each) {
+    return std::ranges::any_of(each.second.acceptors, has_port);
+  };
+  return std::ranges::any_of(consumer.acceptors, has_port) || std::ranges::any_of(usual_, is_usual) ||
+         std::ranges::any_of(fixed_, [port](const auto& each) { return each.second.number == port; });
+}
+
+Task<> Ports::accept_shared(tcp::acceptor* acceptor, FixedPort* port) {
+  for (;;) {
+    tcp::socket socket(loop.io());
+    ErrorCode error;
+    co_await acceptor->async_accept(socket, asio::redirect_error(kAwait, error));
+    if (error) co_return loop.fail(TrialEnd::harness_fault, "cannot accept a connection: " + error.message());
+    std::erase_if(port->consumers, [](const ConsumerPointer& each) { return each->is_dead; });
+    if (port->consumers.empty()) continue;
+    const auto connection = std::make_shared<Connection>(loop, owner_of(socket, port->consumers));
+    connection->socket = std::move(socket);
+    register_connection(connection);
+    loop.spawn(port->serve(connection));
+  }
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,237 @@
+#include "try/live/snapshot.hpp"
+
+#include <algorithm>
+#include <boost/crc.hpp>
+#include <nlohmann/json.hpp>
+
+#include "try/core/elements.hpp"
+#include "try/live/pickle.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr int kDeepestMember = 4;
+constexpr std::size_t kLargestJson = 65'536, kMostBrackets = 500;
+
+// An array counts as its length and its text, so that an element that is appended twice shows.
+void add_members(Values& row, const std::string& name, const nlohmann::json& value, int depth) {
+  if (value.is_null()) return;
+  if (value.is_object() && depth < kDeepestMember) {
+    for (const auto& member : value.items())
+      add_members(row, name + "." + member.key(), member.value(), depth + 1);
+    return;
+  }
+  if (value.is_array()) row[name + ".length"] = std::to_string(value.size());
+  row[name] = value.is_string() ? value.get<std::string>() : value.dump();
+}
+
+bool may_be_json(std::string_view text) {
+  const auto opens = [](char each) { return each == '{' || each == '['; };
+  return !text.empty() && opens(text.front()) && text.size() <= kLargestJson &&
+         static_cast<std::size_t>(std::ranges::count_if(text, opens)) <= kMostBrackets;
+}
+
+Values unpacked(std::string_view packed) {
+  const auto take = [&packed] {
+    const std::string_view text = packed.substr(0, packed.find('\0'));
+    packed.remove_prefix(text.size() + 1);
+    return text;
+  };
+  Values row;
+  while (!packed.empty()) {
+    const std::string name(take());
+    const std::string_view value = take();
+    const nlohmann::json json =
+        may_be_json(value) ? nlohmann::json::parse(value, nullptr, false) : nlohmann::json();
+    if (json.is_structured()) {
+      add_members(row, name, json, 0);
+    } else {
+      row[name] = value;
+    }
+  }
+  return row;
+}
+
+std::vector<Values> rows_only_in(const Table& table, const Table& other) {
+  std::vector<std::string> packed;
+  std::ranges::set_difference(table.rows, other.rows, std::back_inserter(packed));
+  std::vector<Values> rows(packed.size());
+  std::ranges::transform(packed, rows.begin(), unpacked);
+  return rows;
+}
+
+Values common_values(const Values& one, const Values& other) {
+  Values common;
+  std::ranges::set_intersection(one, other, std::inserter(common, common.end()));
+  return common;
+}
+
+// A list grows with each payment of a trial, so a long one keeps what was added. Another long value keeps the
+// part where it begins to differ. Returns false if that part cannot show the whole change.
+bool keep_changed_part(std::string& before, std::string& after) {
+  if (const auto added = added_elements(before, after); !before.empty() && added && !added->empty()) {
+    std::string rest = "...";
+    for (const std::string_view element : *added) rest.append(" ").append(element);
+    before = "...";
+    after = std::move(rest);
+    return after.size() <= kLongestStoredValue;
+  }
+  const bool was_long = before.size() > kLongestStoredValue / 2;
+  const auto common = static_cast<std::size_t>(std::ranges::mismatch(before, after).in1 - before.begin());
+  if (common >= kLongestStoredValue) {
+    before.replace(0, common, "...");
+    after.replace(0, common, "...");
+  }
+  const auto tail = [](const std::string& text) {
+    return text.substr(std::min(text.size(), kLongestStoredValue));
+  };
+  return was_long && tail(before) == tail(after);
+}
+
+std::string summary_of_rest(const std::string& value, JobId owner) {
+  // An ID can lie across the cut, so the sum covers the whole value.
+  const std::string text = owner == 0 ? value : with_ids_named(value, owner);
+  boost::crc_32_type sum;
+  sum.process_bytes(text.data(), text.size());
+  return std::to_string(value.size() - kLongestStoredValue) + " bytes, sum x" +
+         std::to_string(sum.checksum());
+}
+
+void shorten_values(RowChange& change) {
+  std::set<std::string> changed;
+  for (auto& [column, after] : change.after) {
+    const auto before = change.before.find(column);
+    if (before == change.before.end() || before->second == after) continue;
+    if (after.size() < kLongestStoredValue || keep_changed_part(before->second, after))
+      changed.insert(column);
+  }
+  for (Values* const row : {&change.before, &change.after}) {
+    Values rests;
+    for (auto& [column, value] : *row) {
+      if (value.size() <= kLongestStoredValue) continue;
+      if (!changed.contains(column)) rests[column + kRestOfValue] = summary_of_rest(value, change.owner);
+      value = value.substr(0, kLongestStoredValue);
+    }
+    row->merge(rests);
+  }
+}
+
+class TableDifference {
+ public:
+  TableDifference(const StorePlace& place, const Table& before, const Table& after,
+                  const std::set<JobId>& known)
+      : place_(place),
+        info_(after.rows.empty() ? before.info : after.info),
+        known_(known),
+        is_one_row_(before.rows.size() == 1 && after.rows.size() == 1),
+        removed_(rows_only_in(before, after)),
+        added_(rows_only_in(after, before)) {}
+
+  void append_to(std::vector<RowChange>& changes) {
+    if (!info_.key.empty()) pair_by_key(changes);
+    if (!info_.is_key_value) pair_by_likeness(changes);
+    for (const Values& row : removed_) changes.push_back({place_, row, {}, owner_of(row)});
+    for (const Values& row : added_) changes.push_back({place_, {}, row, owner_of(row)});
+  }
+
+ private:
+  // A unique column decides, because a customer's row can also name the latest payment.
+  [[nodiscard]] JobId owner_of(const Values& row) const {
+    std::set<JobId> in_unique, in_any;
+    for (const auto& [column, value] : row) {
+      const bool is_unique = info_.unique.contains(column);
+      find_id(value, [&](JobId id) {
+        if (known_.contains(id)) (is_unique ? in_unique : in_any).insert(id);
+        return false;
+      });
+    }
+    // An account gets its ID after those of its payments.
+    return !in_unique.empty() ? *in_unique.begin() : !in_any.empty() ? *in_any.begin() : 0;
+  }
+
+  [[nodiscard]] RowChange update(const Values& before, const Values& after) const {
+    return {place_, before, after, owner_of(common_values(before, after))};
+  }
+
+  [[nodiscard]] Values key_of(const Values& row) const {
+    Values key = row;
+    std::erase_if(key, [this](const auto& each) {
+      return std::ranges::count(info_.key, each.first.substr(0, each.first.find('.'))) == 0;
+    });
+    return key;
+  }
+
+  void pair_by_key(std::vector<RowChange>& changes) {
+    std::multimap<Values, Values> old;
+    for (const Values& row : std::exchange(removed_, {})) old.emplace(key_of(row), row);
+    std::erase_if(added_, [&](const Values& row) {
+      const auto same = old.extract(key_of(row));
+      if (same) changes.push_back(update(same.mapped(), row));
+      return !same.empty();
+    });
+    for (auto& each : old) removed_.push_back(std::move(each.second));
+  }
+
+  // Finds the updates in a table without a key, and the rows that were replaced under a new serial ID.
+  void pair_by_likeness(std::vector<RowChange>& changes) {
+    constexpr std::size_t kMostCandidates = 200;
+    std::map<JobId, std::vector<Values>> old;
+    const auto group_of = [this](const Values& row) {
+      return is_one_row_ && info_.key.empty() ? 0 : owner_of(row);
+    };
+    for (const Values& row : std::exchange(removed_, {})) old[group_of(row)].push_back(row);
+    std::erase_if(added_, [&](const Values& row) {
+      std::vector<Values>& candidates = old[group_of(row)];
+      if (candidates.empty() || candidates.size() > kMostCandidates) return false;
+      const auto best = std::ranges::max_element(
+          candidates, {}, [&](const Values& each) { return common_values(each, row).size(); });
+      changes.push_back(update(*best, row));
+      candidates.erase(best);
+      return true;
+    });
+    for (auto& each : old) std::ranges::move(each.second, std::back_inserter(removed_));
+  }
+
+  const StorePlace& place_;
+  const PlaceInfo& info_;
+  const std::set<JobId>& known_;
+  bool is_one_row_;
+  std::vector<Values> removed_, added_;
+};
+
+}  // namespace
+
+void pack_column(std::string& row, std::string_view name, std::string_view value) {
+  const std::optional<std::string> decoded = unpickled(value);
+  for (const std::string_view text : {name, decoded ? std::string_view(*decoded) : value}) {
+    const std::size_t start = row.size();
+    row += text;
+    for (std::size_t at = start; (at = row.find('\0', at)) != std::string::npos;) row[at] = ' ';
+    row += '\0';
+  }
+}
+
+std::shared_ptr<const Table> sorted_table(Table table) {
+  std::sort(table.rows.begin(), table.rows.end());
+  return std::make_shared<const Table>(std::move(table));
+}
+
+std::vector<RowChange> changes_between(const Snapshot& before, const Snapshot& after,
+                                       const std::set<JobId>& known) {
+  Tables old = before.tables, now = after.tables;
+  for (const auto& each : after.initial) {
+    if (!before.initial.contains(each.first)) old.insert(each);
+  }
+  const auto empty = std::make_shared<const Table>();
+  for (const auto& each : old) now.emplace(each.first, empty);
+  std::vector<RowChange> changes;
+  for (const auto& [place, table] : now) {
+    const auto& earlier = old.emplace(place, empty).first->second;
+    if (earlier != table && !before.lacks(place) && !after.lacks(place))
+      TableDifference(place, *earlier, *table, known).append_to(changes);
+  }
+  for (RowChange& change : changes) shorten_values(change);
+  return changes;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,79 @@
+// A source delivers jobs to the consumer, and redelivers them until they are acknowledged. Its constructor
+// fails the trial on a bad option.
+#pragma once
+
+#include "try/live/service.hpp"
+
+namespace ackboard::trial {
+
+struct SourceContext : ServiceContext {
+  Supervisor& supervisor;
+  Waiter& waiter;
+};
+
+class Source {
+ public:
+  virtual ~Source() = default;
+  // Runs once before the first run, and once after the last.
+  virtual Task<> start() { co_return; }
+  virtual Task<> finish() { co_return; }
+  // Sets the ports and variables of a consumer that is about to start.
+  virtual void attach(const ConsumerPointer& consumer) = 0;
+  // Returns when the consumer can take messages, or the run is stuck.
+  virtual Task<> open(Run& run) = 0;
+  // Returns when the wave's messages are settled, or a Referee has stopped the run.
+  // The constructor declares in Traits::further which messages the source can send.
+  virtual Task<> send(Run& run, const Wave& wave) = 0;
+  // Delivers the job again while `paused` holds its first copy. Returns when that is done or blocked.
+  virtual Task<> redeliver(Job& job, ConsumerPointer paused) = 0;
+  // Adds a message for the paused payment to the current wave. Otherwise it works like overtake().
+  virtual Task<ConsumerPointer> send_rival(Run& /*run*/, Message /*message*/, ConsumerPointer /*paused*/) {
+    co_return nullptr;
+  }
+  // Delivers the rejected rival again, unless a queue does that by itself. Returns false if the rival is not
+  // waiting for a delivery, or if `paused` could not stay paused for longer.
+  virtual bool resend_rival(const ConsumerPointer& /*paused*/, Millis /*pause*/) { return true; }
+  // Delivers a job while an earlier one is paused: to a second process if the run has two. Returns the
+  // process that should receive it, without waiting for the work.
+  virtual Task<ConsumerPointer> overtake(Job& /*job*/, ConsumerPointer /*paused*/) { co_return nullptr; }
+  // Sentences that may explain why the consumer failed without a fault.
+  [[nodiscard]] virtual std::string hint() const { return ""; }
+  // Starts the jobs that are to overtake this one. A consumer of a queue has them already.
+  virtual void deliver_others(Job& /*job*/, const ConsumerPointer& /*consumer*/) {}
+  // Returns when a timer of the client library has acknowledged the paused job, or would have.
+  virtual Task<> until_commit_timer(Job& /*job*/) { co_return; }
+  // Ends the redeliveries of a stuck run, so that the consumer can go idle.
+  virtual Task<> stop_deliveries() { co_return; }
+  // Whether a run can take over the processes of the run before, provided that one has left no message
+  // behind.
+  [[nodiscard]] virtual bool can_keep_processes() const { return false; }
+  virtual Task<bool> is_clean_after(const Run& /*run*/) { co_return true; }
+  // Removes what a run has left behind.
+  virtual void reset() {}
+  // Whether the connection belongs to a child process whose death the source would not notice.
+  [[nodiscard]] virtual bool is_from_child(const Connection& /*connection*/) const { return false; }
+};
+
+// The messages that a queue receives together. Each group follows when the one before is done.
+inline std::vector<std::vector<Message>> groups_of(const Wave& wave) {
+  std::vector<std::vector<Message>> groups;
+  for (const Message& message : wave.messages) {
+    if (groups.empty() || !wave.is_batch) groups.emplace_back();
+    groups.back().push_back(message);
+  }
+  return groups;
+}
+
+inline std::vector<Job*> jobs_of(Run& run, const std::vector<Message>& messages) {
+  std::vector<Job*> jobs;
+  jobs.reserve(messages.size());
+  for (const Message& message : messages) jobs.push_back(&run.job_of(message));
+  return jobs;
+}
+
+template <class Implementation>
+std::unique_ptr<Source> make_source(const SourceContext& context) {
+  return std::make_unique<Implementation>(context);
+}
+
+}  // namespace ackboard::trial

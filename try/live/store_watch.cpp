@@ -1,0 +1,180 @@
+#include "try/live/store_watch.hpp"
+
+#include <algorithm>
+#include <ctime>
+
+#include "try/core/guess/names.hpp"
+#include "try/core/values.hpp"
+#include "try/live/service.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// A relay may finish the payments that an earlier trial left behind, and a cleanup may delete them.
+bool is_from_earlier_trial(const RowChange& change) {
+  const auto names_payment = [&](const auto& column) {
+    const std::string& value = column.second;
+    const bool stays = change.before.empty() || change.after.empty() ||
+                       std::ranges::find(change.before, column) != change.before.end();
+    return stays && find_id(value, [&](JobId id) {
+             return value.find(id_text(id)) != value.npos ||
+                    value.find(fill_template("{uuid}", id)) != value.npos;
+           });
+  };
+  return change.owner == 0 &&
+         std::ranges::any_of(change.after.empty() ? change.before : change.after, names_payment);
+}
+
+// A shared balance can name the payment that created its row.
+// Under a contract, any number that goes on counting is a balance.
+bool changes_amount(const RowChange& change, bool has_contract) {
+  return std::ranges::any_of(change.after, [&](const auto& column) {
+    const auto old = change.before.find(column.first);
+    if (old == change.before.end() || old->second == column.second) return false;
+    if (!has_contract) return role_of_column(change.place, column.first) == ColumnRole::amount;
+    const std::time_t now = std::time(nullptr);
+    return amount_in(old->second).value_or(0) != 0 && amount_in(column.second) &&
+           std::abs(time_in(column.second, now).value_or(0) - static_cast<double>(now)) > 2 * kDaySeconds;
+  });
+}
+
+// A missing change of a shared row is recorded for the run's first payment, whichever one a relay delays.
+bool was_delayed(const Run& run, JobId owner) {
+  const auto job = std::ranges::find(run.jobs, owner, &Job::id);
+  return job != run.jobs.end() && !job->delay.empty() &&
+         std::ranges::any_of(run.jobs, [](const Job& each) { return !each.missed.empty(); });
+}
+
+bool was_unfinished(const Run& run, JobId owner) {
+  if (was_delayed(run, owner)) return true;
+  return std::ranges::any_of(run.jobs, [owner](const Job& job) {
+    return (job.id == owner || job.account == owner) && (!job.missed.empty() || !job.is_settled);
+  });
+}
+
+void append_change(std::vector<RowChange>& rows, const RowChange& change) {
+  const auto earlier = std::ranges::find_if(rows, [&](const RowChange& each) {
+    return !change.before.empty() && each.place == change.place && each.after == change.before;
+  });
+  if (earlier == rows.end()) {
+    rows.push_back(change);
+  } else {
+    earlier->after = change.after;
+  }
+}
+
+}  // namespace
+
+Task<Snapshot> StoreWatch::read() {
+  while (is_reading_) co_await loop.sleep(Millis(1));  // each store has one session
+  is_reading_ = true;
+  Snapshot snapshot;
+  if (!CompareRule(options.setting("compare")).ignores_everything()) {
+    for (Service* const service : services_) co_await service->read_store(snapshot);
+  }
+  is_reading_ = false;
+  co_return snapshot;
+}
+
+Task<> StoreWatch::begin(Run& run) {
+  for (const Job& job : run.jobs) {
+    for (const JobId id : {job.id, job.account == 0 ? job.id : job.account}) {
+      run_of_id_[id] = run.index;
+      known_.insert(id);
+    }
+  }
+  if (run.is_baseline() || run_ != nullptr || !options.setting("setup").empty()) last_ = co_await read();
+  start_ = last_;
+  run_ = &run;
+}
+
+Task<> StoreWatch::update() {
+  if (run_ == nullptr) co_return;
+  last_ = co_await read();
+  if (run_ == nullptr) co_return;
+  run_->stores = {{}, std::time(nullptr)};
+  late_.clear();
+  for (RowChange& change : changes_between(start_, last_, known_)) {
+    const bool is_late = change.owner != 0 && run_of_id_.at(change.owner) != run_->index;
+    const bool is_shared = changes_amount(change, history.has_contract) &&
+                           (is_late ? !was_unfinished(history.runs[run_of_id_.at(change.owner)], change.owner)
+                                    : change.owner == 0);
+    if (is_shared) change.owner = 0;
+    if (is_shared || !is_from_earlier_trial(change))
+      (is_late && !is_shared ? late_ : run_->stores.rows).push_back(std::move(change));
+  }
+  record_catalog();
+}
+
+Task<bool> StoreWatch::end(bool may_fail) {
+  if (run_ == nullptr) co_return true;
+  co_await update();
+  if (may_fail && last_.unread != start_.unread) co_return false;
+  history.stores.unread.insert(last_.unread.begin(), last_.unread.end());
+  // Before the first run, the consumer may not have created its database yet.
+  if (!run_->is_baseline()) history.stores.unread.insert(start_.unread.begin(), start_.unread.end());
+  record_late_changes();
+  for (const auto& [operation, snapshot] : std::exchange(marks_, {})) {
+    if (operation == kFirstDelivery && snapshot.unread != last_.unread) continue;
+    if (operation == kFirstDelivery) history.stores.after[operation];
+    for (const RowChange& change : changes_between(snapshot, last_, known_)) {
+      std::set<std::string>& columns = history.stores.after[operation].columns[change.place];
+      for (const auto& column : change.after) {
+        if (std::ranges::find(change.before, column) == change.before.end()) columns.insert(column.first);
+      }
+    }
+  }
+  run_ = nullptr;
+  co_return true;
+}
+
+Task<> StoreWatch::mark(std::string operation) {
+  Snapshot snapshot = co_await read();
+  marks_.try_emplace(operation, std::move(snapshot));
+}
+
+Task<std::optional<std::string>> StoreWatch::run_sql(std::string script) {
+  std::optional<std::string> output;
+  for (Service* const service : services_) {
+    if (!output) output = co_await service->run_sql(script);
+  }
+  co_return output;
+}
+
+Task<bool> StoreWatch::has_lock_wait() {
+  bool is_waiting = false;
+  for (Service* const service : services_) {
+    if (!is_waiting) is_waiting = co_await service->has_lock_wait();
+  }
+  co_return is_waiting;
+}
+
+void StoreWatch::record_catalog() {
+  for (const auto& [place, table] : last_.tables) {
+    PlaceInfo& info = history.stores.places[place];
+    const PlaceInfo earlier = std::exchange(info, table->info);
+    info.is_drained = earlier.is_drained;
+    info.lifetime_s = std::max(info.lifetime_s, earlier.lifetime_s);
+  }
+}
+
+// A new row counts for its payment however late it comes. Other changes to the rows of a finished payment
+// are maintenance, such as archiving.
+void StoreWatch::record_late_changes() {
+  std::set<JobId> finished_late;
+  for (const RowChange& change : late_) {
+    Run& earlier = history.runs[run_of_id_.at(change.owner)];
+    if (was_delayed(earlier, change.owner)) finished_late.insert(change.owner);
+    if (run_->is_next_day) continue;
+    const bool is_awaited = was_unfinished(earlier, change.owner);
+    if (change.after.empty()) {
+      history.stores.places[change.place].is_drained = true;
+    } else if (change.before.empty() || is_awaited) {
+      append_change(earlier.stores.rows, change);
+      if (is_awaited) finished_late.insert(change.owner);
+    }
+  }
+  run_->stores.late_payments = static_cast<std::uint32_t>(finished_late.size());
+}
+
+}  // namespace ackboard::trial

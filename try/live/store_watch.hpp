@@ -1,0 +1,44 @@
+// Takes snapshots of the stores around each run, and records their differences in the history.
+#pragma once
+
+#include "try/live/recorder.hpp"
+#include "try/live/snapshot.hpp"
+
+namespace ackboard::trial {
+
+class Service;
+
+class StoreWatch : private TrialContext {
+ public:
+  explicit StoreWatch(const TrialContext& context) : TrialContext(context) {}
+  void add(Service& service) { services_.push_back(&service); }
+
+  // Call this after the last --setup of the run, because every later change counts as the consumer's.
+  Task<> begin(Run& run);
+  // Records the changes so far. It does nothing between two runs.
+  Task<> update();
+  // With `may_fail`, returns false and leaves the run open if a store cannot be read: the consumer may hold a
+  // lock.
+  Task<bool> end(bool may_fail);
+  // In the first run, remembers the stores as they are before this request to the provider.
+  Task<> mark(std::string operation);
+  // Returns nothing if no store has run the script.
+  Task<std::optional<std::string>> run_sql(std::string script);
+  Task<bool> has_lock_wait();
+
+ private:
+  Task<Snapshot> read();
+  void record_catalog();
+  void record_late_changes();
+
+  std::vector<Service*> services_;
+  Run* run_ = nullptr;
+  Snapshot start_, last_;
+  std::map<std::string, Snapshot> marks_;
+  std::map<JobId, std::size_t> run_of_id_;
+  std::set<JobId> known_;
+  std::vector<RowChange> late_;  // of this run, in rows of earlier runs
+  bool is_reading_ = false;
+};
+
+}  // namespace ackboard::trial

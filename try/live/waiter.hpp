@@ -1,0 +1,73 @@
+// Decides when the consumer has finished. It watches CPU usage instead of sleeping, so that a loaded machine
+// makes a trial slower but not wrong.
+#pragma once
+
+#include "try/live/supervisor.hpp"
+
+namespace ackboard::trial {
+
+using Condition = std::function<bool()>;
+inline const Condition kNever = [] { return false; };
+
+// Why a wait ended. `done` includes a consumer that has ended.
+enum class Rest : std::uint8_t { done, idle, timed_out };
+
+class Waiter : private TrialContext {
+ public:
+  Waiter(const TrialContext& context, Supervisor& supervisor)
+      : TrialContext(context), supervisor_(supervisor) {}
+
+  // Returns when the consumer has been idle for `window`, when `is_done`, or after `limit`.
+  Task<Rest> until_idle(ConsumerPointer consumer, Millis window, Millis limit,
+                        const Condition& is_done = kNever);
+  // Returns when `is_up`, when the new process is null or has ended, or at a StartDeadline of `allowed`.
+  Task<> until_started(ConsumerPointer consumer, Millis allowed, const Condition& is_up);
+  // Like until_started(), for a process that shows the end of its start only by going idle.
+  Task<> until_idle_after_start(ConsumerPointer consumer, const Condition& is_up = kNever);
+  // Like until_idle(), for the receiver of a message while another is paused. A store can confirm that it
+  // waits.
+  Task<> until_blocked(ConsumerPointer receiver, Millis window, const Condition& is_done);
+  // A consumer that is idle for this long waits for another party, not for its own next step.
+  [[nodiscard]] Millis blocked_window() const;
+  // Waits for the events that the job had without faults. Returns true if the consumer went idle instead.
+  Task<bool> until_processed(const Job& job);
+  // Waits for work that Ackboard cannot see, such as a file write, so that the next fault does not hit it.
+  Task<> between_jobs(const Job& job, const Job& next);
+  // For queues: holds a job back until the others are done, so that events have one order for any prefetch.
+  Task<> until_turn_of(const Job& job, ConsumerPointer consumer);
+  // Replaces a paused worker with a new one, to which its queue redelivers the job. Returns when that copy is
+  // done or blocked. `is_rejected` tells that it may be waiting for a lease, and `is_busy` that the queue is.
+  Task<> hand_over(Job& job, ConsumerPointer paused, const Condition& is_rejected,
+                   const Condition& is_busy = kNever);
+  // Lets the consumer finish what it is doing, then kills it.
+  Task<> retire(ConsumerPointer consumer);
+  Task<> retire_all();
+  // Lets the processes finish what they are doing, so that the next run can take them over.
+  Task<> until_run_has_ended(const Run& run);
+  // Kills a consumer that has received SIGTERM, once it has exited or its grace period is over.
+  Task<> end_grace_period(ConsumerPointer consumer);
+  // One step of a long wait, with a running consumer. Returns false if the wait must end.
+  Task<bool> tick(Run& run);
+
+  [[nodiscard]] bool is_over_budget(Millis grace = Millis(0)) const {
+    return options.budget > Millis(0) && loop.now() > options.budget + grace;
+  }
+
+  // A crashed copy may leave a lease behind. A careful consumer rejects that job until the lease expires.
+  [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
+  [[nodiscard]] bool holds_for_lease(Elapsed paused_at, bool is_rejected) const;
+  void learn_lease(const Job& job);
+
+ private:
+  [[nodiscard]] bool has_usual_events(const Job& job) const;
+  Task<std::string> query_behind_lock(const Run& run);
+  Task<bool> until_baseline_effects(const Job& job, ConsumerPointer consumer);
+
+  Supervisor& supervisor_;
+  bool is_never_idle_ = false;             // for example, because it polls its queue
+  std::set<JobId> measured_;               // by learn_lease()
+  std::set<std::string> patient_queries_;  // each has waited for a lock for a whole window
+  Millis lease_patience_ = std::max(Timeouts::kLease, options.wait);
+};
+
+}  // namespace ackboard::trial

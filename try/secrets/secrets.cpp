@@ -1,0 +1,303 @@
+#include "try/secrets/secrets.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <boost/algorithm/string.hpp>
+#include <cctype>
+
+#include "io/files/whole_file.hpp"
+#include "io/text/encoding.hpp"
+#include "io/text/shell_words.hpp"
+#include "try/core/database_address.hpp"
+#include "try/core/limits.hpp"
+#include "try/core/url.hpp"
+#include "try/secrets/escaped_match.hpp"
+
+extern char** environ;  // NOLINT(readability-redundant-declaration): macOS does not declare it
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::size_t kShortestNamedSecret = 4, kShortestSecret = 9;
+
+bool is_letter_or_digit(char each) { return std::isalnum(static_cast<unsigned char>(each)) != 0; }
+
+// Whether the value cannot be mistaken for a word or a number of a report: "hunter2", but not "postgres".
+bool is_distinctive(const std::string& value) {
+  constexpr std::size_t kShortestMixed = 6, kShortestPlain = 15;
+  const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz_ ", 1) == std::string::npos,
+             is_number = value.find_first_not_of("0123456789.:-") == std::string::npos;
+  return value.size() >= (is_word || is_number ? kShortestPlain : kShortestMixed);
+}
+
+// A contract that lists this value would fail on any other machine.
+bool is_own_host_name(const std::string& value) {
+  std::array<char, 256> name{};
+  return gethostname(name.data(), name.size() - 1) == 0 && name[0] != 0 &&
+         (value == name.data() || value.ends_with('@' + std::string(name.data())));
+}
+
+bool names_file(const std::string& value) {
+  return value.find_first_of("./") != std::string::npos && is_there(value);
+}
+
+// "$TOKEN", "${TOKEN}" and "$(cat token)" only say where a secret comes from.
+bool is_shell_reference(const std::string& value) {
+  const bool is_variable = value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_", 1) == std::string::npos;
+  return value.starts_with("${") || value.starts_with("$(") || (value.starts_with('$') && is_variable);
+}
+
+// The lines of a value, without its placeholders such as {port}.
+std::vector<std::string> literal_parts(const std::string& value) {
+  std::vector<std::string> parts(1);
+  for (std::size_t at = 0; at < value.size(); ++at) {
+    const std::size_t end = value[at] == '{'
+                                ? value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_", at + 1)
+                                : value.size();
+    const bool is_placeholder = end < value.size() && value[end] == '}';
+    if (is_placeholder) at = end;
+    if (is_placeholder || value[at] == '\n') {
+      parts.emplace_back();
+    } else {
+      parts.back() += value[at];
+    }
+  }
+  return parts;
+}
+
+// "X_API_KEY" for "--x-api-key".
+std::string as_variable_name(std::string name) {
+  std::ranges::replace_if(name, std::not_fn(is_letter_or_digit), '_');
+  name.erase(0, name.find_first_not_of("_0123456789"));
+  return boost::to_upper_copy(name);
+}
+
+bool is_variable_name(const std::string& name) {
+  return !name.empty() &&
+         std::ranges::all_of(name, [](char each) { return is_letter_or_digit(each) || each == '_'; });
+}
+
+// A secret with a `before` counts only after that text, or as the whole argument that follows its flag.
+bool is_in_context(const Credential& secret, std::string_view text, std::size_t at) {
+  return text.substr(0, at).ends_with(secret.before) ||
+         (secret.before.starts_with('-') && text == secret.value);
+}
+
+Secrets::Text widest_for_variable(const std::string& name, const std::string& value) {
+  if (names_file(value)) return Secrets::Text::quoted;
+  if (is_secret_name(name)) return Secrets::Text::option;
+  if (!random_words_in(value).empty()) return Secrets::Text::rendered;
+  const bool is_name_or_path =
+      value.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_./: ") == std::string::npos;
+  return is_name_or_path ? Secrets::Text::quoted : Secrets::Text::evidence;
+}
+
+// The text of the file in --mock HOST=FILE. It is empty if the mock would not read it either.
+std::string response_file_text(const std::string& name) {
+  const std::string text = read_whole_file(name.substr(name.starts_with('@') ? 1 : 0)).value_or("");
+  return text.size() <= limits::kJsonOption.most ? as_utf8(text) : "";
+}
+
+// In other text, a space or a quote ends a URL. In --database, it can be part of the password.
+std::vector<Credential> database_passwords(const DatabaseAddress& database) {
+  const std::string& login = database.login;
+  const std::size_t start = login.find(':') + 1;
+  if (start == 0) return {};
+  return {{"", login.substr(start, login.size() - start - 1), "://" + login.substr(0, start)},
+          {"", database.password}};
+}
+
+// An SQL client quotes a statement that fails. If that came from a file, no option has its password.
+void hide_sql_passwords(std::string& output) {
+  for (const Credential& each : credentials_in(output)) {
+    if (!boost::iequals(each.name, "password") || !each.before.ends_with(" '")) continue;
+    const std::string value = each.value.substr(0, each.value.find('\n'));  // the quote may be cut short
+    if (!is_shell_reference(value)) boost::replace_all(output, each.before + value, each.before + "***");
+  }
+}
+
+}  // namespace
+
+Secrets::Secrets(const TrialOptions& options) {
+  for (const auto& variable : options.environment) {
+    const auto is_its_host = [&](const auto& mock) { return mock.first == variable.second; };
+    if (std::ranges::none_of(options.pairs("mock"), is_its_host))
+      add_variable(variable.first, variable.second);
+  }
+  add_variable("WEBHOOK_SECRET", options.setting("secret"));
+  add_credentials(database_passwords(DatabaseAddress(options.setting("database"))));
+  add_inherited_variables();
+  for (const auto& [name, value] : options.settings) {
+    if (options.pairs(name).empty()) add_credentials(credentials_in(value));
+    for (const auto& pair : options.pairs(name)) add_credentials(credentials_in(pair.second));
+  }
+  for (const auto& mock : options.pairs("mock"))
+    add_credentials(credentials_in(response_file_text(mock.second)));
+  add_credentials(private_headers_in(options.setting("headers")));
+  add_credentials(random_words_in(options.setting("webhook")));
+  add_arguments(options.command);
+  std::ranges::stable_sort(secrets_, std::greater(), [](const Secret& each) { return each.value.size(); });
+}
+
+void Secrets::add_arguments(const std::vector<std::string>& words) {
+  std::string command;
+  for (const std::string& word : words) {
+    const std::size_t equals = word.find('=');
+    const std::string name = word.substr(0, equals);
+    if (equals != std::string::npos && name.find_first_of(" /") == std::string::npos && is_secret_name(name))
+      add_credentials({{name, word.substr(equals + 1), name + "="}});
+    command += word.find_first_of(" &;") == std::string::npos ? word + " " : "'" + word + "' ";
+    add_credentials(credentials_in(word));
+    if (word.find('/') == std::string::npos && !names_file(word)) add_credentials(random_words_in(word));
+  }
+  add_credentials(credentials_in(command));
+}
+
+void Secrets::add_variable(const std::string& name, const std::string& value) {
+  const bool is_named_so =
+      std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
+                          [&](const char* word) { return boost::icontains(name, word); });
+  const Text widest = widest_for_variable(name, value);
+  const std::vector<std::string> parts = literal_parts(value);
+  if (value.size() >= (is_named_so ? kShortestNamedSecret : kShortestSecret))
+    add({name, value}, parts.size() == 1 ? widest : Text::quoted);
+  for (const std::string& part : parts) {
+    if (part.size() >= kShortestSecret) add({name, part}, widest);
+  }
+  add_credentials(credentials_in(value));
+}
+
+// The consumer inherits these variables, and may print them.
+void Secrets::add_inherited_variables() {
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string text = *entry, name = text.substr(0, text.find('=')),
+                      value = text.substr(text.find('=') + 1);
+    if (is_secret_name(name) && is_distinctive(value) && !names_file(value)) add_variable(name, value);
+    // These take the variable's name, so that the names in a reproducing command do not depend on them.
+    std::vector<Credential> found = credentials_in(value);
+    for (Credential& each : found) {
+      if (!each.name.empty()) each.name.insert(0, name + "_");
+    }
+    add_credentials(found);
+  }
+}
+
+void Secrets::add_credentials(const std::vector<Credential>& found) {
+  for (const Credential& each : found) {
+    if (is_shell_reference(each.value) || names_file(each.value)) continue;
+    const std::vector<std::string> parts = literal_parts(each.value);
+    for (const std::string& part : parts) {
+      if (part.empty() || (parts.size() > 1 && part.size() < kShortestSecret)) continue;
+      const std::string name = each.name.empty() ? "" : unused_variable(as_variable_name(each.name));
+      if (part.size() >= kShortestSecret || is_distinctive(part)) add({name, part}, Text::option);
+      if (!is_distinctive(part) && !each.before.empty()) add({name, part, each.before}, Text::option);
+    }
+  }
+}
+
+void Secrets::add(Credential secret, Text widest) {
+  if (secret.before.empty() && !is_distinctive(secret.value)) widest = std::min(widest, Text::evidence);
+  for (Secret& known : secrets_) {
+    if (known.value != secret.value || known.before != secret.before) continue;
+    known.widest = std::max(known.widest, widest);
+    return;
+  }
+  secrets_.push_back({std::move(secret), widest});
+}
+
+std::string Secrets::unused_variable(const std::string& name) const {
+  std::string unused = name;
+  for (int number = 2; std::ranges::count(secrets_, unused, &Secret::name) > 0; ++number)
+    unused = name + "_" + std::to_string(number);
+  return unused;
+}
+
+std::vector<Secrets::Piece> Secrets::split(std::string_view text, Text kind) const {
+  std::vector<Piece> pieces(1);
+  for (std::size_t at = 0; at < text.size();) {
+    std::size_t size = 0;
+    const auto found = std::ranges::find_if(secrets_, [&](const Secret& secret) {
+      size = kind <= secret.widest ? escaped_match(text.substr(at), secret.value) : 0;
+      return size > 0 && is_in_context(secret, text, at);
+    });
+    if (found == secrets_.end()) {
+      pieces.back().plain += text[at++];
+      continue;
+    }
+    pieces.back().secret = &*found;
+    pieces.emplace_back();
+    at += size;
+  }
+  return pieces;
+}
+
+std::string Secrets::mask(std::string_view text, Text kind) const {
+  std::string masked;
+  for (const auto& [plain, secret] : split(text, kind)) {
+    masked += plain;
+    if (secret != nullptr) masked += is_variable_name(secret->name) ? "$" + secret->name : "***";
+  }
+  return kind == Text::option ? masked : without_passwords(masked);
+}
+
+std::string Secrets::shell_word(const std::string& word) const {
+  std::string quoted, literal;
+  for (const auto& [plain, secret] : split(word, Text::quoted)) {
+    literal += plain;
+    if (secret != nullptr && !is_variable_name(secret->name)) {
+      literal += "***";
+      continue;
+    }
+    if (!literal.empty() || word.empty()) quoted += ackboard::shell_word(std::exchange(literal, {}));
+    if (secret != nullptr) quoted += "\"$" + secret->name + '"';
+  }
+  return quoted;
+}
+
+std::string without_secrets(const TrialOptions& options, const std::string& text) {
+  return Secrets(options).mask(text, Secrets::Text::quoted);
+}
+
+void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
+  const Secrets secrets(options);
+  const auto hide = [&](std::string& text) { text = secrets.mask(text, Secrets::Text::quoted); };
+  const auto hide_evidence = [&](std::string& text) { text = secrets.mask(text, Secrets::Text::evidence); };
+  const auto hide_in = [&](TrialRow& row) {
+    hide_evidence(row.found);
+    hide_evidence(row.request);
+    std::ranges::for_each(row.evidence, hide_evidence);
+    for (auto& clue : row.clues) hide_evidence(clue.second);
+    for (CodePlace& place : row.places) {
+      hide_evidence(place.request);
+      hide_evidence(place.name);
+    }
+    if (!answer.is_one_fault && row.outcome == Outcome::holds) return;  // no trace is shown
+    for (StoryLine& line : row.story) {
+      hide_evidence(line.request);
+      hide(line.text);
+      hide(line.crossing.what);
+    }
+  };
+  hide(answer.trouble);
+  hide(answer.output);
+  hide_sql_passwords(answer.output);
+  for (auto* const phrases : {&answer.notes, &answer.compared, &answer.ignored})
+    std::ranges::for_each(*phrases, hide_evidence);
+  for (auto& wrong : answer.wrong_effects) hide_evidence(wrong.second);
+  for (ObservedEffect& effect : answer.effects) {
+    hide_evidence(effect.text);
+    const std::string entry = effect.entry ? effect.entry->place.name + " " + effect.entry->value : "";
+    if (secrets.mask(entry, Secrets::Text::evidence) != entry ||
+        (effect.entry && is_own_host_name(effect.entry->value)))
+      effect.entry.reset();
+  }
+  for (Question& question : answer.questions) {
+    for (Question::Case& each : question.cases) std::ranges::for_each(each.evidence, hide_evidence);
+  }
+  std::ranges::for_each(answer.rows, hide_in);
+  std::ranges::for_each(answer.pairs, hide_in);
+  if (answer.crowd) hide_in(*answer.crowd);
+}
+
+}  // namespace ackboard::trial

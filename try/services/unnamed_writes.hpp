@@ -1,0 +1,125 @@
+// Finds the payment of a write that names none. A queue worker often claims or deletes a job by the queue's
+// own ID, and may do so outside any delivery that Ackboard can see.
+#pragma once
+
+#include <algorithm>
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+inline constexpr const char* kUnreachedWrite = "its write names no payment, and no fault could reach it";
+
+// Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.
+inline bool is_unnamed_step(MomentKind kind) {
+  return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
+         kind == MomentKind::unnamed_called || kind == MomentKind::writing;
+}
+
+// Whether a step that certainly belongs to the payment has followed its acknowledgment.
+inline bool has_named_late_step(const Job& job) {
+  const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(),
+                                 [](const Sight& each) { return !is_unnamed_step(each.kind); });
+  return last != job.sights.rend() && last->kind != MomentKind::settled &&
+         last->kind != MomentKind::acknowledged;
+}
+
+class UnnamedWrites {
+ public:
+  struct Write {
+    std::string form;           // the request without its values
+    bool may_be_setup = false;  // if it comes once at the start, it is no poll
+    bool may_be_claim = false;  // it can follow the payment's last step by a whole polling interval
+  };
+
+  UnnamedWrites(const TrialOptions& options, Traits& traits)
+      : traits_(traits),
+        has_stored_queue_(!options.setting("enqueue").empty()),
+        has_worker_(!options.setting("worker").empty()) {}
+
+  [[nodiscard]] bool has_stored_queue() const { return has_stored_queue_; }
+  [[nodiscard]] bool has_worker() const { return has_worker_; }
+
+  // Call this for each write that names no payment. A poll or a heartbeat belongs to none, because its
+  // injection points would never recur.
+  Job* job_of(Run& run, const Write& write, Elapsed now) {
+    Job* const job = run.is_serial() && !run.is_watched ? run.current() : nullptr;
+    if (job == nullptr && run.is_baseline()) note_idle_write(run, write, now);
+    if (job == nullptr || (!has_stored_queue_ && !job->seen.contains(MomentKind::delivered))) return nullptr;
+    const bool may_be_starting = job->seen.empty() || run.is_duplicating;
+    const auto idle = idle_.find(write.form);
+    if (idle != idle_.end() && (idle->second.is_routine || (may_be_starting && idle->second.is_early)))
+      return nullptr;
+    const bool is_near = follows_named_step(*job, now);
+    return !job->is_settled || is_near || (has_worker_ && write.may_be_claim) ? job : nullptr;
+  }
+
+  // Adds a place to Traits::uncompared. The write must name a payment.
+  void record_named(const std::string& place, const std::string& reason) {
+    if (traits_.uncompared.size() < kMostPlaces) traits_.uncompared.emplace(place, reason);
+    suspected_.erase(place);
+  }
+
+  // Adds a place to Traits::uncompared for as long as the write has come with each fault-free payment, and is
+  // no heartbeat. Call job_of() first.
+  void record_unnamed(const Run& run, const std::string& form, const std::string& place,
+                      const std::string& reason) {
+    if (!run.is_baseline() || run.last_delivered == 0 || suspects_.size() >= kMostPlaces) return;
+    Suspect& suspect = suspects_[{form, place}];
+    if (suspect.reason.empty()) suspect.reason = reason;
+    suspect.payments.insert(run.last_delivered);
+    update_suspected(run);
+  }
+
+ private:
+  static constexpr std::size_t kMostPlaces = 200;
+
+  // A write that came while the consumer had no payment.
+  struct IdleWrite {
+    Elapsed first_at{0};
+    bool is_early = false, is_late = false;  // before the first payment, and after the last
+    bool is_routine = false;
+  };
+  struct Suspect {
+    std::string reason;
+    std::set<std::uint32_t> payments;
+  };
+
+  // An endpoint and its worker do their setup at different times.
+  void note_idle_write(const Run& run, const Write& write, Elapsed now) {
+    const Millis longest_setup = (has_worker_ ? Timeouts::kBlockedInBaseline : Timeouts::kWarmUp) / 2;
+    IdleWrite& idle = idle_.try_emplace(write.form, IdleWrite{now}).first->second;
+    (run.is_watched ? idle.is_late : idle.is_early) = true;
+    idle.is_routine = (idle.is_early && !write.may_be_setup) || now - idle.first_at > longest_setup;
+    update_suspected(run);
+  }
+
+  // The time counts from a named step, so that a heartbeat cannot prolong a payment. A heartbeat must not
+  // make a consumer seem to work after its acknowledgment either.
+  bool follows_named_step(const Job& job, Elapsed now) {
+    if (job.sights.empty() || !is_unnamed_step(job.sights.back().kind)) named_step_at_ = job.last_seen_at;
+    if (has_worker_ || has_stored_queue_) return now - named_step_at_ < Timeouts::kBlockedInBaseline;
+    return has_named_late_step(job) && now - named_step_at_ < Timeouts::kWarmUp;
+  }
+
+  void update_suspected(const Run& run) {
+    for (const std::string& place : std::exchange(suspected_, {})) traits_.uncompared.erase(place);
+    for (const auto& [write, suspect] : suspects_) {
+      const auto& [form, place] = write;
+      const auto idle = idle_.find(form);
+      const bool is_heartbeat = idle != idle_.end() && (idle->second.is_routine || idle->second.is_late);
+      if (!is_heartbeat && suspect.payments.size() == run.jobs.size() &&
+          traits_.uncompared.emplace(place, suspect.reason).second)
+        suspected_.insert(place);
+    }
+  }
+
+  Traits& traits_;
+  bool has_stored_queue_, has_worker_;
+  Elapsed named_step_at_{0};
+  std::map<std::string, IdleWrite> idle_;                            // by form
+  std::map<std::pair<std::string, std::string>, Suspect> suspects_;  // by form and place
+  std::set<std::string> suspected_;  // the places that record_unnamed() has added
+};
+
+}  // namespace ackboard::trial
