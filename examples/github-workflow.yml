@@ -42,11 +42,12 @@ jobs:
         run: |
           .ackboard/dev ackboard try --help
           echo "$PWD/.ackboard/build/release" >> "$GITHUB_PATH"
+      # trial.json has the contract. Write it once, and commit it:
+      #   ackboard try --review trial.json --queue payments --database temporary -- python3 worker.py
       - run: >
-          ackboard try --queue payments
+          ackboard try trial.json
           --broker amqp://guest:guest@127.0.0.1:5672/
           --database postgres://postgres@127.0.0.1:5432/shop_test
           --report github=- --report markdown=faults.md
-          -- python3 worker.py
       - if: always()
         run: cat faults.md >> "$GITHUB_STEP_SUMMARY"
