@@ -48,6 +48,7 @@ else()
   include(cmake/packages.cmake)
 endif()
 include(cmake/targets.cmake)
+include(cmake/address.cmake)
 
 # A folder may use only the folders above it. tests/repository/layers_test.cpp checks the includes.
 add_subdirectory(sim)

@@ -32,6 +32,12 @@ install(FILES README.md CHANGELOG.md DESTINATION "${documents}")
 install(DIRECTORY scenarios DESTINATION "${documents}")
 install(DIRECTORY docs DESTINATION "${documents}")
 install(DIRECTORY examples DESTINATION "${documents}" USE_SOURCE_PERMISSIONS REGEX "/(__pycache__|node_modules)$" EXCLUDE)
+install(SCRIPT cmake/address.cmake CODE [[
+  foreach(file IN LISTS CMAKE_INSTALL_MANIFEST_FILES)
+    if(file MATCHES "/doc/ackboard/.*[.](md|yml)$")
+      ackboard_copy_with_address("$ENV{DESTDIR}${file}" "$ENV{DESTDIR}${file}")
+    endif()
+  endforeach()]])
 
 set(CPACK_PACKAGE_NAME ackboard)
 set(CPACK_PACKAGE_VENDOR "Ackboard contributors")

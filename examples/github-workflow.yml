@@ -1,6 +1,7 @@
 # Checks your designs and your real consumer on each pull request. Copy it to .github/workflows/faults.yml and keep the jobs
 # that you need. There is no published release yet, so each job builds Ackboard from a checkout.
-# After a release, one step replaces the build and the trial: {uses: ackboard/ackboard@vX.Y.Z, with: {try: trial.json}}
+# If "repository" below is a placeholder, replace it with the repository that you got Ackboard from.
+# After a release, one step replaces the build and the trial: {uses: _OWNER_/_REPO_@vX.Y.Z, with: {try: trial.json}}
 name: faults
 on: [pull_request]
 
@@ -10,7 +11,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: actions/checkout@v6
-        with: {repository: ackboard/ackboard, path: .ackboard} # add "ref" to pin a commit
+        with: {repository: _OWNER_/_REPO_, path: .ackboard} # add "ref" to pin a commit
       - name: Build Ackboard
         run: |
           .ackboard/dev ackboard --version
@@ -37,7 +38,7 @@ jobs:
       - uses: actions/checkout@v6
       - run: pip install pika psycopg2-binary # what your consumer needs
       - uses: actions/checkout@v6
-        with: {repository: ackboard/ackboard, path: .ackboard} # add "ref" to pin a commit
+        with: {repository: _OWNER_/_REPO_, path: .ackboard} # add "ref" to pin a commit
       - name: Build Ackboard
         run: |
           .ackboard/dev ackboard try --help

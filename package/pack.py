@@ -84,7 +84,10 @@ def pack_portable(folder: Path, manifest: dict[str, Any], staging: Path, out: Pa
     shutil.copytree(folder, staging, dirs_exist_ok=True)
     # npm installs only the dependency whose `os` and `cpu` fit.
     programs = {f"ackboard-linux-{cpu}": manifest["version"] for cpu, _ in MACHINES.values()}
-    pack_npm(staging, {**manifest, "optionalDependencies": programs}, out)
+    # npm looks these names up in its registry, where anybody could take one that the project does not own.
+    if json.loads((ROOT / "package/address.json").read_text())["owns_npm_names"] is True:
+        manifest = {**manifest, "optionalDependencies": programs}
+    pack_npm(staging, manifest, out)
 
 
 def main() -> None:

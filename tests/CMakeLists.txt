@@ -112,6 +112,7 @@ if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)
   ackboard_script_test("the manual's slow shell commands run" long docs/shell_blocks.py "${PROJECT_BINARY_DIR}" long)
 endif()
 ackboard_script_test("an unsupported library version gets a clear message" package package/versions.sh)
+ackboard_script_test("the project's address comes from one setting" package package/address_test.py)
 ackboard_script_test("npx does not pass its package on to a consumer" extended-package package/npx_environment.sh)
 ackboard_script_test("an outside project runs the mini board through find_package" package
                      package/library.sh find_package "${PROJECT_BINARY_DIR}")

@@ -73,6 +73,8 @@ jobs:
       - uses: actions/setup-node@v6
         with: {node-version: 24, check-latest: true, registry-url: "https://registry.npmjs.org"}
       - run: |
+          tar -xOzf packages/ackboard-[0-9]*.tgz package/package.json | grep optionalDependencies ||
+            { echo "::error::owns_npm_names is false in package/address.json." && exit 1; }
           # A rerun skips the packages that an earlier attempt published.
           exists() { [ -n "$(npm view "$1@${GITHUB_REF_NAME#v}" version 2>/dev/null)" ]; }
           exists ackboard-linux-x64 || npm publish ./packages/ackboard-linux-x64-*.tgz

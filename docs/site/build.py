@@ -23,6 +23,12 @@ FLAG_HYPHEN = "\N{NON-BREAKING HYPHEN}"
 LEXERS = {"jsonc": "json"}  # Pygments' names, where they differ from GitHub's
 
 
+def with_address(source: Path) -> bytes:
+    """Reads a file, and replaces the placeholder of the project's address as cmake/address.cmake does."""
+    owner, name = json.loads((ROOT / "package/address.json").read_text("utf-8"))["repository"].encode().split(b"/")
+    return source.read_bytes().replace(b"_OWNER_", owner).replace(b"_REPO_", name)
+
+
 def page_name(source: Path) -> str:
     return "index.md" if source == ROOT / "README.md" else source.name.lower()
 
@@ -63,7 +69,7 @@ class Staging:
         self.pages = pages
 
     def add_page(self, source: Path) -> None:
-        text = source.read_text("utf-8")
+        text = with_address(source).decode()
         converted, start = "", 0
         for fence in FENCE.finditer(text):
             converted += self.prose(source, text[start:fence.start()]) + code_block(fence)
@@ -94,7 +100,7 @@ class Staging:
             return f"{name}.md"
         name = "files/" + name + ("" if source.suffix in {".json", ".png", ".svg"} else ".txt")
         (self.folder / "files").mkdir(exist_ok=True)
-        shutil.copyfile(source, self.folder / name)
+        (self.folder / name).write_bytes(with_address(source))
         return name
 
 

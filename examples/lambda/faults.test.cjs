@@ -1,4 +1,4 @@
-// A trial as a Node test. Install the npm package, then run `node --test`.
+// A trial as a Node test. Install the npm packages from `./dev package`, then run `node --test`.
 const assert = require('node:assert');
 const {spawnSync} = require('node:child_process');
 const {test} = require('node:test');

@@ -1,4 +1,4 @@
-"""A trial as a pytest test. Install the wheel, then run `pytest`, which shows the report if the trial fails."""
+"""A trial as a pytest test. Install the wheel from `./dev package`, then run `pytest`, which shows any failure."""
 import subprocess
 from pathlib import Path
 
