@@ -45,12 +45,17 @@ set(CPACK_PACKAGE_CONTACT "Ackboard contributors")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "${PROJECT_DESCRIPTION}")
 set(CPACK_PACKAGE_DIRECTORY "${PROJECT_SOURCE_DIR}/build/packages")
 set(CPACK_STRIP_FILES ON)
+set(CPACK_PRE_BUILD_SCRIPTS "${CMAKE_CURRENT_LIST_DIR}/package_notices.cmake")
+set(CPACK_ACKBOARD_DOCUMENTS "${documents}")
+set(CPACK_ACKBOARD_NOTICES "${PROJECT_BINARY_DIR}/licenses.txt")  # package/pack.py reads it too
 if(ACKBOARD_STATIC)
+  set(CPACK_ACKBOARD_NOTICE_ARGUMENTS static --compiler "${CMAKE_CXX_COMPILER}" --docs "${CMAKE_FIND_ROOT_PATH}/usr/share/doc")
   configure_file(package/npm/package.json.in package.json @ONLY)  # for package/pack.py
   set(CPACK_GENERATOR TGZ)
   string(TOLOWER "${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PROCESSOR}" system)
   set(CPACK_PACKAGE_FILE_NAME "ackboard-${PROJECT_VERSION}-${system}")
 else()
+  set(CPACK_ACKBOARD_NOTICE_ARGUMENTS deb)
   set(CPACK_GENERATOR DEB)
   set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
   # The player links this system's Boost and ICU, so the package installs on this release only, and its name says which.

@@ -16,6 +16,7 @@ from typing import Any
 ROOT = Path(__file__).resolve().parent.parent
 # ELF's machine numbers, and the names that npm and Python have for them.
 MACHINES = {62: ("x64", "x86_64"), 183: ("arm64", "aarch64")}
+NOTICES = "licenses.txt"
 
 
 def machine_of(program: Path) -> tuple[str, str]:
@@ -56,6 +57,7 @@ def pack_wheel(program: Path, machine: str, manifest: dict[str, Any], out: Path)
     files = {
         f"{stem}.data/scripts/ackboard": program.read_bytes(),
         f"{stem}.dist-info/LICENSE": (ROOT / "LICENSE").read_bytes(),
+        f"{stem}.dist-info/{NOTICES}": program.with_name(NOTICES).read_bytes(),
         f"{stem}.dist-info/METADATA": metadata.encode(),
         f"{stem}.dist-info/WHEEL": f"Wheel-Version: 1.0\nGenerator: ackboard\nRoot-Is-Purelib: false\n{tags}".encode(),
     }
@@ -74,6 +76,8 @@ def pack_native(folder: Path, manifest: dict[str, Any], staging: Path, out: Path
     cpu, machine = machine_of(folder / "ackboard")
     strip = shutil.which(f"{machine}-linux-gnu-strip") or "strip"
     subprocess.run([strip, "-o", staging / "ackboard", folder / "ackboard"], check=True)
+    shutil.copy(folder / NOTICES, staging)
+    manifest = {**manifest, "license": f"SEE LICENSE IN {NOTICES}"}
     pack_wheel(staging / "ackboard", machine, manifest, out)
     shared = {key: manifest[key] for key in ("version", "description", "license")}
     system = {"os": ["linux"], "cpu": [cpu], "preferUnplugged": True}
@@ -97,6 +101,8 @@ def main() -> None:
     parser.add_argument("folder", type=Path, help="such as build/static (native) or build/node/npm (portable)")
     parser.add_argument("out", type=Path, help="the folder for the packages")
     arguments = parser.parse_args()
+    if not (arguments.folder / NOTICES).is_file():
+        sys.exit(f"{arguments.folder} has no {NOTICES}; `./dev package` writes it")
     manifest = json.loads((arguments.folder / "package.json").read_text())
     arguments.out.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as staging:

@@ -1,6 +1,8 @@
 # Debian's Emscripten does not find Debian's Node packages by itself.
 set_property(GLOBAL PROPERTY RULE_LAUNCH_LINK "${CMAKE_COMMAND} -E env NODE_PATH=/usr/share/nodejs:/usr/lib/nodejs")
 
+set(write_notices "${PROJECT_SOURCE_DIR}/package/notices.py")
+
 # The preset `node` builds the whole command as an npm package, in build/node/npm.
 if(ACKBOARD_FOR_NODE)
   set(package "${PROJECT_BINARY_DIR}/npm")
@@ -11,6 +13,8 @@ if(ACKBOARD_FOR_NODE)
   foreach(file package/npm/ackboard.cjs package/npm/README.md LICENSE)
     configure_file("${PROJECT_SOURCE_DIR}/${file}" "${package}" COPYONLY)
   endforeach()
+  add_custom_target(notices COMMAND "${write_notices}" node --out "${package}/licenses.txt" VERBATIM)
+  add_dependencies(ackboard notices)
   return()
 endif()
 
@@ -41,6 +45,20 @@ foreach(engine engine runner)
 endforeach()
 target_compile_definitions(runner PRIVATE ACKBOARD_RUNS_ONLY)
 target_link_options(runner PRIVATE -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
+
+# Adds a target that installs the packages of an npm project, and adds them to the site's license notices.
+find_program(NPM_PROGRAM npm REQUIRED)
+function(web_npm_project target folder)
+  set(installed "${folder}/node_modules/.package-lock.json")
+  add_custom_command(OUTPUT "${installed}" COMMAND "${NPM_PROGRAM}" ci --no-audit --no-fund --ignore-scripts
+    DEPENDS "${folder}/package-lock.json" WORKING_DIRECTORY "${folder}" VERBATIM)
+  add_custom_target(${target} DEPENDS "${installed}")
+  add_dependencies(notices ${target})
+  set_property(TARGET notices APPEND PROPERTY npm_projects "${folder}")
+endfunction()
+add_custom_target(notices ALL COMMAND "${write_notices}" site --out "${site}/licenses.txt" --npm "$<TARGET_PROPERTY:notices,npm_projects>"
+  COMMAND_EXPAND_LISTS VERBATIM)
+web_npm_project(theme_packages "${PROJECT_SOURCE_DIR}/package/theme")
 
 if(ackboard_has_player)
   add_executable(player player.cpp page_files.cpp background_search.cpp catalogs.cpp no_iconv.cpp)
@@ -80,12 +98,10 @@ if(ackboard_has_player)
   target_link_libraries(playground-engine PRIVATE ackboard_report)
   target_link_options(playground-engine PRIVATE -sFILESYSTEM=0 -sEXPORTED_FUNCTIONS=_playground_call)
 
-  find_program(NPM_PROGRAM npm REQUIRED)
   set(playground "${CMAKE_CURRENT_SOURCE_DIR}/playground")
-  set(installed "${playground}/node_modules/.package-lock.json")
-  add_custom_command(OUTPUT "${installed}" COMMAND "${NPM_PROGRAM}" ci --no-audit --no-fund --ignore-scripts
-    DEPENDS playground/package-lock.json WORKING_DIRECTORY "${playground}" VERBATIM)
-  add_custom_target(playground ALL COMMAND node bundle.js "${site}" DEPENDS "${installed}" WORKING_DIRECTORY "${playground}" VERBATIM)
+  web_npm_project(playground_packages "${playground}")
+  add_custom_target(playground ALL COMMAND node bundle.js "${site}" WORKING_DIRECTORY "${playground}" VERBATIM)
+  add_dependencies(playground playground_packages)
 endif()
 
 # These files are served unchanged.

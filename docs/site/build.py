@@ -17,7 +17,7 @@ ROOT = Path(__file__).resolve().parents[2]
 LINK = re.compile(r"\[([^\]]*)\]\(([^)\s]+)\)")
 FENCE = re.compile(r"^( *)```(\w*)[^\n]*\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
 # The web build writes these pages. tests/web/manual_test.mjs checks that they exist.
-NEIGHBORS = {"../index.html", "../play.html", "../playground.html"}
+NEIGHBORS = {"../index.html", "../play.html", "../playground.html", "../licenses.txt"}
 FLAG = re.compile(r"(?<![\w-])--[a-z][a-z-]*")
 FLAG_HYPHEN = "\N{NON-BREAKING HYPHEN}"
 LEXERS = {"jsonc": "json"}  # Pygments' names, where they differ from GitHub's
@@ -163,6 +163,7 @@ def mkdocs_settings(manual: Path, pages: list[Path]) -> dict[str, object]:
             "features": ["navigation.sections", "toc.integrate", "search.highlight"],
         },
         "extra": {"site_header": header, "homepage": "index.html", "generator": False},
+        "copyright": '<a href="../licenses.txt">Licenses</a>',
         "extra_css": ["manual.css"],
         "plugins": [{"search": {"separator": rf"[^\w{FLAG_HYPHEN}]+"}}],
         "markdown_extensions": ["sane_lists", "pymdownx.highlight", "pymdownx.superfences",

@@ -73,7 +73,10 @@ INPUT_FILES=tests/data/findings/search/key-from-message-id.json INPUT_SEARCH=tru
 grep 'FAIL: the search found Duplicates' "$folder/summary" >/dev/null
 
 dpkg-deb -x build/packages/ackboard_*.deb "$folder/debian"
+grep -qx '==== GNU C Library ====' "$folder/static/share/doc/ackboard/licenses.txt"
+grep -qx '==== LibYAML ====' "$folder/npm/node_modules/ackboard/licenses.txt"
 cd "$folder/debian/usr"
+grep -qx '==== Dear ImGui ====' share/doc/ackboard/licenses.txt
 bin/ackboard run "$board" --format json | node "$check_mini_board"
 bin/ackboard run share/doc/ackboard/scenarios >/dev/null
 bin/ackboard-player --version
