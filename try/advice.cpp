@@ -46,6 +46,8 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
     case Doubt::may_have_expired:
       return "Finish a payment however late its redelivery comes. If the change rightly lasts for less than "
              "a day, add --skip \"next day\".";
+    case Doubt::slow_start:
+      return kMoreStartTime;
     case Doubt::not_hit:
       if (row.miss == Miss::not_testable) return advice_on_untestable(row);
       if (row.miss == Miss::no_second_process)

@@ -63,14 +63,16 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
 }  // namespace
 
 Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row) {
-  Cause cause{"", {}, {&row}};
+  Cause cause{"", {}, {&row}, row.evidence};
   for (const Harm harm : row.harms) {
     const MaybeDiagnosis found = diagnosis_of({answer, row, harm});
     if (!found || cause.text.find(found->cause) != std::string::npos) continue;
     cause.text += (cause.text.empty() ? "" : " ") + found->cause;
     if (!found->fix.empty()) cause.fixes.push_back(found->fix);
   }
-  if (cause.text.empty()) cause.text = "No known cause fits this evidence.";
+  if (!cause.text.empty()) return cause;
+  cause.text = "No known cause fits this evidence.";
+  cause.evidence.insert(cause.evidence.end(), row.requests.begin(), row.requests.end());
   return cause;
 }
 

@@ -69,6 +69,11 @@ inline constexpr std::array kCommonOptions{
     OptionSpec{
         "setup", "COMMAND", "SQL or shell command that creates the rows for payment {id} before it is sent",
         "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} substituted."},
+    OptionSpec{"ready", "PATH|TEXT", "Your consumer is ready when this path responds, or it prints this text",
+               "The end of a start: a path such as /health that responds with 2xx or 3xx on $PORT, or a text "
+               "in your consumer's output."},
+    OptionSpec{"startup", "TIME", "The time limit for each start of your consumer (default: 75 s)",
+               "The time limit for each start of your consumer, such as 3min. The default is 75 s."},
     OptionSpec{"listen", "NAME=PORT",
                "Fix the port of database, queue, provider, smtp, smtps or a --proxy (repeatable)",
                "Fixed ports, for a consumer that cannot read them from variables. A name is database, queue, "
@@ -82,8 +87,8 @@ inline constexpr std::array kCommonOptions{
                "Whether it is a failure that an unreadable message holds up good ones.",
                OptionSpec::Scope::portable, OptionSpec::Form::flag},
     OptionSpec{"exhaustive", "",
-               "Inject every single fault into each payment, even if it repeats an earlier one",
-               "Whether to inject every single fault into each payment, even if it repeats an earlier one.",
+               "Inject every single fault into each payment, even if it is like another one",
+               "Whether to inject every single fault into each payment, even if it is like another one.",
                OptionSpec::Scope::portable, OptionSpec::Form::flag},
     OptionSpec{"fresh", "", "Start a new process for every fault",
                "Whether to start a new process for every fault.", OptionSpec::Scope::portable,

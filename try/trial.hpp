@@ -45,6 +45,7 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
+  bool is_quick = false;     // --quick, which the command combines with fails_fast
   bool reviews = false;      // the trial goes on past differences that the user may still accept
   std::uint32_t copies = 1;  // --parallel; run_trial() itself runs only one
   Share* share = nullptr;    // selects the schedules, if the trial is divided
@@ -127,6 +128,7 @@ enum class Doubt : std::uint8_t {
   ignored,           // a customer's second payment changed nothing, which can be right
   unclear,           // a store differs from the fault-free runs, which may be bookkeeping
   may_have_expired,  // a row is missing on the next day
+  slow_start,        // a new process was not ready in time
 };
 
 // Why a run with Doubt::not_hit did not test its fault.
@@ -173,6 +175,7 @@ struct TrialRow {
   Doubt doubt = Doubt::not_hit;
   std::vector<StoryLine> story;
   std::vector<std::string> evidence{};  // the differing facts and the requests behind them, one on each line
+  std::vector<std::string> requests{};  // the last ones of the damaged payment that `evidence` lacks
   std::map<Clue, std::string> clues{};  // each with the table, key or request that shows it
   std::vector<std::string> unclear{};   // the tables and columns whose differences may be bookkeeping
   std::vector<CodePlace> places{};  // the requests behind the wrong effect, then those that the faults hit
@@ -182,11 +185,20 @@ struct TrialRow {
   bool differs_only_in_dates = false;  // the shifted clock explains each value with Harm::wrong_state
 };
 
+// What a request can leave behind if the consumer is killed right after it.
+enum class Durability : std::uint8_t {
+  lasting,      // anything
+  uncommitted,  // nothing, because the database rolls it back
+  read,         // nothing, and it takes no lock
+};
+
 // What the guest did with a job while nothing was wrong, in order.
 struct Sight {
   MomentKind kind = MomentKind::delivered;
   std::string operation{};  // of a charge: "/v1/charges"
   std::string key{};        // of a charge, with {id} or {number} where it names the job; empty: none
+  Durability durability = Durability::lasting;
+  bool is_of_start = false;  // a restarted process sent it before it was ready
 };
 
 enum class TrialEnd : std::uint8_t {
@@ -233,13 +245,15 @@ struct TrialAnswer : Ending {
   std::vector<TrialRow> rows;   // in the order in which people think of them
   std::size_t faults = 0;       // that there are; more than rows if it ended early
   std::vector<TrialRow> pairs;  // of faults, where a single one breaks nothing
+  // The name of each fault that was not run because it is equivalent to a row, with the name of that row.
+  std::vector<std::pair<std::string, std::string>> equivalents;
   // Many jobs at once, at the guest's own pace: what that broke, if it did. Whether such a race is met is
   // left to chance, so that it found nothing proves nothing.
   std::optional<TrialRow> crowd;
   std::vector<std::string> notes;              // sentences about what was observed
   std::vector<std::string> not_tested;         // phrases for the list "Not tested"
   std::vector<std::string> compared, ignored;  // phrases about the end state
-  bool compares_stores = false;
+  bool compares_stores = false, is_quick = false;
   bool is_one_fault = false;                         // --fault selected a single run
   std::vector<Sight> sights;                         // of the last job
   bool counts_charges = false, counts_rows = false;  // what its effects are

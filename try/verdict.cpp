@@ -105,6 +105,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return "after " + share + ", a store differs in a way that may be harmless";
       case Doubt::may_have_expired:
         return "on the next day, a payment lacks a change that may have expired";
+      case Doubt::slow_start:
+        return "a new process of your consumer was not ready in time";
       case Doubt::not_hit:
         return share + " could not be injected";
     }
@@ -166,8 +168,8 @@ const TrialRow* first_failure(const TrialAnswer& answer) {
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer)) return row;
-  for (const Doubt doubt : {Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::ignored,
-                            Doubt::unclear, Doubt::may_have_expired, Doubt::not_hit}) {
+  for (const Doubt doubt : {Doubt::slow_start, Doubt::put_off, Doubt::still_waits, Doubt::other_call,
+                            Doubt::ignored, Doubt::unclear, Doubt::may_have_expired, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
       if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
     }
@@ -205,6 +207,7 @@ std::string verdict_line(const TrialAnswer& answer) {
   std::string tried = counted(answer.rows.size(), "single fault") +
                       (answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair"));
   if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";
+  if (answer.is_quick) tried.insert(0, "in a quick trial, ");
   return "PASS: " + tried + " caused " + (harms.empty() ? "no duplicate or loss" : harms) +
          guesses_text(answer) + ".";
 }
@@ -214,7 +217,8 @@ std::string run_name(const TrialAnswer& answer, const TrialRow& row) {
 }
 
 std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
-  if (row.outcome == Outcome::inconclusive && row.doubt == Doubt::not_hit)
+  if (row.outcome == Outcome::inconclusive &&
+      (row.doubt == Doubt::not_hit || row.miss == Miss::point_not_reached))
     return "Ackboard could not inject this fault.";
   if (row.exhausts_pool)
     return "Your consumer was killed while a slow database kept many payments waiting for a connection.";

@@ -37,11 +37,14 @@ std::string why_unseen(const TrialAnswer& answer);
 struct Cause {
   std::string text;
   std::vector<std::string> fixes;
-  std::vector<const TrialRow*> runs;  // the one that is easiest to understand comes first
+  std::vector<const TrialRow*> runs;    // the one that is easiest to understand comes first
+  std::vector<std::string> evidence{};  // of that run; with its last requests if the cause is unknown
 };
 Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row);
 // All failures by cause, starting with that of first_failure().
 std::vector<Cause> causes_of(const TrialAnswer& answer);
+
+inline constexpr const char* kMoreStartTime = "If it needs longer to start, raise that limit with --startup.";
 
 // One short paragraph for each distinct cause of a failure or of an inconclusive result. Empty for a pass.
 std::vector<std::string> advice_for(const TrialAnswer& answer);

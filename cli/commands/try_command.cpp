@@ -132,6 +132,11 @@ CommandAction declare_try(CLI::App& app) {
   add("--faults", arguments->most_faults, "N", "Faults per run: 1 (default), or 2 to test pairs too")
       ->check(CLI::Range(1, 2));
   app.add_flag("--fail-fast", options->fails_fast, "Stop at the first confirmed failure");
+  app.add_flag_callback(
+         "--quick", [options] { options->is_quick = options->fails_fast = true; },
+         "Restart only after each write and the acknowledgment, and stop at the first failure")
+      ->excludes("--exhaustive")
+      ->excludes("--all");
   add("--save", arguments->settings_file, "FILE", "Also save these options, for `ackboard try FILE`");
   add("--write-board", arguments->board_file, "FILE",
       "Save a scenario with the handler inferred from your consumer");

@@ -133,7 +133,8 @@ std::string trace_figure(const trial::TrialRow& row, const trial::SourceKind& so
 std::string run_html(const trial::TrialAnswer& answer, const trial::TrialRow& row,
                      const std::string& advice) {
   return element("h2", trial::run_name(answer, row)) + element("p", run_explanation(answer, row)) + advice +
-         lines_table("Where", place_lines(row)) + lines_table("What differs", row.evidence) +
+         lines_table("Where", place_lines(row)) +
+         lines_table("What differs", trial::cause_of_failure(answer, row).evidence) +
          trace_figure(row, *answer.source);
 }
 

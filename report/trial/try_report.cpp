@@ -238,6 +238,11 @@ std::string json_of_trial(const TrialReport& report) {
                {"answer", summary_of(answer)}};
   json["faults"] = Json::array();
   for (const trial::TrialRow& row : answer.rows) json["faults"].push_back(row_json(row));
+  for (const auto& [name, substitute] : answer.equivalents) {
+    json["faults"].push_back(row_json(*std::ranges::find(answer.rows, substitute, &trial::TrialRow::name)));
+    json["faults"].back().update({{"fault", name}, {"same_as", substitute}});
+  }
+  json["quick"] = answer.is_quick;
   json["pairs"] = Json::array();
   for (const trial::TrialRow& row : answer.pairs) json["pairs"].push_back(row_json(row));
   json["many_at_once"] = answer.crowd ? Json(answer.crowd->found) : Json();
@@ -249,7 +254,7 @@ std::string json_of_trial(const TrialReport& report) {
     json["causes"].push_back({{"cause", cause.text},
                               {"fixes", cause.fixes},
                               {"faults", faults},
-                              {"evidence", cause.runs.front()->evidence},
+                              {"evidence", cause.evidence},
                               {"places", places_json(*cause.runs.front())}});
   }
   json["effects"] = effects_json(answer);
@@ -282,7 +287,7 @@ std::string markdown_of_trial(const TrialReport& report) {
   for (const trial::Cause& cause : trial::causes_of(answer))
     text += run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" +
             markdown_list("Where", place_lines(*cause.runs.front())) +
-            markdown_list("Evidence", cause.runs.front()->evidence) + markdown_list("Fix", cause.fixes);
+            markdown_list("Evidence", cause.evidence) + markdown_list("Fix", cause.fixes);
   if (trial::first_failure(answer) == nullptr) {
     if (const trial::TrialRow* const row = trial::decisive_run(answer))
       text += run_line(*row) + markdown_list("Evidence", row->evidence);

@@ -33,7 +33,8 @@ constexpr std::array kDoubtTerms{kOutcomeTerms.back(),
                                  Term{"other call", "an unexpected provider request"},
                                  Term{"ignored", "the second payment changed nothing"},
                                  Term{"unclear", "a difference that may be harmless"},
-                                 Term{"missing", "a change that may have expired"}};
+                                 Term{"missing", "a change that may have expired"},
+                                 Term{"not ready", "a start took too long"}};
 constexpr Term kAnswerTerm{"answer", "your HTTP response"}, kJobTerm{"job", "one payment"},
     kSimulatedTerm{"simulated", "the same fault in a model of your consumer"};
 
@@ -262,10 +263,10 @@ std::string list_text(const std::string& title, const std::vector<std::string>& 
 }
 
 std::string run_text(const TrialAnswer& answer, const TrialRow& row, const std::string& label,
-                     const Style& style) {
+                     const std::vector<std::string>& evidence, const Style& style) {
   const std::string name = trial::run_name(answer, row);
   std::string text = label + ": " + name + "\n" + paragraphs("  ", {run_explanation(answer, row)}, style) +
-                     paragraphs("    - ", row.evidence, style) + paragraphs("  ", place_lines(row), style);
+                     paragraphs("    - ", evidence, style) + paragraphs("  ", place_lines(row), style);
   if (!answer.is_one_fault && name == row.name) text += "  Trace it: add --fault \"" + name + "\"\n";
   return text;
 }
@@ -280,13 +281,14 @@ std::string causes_text(const TrialAnswer& answer, const Style& style) {
                                   ? (cause.fixes.empty() ? " This applies to " : " This explains ") +
                                         counted(cause.runs.size(), "failure") + "."
                                   : "";
-    blocks.push_back(run_text(answer, *cause.runs.front(), label, style) +
+    blocks.push_back(run_text(answer, *cause.runs.front(), label, cause.evidence, style) +
                      paragraphs("Cause: ", {cause.text + count}, style) +
                      paragraphs("Fix: ", cause.fixes, style));
   }
   if (!blocks.empty()) return joined_blocks(blocks);
   if (const TrialRow* const row = trial::decisive_run(answer))
-    blocks.push_back(run_text(answer, *row, answer.is_one_fault ? "Fault" : "First inconclusive run", style));
+    blocks.push_back(run_text(answer, *row, answer.is_one_fault ? "Fault" : "First inconclusive run",
+                              row->evidence, style));
   blocks.push_back(paragraphs("Fix: ", trial::advice_for(answer), style));
   return joined_blocks(blocks);
 }
@@ -326,7 +328,7 @@ std::string trial_text(const TrialAnswer& answer, const Style& style) {
     review += (review.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
   if (!answer.review_command.empty() && !(answer.questions.empty() && answer.wrong_effects.empty()))
     review += "Review it: " + printable(answer.review_command) + "\n";
-  if (answer.rows.empty()) return joined_blocks({verdict, effects, review});
+  if (answer.rows.empty()) return joined_blocks({verdict, causes_text(answer, style), effects, review});
   const std::string trace = answer.is_one_fault ? "Trace:\n" + trial_story(told_row(answer), style) : "";
   return joined_blocks(
       {verdict + (answer.has_contract ? "" : review), causes_text(answer, style),

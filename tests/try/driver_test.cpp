@@ -223,7 +223,7 @@ struct RefereedRun {
     referee->silence(progress, consumer);
     return referee->gives_up(consumer, backlog);
   }
-  Task<> subscribe() { co_await referee->until_subscribed(Timeouts::kSubscribe); }
+  Task<> subscribe() { co_await referee->until_subscribed(); }
 
   ScriptedTrial trial{correct};
   Run run;
@@ -247,12 +247,13 @@ TEST_CASE_METHOD(RefereedRun, "driver: the referee names the limit that ended a 
   }
   SECTION("a restart does not last forever") {
     CHECK_FALSE(gives_up_after(0s));
-    CHECK(gives_up_after(61s));
+    CHECK(gives_up_after(76s));
+    CHECK(run.end == RunEnd::start_deadline);
   }
   SECTION("the consumer never subscribes") {
     trial.loop.spawn(subscribe());
     pass(0s);
-    CHECK((run.end == RunEnd::start_deadline && trial.loop.now() == Timeouts::kSubscribe));
+    CHECK((run.end == RunEnd::start_deadline && trial.loop.now() == Timeouts::kStart));
   }
   SECTION("a retry is not due") {
     backlog.is_retry = consumer->is_subscribed = true;

@@ -7,6 +7,7 @@ the contract of its correct original, and is found if it fails at a place that t
 The exit status is 0 if the trials find at least 98% of the broken handlers, fail no correct one, and pass at least
 90% of the correct ones. The others may be inconclusive. No review may ask about an extra or missing business effect.
 With --no-contract, any failure of a broken handler counts, and 95% are enough.
+With --quick, only the broken handlers run, and 80% are enough. The reviews are whole trials in either case.
 """
 import argparse
 import collections
@@ -20,7 +21,7 @@ import trials
 from generated import contracts, deployment, model, population
 from servers import Site
 
-FOUND_PERCENT, FOUND_PERCENT_WITHOUT_CONTRACT, PASSED_PERCENT = 98, 95, 90
+FOUND_PERCENT, FOUND_PERCENT_WITHOUT_CONTRACT, FOUND_PERCENT_QUICKLY, PASSED_PERCENT = 98, 95, 80, 90
 FINISHED = ("pass", "fail", "inconclusive")
 QUEUE = "{queue}"  # stands for the queue in a stored contract, because each trial has another one
 
@@ -48,6 +49,7 @@ class Judge:
     def __init__(self, series):
         self.series, self.arguments, self.script = series, series.arguments, deployment.install(series.folder)
         self.reviews, self.locks = {}, {}
+        self.quick = ["--quick"] * self.arguments.quick
 
     def trial(self, handler, site, *options):
         """Returns the result and the JSON report. The report of an unfinished trial is empty."""
@@ -90,7 +92,7 @@ class Judge:
                 "has_wrong_review": bool(review["refused"]), "note": note}
 
     def try_broken(self, handler, review, site):
-        result, report = self.trial(handler, site, "--contract", json_for(site, review["contract"]))
+        result, report = self.trial(handler, site, *self.quick, "--contract", json_for(site, review["contract"]))
         if result["verdict"] != "fail":
             return result
         note = f"Failed at: {listed(contracts.failed_places(report))}."
@@ -99,7 +101,7 @@ class Judge:
         # A review goes on past the first difference.
         with Site(self.series, site.folder.with_name(site.folder.name + "-again")) as again:
             (again.folder / "trial.json").write_text(json_for(again, {"try": {"contract": review["contract"]}}))
-            whole, report = self.trial(handler, again, "--review", "trial.json")
+            whole, report = self.trial(handler, again, *self.quick, "--review", "trial.json")
         if whole["verdict"] == "fail":
             note += f" The whole trial failed at: {listed(contracts.failed_places(report))}."
             if not contracts.is_found(handler, report, review["refused"]):
@@ -122,7 +124,7 @@ class Judge:
         if handler["source"] == "kafka":
             trials.require_module("confluent_kafka")
         if self.arguments.no_contract:
-            result = self.series.trial(site, deployment.deploy(handler, self.script, site))
+            result = self.series.trial(site, [*self.quick, *deployment.deploy(handler, self.script, site)])
         else:
             result = self.try_with_contract(number, handler, bool(violation), site)
         is_right = result["verdict"] == ("fail" if violation else "pass") and not result.get("has_wrong_review")
@@ -167,6 +169,7 @@ def parse_arguments():
     parser.add_argument("--count", type=int, default=200, help="the number of handlers (default: 200)")
     parser.add_argument("--list", action="store_true", help="print the model's verdicts, and run no trial")
     parser.add_argument("--no-contract", action="store_true", help="review nothing, and let `try` guess from names")
+    parser.add_argument("--quick", action="store_true", help="try only the broken handlers, with --quick")
     parser.add_argument("--plain", action="store_true",
                         help="use unrelated handlers with usual names, and without mail, mocks, --setup or polling")
     arguments = parser.parse_intermixed_args()
@@ -186,13 +189,16 @@ def main():
             damage = f". Damaged: {listed(contracts.damaged_names(handler))}" if violation else ""
             print(name_of(arguments, number), describe(handler, violation) + damage, flush=True)
         return 0
+    if arguments.quick:
+        numbers = [number for number in numbers if model.violation(handler_of(arguments, number))]
     # The originals go first, so that few mutants wait for a review. The slow harmless mutants follow them.
-    cases = {name_of(arguments, number): number
+    cases = {name_of(arguments, number) + "-quick" * arguments.quick: number
              for number in sorted(numbers, key=lambda number: -number % population.FAMILY_SIZE)}
     with trials.Series(arguments) as series:
         judge = Judge(series)
         results = series.run_all(cases, lambda name, site: judge.run(cases[name], site))
-    meets_target = summarize(results, FOUND_PERCENT_WITHOUT_CONTRACT if arguments.no_contract else FOUND_PERCENT)
+    percent = FOUND_PERCENT_WITHOUT_CONTRACT if arguments.no_contract else FOUND_PERCENT
+    meets_target = summarize(results, FOUND_PERCENT_QUICKLY if arguments.quick else percent)
     if not meets_target or (arguments.numbers and not all(result["is_right"] for result in results)):
         return 1
     return 0 if len(results) == len(cases) else trials.SKIPPED

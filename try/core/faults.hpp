@@ -41,6 +41,7 @@ enum class Stage : std::uint8_t {
   extras,
   races,
   batches,
+  other_crashes,  // the single faults that --quick leaves out
   deployments,
   pairs,
   concurrent,

@@ -83,10 +83,13 @@ struct FaultSchedule : Workload {
     return std::ranges::any_of(faults,
                                [move](const TrialFault& each) { return kind_of(each.action).makes(move); });
   }
-  [[nodiscard]] bool has_error_at(MomentKind point) const {
-    return std::ranges::any_of(faults, [point](const TrialFault& each) {
-      return is_error(each.action) && each.moment.kind == point;
+  [[nodiscard]] bool locks_sqlite() const {
+    return std::ranges::any_of(faults, [](const TrialFault& each) {
+      return is_error(each.action) && is_sqlite_write(each.moment.kind);
     });
+  }
+  [[nodiscard]] bool needs_restart() const {
+    return makes(Move::kill) || makes(Move::kill_child) || makes(Move::terminate);
   }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
@@ -106,9 +109,10 @@ enum class RunEnd : std::uint8_t {
   stopped,            // Ackboard gave up on a job that cannot succeed, or ended the whole trial
   exit_limit,         // the consumer keeps exiting
   delivery_limit,     // the consumer keeps rejecting a message, for longer than a lease can explain
-  start_deadline,     // the consumer did not ask for messages
+  start_deadline,     // a new process was not ready in time
   progress_deadline,  // the consumer made no progress with its messages
   retry_deadline,     // a queue still holds a message for a later retry
+  never_ready,        // like start_deadline, and a repetition with more time ended in the same way
 };
 
 // One execution of a fault schedule, with new job IDs.
@@ -217,7 +221,7 @@ struct Baseline {
 struct Traits {
   FurtherFaults further;
   bool sees_commits = false, shares_transactions = false, auto_ack = false, rows_come_late = false;
-  bool has_proxy = false, watches_sqlite = false;
+  bool has_proxy = false, watches_sqlite = false, watches_files = false;
   std::set<std::string> unseen_effects;         // no observed write changed them
   std::set<std::string> unchanged_states;       // those of them that kept the value which --setup gave them
   std::set<std::string> sqlite_files;           // that the consumer wrote
@@ -232,6 +236,10 @@ struct Traits {
   bool looks_up_work = false;        // a query that named no job returned one, as the poll of a relay does
   bool has_dead_letters = false;     // its queue keeps rejected messages
   bool splits_transactions = false;  // a BEGIN or COMMIT went to another connection than the writes
+  bool has_unwatched_state = false;  // a payment may change a file, or reach a server through a Unix socket
+  bool may_handle_sigterm = false;
+  bool names_payment_first = false;  // the first request of a delivery contains the payment's ID
+  Millis longest_start{0};
   bool uses_redis = false, is_watch_refused = false;
   std::map<std::string, Millis> expiring_keys;  // in Redis, after a job of the fault-free run
   std::set<std::string> gaps, notes;            // for the list "Not tested" and the notes

@@ -40,7 +40,18 @@ enum class MomentKind : std::uint8_t {
   unnamed_query,
   unnamed_calling,
   unnamed_called,
+  unnamed_writing,
 };
+
+inline bool is_sqlite_write(MomentKind kind) {
+  return kind == MomentKind::writing || kind == MomentKind::unnamed_writing;
+}
+
+// Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.
+inline bool is_unnamed_step(MomentKind kind) {
+  return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
+         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing;
+}
 
 struct Moment {
   MomentKind kind = MomentKind::delivered;

@@ -19,6 +19,7 @@ struct Timeouts {
   static constexpr Millis kBlindIdle{300};  // a fixed wait, where CPU usage shows nothing
   static constexpr Millis kIdleLimit{5'000}, kLongIdleLimit{10'000};  // for a consumer that stays busy
   // Processes.
+  static constexpr Millis kStart{75'000};  // the default of --startup
   static constexpr Millis kExit{2'000}, kBudgetGrace{5'000}, kInterruptGrace{5'000}, kEffectsCommand{30'000};
   static constexpr Millis kGrace{3'000},
       kSignal{10};                                // after SIGTERM: idle until the kill, and after the exit
@@ -41,7 +42,7 @@ struct Timeouts {
   static constexpr Millis kRetryTimer{1'200};  // outlasts the popular retry after one second
   static constexpr Millis kWorthANote{2'000};  // a longer lease or retry delay slows the trial noticeably
   // Webhooks.
-  static constexpr Millis kListen{15'000}, kResponse{10'000}, kAllAttempts{12'000}, kSlowAttempt{500};
+  static constexpr Millis kResponse{10'000}, kAllAttempts{12'000}, kSlowAttempt{500};
   static constexpr Millis kAllBursts{4'000}, kBurstArrival{5};
   // Queues.
   static constexpr Millis kSubscribe{20'000}, kSecondWorker{15'000}, kHeartbeat{1'500}, kSlowRequeue{1'000};

@@ -13,6 +13,7 @@ MaybeDiagnosis diagnosis_of_race(const Symptom& seen) {
       "Change a shared value with one operator, such as $inc, and do not save a document that you read "
       "earlier.",
       "Change a shared value with an update expression such as ADD, or with a condition on its version."};
+  if (seen.shows(Clue::own_error)) return std::nullopt;  // such as a deadlock that the handler ignores
   const bool is_shared_value =
       seen.shows(Clue::changed_place) ? seen.shows(Clue::shared_value) : seen.row.broken_jobs.empty();
   if (seen.shows(Clue::shared_value) &&
@@ -35,7 +36,7 @@ MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
   if (seen.has(FaultAction::early_event))
     return Diagnosis{"The newer event is ignored after an older one for the same payment.",
                      "Deduplicate by the payment's ID together with the event type."};
-  if (!seen.is_in_store()) return std::nullopt;
+  if (!seen.is_in_store() || seen.shows(Clue::own_error)) return std::nullopt;
   if (seen.has_two_copies() && seen.passes_with(FaultAction::late_event))
     return Diagnosis{
         "Another event for the payment comes between the check of its state and the write.",
@@ -55,7 +56,7 @@ MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
       (seen.shows(Clue::shared_value) || seen.row.broken_jobs.empty()))
     return Diagnosis{"Of one customer's two payments in a batch, only one counts.",
                      "Add up a customer's changes within a batch, or apply each message separately."};
-  if (seen.harm == Harm::wrong_state && seen.has_two_copies())
+  if (seen.harm == Harm::wrong_state && seen.has_two_copies() && seen.shows(Clue::copy_accepted))
     return Diagnosis{"A slow copy of the payment overwrites the result of a faster one.",
                      "Write each state only if the row still has the state before it."};
   if (!seen.shows(Clue::skipped) && !seen.shows(Clue::shared_key)) return std::nullopt;

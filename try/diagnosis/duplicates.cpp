@@ -47,23 +47,27 @@ Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& op
           operation.substr(0, operation.find('/')) + R"(={"effect": "at least once"}'.)"};
 }
 
-Diagnosis diagnosis_of_duplicate_request(const Symptom& seen) {
+MaybeDiagnosis diagnosis_of_duplicate_request(const Symptom& seen) {
   if (is_api_operation(seen.text_of(Clue::other_api)))
     return diagnosis_of_duplicate_call(seen, seen.text_of(Clue::other_api));
   const std::string cause = "The provider cannot recognize a repeated request.";
   if (!seen.answer.has_keys || seen.shows(Clue::same_key))
-    return {cause,
-            "Record the payment before you charge it, and on a redelivery look it up at the provider first. "
-            "This provider does not support idempotency keys."};
+    return Diagnosis{
+        cause,
+        "Record the payment before you charge it, and on a redelivery look it up at the provider first. "
+        "This provider does not support idempotency keys."};
   if (seen.shows(Clue::changed_key)) return diagnosis_of_changed_key(seen);
   if (seen.shows(Clue::other_api))
-    return {"The request to " + seen.text_of(Clue::other_api) + " is sent again.",
-            "Look for the result of an earlier request first, unless that API can deduplicate. If a repeat "
-            "is harmless, add --compare \"not " +
-                seen.text_of(Clue::other_api) + "\"."};
-  return {cause,
-          "Send an Idempotency-Key derived from the payment ID with every charge. A record in your own "
-          "database cannot prevent a second charge at the provider."};
+    return Diagnosis{
+        "The request to " + seen.text_of(Clue::other_api) + " is sent again.",
+        "Look for the result of an earlier request first, unless that API can deduplicate. If a repeat "
+        "is harmless, add --compare \"not " +
+            seen.text_of(Clue::other_api) + "\"."};
+  if (!seen.shows(Clue::no_key)) return std::nullopt;
+  return Diagnosis{
+      cause,
+      "Send an Idempotency-Key derived from the payment ID with every charge. A record in your own "
+      "database cannot prevent a second charge at the provider."};
 }
 
 // The consumer recognizes a plain redelivery, but not this copy.
@@ -127,6 +131,11 @@ std::string atomic_record_fix(const Symptom& seen) {
 
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
   if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
+  if (seen.was_interrupted() && !seen.shows(Clue::second_copy)) {
+    if (seen.harm == Harm::duplicate_mail || seen.makes(Move::kill)) return std::nullopt;
+    return Diagnosis{"Your consumer repeats " + seen.effect() + " within one delivery.",
+                     atomic_record_fix(seen)};
+  }
   if (seen.harm == Harm::duplicate_mail)
     return seen.has_second_event() ? keyed_by_event()
                                    : Diagnosis{"A redelivery sends the mail again.",

@@ -40,14 +40,15 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
   if (seen.has(FaultAction::unreadable) && !seen.shows(Clue::skipped))
     return Diagnosis{"An unreadable message holds up the messages behind it.",
                      "Dead-letter a message that cannot be read, and go on."};
-  if (!seen.row.harms.contains(Harm::no_recovery))
+  if (!seen.row.harms.contains(Harm::no_recovery) && seen.shows(Clue::rejected))
     return Diagnosis{
         "The redelivery of a finished payment is rejected.",
         std::string("Treat a duplicate as a success, so that it is not delivered again.") +
             (commits_of(seen.answer) > 1 ? " That is safe only if the deduplication record and the effect "
                                            "are in one transaction, and your consumer commits several times."
                                          : "")};
-  if (seen.shows(Clue::kept_record) && seen.shows(Clue::others_go_on) && seen.row.was_redelivered)
+  if (seen.row.harms.contains(Harm::no_recovery) && seen.shows(Clue::kept_record) &&
+      seen.shows(Clue::others_go_on) && seen.row.was_redelivered)
     return Diagnosis{
         (seen.text_of(Clue::kept_record).empty() ? "A row"
                                                  : "The row in " + seen.text_of(Clue::kept_record)) +
@@ -55,10 +56,9 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
         seen.row.harms.contains(Harm::missing_charge)
             ? "Let a redelivery resume a payment that is recorded but unfinished."
             : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
-  return Diagnosis{
-      "Your consumer does not recover from the fault.",
-      "Find out why your consumer stopped making progress after the fault. Look for an open transaction, a "
-      "lock or lease that never expires, or a lost connection that it does not reopen."};
+  if (seen.shows(Clue::no_start))
+    return Diagnosis{"Your consumer " + seen.text_of(Clue::no_start) + " after the fault."};
+  return std::nullopt;
 }
 
 // The last delivery got an error, and none followed.
@@ -199,11 +199,13 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
       last.makes(Move::cut) && seen.ends_at(MomentKind::called) && !seen.passes_with(FaultAction::kill);
   const bool came_again =
       (seen.row.was_redelivered && !(is_error && seen.shows(Clue::fault_in_last_delivery))) || is_resent;
-  if (last.makes(Move::terminate) && !(came_again && seen.shows(Clue::kept_record)))
+  if (last.makes(Move::terminate) && !came_again)
     return Diagnosis{"The shutdown acknowledges or drops unfinished work.",
                      "On SIGTERM, stop taking messages and finish those in progress, or exit without "
                      "acknowledging them. Acknowledge only after success, never in a finally block."};
   if (came_again || (seen.row.lacks_only_messages && !is_error)) return diagnosis_of_skipped_redelivery(seen);
+  // The work was stored before the acknowledgment, and nothing shows why it was not finished.
+  if (seen.shows(Clue::fault_after_ack) && is_error && !seen.answer.uses_celery) return std::nullopt;
   if (is_error) return diagnosis_of_dropped_error(seen);
   if (last.makes(Move::kill_child))
     return Diagnosis{"The message of a dead child process is acknowledged.",

@@ -89,7 +89,6 @@ std::string result_path(const TrialOptions& copy) { return copy.copy->folder + "
 // The parent's callbacks belong to its terminal and its threads, so all of them are replaced.
 bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignals& signals) {
   setenv("TMPDIR", options.copy->folder.c_str(), 1);
-  setenv("UV_USE_IO_URING", "0", 1);  // otherwise some releases of Node open files without a system call
   options.locates = false;
   options.interrupted = [&] { return signals.must_stop.load(); };
   options.on_failure = [&](const std::string& /*failure*/) {

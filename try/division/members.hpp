@@ -9,7 +9,7 @@
 
 namespace ackboard::trial {
 
-#define ACKBOARD_MEMBER_LIMIT 48
+#define ACKBOARD_MEMBER_LIMIT 56
 
 template <std::size_t>
 struct AnyMember {

@@ -91,8 +91,8 @@ class Archive {
         transfer_setting(options.settings[std::string(option.name)]);
     }
     transfer_all(options.command, options.provider, options.part, options.jobs, options.replicas,
-                 options.most_faults, options.tries_many_at_once, options.fails_fast, options.adds_second_job,
-                 options.wait, options.watch);
+                 options.most_faults, options.tries_many_at_once, options.fails_fast, options.is_quick,
+                 options.adds_second_job, options.wait, options.watch);
   }
 
  private:
@@ -251,7 +251,8 @@ std::map<std::string, std::string> identity_of(const TrialOptions& options) {
   std::map<std::string, std::string> identity{
       {"--jobs", std::to_string(options.jobs)},          {"--replicas", std::to_string(options.replicas)},
       {"--faults", std::to_string(options.most_faults)}, {"--fail-fast", options.fails_fast ? "true" : ""},
-      {"--wait", std::to_string(options.wait.count())},  {"--watch", std::to_string(options.watch.count())}};
+      {"--quick", options.is_quick ? "true" : ""},       {"--wait", std::to_string(options.wait.count())},
+      {"--watch", std::to_string(options.watch.count())}};
   const Secrets secrets(options);
   for (const OptionSpec& option : text_options()) {
     const std::string value = options.setting(option.name);

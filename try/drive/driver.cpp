@@ -47,10 +47,6 @@ bool may_hang(const Run& run, const Job& job) {
   return last != job.sights.rend() && last->kind == MomentKind::delivered;
 }
 
-bool may_have_relay(const History& history) {
-  return history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
-}
-
 // A silent consumer gets the fresh payment, because its acknowledgment may cover the messages that it
 // skipped.
 bool spares_fresh_payment(const History& history, const Run& run) {
@@ -69,7 +65,7 @@ bool has_retried_enough(const Run& run, const Job& job, Millis time) {
 void mark_if_blocked(Run& run, Referee referee) {
   const Job& hopeless = run.jobs.at(run.target - 1);
   const bool was_stopped = run.is_blocked;
-  run.is_blocked = (run.is_stuck || run.awaits_retry) &&
+  run.is_blocked = (run.is_stuck || run.awaits_retry) && run.end != RunEnd::start_deadline &&
                    (was_stopped || (follows_policy(run, hopeless) && !may_hang(run, hopeless)));
   if (!run.is_blocked) return;
   referee.resume();
@@ -111,7 +107,8 @@ Task<RunEnd> Driver::send_waves(Run& run) {
         index == 0 && wave.messages.front().form == Form::older && !run.makes(Move::send_rival);
     const bool awaits_work = !is_prelude && (run.is_serial() || traits.charges_name_jobs);
     bool is_complete = true;
-    if (awaits_work) is_complete = co_await late_work_.wait(run, run.hits > hits);
+    if (awaits_work) is_complete = co_await late_work_.wait(source_, run, run.hits > hits);
+    if (run.is_stuck) co_return RunEnd::stopped;
     co_await late_rows_.until_due(run);
     if (!is_complete && (!options.reviews || index + 1 == run.waves.size())) co_return RunEnd::incomplete;
     if (!is_complete) co_await late_work_.record_missed(run);  // the user may accept the loss
@@ -158,7 +155,8 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
   for (Elapsed met_at = loop.now(), event_at = met_at; *is_sending;) {
     const ConsumerPointer consumer = supervisor.current();
     const bool is_starting = !consumer || consumer->is_dead ||
-                             (run.exits > 0 && consumer->last_job == nullptr && !consumer->is_subscribed);
+                             (run.exits > 0 && consumer->last_job == nullptr && !consumer->is_subscribed) ||
+                             consumer->start.is_loading;
     if (!run.has_hit() || job.attempts == 0 || is_starting) met_at = event_at = loop.now();
     if (std::exchange(events, run.progress()) != run.progress()) event_at = loop.now();
     const bool is_overdue =
@@ -180,7 +178,8 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
 Task<> Driver::record_wait(Run& run) {
   run.waited = loop.since(std::max(run.start, injector.last_hit_at()));
   const ConsumerPointer consumer = supervisor.current();
-  if (!consumer || run.is_serial()) co_return;
+  if (!consumer || (run.is_serial() && run.end != RunEnd::start_deadline)) co_return;
+  consumer->start.is_loading = false;
   const Rest rest = co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kIdleLimit);
   run.is_busy = rest == Rest::timed_out;
 }

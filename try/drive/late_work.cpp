@@ -5,6 +5,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/leases.hpp"
+#include "try/live/referee.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -138,7 +139,7 @@ Task<> LateWork::until_committed(Run& run) {
   }
 }
 
-Task<bool> LateWork::wait(Run& run, bool follows_fault) {
+Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
   while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
   const ConsumerPointer hit = injector.last_hit();
@@ -148,9 +149,15 @@ Task<bool> LateWork::wait(Run& run, bool follows_fault) {
   const std::size_t missing = co_await count_missing(run);
   const bool counts_rows = history.baseline.counts_rows,
              is_awaited = missing > 0 && patience(run) > Millis(0);
-  if ((counts_rows || is_awaited) && supervisor.current() && supervisor.current()->is_dead) {
+  const ConsumerPointer last = supervisor.current();
+  if ((counts_rows || is_awaited) && last && (last->is_dead || (is_awaited && last->is_starting()))) {
     // The wait begins when the new process is up, because a busy machine starts it slowly.
     const ConsumerPointer consumer = co_await supervisor.running(run);
+    if (consumer) co_await source.until_restarted(waiter, consumer);
+    if (consumer && consumer->start.is_overdue) {
+      Referee(*this, run).stop(RunEnd::start_deadline);
+      co_return false;
+    }
     const Condition is_up = [&] { return !counts_rows && consumer->is_subscribed; };
     co_await waiter.until_idle_after_start(consumer, is_up);
   }

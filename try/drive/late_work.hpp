@@ -15,7 +15,7 @@ class LateWork : private SourceContext {
 
   // Returns false if it gave up. Call record_missed() then, after the last process of the run has ended.
   // `follows_fault` tells that a fault has hit since the last call.
-  Task<bool> wait(Run& run, bool follows_fault);
+  Task<bool> wait(Source& source, Run& run, bool follows_fault);
   Task<> record_missed(Run& run);
   // Infers a relay if a later process has produced an effect that was missed.
   void look_for_relay();

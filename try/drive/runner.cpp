@@ -9,6 +9,7 @@
 #include "try/drive/share.hpp"
 #include "try/drive/stages.hpp"
 #include "try/kinds.hpp"
+#include "try/live/ready_sign.hpp"
 #include "try/locations/locator.hpp"
 #include "try/process/memory_watch.hpp"
 #include "try/process/shifted_clock.hpp"
@@ -17,6 +18,7 @@
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -76,7 +78,7 @@ class Runner {
     TrialAnswer answer = check_history(options_, judged);
     add_untested(options_, judged, answer);
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
-    if (stops_at_effects_) static_cast<Ending&>(answer) = {};
+    if (has_early_verdict_) static_cast<Ending&>(answer) = {};
     if (answer.end == TrialEnd::guest_failed && history_.finished.empty()) add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     locator_.add_places(answer);
@@ -95,6 +97,7 @@ class Runner {
     source_->attach(consumer);
     for (const auto& service : services_) service->attach(consumer);
     if (consumer->run->is_next_day) shift_clock(consumer->variables, guard_.folder());
+    ready_sign_.attach(consumer);
     ports_.check_names();
     ports_.confine(*consumer);
   }
@@ -152,11 +155,11 @@ class Runner {
     } catch (const LimitExceeded& excess) {
       abort_at_limit(excess);
     }
-    if (loop_.is_ok() && history_.runs.back().target_role == JobRole::declined) {
+    if (loop_.is_ok() && history_.runs.back().target_role == JobRole::declined && !is_start_overdue_) {
       judged_ = history_;
       co_await driver_.finish_declined();
     }
-    if (loop_.is_ok()) co_await run_for_locations();
+    if (loop_.is_ok() && !is_start_overdue_) co_await run_for_locations();
     co_await source_->finish();
     loop_.io().stop();
   }
@@ -199,12 +202,19 @@ class Runner {
     if (!has_job && supervisor_.has_exited_cleanly)
       return " It ended with status 0 before any payment, so the command starts no server or worker. For a "
              "Lambda handler, use --lambda.";
-    // A user who sends a message of their own needs no advice on Stripe's events.
-    last_advice_ = !has_job
-                       ? " If it reads its port or an address from another variable, set that with --env."
-                   : options_.setting("payload").empty()
-                       ? kWhatToTry
-                       : " If your consumer needs rows for each payment, create them with --setup.";
+    if (run.end == RunEnd::start_deadline) {
+      if (is_start_overdue_) last_advice_ = std::string(" ") + kMoreStartTime;
+      if (!has_job && options_.setting("ready").empty())
+        last_advice_ += " If it reads its port or an address from another variable, set that with --env.";
+      return response_sentence(run);
+    }
+    if (has_job && !source_of(options_).has_queue &&
+        (options_.setting("payload") + options_.setting("event") + options_.setting("github") +
+         options_.setting("shopify"))
+            .empty())
+      last_advice_ =
+          " The event was the default, Stripe's payment_intent.succeeded; --event and --payload choose "
+          "another.";
     return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints;
   }
 
@@ -237,7 +247,7 @@ class Runner {
     if (wrong.empty() ||
         (error.empty() && !(options_.fails_fast && is_whole && !needs_fault_free_run(history_))))
       return reject_consumer(error);
-    stops_at_effects_ = is_whole && loop_.is_ok();
+    has_early_verdict_ = is_whole && loop_.is_ok();
     reject_consumer("even without a fault, " + wrong.begin()->second);
   }
 
@@ -277,6 +287,10 @@ class Runner {
     ++history_.fault_free_runs;
     co_await run_schedule(no_faults, false);
     const Run& run = history_.runs.back();
+    if (run.end == RunEnd::start_deadline && loop_.is_ok()) {
+      history_.traits.doubts["after a restart, " + run.trouble] = kMoreStartTime;
+      has_early_verdict_ = options_.share == nullptr;
+    }
     if (run.is_stuck)
       reject_consumer("your consumer fails after a restart, even without a fault: " + run.trouble + ".");
     if (!loop_.is_ok()) co_return;
@@ -307,11 +321,9 @@ class Runner {
     if (!source_->can_keep_processes() ||
         (source_of(options_).has_queue && (has_reconnected || may_depend_on_process_age(history_))))
       return false;
-    const bool is_plain =
-        traits.charges_name_jobs && !traits.has_relay && !traits.looks_up_work && !works_after_ack(history_);
+    const bool is_plain = traits.charges_name_jobs && !may_have_relay(history_);
     return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
-           run.is_serial() && run.index >= history_.fault_free_runs && !run.is_stuck && !run.is_next_day &&
-           !run.is_duplicating;
+           run.is_serial() && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
   }
 
   void check_clock(Run& run, const Consumer& consumer) {
@@ -327,7 +339,8 @@ class Runner {
 
   Task<> run_schedule(const FaultSchedule& schedule, bool may_reuse) {
     const ConsumerPointer kept = supervisor_.current();
-    const bool reuses = may_reuse && kept && !kept->is_dead;
+    const bool reuses =
+        may_reuse && kept && !kept->is_dead && (kept->can_be_locked_out || !schedule.locks_sqlite());
     const std::vector<ConsumerPointer> earlier = supervisor_.all();
     for (const ConsumerPointer& consumer : earlier) {
       if (!reuses || consumer->is_dead || (consumer != kept && !schedule.has_two_processes))
@@ -349,6 +362,10 @@ class Runner {
     if (!last) co_return;
     if (!run.is_next_day) supervisor_.skip_shim(*last);
     check_clock(run, *last);
+    is_start_overdue_ = last->start.is_overdue;
+    for (const auto& service : services_) {
+      if (run.is_baseline() && !last->is_dead) service->inspect(*last);
+    }
     if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
       co_await waiter_.until_run_has_ended(run);
       bool is_kept = co_await source_->is_clean_after(run);
@@ -367,7 +384,7 @@ class Runner {
   Foreknowledge known_;
   ProcessGuard guard_;  // first, so that its process inherits no socket
   Loop loop_;
-  bool is_over_limit_ = false, stops_at_effects_ = false;
+  bool is_over_limit_ = false, has_early_verdict_ = false, is_start_overdue_ = false;
   std::string last_advice_;  // ends the error of a consumer that fails without a fault
   Recorder recorder_{loop_};
   History& history_ = recorder_.history;
@@ -378,6 +395,7 @@ class Runner {
   Injector injector_{shared_, supervisor_, waiter_, probe_};
   Ports ports_{shared_};
   SourceContext context_{{shared_, injector_, ports_, guard_.folder()}, supervisor_, waiter_};
+  ReadySign ready_sign_{context_};
   LateWork late_work_{context_};
   LateRows late_rows_{context_, known_.has_late_rows};
   Locator locator_{context_};

@@ -2,6 +2,7 @@
 
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
+#include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/order.hpp"
 #include "try/drive/share.hpp"
 #include "try/secrets/secrets.hpp"
@@ -47,11 +48,14 @@ Task<> Stages::run_all() {
 }
 
 bool Stages::may_reuse_for(const FaultSchedule& schedule) {
-  if (!trusts_reuse_ || schedule.pace != Pace::serial || is_plain_redelivery(schedule, options)) return false;
+  if (!trusts_reuse_ || schedule.pace != Pace::serial) return false;
   const Moment& moment = schedule.faults.front().moment;
-  const bool is_first = !schedule.has_batch() && fresh_jobs_.insert(moment.job).second;
-  // A refused SQLite lock needs a watch that only a new process can get.
-  return !is_first && moment.kind != MomentKind::connecting && !schedule.has_error_at(MomentKind::writing);
+  const bool is_first_crash =
+      schedule.starts_with(FaultAction::kill) && fresh_jobs_.insert(moment.job).second;
+  if (is_first_crash && (may_depend_on_process_age(history) || may_miss_writes(history))) return false;
+  // A pool opens its connections for the first payment.
+  return moment.kind != MomentKind::connecting ||
+         count_of(history.fault_free().jobs.back().seen, moment.kind) >= moment.count;
 }
 
 // History::finished keeps the planner's order.
@@ -72,10 +76,12 @@ Task<> Stages::run_plan(const Plan& plan) {
     }
     if (loop.is_ok()) co_await execute_(schedule, may_reuse);
     std::size_t run = history.runs.back().index;
-    if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) {
+    co_await repeat_if_unready(run);
+    if (history.runs[run].is_reused && can_start_ && !went_as_usual(history, history.runs[run])) {
       const Run& reused = history.runs[run];
       if (reused.is_stuck && !reused.account) trusts_reuse_ = false;
       co_await repeat(run);
+      co_await repeat_if_unready(run);
       doubt_replaced_run(reused, history.runs[run]);
     }
     co_await repeat_if_missed(run);
@@ -83,12 +89,30 @@ Task<> Stages::run_plan(const Plan& plan) {
     const auto later = std::ranges::count_if(taken, [&](std::size_t each) { return each > *next; });
     history.finished.insert(history.finished.end() - later, run);
     taken.push_back(*next);
+    if (schedule.makes(Move::redeliver) || schedule.makes(Move::send_rival))
+      known_leases_[run] = traits.longest_lease;
     if (is_serial) ++done_;
     if (loop.now() < next_count_at_) continue;
     co_await count();
     for (std::size_t& each : history.finished) co_await review(each);
   }
   co_await end_stage();
+}
+
+// A start may only have been slow, so the run is repeated with more time. If that does not help, the trial
+// ends, because each further run could wait as long.
+Task<> Stages::repeat_if_unready(std::size_t& run) {
+  Run& first = history.runs[run];
+  if (!loop.is_ok() || first.end != RunEnd::start_deadline || first.is_next_day) co_return;
+  co_await count();
+  if (const auto row = row_of(options, history, first); row && is_break(row->outcome)) co_return;
+  supervisor.start_limit = 3 * std::max(supervisor.start_limit, Timeouts::kStart);
+  co_await repeat(run);
+  const Run& second = history.runs[run];
+  if (!loop.is_ok() || second.end != RunEnd::start_deadline) co_return;
+  can_start_ = false;
+  if (first.hits > 0 && !second.is_busy) first.end = RunEnd::never_ready;
+  run = first.index;
 }
 
 // A background task of the consumer can take a step out of turn once. Repeats end when they do not help.
@@ -221,6 +245,14 @@ bool Stages::has_uneven_results() const {
   });
 }
 
+// A duplicate that ran before the crashes did not wait for a lease that they revealed.
+bool Stages::has_missed_lease(const Run& run) const {
+  const auto known = known_leases_.find(run.index);
+  if (known == known_leases_.end() || !options.is_quick || !goes_on()) return false;
+  const auto missed = [&](Millis least) { return known->second <= least && traits.longest_lease > least; };
+  return missed(Millis(0)) || missed(Timeouts::kShortestLease);
+}
+
 // A relay that was discovered late may have needed more time, or a restart. A long wait shows which.
 Task<> Stages::end_stage() {
   for (std::size_t runs = 0; runs != history.runs.size() && loop.is_ok();) {
@@ -234,7 +266,8 @@ Task<> Stages::end_stage() {
     for (std::size_t& run : history.finished) {
       const Run& seen = history.runs[run];
       const bool was_impatient = traits.has_relay && seen.gave_up_early;
-      if (was_impatient || (repeats_reused && seen.is_reused)) co_await repeat(run);
+      if (can_start_ && (was_impatient || (repeats_reused && seen.is_reused) || has_missed_lease(seen)))
+        co_await repeat(run);
       if (was_impatient && !loop.is_ok()) run = 0;
     }
     done_ -= std::erase(history.finished, 0U);

@@ -27,22 +27,27 @@ class Stages : private SourceContext {
   [[nodiscard]] bool may_reuse_for(const FaultSchedule& schedule);
   Task<> repeat(std::size_t& run, bool awaits_rows = false);
   Task<> repeat_if_missed(std::size_t& run);
+  Task<> repeat_if_unready(std::size_t& run);
   Task<> count();
   Task<> review(std::size_t& run);
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);
   [[nodiscard]] bool has_uneven_results() const;
-  [[nodiscard]] bool goes_on() const { return loop.is_ok() && !(options.fails_fast && !causes_.empty()); }
+  [[nodiscard]] bool has_missed_lease(const Run& run) const;
+  [[nodiscard]] bool goes_on() const {
+    return loop.is_ok() && can_start_ && !(options.fails_fast && !causes_.empty());
+  }
 
   LateWork& late_work_;
   Execute execute_;
   std::size_t planned_ = 0, done_ = 0, counted_runs_ = 0;
   int useless_repeats_ = 0;
   Elapsed next_count_at_{0};
-  bool trusts_reuse_ = true, has_awaited_rows_ = false, has_repeated_burst_ = false;
+  std::map<std::size_t, Millis> known_leases_;  // when each run with a duplicate ended
+  bool can_start_ = true, trusts_reuse_ = true, has_awaited_rows_ = false, has_repeated_burst_ = false;
   std::set<std::size_t> reviewed_;
-  std::set<std::uint32_t> fresh_jobs_;  // their most likely fault has run in a new process
+  std::set<std::uint32_t> fresh_jobs_;  // their first crash has run
   std::set<std::string> causes_;        // of confirmed failures
 };
 

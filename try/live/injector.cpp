@@ -4,6 +4,7 @@
 
 #include "try/core/judge/checker.hpp"
 #include "try/live/source.hpp"
+#include "try/process/process_state.hpp"
 
 namespace ackboard::trial {
 
@@ -36,12 +37,51 @@ void Injector::trace(Run& run, const Moment& moment, const Connection& connectio
   on_event(line, connection);
 }
 
+bool Injector::is_effect_of_start(Consumer& consumer, const std::string& form, bool is_usual) {
+  if (!consumer.is_starting()) return false;
+  const std::uint32_t count = ++consumer.start.unnamed_effects[form];
+  const Run& run = *consumer.run;
+  std::uint32_t& without_faults = effects_of_start_[form];
+  if (run.index < history.fault_free_runs) without_faults = count;
+  return !is_usual || count <= without_faults || (run.hits == 0 && run.is_serial());
+}
+
+// Any other step ends the start. The requests and mails that come this far belong to a payment.
+bool Injector::is_step_of_start(MomentKind point, Consumer& consumer) {
+  if (point == MomentKind::delivered && !kind_.has_queue) return false;
+  const bool is_work = party_at(point) == Party::source ||
+                       party_at(point) == party_at(MomentKind::requested) ||
+                       party_at(point) == party_at(MomentKind::mailing) || point == MomentKind::published;
+  const bool may_recover =
+      !options.setting("enqueue").empty() || (consumer.run->hits > 0 && may_have_relay(history));
+  if (!is_work && !may_recover && consumer.is_starting()) return true;
+  if (!consumer.is_starting() || point == MomentKind::delivered || (may_recover && is_work))
+    supervisor_.end_start(consumer);
+  return false;
+}
+
+void Injector::learn_from_baseline(MomentKind point, const Job& job, const Connection& connection) {
+  const Consumer& consumer = *connection.consumer;
+  if (!consumer.run->is_watched && job.seen.size() > 1)
+    traits.longest_step =
+        std::max(traits.longest_step, loop.since(std::max(job.last_seen_at, consumer.start.ended_at)));
+  if (point_of(point, kind_).faults == PointFaults::kill_child && source_->is_from_child(connection))
+    traits.further.works_in_child = true;
+  traits.may_handle_sigterm = traits.may_handle_sigterm || !dies_at_sigterm(consumer.group);
+  if (point == MomentKind::delivered) mentions_at_delivery_ = recorder.mentions();
+  if (job.number > 1 && job.sights.size() == 1)
+    traits.names_payment_first = recorder.mentions() != mentions_at_delivery_;
+}
+
 Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request,
                         std::string_view detail) {
   Consumer& consumer = *connection->consumer;
   if (consumer.is_dead || job == nullptr) co_return !consumer.is_dead;
   Run& run = recorder.run_of(*job);
   if (point == MomentKind::delivered) consumer.last_job = job;
+  // After a fault, the steps of a start are still numbered, because the names of pairs count them.
+  const bool is_of_start = is_step_of_start(point, consumer);
+  if (is_of_start && (run.hits == 0 || !run.is_serial())) co_return true;
   if (run.pace == Pace::saturated) co_return co_await at_in_saturated_run(point, *job, connection);
   if (!run.is_serial()) co_return co_await at_in_concurrent_run(point, *job, connection);
   // A SQLite commit names no payment, so one that comes long after the last step may be a heartbeat.
@@ -54,18 +94,15 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
     co_return true;
   }
   const Moment moment{point, job->number, ++job->seen[point]};
-  if (run.is_baseline() && !run.is_watched && job->seen.size() > 1)
-    traits.longest_step = std::max(traits.longest_step, loop.since(job->last_seen_at));
+  if (run.is_baseline()) learn_from_baseline(point, *job, *connection);
   job->last_seen_at = loop.now();
-  if (run.is_baseline() && point_of(point, kind_).faults == PointFaults::kill_child &&
-      source_->is_from_child(*connection))
-    traits.further.works_in_child = true;
   if (run.has_race() && point == MomentKind::settled && run.jobs.at(1).is_in_progress())
     run.last_delivered = 2;
   run.moments.push_back(moment);
   job->sights.push_back(request != nullptr ? *request : Sight{point});
-  const bool hits =
-      &run == consumer.run && run.hits_at(moment);  // late work for an earlier run meets no fault
+  job->sights.back().is_of_start = is_of_start;
+  // Late work for an earlier run meets no fault.
+  const bool hits = &run == consumer.run && run.hits_at(moment) && (!is_of_start || !options.fault.empty());
   trace(run, moment, *connection, request, detail, !hits || lets_event_arrive(run.faults[run.hits].action));
   loop.notify();
   if (run.is_baseline()) co_await probe_.at(point, *job);

@@ -20,6 +20,10 @@ class Injector : private TrialContext {
   // One event that covers several jobs, such as a cumulative acknowledgment.
   Task<bool> at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection);
 
+  // Call this for a request or a mail that names no payment. Returns true if it is part of the process's
+  // start. `is_usual` tells that payments have such an effect, so that a restart may be recovering one.
+  bool is_effect_of_start(Consumer& consumer, const std::string& form, bool is_usual);
+
   // Whether the job's next requests will fail too. A source does not slow down its retries then.
   [[nodiscard]] bool has_lasting_error(const Job& job) const;
   void end_errors() { lasting_.clear(); }
@@ -31,6 +35,8 @@ class Injector : private TrialContext {
   std::function<void(StoryLine&, const Connection&)> on_event = [](StoryLine&, const Connection&) {};
 
  private:
+  bool is_step_of_start(MomentKind point, Consumer& consumer);
+  void learn_from_baseline(MomentKind point, const Job& job, const Connection& connection);
   void trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
              std::string_view detail, bool arrives);
   Task<bool> at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection);
@@ -60,6 +66,8 @@ class Injector : private TrialContext {
   Elapsed last_hit_at_{0};
   Elapsed database_free_at_{0};  // in a saturated run
   bool is_database_stalled_ = false;
+  std::size_t mentions_at_delivery_ = 0;
+  std::map<std::string, std::uint32_t> effects_of_start_;  // how many of each form a start has without faults
   struct LastingError {
     const ServiceError* error = nullptr;
     Spread spread{};

@@ -148,7 +148,8 @@ Task<> Injector::race(Job& job, ConsumerPointer paused) {
            other.sights.size() > 3 * history.baseline.sights.size();
   };
   if (receiver) co_await waiter_.until_blocked(receiver, race_window(), is_over);
-  if (run.has_two_processes && (!receiver || other.seen.empty() || paused->last_job == &other))
+  if (run.has_two_processes &&
+      (!receiver || receiver->start.is_loading || other.seen.empty() || paused->last_job == &other))
     run.gap = "some races between two processes (the second process did not receive the payment)";
   recorder.trace(run, other.is_settled ? "Payment 1 continues." : "Payment 2 waits, so payment 1 continues.");
   run.is_stalled = paused->is_paused = false;

@@ -44,7 +44,11 @@ Task<> EffectProbe::mark_request(Job& job) {
 
 Task<> EffectProbe::at(MomentKind point, Job& job) {
   const Run& run = history.fault_free();
-  if (run.moments.size() == 1 && point == MomentKind::delivered) {
+  // An endpoint may go on with its start until it takes the first step for the payment.
+  const bool ends_start = run.moments.size() == 2 && run.moments.front().kind == MomentKind::delivered &&
+                          !source_of(options).has_queue && !point_of(point, source_of(options)).is_inbound &&
+                          point != MomentKind::acknowledged;
+  if ((run.moments.size() == 1 && point == MomentKind::delivered) || ends_start) {
     const Elapsed start = loop.now();
     supervisor_.is_probing = true;
     co_await supervisor_.stores.mark(kFirstDelivery);
@@ -55,15 +59,14 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   if (job.run != 0 || &job != &run.jobs.back() || supervisor_.commands().empty() || !options.fault.empty())
     co_return;
   const bool is_before = point == MomentKind::committing || point == MomentKind::calling ||
-                         point == MomentKind::writing || point == MomentKind::unnamed_calling ||
+                         is_sqlite_write(point) || point == MomentKind::unnamed_calling ||
                          point == MomentKind::unnamed_query;
   const bool is_after = point == MomentKind::committed || point == MomentKind::called ||
                         point == MomentKind::written || point == MomentKind::unnamed_called;
   const bool has_states = std::ranges::any_of(supervisor_.commands(), &EffectCommand::is_state);
   const bool reads_start = !std::exchange(has_started_, true) && has_states;
   has_seen_write_ = has_seen_write_ || is_after;
-  const bool is_other =
-      (is_before || is_after) && point != MomentKind::writing && point != MomentKind::written;
+  const bool is_other = (is_before || is_after) && !is_sqlite_write(point) && point != MomentKind::written;
   has_other_write_ = has_other_write_ || is_other;
   if (has_ended_ || !(is_before || is_after || reads_start)) co_return;
   // SQLite still holds its lock after a commit, and a concurrent write can take effect during a count.

@@ -38,12 +38,16 @@ class Recorder {
   // A text that names only a shared account belongs to the job in progress.
   Job* job_named_in(std::string_view text) {
     Job* const named = job_or_account_in(text);
+    if (named != nullptr && named->run + 1 == history.runs.size()) ++mentions_;
     return named != nullptr && accounts_.contains(named->id) ? run_of(*named).current() : named;
   }
   Job* job_or_account_in(std::string_view text) {
     Job* const job = named_in(text, jobs_);
     return job != nullptr ? job : named_in(text, accounts_);
   }
+
+  // Grows with each request or response that names a payment of the latest run.
+  [[nodiscard]] std::size_t mentions() const { return mentions_; }
 
   void trace(Run& run, std::string text, StoryLine::Kind kind = StoryLine::Kind::note,
              Crossing crossing = {}) const {
@@ -61,6 +65,7 @@ class Recorder {
 
   const Loop& loop_;
   JobIds ids_;
+  std::size_t mentions_ = 0;
   std::map<JobId, Job*> jobs_, accounts_;
 };
 

@@ -2,29 +2,28 @@
 
 namespace ackboard::trial {
 
-Task<ConsumerPointer> Referee::until_subscribed(Millis allowed) {
+Task<ConsumerPointer> Referee::until_subscribed(const std::string* other_queue) {
   ConsumerPointer consumer;
-  const Condition is_subscribed = [&] { return consumer->is_subscribed; };
+  Elapsed silent_at = loop.now();
+  const Condition has_asked = [&] {
+    if (other_queue == nullptr || other_queue->empty() || !run_.is_baseline()) silent_at = loop.now();
+    return consumer->is_subscribed || loop.since(silent_at) > Timeouts::kSubscribe;
+  };
   do {
     consumer = co_await supervisor.running(run_);
-    co_await waiter.until_started(consumer, allowed, is_subscribed);
+    if (consumer) co_await waiter.until_ready(consumer, has_asked);
   } while (consumer && consumer->is_dead);
-  if (consumer && consumer->is_subscribed) co_return consumer;
+  if (consumer && consumer->takes_jobs()) {
+    supervisor.end_start(*consumer);
+    co_return consumer;
+  }
   stop(consumer ? RunEnd::start_deadline : RunEnd::exit_limit);
   co_return nullptr;
 }
 
-bool Referee::is_starting(const ConsumerPointer& consumer) {
-  constexpr Millis kRestart = 3 * Timeouts::kProgress;
-  if (std::exchange(subscriber_, consumer) != consumer) start_.emplace(loop.now(), kRestart);
-  if (!consumer || !start_) return false;
-  const Condition is_busy = [&] { return activity_of(consumer->group).is_running; };
-  if (consumer->is_subscribed || start_->has_passed(loop.now(), is_busy)) start_.reset();
-  return start_.has_value();
-}
-
 Millis Referee::silence(std::size_t progress, const ConsumerPointer& subscriber) {
-  const bool is_paused = is_starting(subscriber) || run_.is_stalled;
+  const bool is_paused =
+      run_.is_stalled || (subscriber && subscriber->is_starting() && !supervisor.is_overdue(*subscriber));
   if (std::exchange(progress_, progress) != progress || is_paused) progress_at_ = loop.now();
   return loop.since(progress_at_);
 }
@@ -36,6 +35,10 @@ bool Referee::is_endless(const Job& job, std::uint32_t deliveries, std::uint32_t
 bool Referee::gives_up(const ConsumerPointer& consumer, const Backlog& backlog) {
   if (!consumer || backlog.is_endless) {
     stop(consumer ? RunEnd::delivery_limit : RunEnd::exit_limit, backlog.trouble);
+    return true;
+  }
+  if (consumer->start.is_overdue && consumer->is_starting()) {
+    stop(RunEnd::start_deadline);
     return true;
   }
   if (loop.since(progress_at_) <= backlog.patience) return false;
@@ -56,6 +59,14 @@ void Referee::resume() {
 
 RunEnd Referee::conclude(RunEnd of_waves) {
   if (run_.end == RunEnd::undecided) run_.end = run_.awaits_retry ? RunEnd::retry_deadline : of_waves;
+  const ConsumerPointer consumer = supervisor.current();
+  if (run_.end == RunEnd::start_deadline && consumer && consumer->start.is_overdue) {
+    const std::string reason =
+        consumer->start.missing_sign.empty() ? run_.trouble : consumer->start.missing_sign;
+    run_.trouble = "the process was not ready within " +
+                   std::to_string(std::chrono::ceil<std::chrono::seconds>(supervisor.start_limit).count()) +
+                   " s" + (reason.empty() ? "" : ": " + reason);
+  }
   return run_.end;
 }
 

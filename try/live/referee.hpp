@@ -3,7 +3,6 @@
 #pragma once
 
 #include "try/live/source.hpp"
-#include "try/process/start_deadline.hpp"
 
 namespace ackboard::trial {
 
@@ -21,7 +20,8 @@ class Referee : private SourceContext {
 
   [[nodiscard]] bool goes_on() const { return loop.is_ok() && !run_.is_stuck; }
   // Starts the consumer. Stops the run and returns null unless the consumer asks for messages in time.
-  Task<ConsumerPointer> until_subscribed(Millis allowed);
+  // `other_queue` gets a name if it asks elsewhere, which shortens the wait.
+  Task<ConsumerPointer> until_subscribed(const std::string* other_queue = nullptr);
   // The time since `progress` last changed. The clock restarts while a fault pauses the run, and while
   // `subscriber` is starting.
   Millis silence(std::size_t progress, const ConsumerPointer& subscriber = nullptr);
@@ -39,13 +39,9 @@ class Referee : private SourceContext {
   RunEnd conclude(RunEnd of_waves);
 
  private:
-  bool is_starting(const ConsumerPointer& consumer);
-
   Run& run_;
   std::size_t progress_ = 0;
   Elapsed progress_at_ = loop.now();
-  ConsumerPointer subscriber_;
-  std::optional<StartDeadline> start_;  // until subscriber_ has subscribed, or the deadline has passed
 };
 
 }  // namespace ackboard::trial

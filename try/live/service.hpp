@@ -19,6 +19,8 @@ class Service {
   virtual ~Service() = default;
   // Opens a port for a consumer that is about to start, and sets the variables that point to it.
   virtual void attach(const ConsumerPointer& consumer) = 0;
+  // Called at the end of the first run, while its process still lives.
+  virtual void inspect(const Consumer& /*consumer*/) {}
   // Sentences that may explain why the consumer failed without a fault.
   [[nodiscard]] virtual std::string hint() const { return ""; }
   // Sentences about what went wrong at this service. They are added to any error of the runs without faults.

@@ -21,6 +21,11 @@ class Source {
   virtual void attach(const ConsumerPointer& consumer) = 0;
   // Returns when the consumer can take messages, or the run is stuck.
   virtual Task<> open(Run& run) = 0;
+  // Returns when a restarted process can do its background work, or its start is overdue.
+  virtual Task<> until_restarted(Waiter& waiter, ConsumerPointer consumer) {
+    const Condition is_subscribed = [&] { return consumer->is_subscribed; };
+    co_await waiter.until_ready(consumer, is_subscribed);
+  }
   // Returns when the wave's messages are settled, or a Referee has stopped the run.
   // The constructor declares in Traits::further which messages the source can send.
   virtual Task<> send(Run& run, const Wave& wave) = 0;

@@ -130,7 +130,7 @@ Task<bool> StoreWatch::end(bool may_fail) {
 
 Task<> StoreWatch::mark(std::string operation) {
   Snapshot snapshot = co_await read();
-  marks_.try_emplace(operation, std::move(snapshot));
+  marks_.insert_or_assign(operation, std::move(snapshot));
 }
 
 Task<std::optional<std::string>> StoreWatch::run_sql(std::string script) {

@@ -39,7 +39,15 @@ std::string read_at(const FilePointer& file, off_t offset, off_t size) {
 }  // namespace
 
 Supervisor::Supervisor(const TrialContext& context, const ProcessGuard& guard, Attach attach)
-    : TrialContext(context), guard_(guard), attach_(std::move(attach)) {}
+    : TrialContext(context), guard_(guard), attach_(std::move(attach)) {
+  const std::string given = options.setting("startup");
+  if (given.empty()) return;
+  const Parsed<Duration> parsed = parse_duration(given);
+  start_limit = std::min<Millis>(std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration())),
+                                 std::chrono::hours(24));
+  if (start_limit <= Millis(0))
+    loop.refuse("--startup: " + (parsed ? "give a time such as 3min" : parsed.sentence));
+}
 
 Supervisor::~Supervisor() {
   for (const ConsumerPointer& consumer : all_) {
@@ -82,6 +90,8 @@ ConsumerPointer Supervisor::start(Run& run) {
     return nullptr;
   }
   consumer->group = launched.group;
+  consumer->start.launched_at = loop.now();
+  consumer->start.deadline = {loop.now(), start_limit};
   return all_.emplace_back(consumer);
 }
 
@@ -152,6 +162,20 @@ Task<> Supervisor::watch_exits() {
     }
     loop.notify();
   }
+}
+
+bool Supervisor::is_overdue(Consumer& consumer) {
+  Start& start = consumer.start;
+  const auto is_busy = [&] { return activity_of(consumer.group).is_running; };
+  return start.is_overdue = start.is_overdue || start.deadline.has_passed(loop.now(), is_busy);
+}
+
+void Supervisor::end_start(Consumer& consumer) {
+  Start& start = consumer.start;
+  if (std::exchange(start.is_over, true)) return;
+  start.ended_at = loop.now();
+  if (consumer.run->index < history.fault_free_runs)
+    traits.longest_start = std::max(traits.longest_start, loop.since(start.launched_at));
 }
 
 bool Supervisor::runs_two() const { return std::ranges::count(all_, false, &Consumer::is_dead) > 1; }

@@ -36,6 +36,9 @@ class Supervisor : private TrialContext {
   void send_signal(const Consumer& consumer, int signal);  // to its process group, or with --signal
   Task<> until_gone(ConsumerPointer consumer);
   Task<> watch_exits();
+  // Call this repeatedly while waiting for a start. It is true once the time for that start has passed.
+  bool is_overdue(Consumer& consumer);
+  void end_start(Consumer& consumer);
 
   // The consumer that receives the jobs of this run, and all whose processes may still exist.
   [[nodiscard]] ConsumerPointer current() const { return current_; }
@@ -49,6 +52,7 @@ class Supervisor : private TrialContext {
   void skip_output();
   void trace_output(Run& run);
   [[nodiscard]] std::string last_output() const;
+  void watch_output(std::function<void(std::string_view)> reader) { output_->on_output = std::move(reader); }
 
   // Runs the shell command of an option, and returns its output. A failure ends the trial unless `may_fail`.
   Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false,
@@ -68,6 +72,7 @@ class Supervisor : private TrialContext {
   std::size_t closed_runs = 0;      // this many runs keep the counts that they have
   bool is_probing = false;          // the consumer is paused while its effects are counted, so it is not idle
   ScriptSettings scripts;
+  Millis start_limit = std::max(Timeouts::kStart, options.wait);
 
  private:
   [[nodiscard]] bool has_totals() const;

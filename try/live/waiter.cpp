@@ -54,6 +54,7 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
     // While Ackboard itself was held up, the consumer may have been waiting for a proxy.
     since += std::max<Elapsed>(loop.now() - due - Timeouts::kCpuSample, Elapsed(0));
     if (now.is_running || is_being_served(*consumer) || supervisor_.is_probing ||
+        consumer->start.is_loading ||
         std::max(now.work, before.work) - std::min(now.work, before.work) > noise) {
       if (adds_pauses && loop.since(since) >= Timeouts::kAfterJob) pauses += loop.now() - since;
       since = loop.now();
@@ -68,11 +69,19 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
 }
 
 Task<> Waiter::until_started(ConsumerPointer consumer, Millis allowed, const Condition& is_up) {
-  StartDeadline deadline(loop.now(), allowed);
+  const bool is_new = consumer && consumer->is_starting();
+  StartDeadline deadline(loop.now(), allowed + (is_new ? 2 * traits.longest_start : Millis(0)));
   const Condition is_busy = [&] { return activity_of(consumer->group).is_running; };
   while (consumer && !consumer->is_dead && !is_up() && loop.is_ok() &&
          !deadline.has_passed(loop.now(), is_busy))
     co_await loop.changed(Timeouts::kRetirePoll);
+}
+
+Task<bool> Waiter::until_ready(ConsumerPointer consumer, const Condition& is_up) {
+  const auto is_ready = [&] { return consumer->start.missing_sign.empty() && is_up(); };
+  while (!consumer->is_dead && !is_ready() && loop.is_ok() && !supervisor_.is_overdue(*consumer))
+    co_await loop.changed(Timeouts::kRetirePoll);
+  co_return !consumer->is_dead && is_ready();
 }
 
 Task<> Waiter::until_idle_after_start(ConsumerPointer consumer, const Condition& is_up) {
@@ -94,8 +103,7 @@ Task<> Waiter::until_idle_after_start(ConsumerPointer consumer, const Condition&
 Task<std::string> Waiter::query_behind_lock(const Run& run) {
   const std::size_t events = run.story.size();
   const std::optional<Moment> last = events == 0 ? std::nullopt : run.story.back().moment;
-  const bool may_be_relay = traits.has_relay || traits.looks_up_work || works_after_ack(history);
-  if (!last || last->kind != MomentKind::queried || may_be_relay) co_return std::string();
+  if (!last || last->kind != MomentKind::queried || may_have_relay(history)) co_return std::string();
   const bool is_waiting = co_await supervisor_.stores.has_lock_wait();
   if (!is_waiting || run.story.size() != events) co_return std::string();
   // One statement can have a timeout at only one of its places in the handler.

@@ -21,7 +21,10 @@ class Waiter : private TrialContext {
   Task<Rest> until_idle(ConsumerPointer consumer, Millis window, Millis limit,
                         const Condition& is_done = kNever);
   // Returns when `is_up`, when the new process is null or has ended, or at a StartDeadline of `allowed`.
+  // A process that is starting also gets twice the time of the earlier starts.
   Task<> until_started(ConsumerPointer consumer, Millis allowed, const Condition& is_up);
+  // Waits for `is_up` and for --ready. Returns false if the process ends, or its start is overdue.
+  Task<bool> until_ready(ConsumerPointer consumer, const Condition& is_up);
   // Like until_started(), for a process that shows the end of its start only by going idle.
   Task<> until_idle_after_start(ConsumerPointer consumer, const Condition& is_up = kNever);
   // Like until_idle(), for the receiver of a message while another is paused. A store can confirm that it

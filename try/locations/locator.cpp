@@ -4,6 +4,7 @@
 
 #include "io/files/embedded.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/plan/planner.hpp"
 #include "try/process/preloads.hpp"
 #include "try/services/sql/sql_text.hpp"
 #include "try/verdict.hpp"
@@ -37,7 +38,8 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) const {
   constexpr std::size_t kMostRuns = 3;
   std::vector<FaultSchedule> schedules;
   if (!has_preload_) return schedules;
-  const TrialAnswer answer = check_history(options, judged);
+  TrialAnswer answer = check_history(options, judged);
+  add_untested(options, judged, answer);  // for the report's order of rows
   for (const Cause& cause : causes_of(answer)) {
     // A concurrent run has no trace, but a run without faults sends the same requests.
     FaultSchedule schedule{workload_of(WorkloadKind::plain, options.jobs_per_run())};
@@ -78,7 +80,8 @@ Task<> Locator::end_when_silent(std::size_t located_runs) {
   for (std::size_t events = 0; runs_.size() == located_runs;) {
     Run& run = history.runs.back();
     const ConsumerPointer consumer = supervisor.current();
-    const bool is_starting = !consumer || consumer->is_dead || consumer->last_job == nullptr;
+    const bool is_starting =
+        !consumer || consumer->is_dead || consumer->last_job == nullptr || consumer->start.is_loading;
     if (std::exchange(events, run.progress()) != run.progress() || is_starting) event_at = loop.now();
     if (run.index == earlier_runs && run.has_hit() && loop.since(event_at) > Timeouts::kIdleLimit) {
       run.is_stuck = true;
@@ -104,7 +107,7 @@ void Locator::read_log() {
 
 void Locator::locate(StoryLine& line, const Connection& connection) {
   const MomentKind point = line.moment.value_or(Moment{}).kind;
-  const bool is_sqlite = point == MomentKind::writing || point == MomentKind::written;
+  const bool is_sqlite = is_sqlite_write(point) || point == MomentKind::written;
   if (!is_sqlite && (point_of(point, source_of(options)).is_inbound || point == MomentKind::connecting))
     return;
   // The process that sends a request may be a child of any launcher, or a worker in another language.

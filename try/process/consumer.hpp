@@ -5,6 +5,7 @@
 
 #include "try/core/history.hpp"
 #include "try/core/net/loop.hpp"
+#include "try/process/start_deadline.hpp"
 
 namespace ackboard::trial {
 
@@ -13,7 +14,22 @@ struct Connection;
 using ConsumerPointer = std::shared_ptr<Consumer>;
 using ConnectionPointer = std::shared_ptr<Connection>;
 
+// The time from the launch of a process until it first acts on a delivery, or asks its queue for one.
+struct Start {
+  Elapsed launched_at{0}, ended_at{0};
+  StartDeadline deadline{Elapsed(0), Timeouts::kStart};
+  bool is_over = false, is_overdue = false;
+  std::string missing_sign;                              // what --ready still waits for
+  std::map<std::string, std::uint32_t> unnamed_effects;  // its requests and mails that named no payment
+  // The rest is for an endpoint.
+  std::optional<Elapsed> listening_at;
+  std::function<bool()> has_delivery;  // set while a request is in flight; tells whether the process has it
+  bool is_loading = false;             // a request waits for the end of the start, so the process is not idle
+  bool is_confirmed = false;  // the process has named a payment or really responded, so `is_over` is final
+};
+
 struct Consumer {
+  Start start;
   Run* run = nullptr;
   Job* last_job = nullptr;  // the last one delivered to this process
   pid_t group = -1;
@@ -22,6 +38,7 @@ struct Consumer {
   bool is_subscribed = false;               // it has asked its queue for jobs
   bool is_retired = false;                  // it may keep working, but is not restarted or served by a queue
   bool is_stopping = false;                 // it has received SIGTERM
+  bool can_be_locked_out = false;           // it is watched closely enough for an error of SQLite
   bool is_paused = false;                   // new jobs must go to another process
   std::map<std::string, std::string> variables;
   // What goes before the user's value of a list such as PYTHONPATH. Each ends with the list's separator.
@@ -34,6 +51,10 @@ struct Consumer {
   // With --start, the path of its environment file and scripts, without their endings.
   std::string control_files;
   [[nodiscard]] bool is_external() const { return !control_files.empty(); }
+  [[nodiscard]] bool takes_jobs() const { return is_subscribed && start.missing_sign.empty(); }
+  [[nodiscard]] bool is_starting() const {
+    return !start.is_over && !takes_jobs() && !(start.has_delivery && start.has_delivery());
+  }
 };
 
 struct Connection {

@@ -62,6 +62,7 @@ void OutputCapture::read_available() {
 void OutputCapture::append(std::string_view bytes) {
   for (std::size_t at = bytes.find('\n'); at != std::string_view::npos; at = bytes.find('\n', at + 1))
     ++new_lines_;
+  on_output(bytes);
   recent_ += bytes;
   const std::size_t dropped = start_of_last_bytes(recent_, kKeptBytes);
   recent_.erase(0, dropped);

@@ -23,6 +23,8 @@ class OutputCapture {
   // The last lines of all output, without color codes.
   std::string tail();
 
+  std::function<void(std::string_view)> on_output = [](std::string_view) {};
+
  private:
   Task<> read_forever();
   void read_available();

@@ -304,17 +304,6 @@ ProcessLine process_line(const std::string& folder) {
   return found;
 }
 
-std::vector<pid_t> members_of(pid_t group) {
-  std::vector<pid_t> members;
-  // Each sample of a wait scans all processes, for which std::filesystem is too slow.
-  const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir("/proc"), closedir);
-  while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
-    const pid_t id = std::atoi(entry->d_name);
-    if (id != 0 && getpgid(id) == group) members.push_back(id);  // much faster than to read its line
-  }
-  return members;
-}
-
 // As descriptors name it: "socket:[INODE]". /proc/net/tcp has "NUMBER: ADDRESS:PORT ADDRESS:PORT", in
 // hexadecimal, and the inode in its tenth column.
 std::string socket_between(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
@@ -347,6 +336,17 @@ bool has_open(pid_t process, const std::string& name) {
 
 }  // namespace
 
+std::vector<pid_t> processes_of(pid_t group) {
+  std::vector<pid_t> members;
+  // Each sample of a wait scans all processes, for which std::filesystem is too slow.
+  const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir("/proc"), closedir);
+  while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
+    const pid_t id = std::atoi(entry->d_name);
+    if (id != 0 && getpgid(id) == group) members.push_back(id);  // much faster than to read its line
+  }
+  return members;
+}
+
 std::string process_name(pid_t process) {
   std::string name;
   std::ifstream("/proc/" + std::to_string(process) + "/comm") >> name;
@@ -366,7 +366,7 @@ std::vector<pid_t> main_processes(pid_t group) {
   while (!open.empty()) {
     const pid_t process = open.back();
     open.pop_back();
-    std::vector<pid_t> children = is_wrapper(process) ? members_of(group) : std::vector<pid_t>();
+    std::vector<pid_t> children = is_wrapper(process) ? processes_of(group) : std::vector<pid_t>();
     std::erase_if(children, [&](pid_t each) {
       return process_line("/proc/" + std::to_string(each)).parent != process;
     });
@@ -377,7 +377,7 @@ std::vector<pid_t> main_processes(pid_t group) {
 }
 
 pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
-  std::vector<pid_t> holders = members_of(group);
+  std::vector<pid_t> holders = processes_of(group);
   if (holders.size() == 1) return holders.front();
   const std::string socket = socket_between(port, peer_port, group);
   std::erase_if(holders, [&](pid_t each) { return !has_open(each, socket); });
@@ -391,7 +391,7 @@ pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
 bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
   const std::string socket = socket_between(port, peer_port, group);
   return !socket.empty() &&
-         std::ranges::any_of(members_of(group), [&](pid_t each) { return has_open(each, socket); });
+         std::ranges::any_of(processes_of(group), [&](pid_t each) { return has_open(each, socket); });
 }
 
 bool is_running(pid_t process) {
@@ -403,7 +403,7 @@ Activity activity_of(pid_t group) {
   Activity activity;
   if (::kill(-group, 0) != 0 && errno == ESRCH) return activity;
   std::error_code failed;
-  for (const pid_t id : members_of(group)) {
+  for (const pid_t id : processes_of(group)) {
     const std::string folder = "/proc/" + std::to_string(id);
     const ProcessLine process = process_line(folder);
     if (process.group != group || process.state == 'Z' || process.state == 'X') continue;

@@ -73,6 +73,7 @@ std::string program_path(const std::string& name);
 // where the command is no shim, or the system does not tell.
 std::optional<Launch> behind_shim(const std::vector<std::string>& command, pid_t process);
 
+std::vector<pid_t> processes_of(pid_t group);
 // The processes that a deployment would signal: the group's leader or, behind a shell or a package manager,
 // the programs that it started.
 std::vector<pid_t> main_processes(pid_t group);

@@ -14,12 +14,6 @@ constexpr std::array kStatelessStarts{"/proc/",     "/dev/null",     "/dev/zero"
 constexpr std::array kCacheFolders{"/__pycache__/",     "/.npm/",      "/node_modules/.cache/",
                                    "/.cache/go-build/", "/.cache/uv/", "/bootsnap/"};
 
-bool is_stateless(const std::string& path) {
-  return std::ranges::any_of(kStatelessStarts, [&](const char* each) { return path.starts_with(each); }) ||
-         std::ranges::any_of(kCacheFolders,
-                             [&](const char* each) { return (path + "/").find(each) != std::string::npos; });
-}
-
 // --isolate mounts files of the copy over some of the system's, such as its certificates.
 bool is_covered(const std::string& path, pid_t thread) {
   const std::string inside = "/proc/" + std::to_string(thread) + "/root" + path;
@@ -45,6 +39,12 @@ std::string shared_path(const std::string& file, const SystemCall& call, const T
 }
 
 }  // namespace
+
+bool is_stateless(const std::string& path) {
+  return std::ranges::any_of(kStatelessStarts, [&](const char* each) { return path.starts_with(each); }) ||
+         std::ranges::any_of(kCacheFolders,
+                             [&](const char* each) { return (path + "/").find(each) != std::string::npos; });
+}
 
 std::string shared_access_of(const SystemCall& call, const TrialOptions& options, std::uint16_t port) {
   using Kind = SystemCall::Kind;

@@ -5,6 +5,9 @@
 
 namespace ackboard::trial {
 
+// Whether a consumer cannot keep its own state at this canonical path, such as a device.
+bool is_stateless(const std::string& path);
+
 // Completes "your consumer ...", or is empty if the call stays within the copy. `port` is the consumer's own.
 std::string shared_access_of(const SystemCall& call, const TrialOptions& options, std::uint16_t port);
 

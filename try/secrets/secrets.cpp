@@ -267,6 +267,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
     hide_evidence(row.found);
     hide_evidence(row.request);
     std::ranges::for_each(row.evidence, hide_evidence);
+    std::ranges::for_each(row.requests, hide_evidence);
     for (auto& clue : row.clues) hide_evidence(clue.second);
     for (CodePlace& place : row.places) {
       hide_evidence(place.request);

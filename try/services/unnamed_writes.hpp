@@ -10,12 +10,6 @@ namespace ackboard::trial {
 
 inline constexpr const char* kUnreachedWrite = "its write names no payment, and no fault could reach it";
 
-// Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.
-inline bool is_unnamed_step(MomentKind kind) {
-  return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
-         kind == MomentKind::unnamed_called || kind == MomentKind::writing;
-}
-
 // Whether a step that certainly belongs to the payment has followed its acknowledgment.
 inline bool has_named_late_step(const Job& job) {
   const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(),
@@ -77,7 +71,8 @@ class UnnamedWrites {
   // A write that came while the consumer had no payment.
   struct IdleWrite {
     Elapsed first_at{0};
-    bool is_early = false, is_late = false;  // before the first payment, and after the last
+    bool is_early = false;       // it came before the first payment
+    std::size_t late_count = 0;  // after the last payment
     bool is_routine = false;
   };
   struct Suspect {
@@ -89,7 +84,8 @@ class UnnamedWrites {
   void note_idle_write(const Run& run, const Write& write, Elapsed now) {
     const Millis longest_setup = (has_worker_ ? Timeouts::kBlockedInBaseline : Timeouts::kWarmUp) / 2;
     IdleWrite& idle = idle_.try_emplace(write.form, IdleWrite{now}).first->second;
-    (run.is_watched ? idle.is_late : idle.is_early) = true;
+    idle.is_early = idle.is_early || !run.is_watched;
+    if (run.is_watched) ++idle.late_count;
     idle.is_routine = (idle.is_early && !write.may_be_setup) || now - idle.first_at > longest_setup;
     update_suspected(run);
   }
@@ -97,7 +93,9 @@ class UnnamedWrites {
   // The time counts from a named step, so that a heartbeat cannot prolong a payment. A heartbeat must not
   // make a consumer seem to work after its acknowledgment either.
   bool follows_named_step(const Job& job, Elapsed now) {
-    if (job.sights.empty() || !is_unnamed_step(job.sights.back().kind)) named_step_at_ = job.last_seen_at;
+    if (job.sights.empty() ||
+        !(is_unnamed_step(job.sights.back().kind) || is_sqlite_write(job.sights.back().kind)))
+      named_step_at_ = job.last_seen_at;
     if (has_worker_ || has_stored_queue_) return now - named_step_at_ < Timeouts::kBlockedInBaseline;
     return has_named_late_step(job) && now - named_step_at_ < Timeouts::kWarmUp;
   }
@@ -107,7 +105,11 @@ class UnnamedWrites {
     for (const auto& [write, suspect] : suspects_) {
       const auto& [form, place] = write;
       const auto idle = idle_.find(form);
-      const bool is_heartbeat = idle != idle_.end() && (idle->second.is_routine || idle->second.is_late);
+      // Each payment may have one such write on a timer.
+      const bool is_heartbeat =
+          idle != idle_.end() &&
+          (idle->second.is_early ? idle->second.is_routine || idle->second.late_count > 0
+                                 : idle->second.late_count > run.jobs.size());
       if (!is_heartbeat && suspect.payments.size() == run.jobs.size() &&
           traits_.uncompared.emplace(place, suspect.reason).second)
         suspected_.insert(place);

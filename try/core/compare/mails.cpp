@@ -2,41 +2,40 @@
 
 #include <algorithm>
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {
 namespace {
 
+// The service that a step consults, or an empty string. A proxied request is called "GET to NAME".
+std::string service_at(const Run& run, const Moment& step) {
+  if (step.kind == MomentKind::looked_up || step.kind == MomentKind::requested) {
+    const std::string& operation = sight_at(run, step).operation;
+    return operation.substr(0, operation.find('/')) + "/";
+  }
+  if (step.kind != MomentKind::http_requested && step.kind != MomentKind::aws_requested) return "";
+  const std::string& operation = sight_at(run, step).operation;
+  return " " + operation.substr(operation.rfind(' ') + 1);
+}
+
 // Whether the consumer has gone on to other work. A service that it consulted before the mail may hold its
 // record.
-bool leaves_mail_behind(MomentKind step, const std::set<MomentKind>& before_mail) {
-  switch (step) {
-    case MomentKind::mailing:
-    case MomentKind::published:
-    case MomentKind::charged:
-      return true;
-    case MomentKind::looked_up:
-    case MomentKind::requested:
-      return !before_mail.contains(MomentKind::looked_up);
-    case MomentKind::http_requested:
-    case MomentKind::aws_requested:
-      return !before_mail.contains(step);
-    default:
-      return false;
-  }
+bool leaves_mail_behind(const Run& run, const Moment& step, const std::set<std::string>& consulted) {
+  const std::string service = service_at(run, step);
+  return step.kind == MomentKind::mailing || step.kind == MomentKind::published ||
+         step.kind == MomentKind::charged || (!service.empty() && !consulted.contains(service));
 }
 
 // The index in Run::moments of the step that should have come after the mail's record, or else their number.
 std::size_t end_of_mail_gap(const Run& run, const Job& job, const AcceptedMail& mail) {
-  std::set<MomentKind> before_mail;
+  std::set<std::string> consulted;
   for (std::size_t index = 0; index < run.moments.size(); ++index) {
     const Moment& step = run.moments[index];
     if (step.job != job.number) continue;
-    if (index < mail.moments_before) {
-      before_mail.insert(step.kind);
-    } else if (leaves_mail_behind(step.kind, before_mail)) {
-      return index;
-    }
+    if (index >= mail.moments_before && leaves_mail_behind(run, step, consulted)) return index;
+    if (index < mail.moments_before && step.kind != MomentKind::requested)
+      consulted.insert(service_at(run, step));
   }
   return run.moments.size();
 }
@@ -80,7 +79,7 @@ bool works_beside_mail(const History& history) {
 bool may_hit_parallel_gap(const Run& run, const Job& job) {
   return run.exits > 0 || std::ranges::any_of(run.faults, [&](const TrialFault& fault) {
            return !is_error(fault.action) || fault.moment.job != job.number ||
-                  !leaves_mail_behind(fault.moment.kind, {});
+                  !leaves_mail_behind(run, fault.moment, {});
          });
 }
 

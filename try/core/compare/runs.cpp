@@ -16,6 +16,15 @@ const Job& fault_free_job(const History& history, std::uint32_t number) {
   return jobs.at(std::min<std::size_t>(number, jobs.size()) - 1);
 }
 
+const Sight& sight_at(const Run& run, const Moment& moment) {
+  static const Sight none;
+  std::uint32_t count = 0;
+  for (const Sight& sight : run.jobs.at(moment.job - 1).sights) {
+    if (sight.kind == moment.kind && ++count == moment.count) return sight;
+  }
+  return none;
+}
+
 bool has_concurrent_run(const History& history) {
   return std::ranges::any_of(finished_runs(history), [](const Run& run) { return !run.is_serial(); });
 }
@@ -25,6 +34,10 @@ bool works_after_ack(const History& history) {
     return job.sights.empty() || job.sights.back().kind != MomentKind::settled;
   };
   return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
+}
+
+bool may_have_relay(const History& history) {
+  return history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
 }
 
 bool repeats_finished_job(const History& history, const Run& run) {

@@ -10,8 +10,12 @@ namespace ackboard::trial {
 std::vector<std::reference_wrapper<const Run>> finished_runs(const History& history);
 // The job to compare with. A run can have more jobs than the fault-free one, whose last job then stands in.
 const Job& fault_free_job(const History& history, std::uint32_t number);
+// The request at this point. It is empty if the run did not reach the point.
+const Sight& sight_at(const Run& run, const Moment& moment);
 bool has_concurrent_run(const History& history);
 bool works_after_ack(const History& history);
+// Whether the consumer may work outside of a delivery.
+bool may_have_relay(const History& history);
 // Whether the consumer had finished the job before it received the job again. Even an at-least-once effect
 // must not repeat then.
 bool repeats_finished_job(const History& history, const Run& run);

@@ -59,6 +59,7 @@ class EvidenceFinder {
         count_of(usual, MomentKind::queried) <= history_.fault_free().jobs.back().requests.size())
       row_.clues[Clue::one_commit];
     inspect_errors();
+    inspect_ending();
     if (has_other_message(differences)) row_.clues[Clue::other_message];
     if (job_.seen_of_copy.contains(MomentKind::acknowledged)) row_.clues[Clue::copy_accepted];
     if (row_.outcome == Outcome::twice) return find_guards();
@@ -78,6 +79,16 @@ class EvidenceFinder {
       if (differing_.insert(each.place).second && differing_.size() <= kMostPlacesShown)
         show_difference(each, differences);
     }
+  }
+
+  void list_last_requests() {
+    std::vector<std::string> evidence = std::exchange(row_.evidence, {});
+    for (const Request& each :
+         std::span(job_.requests).last(std::min(job_.requests.size(), 2 * kMostRequestsShown)))
+      show_request(each);
+    row_.requests = std::exchange(row_.evidence, std::move(evidence));
+    std::erase_if(row_.requests,
+                  [this](const std::string& each) { return std::ranges::count(row_.evidence, each) > 0; });
   }
 
  private:
@@ -148,7 +159,7 @@ class EvidenceFinder {
 
   void compare_keys(const Request& first, const Request& second) {
     if (first.key != second.key) row_.clues[Clue::changed_key] = kind_of_change(first.key, second.key);
-    if (first.key == second.key && !first.key.empty()) row_.clues[Clue::same_key];
+    if (first.key == second.key) row_.clues[first.key.empty() ? Clue::no_key : Clue::same_key];
     const auto is_other = [&](JobId id) {
       return id != job_.id && std::ranges::count(run_.jobs, id, &Job::id) > 0;
     };
@@ -273,9 +284,12 @@ class EvidenceFinder {
   }
 
   [[nodiscard]] bool is_record(const RowChange& row) const {
+    const bool ends_redelivery = !job_.requests.empty() && job_.requests.back().delivery > 1 &&
+                                 job_.requests.back().kind == Request::Kind::read &&
+                                 writes_to({Request::Kind::write, job_.requests.back().text}, row.place);
     return row.before.empty() && has_unique_id(row) && usual_.contains(row.place) &&
-           !names_account(row.place.name) &&
-           !has_word(row.place.name, " attempt retry delivery count counter cache ");
+           (ends_redelivery || (!names_account(row.place.name) &&
+                                !has_word(row.place.name, " attempt retry delivery count counter cache ")));
   }
 
   // Whether the row is committed before a request to the provider, and did not keep another delivery from
@@ -315,6 +329,23 @@ class EvidenceFinder {
           failed.front()->delivery + job_.seeks >= failed.back()->delivery ? "delivery" : "";
   }
 
+  void inspect_ending() {
+    // A relay's second attempt and a queue in a store show no delivery.
+    if (row_.was_redelivered || count_of(job_.seen, MomentKind::delivered) != 1 ||
+        !job_.seen_of_copy.empty() || !run_.is_serial() || may_have_relay(history_))
+      row_.clues[Clue::second_copy];
+    if (job_.first_rejected_at || (source_of(options_).has_queue && job_.attempts > 2))
+      row_.clues[Clue::rejected];
+    if (!run_.makes(Move::fail) && !std::ranges::all_of(job_.requests, &std::string::empty, &Request::error))
+      row_.clues[Clue::own_error];
+    const auto before_fault = std::span(run_.moments).first(run_.moments_at_hit);
+    if (std::ranges::count(before_fault, Moment{MomentKind::settled, job_.number}) > 0 &&
+        run_.unusual_wave == 0 && run_.reference == 0)
+      row_.clues[Clue::fault_after_ack];
+    if (run_.end == RunEnd::never_ready) row_.clues[Clue::no_start] = "never becomes ready";
+    if (run_.end == RunEnd::exit_limit) row_.clues[Clue::no_start] = "keeps exiting";
+  }
+
   void find_shared_key() {
     for (const Request& refused : job_.requests) {
       for (const Job& other : run_.jobs) {
@@ -349,9 +380,19 @@ class EvidenceFinder {
     }
   }
 
+  // Whether a finished payment leaves no such row, or one with other columns filled in or other words.
+  [[nodiscard]] bool is_unlike_usual(const RowChange& row) const {
+    const auto is_alike = [](const auto& one, const auto& other) {
+      return one.first == other.first &&
+             (one.second == other.second ||
+              (one.second.size() > 1 && one.second.find_first_of("0123456789") != std::string::npos));
+    };
+    return std::ranges::none_of(history_.fault_free().stores.rows, [&](const RowChange& usual) {
+      return usual.place == row.place && std::ranges::equal(usual.after, row.after, is_alike);
+    });
+  }
+
   [[nodiscard]] std::optional<Clue> clue_in(const RowChange& row) const {
-    const bool has_relay =
-        history_.traits.has_relay || history_.traits.looks_up_work || works_after_ack(history_);
     const bool is_pending =
         std::ranges::any_of(row.after, [](const auto& each) { return means_pending(each.second); });
     if (run_.is_stuck && info_at(history_, row.place).is_key_value && !usual_.contains(row.place) &&
@@ -362,8 +403,9 @@ class EvidenceFinder {
     if (has_word(row.place.name, " pgboss ") && row.after.contains("state") &&
         row.after.at("state") == "failed")
       return Clue::failed_job;
-    if (job_.is_settled && has_relay &&
-        (names_queue(row.place.name) || is_pending || history_.traits.looks_up_work))
+    if (job_.is_settled && may_have_relay(history_) &&
+        (names_queue(row.place.name) || is_pending ||
+         (history_.traits.looks_up_work && is_unlike_usual(row))))
       return Clue::pending_row;
     if (is_record(row) && is_intent(row)) return std::nullopt;
     if (is_record(row) || (!row.before.empty() && !names_account(row.place.name))) return Clue::kept_record;
@@ -481,7 +523,9 @@ class EvidenceFinder {
 
 void add_evidence(const TrialOptions& options, const History& history, const Run& run,
                   const Differences& differences, TrialRow& row) {
-  EvidenceFinder(options, history, run, row).find(differences);
+  EvidenceFinder finder(options, history, run, row);
+  finder.find(differences);
+  if (is_break(row.outcome)) finder.list_last_requests();
 }
 
 std::vector<std::string> evidence_of(const TrialOptions& options, const History& history, const Run& run,

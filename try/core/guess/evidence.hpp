@@ -40,6 +40,12 @@ enum class Clue : std::uint8_t {
   other_message,  // a message was published, or put into an outbox, with another price
   one_attempt,    // the wrong request was sent once, in the only delivery
   failed_job,     // a queue library has given the payment's job up; its table
+  no_key,         // the repeated request had no idempotency key
+  second_copy,    // the payment was delivered more than once
+  rejected,       // the consumer rejected a delivery of the payment, or let it come again and again
+  own_error,      // a request failed although no fault made it fail
+  fault_after_ack,  // the last fault hit a payment that had been acknowledged
+  no_start,         // the consumer kept exiting or was never ready after the fault; which of the two
 };
 
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.

@@ -25,13 +25,11 @@ std::string effect_error(const Effect& effect, std::uint32_t count, const Job& j
     return start + (job.states.contains(effect.name)
                         ? ", but \"" + effect.value +
                               "\" for another payment. Leave out columns that differ between payments."
-                        : ", and no total that changes." + std::string(kWhatToTry));
+                        : ", and no total that changes.");
   }
   const std::string command = effect.kind == Effect::Kind::count ? "--effect " + effect.name : "--effects";
   return "the " + command + " command counted " + payment + " " + times_text(count) + " (expected once)." +
-         (count > 1 ? " If these are different effects, give each its own --effect NAME=COMMAND."
-                    : kWhatToTry + std::string(" For a balance, use --state. If it declines some payments by "
-                                               "design, turn that off for the trial."));
+         (count > 1 ? " If these are different effects, give each its own --effect NAME=COMMAND." : "");
 }
 
 // Under a contract, the comparison reports requests that vary. Identical ones are right only if it lists
@@ -55,6 +53,10 @@ std::string operation_error(const History& history, const std::string& operation
                                  : ". If that request moves no money, add --compare \"not " + operation + '"';
   const std::uint32_t count = count_of(job.charges, operation);
   const std::uint32_t usual = std::max(1U, count_of(history.fault_free().jobs.front().charges, operation));
+  if (count < usual && !history.traits.charges_name_jobs)
+    return job.name() + " sent " + operation + " " + times_text(count) + ", and payment 1 " +
+           times_text(usual) +
+           ". If your consumer sends that request while it starts, mark the end of its start with --ready";
   if (count != usual) return start + times_text(count) + " (expected " + times_text(usual) + ")" + advice;
   std::uint32_t copies = 0;
   for (const Values& terms : job.charges.at(operation))

@@ -22,12 +22,7 @@ std::string request_at_fault(const Run& run) {
   const Moment& moment = run.faults.back().moment;
   constexpr std::array kRequests{MomentKind::calling, MomentKind::called, MomentKind::unnamed_calling,
                                  MomentKind::unnamed_called};
-  if (std::ranges::count(kRequests, moment.kind) == 0) return "";
-  std::uint32_t count = 0;
-  for (const Sight& sight : run.jobs[moment.job - 1].sights) {
-    if (sight.kind == moment.kind && ++count == moment.count) return sight.operation;
-  }
-  return "";
+  return std::ranges::count(kRequests, moment.kind) > 0 ? sight_at(run, moment).operation : "";
 }
 
 TrialRow judge(const TrialOptions& options, const History& history, const Run& run) {
@@ -138,6 +133,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   TrialAnswer answer;
   answer.source = &source_of(options);
   answer.is_one_fault = !options.fault.empty();
+  answer.is_quick = options.is_quick && options.fault.empty();
   answer.jobs = options.jobs_per_run();
   answer.has_keys = options.provider.knows_keys;
   answer.sights = history.baseline.sights;

@@ -5,10 +5,6 @@
 
 namespace ackboard::trial {
 
-inline constexpr const char* kWhatToTry =
-    " If your consumer needs rows for each payment, create them with --setup. If it expects another body, "
-    "choose another Stripe event with --event, or pass your own with --payload.";
-
 // Whether a job of the first run has done anything that later runs can be compared with, and the error if
 // not.
 bool has_effect(const TrialOptions& options, const History& history, const Job& job);

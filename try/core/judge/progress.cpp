@@ -121,16 +121,17 @@ RunFinding check_settlement(const Run& run, const SourceKind& source) {
           {job->number}};
 }
 
-std::optional<Excuse> pending_retry(const Run& run) {
+std::optional<Excuse> pending_work(const Run& run) {
+  if (run.end == RunEnd::start_deadline) return Excuse{Doubt::slow_start, run.trouble};
   const Job* const job = job_in_retry(run);
   if (job == nullptr || !run.awaits_retry) return std::nullopt;
   return Excuse{Doubt::still_waits, job->name() + " still waits for its retry; " + wait_text(run)};
 }
 
 RunFinding check_ending(const Run& run) {
-  if (!run.is_stuck) return doubted({}, pending_retry(run));
-  return doubted(
-      {}, pending_retry(run).value_or(Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)}));
+  if (!run.is_stuck) return doubted({}, pending_work(run));
+  return doubted({},
+                 pending_work(run).value_or(Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)}));
 }
 
 // A long pause before the next attempt looks like a hang, and keeps the fresh payment waiting too.
@@ -184,7 +185,7 @@ bool lacks_row(const History& history, const Run& run, const std::set<Harm>& har
 }
 
 bool may_work_later(const History& history, const Run& run) {
-  return run.is_stuck || history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
+  return run.is_stuck || may_have_relay(history);
 }
 
 // Servers keep the real time, so work that the consumer schedules there waits for a day. A row may rightly
@@ -215,10 +216,19 @@ bool may_have_expired(const History& history, const Run& run, const RunFinding& 
          !run.reused_key && !may_work_later(history, run) && !omits_write(history, run.jobs.front());
 }
 
+// No lease excuses a process that does not come as far as a delivery.
+bool never_starts(const Run& run) {
+  return run.end == RunEnd::never_ready ||
+         (run.end == RunEnd::exit_limit && run.is_serial() &&
+          std::ranges::none_of(std::span(run.moments).subspan(run.moments_at_hit),
+                               [](const Moment& each) { return each.kind == MomentKind::delivered; }));
+}
+
 std::optional<Excuse> excuse_for(const History& history, const Run& run, const SourceKind& source,
                                  const RunFinding& loss) {
   if (!is_break(loss.outcome) || is_irreversible(loss)) return std::nullopt;
-  if (std::optional<Excuse> retry = pending_retry(run)) return retry;
+  if (std::optional<Excuse> pending = pending_work(run)) return pending;
+  if (never_starts(run)) return std::nullopt;
   if (waits_behind_decline(run, loss)) return Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)};
   const std::string waited = loss.found + "; " + wait_text(run);
   if (run.is_stuck && awaits_leases(history, run, source))
@@ -236,12 +246,9 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
 
 // A queue worker's step that names no payment may be a rare heartbeat, which fell into a payment by chance.
 bool may_be_heartbeat(const TrialOptions& options, const Moment& moment) {
-  constexpr std::array kUnnamed{MomentKind::unnamed_query, MomentKind::unnamed_calling,
-                                MomentKind::unnamed_called};
-  if (moment.kind == MomentKind::writing && !options.setting("worker").empty()) return true;
   if (moment.kind == MomentKind::writing || moment.kind == MomentKind::written)
     return !options.setting("enqueue").empty();
-  return std::ranges::count(kUnnamed, moment.kind) > 0;
+  return is_unnamed_step(moment.kind);
 }
 
 // The points of the fault-free run must come again. Others can depend on timing and on the size of a batch.
@@ -256,6 +263,8 @@ std::string gap_of_missed_point(const TrialOptions& options, const Run& run) {
     return "some pairs of faults (your consumer did not reach the second point again)";
   if (run.makes(Move::send_rival))
     return "some races between two messages for one payment (your consumer did not reach their points)";
+  if (run.faults.front().moment.kind == MomentKind::connecting)
+    return "some refused database connections (your consumer's pool did not need them again)";
   if (run.hits == 0 && options.setting("contract").empty() &&
       may_be_heartbeat(options, run.faults.front().moment))
     return "some steps that name no payment (your worker did not take them again)";
@@ -356,6 +365,7 @@ const Job* blocked_job(const Run& run) {
 }
 
 std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row) {
+  if (run.end == RunEnd::start_deadline && !run.is_next_day) return "";
   if (run.is_reference()) return gap_in_reference(options, history, run, row);
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";
@@ -371,6 +381,8 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
     if (!has_failed && options.fault.empty()) return std::nullopt;
     result =
         doubted(result, Excuse{Doubt::not_hit, (has_failed ? row.found + "; " : "") + "not tested: " + gap});
+  } else if (run.end == RunEnd::start_deadline) {
+    if (run.hits == 0) row.miss = Miss::point_not_reached;
   } else if (!run.has_hit() && !run.has_batch() && (run.hits == 0 || run.has_lost_replica)) {
     result = check_missed_fault(result);
     row.miss = run.has_lost_replica ? Miss::no_second_process : Miss::point_not_reached;

@@ -3,6 +3,7 @@
 #include <sstream>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/plan/equivalents.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -168,6 +169,12 @@ bool Choices::is_skipped(const FaultSchedule& schedule) const {
   return schedule.pace != Pace::saturated &&
          std::ranges::any_of(schedule.faults,
                              [&](const TrialFault& fault) { return skips_fault(options, source, fault); });
+}
+
+bool Choices::merges_faults() const {
+  return options.setting("exhaustive").empty() && options.setting("enqueue").empty() &&
+         !may_miss_writes(history) && !may_have_relay(history) && !can_.commits_on_timer &&
+         !history.traits.auto_ack && history.traits.doubts.empty();
 }
 
 const Run* Choices::run_of(const TrialFault& fault) const {

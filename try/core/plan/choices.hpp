@@ -10,6 +10,8 @@ namespace ackboard::trial {
 struct Candidate {
   FaultSchedule schedule;
   bool is_default = true;
+  bool is_quick = !schedule.needs_restart();  // --quick runs it too, if it is a default
+  std::optional<TrialFault> substitute{};     // the equivalent fault that runs in its place
 };
 
 class Choices {
@@ -22,6 +24,8 @@ class Choices {
   [[nodiscard]] FaultSchedule schedule_of(std::vector<TrialFault> faults) const;
   [[nodiscard]] std::string name_of(const FaultSchedule& schedule) const;
   [[nodiscard]] bool is_skipped(const FaultSchedule& schedule) const;
+  // Whether one fault may stand for others. The trial must see every step of the consumer for that.
+  [[nodiscard]] bool merges_faults() const;
   // The finished run of this fault alone, or null.
   [[nodiscard]] const Run* run_of(const TrialFault& fault) const;
   [[nodiscard]] bool has_passed(const Run& run) const;

@@ -39,6 +39,8 @@ bool is_failed_call(const TrialFault& fault) {
   return fault.moment.kind == MomentKind::requested && std::ranges::count(kFailures, fault.action) > 0;
 }
 
+}  // namespace
+
 std::vector<Candidate> all_single_faults(const Choices& choices) {
   std::vector<Candidate> all;
   for (const Stage stage : kStages) {
@@ -46,8 +48,6 @@ std::vector<Candidate> all_single_faults(const Choices& choices) {
   }
   return all;
 }
-
-}  // namespace
 
 bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& options) {
   if (schedule.faults.size() != 1) return false;
@@ -66,19 +66,23 @@ std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, c
   return order;
 }
 
-std::vector<Candidate> sample_faults(const Choices& choices) {
+std::vector<Candidate> sample_faults(const Choices& choices, Stage stage) {
+  const bool keeps_process = !choices.source.has_queue && !may_have_relay(choices.history) &&
+                             choices.history.traits.charges_name_jobs;
   std::vector<Candidate> samples;
   std::set<FaultAction> taken;
   for (Candidate& each : all_single_faults(choices)) {
     const TrialFault fault = each.schedule.faults.front();
-    if (!each.is_default) continue;
-    const bool is_crash = fault.action == FaultAction::kill && is_after_write(fault);
+    if (!each.is_default || !each.is_quick) continue;
+    const bool is_likely = keeps_process ? stage == Stage::dependent_samples &&
+                                               !each.schedule.needs_restart() && choices.options.is_quick
+                                         : fault.action == FaultAction::kill && is_after_write(fault);
     const bool is_telling = fault.action == FaultAction::cut ? is_after_write(fault)
                                                              : fault.moment.kind != MomentKind::connecting;
     const bool is_first_of_kind =
         can_be_sample(kind_of(fault.action)) && is_telling && taken.insert(fault.action).second;
     if (is_first_of_kind || is_plain_redelivery(each.schedule, choices.options) ||
-        (fault.moment.job == 1 && (is_crash || is_failed_call(fault))))
+        (fault.moment.job == 1 && (is_likely || is_failed_call(fault))))
       samples.push_back(std::move(each));
   }
   return samples;

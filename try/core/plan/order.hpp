@@ -12,9 +12,13 @@ bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& opti
 // The indexes of one stage's schedules, in the order in which to run them.
 std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, const TrialOptions& options);
 
-// A plain redelivery, the first payment's crashes after a write and failed calls, and one fault of each other
-// kind.
-std::vector<Candidate> sample_faults(const Choices& choices);
+// A plain redelivery, the first payment's failed calls, and one fault of each other kind. Where one process
+// can serve many runs, --quick goes on with all faults that need no restart. Elsewhere the crashes after a
+// write are added.
+std::vector<Candidate> sample_faults(const Choices& choices, Stage stage);
+
+// The candidates of the stages before the pairs.
+std::vector<Candidate> all_single_faults(const Choices& choices);
 
 // The finished runs in the order that they would have without samples.
 std::vector<std::reference_wrapper<const Run>> runs_in_planned_order(const Choices& choices);

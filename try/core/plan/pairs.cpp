@@ -115,8 +115,10 @@ class Pairs {
     if (choices_.is_skipped(schedule)) return;
     const std::size_t index = found_.size();
     const bool is_slow = kind.makes(Move::outlast_commit_timer) && !slowed_.insert(run.index).second;
-    found_.push_back({std::move(schedule),
-                      (choices_.options.most_faults > 1 && !is_slow) || has_common_cause(run, second)});
+    found_.push_back(
+        {std::move(schedule), (choices_.options.most_faults > 1 && !is_slow && !point.is_of_start) ||
+                                  has_common_cause(run, second)});
+    if (point.is_of_start) return;
     const FaultKind& cause = kind_of(first.action);
     if (!cause.has_moves()) {
       // The first related payment is an ordinary one, and the natural order is the reference for the others.

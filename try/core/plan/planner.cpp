@@ -40,7 +40,8 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
     if (std::ranges::count(list, word) == 0) list.emplace_back(word);
   };
   for (const Stage stage : kStages) {
-    for (const auto& [schedule, is_default] : candidates_of(choices, stage)) {
+    for (const Candidate& each : candidates_of(choices, stage)) {
+      const FaultSchedule& schedule = each.schedule;
       if (!has_name(schedule)) continue;
       const std::string& name = names.emplace_back(choices.name_of(schedule));
       if (name == wanted) return;
@@ -59,9 +60,24 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
 
 // A single fault is the easiest to understand, so the trial looks further only while none has failed.
 bool looks_further(Stage stage, const TrialOptions& options, const History& history) {
+  // The report and the inferred handler need the result at each point.
+  if (stage == Stage::other_crashes && !options.fails_fast) return true;
   if (options.most_faults == 1) return !has_counted_failure(options, history);
   // The many runs of --faults 2 may still produce a missing row, so rows do not count there.
   return stage == Stage::pairs || !has_failure(history);
+}
+
+// The quick faults of all stages come before the other crashes. A shard cannot know whether another one has
+// failed, so it keeps the crashes together.
+std::vector<Candidate> due_candidates(const Choices& choices, Stage stage) {
+  const TrialOptions& options = choices.options;
+  if (stage < Stage::singles)
+    return options.fails_fast ? sample_faults(choices, stage) : std::vector<Candidate>();
+  if (stage == Stage::other_crashes && options.share != nullptr) return {};
+  std::vector<Candidate> due = candidates_of(choices, stage == Stage::other_crashes ? Stage::singles : stage);
+  if (options.is_quick || (stage == Stage::singles && options.share == nullptr))
+    std::erase_if(due, [](const Candidate& each) { return !each.is_quick; });
+  return due;
 }
 
 }  // namespace
@@ -71,13 +87,10 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
   const std::string wanted = canonical_fault(options.fault);
   Plan plan;
   if (wanted.empty() && !looks_further(stage, options, history)) return plan;
-  const bool has_samples = options.fails_fast && wanted.empty();
-  const bool takes_samples = has_samples && stage < Stage::singles;
-  for (auto& [schedule, is_default] :
-       takes_samples ? sample_faults(choices) : candidates_of(choices, stage)) {
-    if (has_samples && stage < Stage::pairs && choices.run_of(schedule.faults.front()) != nullptr) continue;
-    if (wanted.empty() ? is_default : leads_to(choices, schedule, wanted))
-      plan.schedules.push_back(std::move(schedule));
+  for (Candidate& each : wanted.empty() ? due_candidates(choices, stage) : candidates_of(choices, stage)) {
+    const bool has_run = stage < Stage::pairs && choices.run_of(each.schedule.faults.front()) != nullptr;
+    if (wanted.empty() ? each.is_default && !has_run : leads_to(choices, each.schedule, wanted))
+      plan.schedules.push_back(std::move(each.schedule));
   }
   if (!wanted.empty() && stage == kStages.back()) check_fault_name(choices, wanted, plan);
   return plan;

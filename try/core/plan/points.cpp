@@ -3,16 +3,10 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <tuple>
 
+#include "try/core/compare/runs.hpp"
+
 namespace ackboard::trial {
 namespace {
-
-std::string operation_at(const Run& run, const Moment& moment) {
-  std::uint32_t count = 0;
-  for (const Sight& sight : run.jobs.at(moment.job - 1).sights) {
-    if (sight.kind == moment.kind && ++count == moment.count) return sight.operation;
-  }
-  return "";
-}
 
 // A relay can change the order of the steps, a pool their connections, and chance their keys.
 auto steps_taken_by(const Job& job) {
@@ -30,12 +24,14 @@ std::vector<Point> points_of(const Run& run) {
   std::vector<Point> points;
   std::map<std::uint32_t, std::string> paths;  // by job
   for (const Moment& moment : run.moments) {
-    const std::string operation = operation_at(run, moment);
+    const Sight& sight = sight_at(run, moment);
+    const std::string& operation = sight.operation;
     const std::string step = std::to_string(static_cast<int>(moment.kind)) + " " + operation + "\n";
     std::string& path = paths[moment.job];
     if (!operation.empty() || moment.kind == MomentKind::delivered) path.clear();
     if (moment.kind != MomentKind::connecting && path != step && !path.ends_with("\n" + step)) path += step;
-    points.push_back({moment, operation, moment.kind == MomentKind::connecting ? step : path});
+    points.push_back({moment, operation, moment.kind == MomentKind::connecting ? step : path,
+                      sight.durability, sight.is_of_start});
   }
   return points;
 }

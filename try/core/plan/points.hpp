@@ -11,6 +11,8 @@ struct Point {
   // Equal for the same step in another payment, delivery or run. A step without an operation, such as a
   // commit, is identified by the steps that lead to it.
   std::string identity{};
+  Durability durability = Durability::lasting;
+  bool is_of_start = false;
 };
 
 // One point for each of the run's moments.

@@ -1,5 +1,5 @@
 // Sends each workload, and makes each possible move at each point that the workload reaches without faults.
-#include "try/core/plan/choices.hpp"
+#include "try/core/plan/equivalents.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -7,11 +7,6 @@ namespace {
 // The faults whose names have no injection point of their own.
 TrialFault workload_fault(const FaultKind& kind) {
   return {kind.action, {kind.named_at, workload_of(kind.workload, 1).target}};
-}
-
-bool is_unnamed_point(MomentKind kind) {
-  return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
-         kind == MomentKind::unnamed_called;
 }
 
 class Singles {
@@ -53,15 +48,26 @@ class Singles {
           !choices_.allows(kind, point))
         continue;
       // In a batch, a write that names no payment could belong to any message.
-      if (kind.hits_first_point_only && is_unnamed_point(point.moment.kind)) continue;
+      if (kind.hits_first_point_only && is_unnamed_step(point.moment.kind)) continue;
       if (kind.spread == Spread::next_payment) ++fault.moment.job;  // good messages surround the failed ones
       if (placed_.insert(kind.action).second || !kind.hits_first_point_only) add(fault);
     }
   }
 
   void add(const TrialFault& fault) {
-    found_.push_back({choices_.schedule_of({fault}),
-                      has_reference(kind_of(fault.action)) && is_new_case(fault) && !is_thinned(fault)});
+    Candidate candidate{choices_.schedule_of({fault}), is_wanted(fault)};
+    if (fault.action == FaultAction::kill)
+      candidate.is_quick = fault.moment.job == 1 && equivalents_.follows_durable_step(fault.moment);
+    const std::optional<TrialFault> other = equivalents_.substitute_for(fault);
+    if (candidate.is_default && other && is_wanted(*other)) {
+      candidate.is_default = false;
+      candidate.substitute = other;
+    }
+    found_.push_back(std::move(candidate));
+  }
+
+  [[nodiscard]] bool is_wanted(const TrialFault& fault) const {
+    return has_reference(kind_of(fault.action)) && is_new_case(fault) && !is_thinned(fault);
   }
 
   [[nodiscard]] bool is_error_after_write(const TrialFault& fault) const {
@@ -107,7 +113,7 @@ class Singles {
     const Job &job = run->jobs.front(), &usual = choices_.history.fault_free().jobs.front();
     // A restart, or another claim of a job that was never fetched, is a redelivery that Ackboard cannot
     // count.
-    if (is_unnamed_point(moment.kind) && (run->exits > 0 || run->moments_at_hit == 1)) return false;
+    if (is_unnamed_step(moment.kind) && (run->exits > 0 || run->moments_at_hit == 1)) return false;
     return job.attempts - job.seeks == usual.attempts - usual.seeks &&
            count_of(job.seen, moment.kind) > count_of(usual.seen, moment.kind);
   }
@@ -121,12 +127,15 @@ class Singles {
       return false;
     const bool is_last = moment.job == choices_.options.jobs;
     if (action == FaultAction::fail) return !is_last;
+    // The last payment has the most predecessors.
+    if (!is_last && choices_.merges_faults() && !may_depend_on_process_age(choices_.history)) return true;
     return action != FaultAction::kill || !(follows_write(point_of(moment.kind, choices_.source)) ||
                                             (is_last && moment.kind == MomentKind::settled));
   }
 
   const Choices& choices_;
   Stage stage_;
+  Equivalents equivalents_{choices_};
   std::vector<Point> older_points_ = points_of_older_event();
   std::set<FaultAction> placed_;
   std::vector<Candidate> found_;

@@ -2,7 +2,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/plan/choices.hpp"
+#include "try/core/plan/order.hpp"
 #include "try/core/plan/planner.hpp"
 
 namespace ackboard::trial {
@@ -44,9 +44,10 @@ Omissions omissions_of(const Choices& choices) {
   }
   Omissions omitted;
   for (const Stage stage : kStages) {
-    for (const auto& [schedule, is_default] : candidates_of(choices, stage)) {
+    for (const auto& [schedule, is_default, is_quick, substitute] : candidates_of(choices, stage)) {
       if (stage == Stage::pairs) ++omitted.all_pairs;
       if (schedule.pace != Pace::serial || done.contains(schedule.faults)) continue;
+      if (substitute || (choices.options.is_quick && !is_quick && stage != Stage::pairs)) continue;
       const FaultKind& kind = kind_of(schedule.faults.front().action);
       if (stage == Stage::pairs) ++omitted.pairs;
       if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited) && stage != Stage::pairs &&
@@ -65,6 +66,8 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
                                [&](const Run& run) { return run.makes(move); });
   };
   std::vector<std::string> gaps;
+  if (choices.options.is_quick)
+    gaps.emplace_back("crashes at other points and among many payments, and SIGTERM (remove --quick)");
   if (omitted.on_later_payments > 0)
     gaps.push_back(counted(omitted.on_later_payments, "fault") +
                    " on payments that repeat the steps of an earlier one (add --exhaustive)");
@@ -83,7 +86,8 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
                    (has_failed ? ", which follow when these failures are fixed: " : ": ") +
                    listed(omitted.kinds));
   if (has_failed && choices.options.fails_fast)
-    gaps.emplace_back("the faults after the first failure (remove --fail-fast)");
+    gaps.push_back(std::string("the faults after the first failure (remove ") +
+                   (choices.options.is_quick ? "--quick)" : "--fail-fast)"));
   if (has_failed) return gaps;
   gaps.emplace_back(has_made(Move::overtake)
                         ? "races that need three payments, or a pause where Ackboard sees no request"
@@ -105,6 +109,19 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
   return gaps;
 }
 
+void arrange_rows(const Choices& choices, TrialAnswer& answer) {
+  std::map<std::vector<TrialFault>, std::size_t> ranks;
+  for (const Candidate& each : all_single_faults(choices)) {
+    ranks.emplace(each.schedule.faults, ranks.size());
+    if (!each.substitute) continue;
+    const auto row = std::ranges::find(answer.rows, std::vector{*each.substitute}, &TrialRow::faults);
+    if (row != answer.rows.end()) answer.equivalents.emplace_back(choices.name_of(each.schedule), row->name);
+  }
+  std::ranges::stable_sort(answer.rows, {}, [&](const TrialRow& row) {
+    return ranks.contains(row.faults) ? ranks.at(row.faults) : ranks.size();
+  });
+}
+
 }  // namespace
 
 void add_untested(const TrialOptions& options, const History& history, TrialAnswer& answer) {
@@ -115,6 +132,10 @@ void add_untested(const TrialOptions& options, const History& history, TrialAnsw
     gaps.emplace_back("all other faults (remove --fault)");
     return;
   }
+  arrange_rows(choices, answer);
+  if (!answer.equivalents.empty())
+    gaps.push_back(counted(answer.equivalents.size(), "fault") +
+                   " for which an equivalent one ran (add --exhaustive)");
   std::ranges::move(omitted_runs(choices), std::back_inserter(gaps));
   for (const auto& [workload, of_endpoint, of_queue] : kMissingWorkloads) {
     const std::string_view text = choices.source.has_queue ? of_queue : of_endpoint;

@@ -110,6 +110,8 @@ class PostgresProxy : public SqlProxy {
 
   [[nodiscard]] std::string goodbye() const override { return message_with('X', {}).bytes; }
 
+  [[nodiscard]] bool rolls_back_all_tables() const override { return true; }
+
   [[nodiscard]] std::string outside_place(const SqlLink& link, const TableName& name) const override {
     const std::string table =
         name.schema.empty() || name.schema == "public" ? name.table : name.schema + "." + name.table;

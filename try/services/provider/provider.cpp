@@ -143,14 +143,21 @@ class MockProvider : public Service, private ServiceContext {
 
   // A request names its job, or an object that was created for it. Otherwise a write belongs to the current
   // job.
-  Job* job_of(const HttpRequest& request, bool writes, Run& run) {
+  Job* job_of(const HttpRequest& request, const ApiCall& call, Consumer& consumer) {
+    Run& run = *consumer.run;
     std::string text = request.target + "\n" + request.body;
     for (const auto& [name, value] : request.fields) text += "\n" + value;
     if (Job* const named = recorder.job_named_in(text)) return named;
     for (const auto& [object, job] : owners_[run.index]) {
       if (text.find(object) != text.npos) return job;
     }
-    if (!writes) return nullptr;
+    if (!call.writes()) return consumer.is_starting() ? nullptr : job_of_lookup(call, run);
+    if (injector.is_effect_of_start(consumer, call.operation,
+                                    history.fault_free().jobs.back().charges.contains(call.operation))) {
+      traits.notes.insert("Your consumer sent " + call.operation +
+                          " while it started. That request names no payment, so it was not counted.");
+      return nullptr;
+    }
     if (run.current() == nullptr) ++traits.unattributed_requests;
     if (run.current() != nullptr && !run.account) traits.charges_name_jobs = false;
     return run.current();
@@ -324,10 +331,8 @@ class MockProvider : public Service, private ServiceContext {
     has_requests_ = true;
     const ApiCall call(host, http, product_, options.setting("key"),
                        recorder.job_named_in(http.target + "\n" + http.body) != nullptr);
-    Run& run = *connection->consumer->run;
     const bool is_cached = call.logs_in && !call.writes();  // a login is no injection point
-    Job* job = is_cached ? nullptr : job_of(http, call.writes(), run);
-    if (job == nullptr && !is_cached && !call.writes()) job = job_of_lookup(call, run);
+    Job* const job = is_cached ? nullptr : job_of(http, call, *connection->consumer);
     const std::optional<ProviderAnswer> answer = co_await answer_with_faults(call, job, connection);
     if (!answer) co_return std::nullopt;
     const bool has_body = http.method != "HEAD" && answer->status != 204 && answer->status != 304;

@@ -420,6 +420,8 @@ class AnyProxy : public Service, private ServiceContext {
     ProxyLink::Request request;
     const std::string name = link->is_redis ? command : request_name(bytes);
     request.sight.operation = name + " to " + link->target.name;
+    if (is_resp_read(command) && !command.empty() && !command.ends_with("PUBLISH"))
+      request.sight.durability = Durability::read;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
     if (link->is_redis) {
       request.queued_job = follow_redis_write(*link, bytes, command, request.job != nullptr);

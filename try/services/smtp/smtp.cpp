@@ -108,9 +108,16 @@ class MailSink : public Service, private ServiceContext {
   [[nodiscard]] std::string baseline_error() const override {
     const auto has_mail = [](const Job& job) { return job.mails > 0; };
     if (std::ranges::any_of(history.fault_free().jobs, has_mail)) return "";
+    Contract contract;
+    read_contract(options.setting("contract"), contract);
+    const auto expects_none = [](const ContractEffect& each) {
+      return each.place.text() == "mail" && each.number == 0.0;
+    };
+    if (hint_.empty() && std::ranges::any_of(contract.effects, expects_none)) return "";
     return "your consumer sent no mail to Ackboard's mail server." +
            (hint_.empty() ? " Make it read SMTP_HOST and SMTP_PORT, give its port with --listen smtp=PORT, "
-                            "or remove --smtp."
+                            "or remove --smtp. If this message rightly causes no mail, add \"mail\": 0 to "
+                            "the effects of your contract."
                           : hint_);
   }
 
@@ -152,9 +159,13 @@ class MailSink : public Service, private ServiceContext {
   }
 
   // A mail that names no job, or encodes the name, belongs to the job that was delivered last.
-  Job* job_of(std::string mail, Run& run) {
+  Job* job_of(std::string mail, std::uint32_t form, Consumer& consumer) {
+    Run& run = *consumer.run;
     boost::erase_all(mail, "=\r\n");  // quoted-printable can break a line anywhere
     if (Job* const named = recorder.job_named_in(mail)) return named;
+    const bool is_usual =
+        std::ranges::count(history.fault_free().jobs.back().accepted_mails, form, &AcceptedMail::form) > 0;
+    if (injector.is_effect_of_start(consumer, std::to_string(form), is_usual)) return nullptr;
     if (run.current() != nullptr && !run.account) traits.charges_name_jobs = false;
     return run.current();
   }
@@ -170,7 +181,7 @@ class MailSink : public Service, private ServiceContext {
   // Returns the reply, or nothing if a fault has ended the connection.
   Task<std::string> accept(std::string mail, ConnectionPointer connection) {
     const std::uint32_t form = mail_form(mail);
-    Job* const job = job_of(mail, *connection->consumer->run);
+    Job* const job = job_of(mail, form, *connection->consumer);
     const bool may_arrive = co_await injector.at(MomentKind::mailing, job, connection);
     if (!may_arrive) co_return "";
     if (std::exchange(connection->error, {})) co_return "451 4.3.0 Try again later";

@@ -3,13 +3,31 @@
 #include <algorithm>
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
+#include <utility>
 
 #include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {
 
+// A consumer did not need a row if it goes on to read others, or creates that row itself.
+void MissingData::add_statement(const std::string& sql) {
+  const bool has_gone_on = std::exchange(awaits_rows_, read_query(sql).reads);
+  std::vector<TableName> created;
+  for (const SqlTokens& statement : statements_of(sql)) {
+    if (statement.front() == "insert") created = written_tables(statement);
+  }
+  const auto is_needless = [&](const std::string& query) {
+    return has_gone_on || std::ranges::any_of(created, [&](const TableName& each) {
+             return boost::icontains(query, each.table);
+           });
+  };
+  std::erase_if(naming_, is_needless);
+  std::erase_if(others_, is_needless);
+}
+
 void MissingData::add_empty_result(const std::string& sql, bool names_job) {
   constexpr std::size_t kMostQueries = 3;
+  awaits_rows_ = false;
   // Drivers and frameworks read the catalog by themselves.
   for (const char* const catalog : {"pg_catalog", "pg_type", "information_schema"}) {
     if (boost::icontains(sql, catalog)) return;
@@ -33,8 +51,10 @@ std::string MissingData::hint() const {
     return (queries.size() == 1 ? " This query " : " These queries ") + std::string(kind) +
            " found no row: " + boost::join(queries, ", ") + ". If your consumer needs such a row, " + advice;
   };
-  std::string text = sentences(naming_, "for the payment", "create it with --setup.") +
-                     sentences(others_, "without a payment ID", "create it with --migrate.");
+  std::string text = awaits_rows_
+                         ? ""
+                         : sentences(naming_, "for the payment", "create it with --setup.") +
+                               sentences(others_, "without a payment ID", "create it with --migrate.");
   if (error_.empty()) return text;
   const bool lacks_table =
       boost::contains(error_, "does not exist") || boost::contains(error_, "doesn't exist");

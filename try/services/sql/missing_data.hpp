@@ -8,6 +8,8 @@ namespace ackboard::trial {
 
 class MissingData {
  public:
+  // Call this for each statement of a delivery, before its result.
+  void add_statement(const std::string& sql);
   void add_empty_result(const std::string& sql, bool names_job);
   // An error is the better explanation, so it replaces the earlier queries without a row.
   void add_error(const std::string& message);
@@ -18,6 +20,7 @@ class MissingData {
  private:
   std::vector<std::string> naming_, others_;  // the latest ones, by whether they name a payment
   std::string error_;
+  bool awaits_rows_ = false;  // the latest statement is a read that has not turned out empty
 };
 
 }  // namespace ackboard::trial

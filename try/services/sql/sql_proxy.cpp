@@ -83,7 +83,9 @@ Task<bool> SqlProxy::refuses_login(SqlLinkPointer link) {
   Job* const job = link->opened_for;
   if (job == nullptr) co_return false;
   const Moment next{MomentKind::connecting, job->number, count_of(job->seen, MomentKind::connecting) + 1};
-  if (recorder.run_of(*job).is_duplicating || !recorder.run_of(*job).hits_at(next)) co_return false;
+  if (recorder.run_of(*job).is_duplicating || !recorder.run_of(*job).hits_at(next) ||
+      link->client->consumer->is_starting())
+    co_return false;
   co_await injector.at(MomentKind::connecting, job, link->client);
   co_return true;
 }
@@ -152,9 +154,12 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   note_query(*link, sql, query);
   if (!sql.empty()) {
     const Job* const current = link->run().current();
-    const bool is_for_job = named != nullptr || (current != nullptr && current->is_in_progress());
+    const bool is_for_job = named != nullptr || (current != nullptr && current->is_in_progress() &&
+                                                 !link->client->consumer->is_starting());
     link->last_sql = link->run().is_baseline() && is_for_job && (query.reads || query.writes) ? sql : "";
     link->last_sql_names_job = named != nullptr;
+    if (!link->last_sql.empty()) missing_.add_statement(sql);
+    note_lookup(*link, sql);
   }
   // A read that names no job may come from a relay, at any time.
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
@@ -219,6 +224,35 @@ Task<SqlPassage> SqlProxy::pass_unnamed_write(SqlLinkPointer link, std::string s
   co_return passage;
 }
 
+// A statement that commits by itself has the points of a commit too.
+Durability SqlProxy::durability_of(const std::string& sql) const {
+  const Query query = read_query(sql);
+  const std::vector<SqlTokens> statements = statements_of(sql);
+  if (query.writes_unseen || statements.size() != 1 || (query.writes && !rolls_back_all_tables()))
+    return Durability::lasting;
+  const auto may_lock = [](const std::string& word) {
+    return is_among(word, " for lock get_lock release_lock into ") || word.starts_with("pg_");
+  };
+  return query.writes || std::ranges::any_of(statements.front(), may_lock) ? Durability::uncommitted
+                                                                           : Durability::read;
+}
+
+// A handler's own query can return its payment too, as when an ORM loads a relation. A relay also sends its
+// query outside of a delivery.
+void SqlProxy::note_lookup(SqlLink& link, const std::string& sql) {
+  constexpr std::size_t kMostLookups = 1'000;
+  link.lookup = link.job == nullptr ? without_values(sql) : "";
+  const Run& run = link.run();
+  const bool is_in_delivery = !link.client->consumer->is_starting() &&
+                              (!run.is_serial() || std::ranges::any_of(run.jobs, [](const Job& job) {
+                                return job.is_in_progress() || !job.seen_of_copy.empty();
+                              }));
+  if (link.lookup.empty() || is_in_delivery) return;
+  if (idle_lookups_.size() == kMostLookups) idle_lookups_.clear();
+  idle_lookups_.insert(link.lookup);
+  traits.looks_up_work = traits.looks_up_work || finding_lookups_.contains(link.lookup);
+}
+
 // Each transaction in the query's text is an injection point.
 Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
   Job* const job = job_of_query(*link, sql);
@@ -228,7 +262,7 @@ Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
   if (job != nullptr && !starts.empty())
     traits.gaps.insert("races between the transactions of one query string");
   starts.insert(starts.begin(), 0);
-  const Sight sight{MomentKind::queried, without_values(sql)};
+  const Sight sight{MomentKind::queried, without_values(sql), "", durability_of(sql)};
   const std::string detail = ": " + statement_summary(sql);
   if (job != nullptr) {
     const Query query = read_query(sql);
@@ -263,8 +297,12 @@ Job* SqlProxy::note_row(SqlLink& link, const std::string& values) {
   const bool is_of_run = found->run == link.run().index, has_queue = unnamed_.has_stored_queue();
   if (link.job == nullptr && is_of_run && has_queue) ++found->attempts;  // this is the queue's delivery
   if (link.job == nullptr && (found == link.run().current() || !found->missed.empty())) {
-    link.job = found;  // a relay has looked it up
-    traits.looks_up_work = traits.looks_up_work || !has_queue;
+    link.job = found;
+    if (!has_queue) finding_lookups_.insert(link.lookup);
+    const bool is_relay = idle_lookups_.contains(link.lookup) || !found->missed.empty();
+    if (!is_relay && !has_queue && found->attempts > 1 && read_query(link.lookup).reads)
+      log_request(link.run(), *found, {Request::Kind::read, link.lookup});
+    traits.looks_up_work = traits.looks_up_work || (is_relay && !has_queue);
   }
   return is_of_run ? found : nullptr;
 }

@@ -25,6 +25,7 @@ struct SqlLink {
   std::pair<Job*, std::size_t> last_query;  // its place in Job::requests, until it has its response
   std::string last_sql;                     // in the fault-free run, if it was sent during a job
   bool last_sql_names_job = false;
+  std::string lookup;                            // its last statement without values, if that named no job
   std::string database;                          // that the session uses, in lower case
   Job* job = nullptr;                            // whose ID this transaction named last
   Job* opened_for = client->consumer->last_job;  // a guess, until the first query confirms it
@@ -52,6 +53,8 @@ class SqlProxy : public Service, protected ServiceContext {
   // Each forwards one direction until its sender hangs up.
   virtual Task<> read_client(SqlLinkPointer link) = 0;
   virtual Task<> read_server(SqlLinkPointer link) = 0;
+  // Whether a rollback undoes a write to any table.
+  [[nodiscard]] virtual bool rolls_back_all_tables() const { return false; }
   // The message that ends a session.
   [[nodiscard]] virtual std::string goodbye() const = 0;
   // The name of a table that is outside the database of --database, such as "billing.credits". It is empty
@@ -94,8 +97,11 @@ class SqlProxy : public Service, protected ServiceContext {
   Job* job_of_query(const SqlLink& link, const std::string& sql);
   Job* job_of_commit(const SqlLink& link);
   void note_query(SqlLink& link, const std::string& sql, const Query& query);
+  void note_lookup(SqlLink& link, const std::string& sql);
+  [[nodiscard]] Durability durability_of(const std::string& sql) const;
 
   MissingData missing_;
+  std::set<std::string> idle_lookups_, finding_lookups_;  // sent outside a delivery, and returning a job
   UnnamedWrites unnamed_{options, traits};
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
   std::multiset<std::string> early_writes_;

@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "try/live/service.hpp"
+#include "try/process/process_state.hpp"
 #include "try/process/shared_access.hpp"
 #include "try/process/system_calls.hpp"
 #include "try/services/request_log.hpp"
@@ -23,7 +24,10 @@ constexpr std::array kSqlitePoints{
                    "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
                    "write {}", false, kSqliteErrors, "when it began to write to SQLite for {}", false},
     InjectionPoint{MomentKind::written, PointFaults::kill, "after the SQLite commit",
-                   "right after SQLite committed {}", "SQLite commits {}", "committed {}", true}};
+                   "right after SQLite committed {}", "SQLite commits {}", "committed {}", true},
+    InjectionPoint{MomentKind::unnamed_writing, PointFaults::duplicate, "before the unnamed SQLite write",
+                   "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
+                   "write {}", false, kSqliteErrors, "when it began to write to SQLite for {}", false}};
 
 // With a rollback journal, a writer locks the reserved byte first, and the shared bytes to commit. With a
 // write-ahead log, it locks one byte of the log's index.
@@ -59,10 +63,18 @@ class SqliteWatcher : public Service, private ServiceContext {
   void attach(const ConsumerPointer& consumer) override {
     const auto watch = std::make_shared<SystemCallWatch>(loop.io());
     const bool is_copy = options.copy.has_value();
-    consumer->before_exec = watch->prepare(consumer->run->is_baseline() || is_copy,
-                                           consumer->run->has_error_at(MomentKind::writing), is_copy);
+    const bool watches_all = consumer->run->is_baseline() || is_copy;
+    consumer->can_be_locked_out = consumer->run->locks_sqlite();
+    consumer->before_exec = watch->prepare(watches_all, consumer->can_be_locked_out, watches_all);
+    // Otherwise some releases of Node open files without a system call.
+    if (watches_all) consumer->variables["UV_USE_IO_URING"] = "0";
     if (is_copy && !consumer->before_exec) loop.refuse(kUnwatchedCopy);
     if (consumer->before_exec) loop.spawn(serve(watch, consumer));
+  }
+
+  void inspect(const Consumer& consumer) override {
+    traits.watches_files = has_watched_ && !consumer.is_external();
+    for (const std::string& file : writable_files(consumer.group)) note_state_in(file);
   }
 
   Task<> read_store(Snapshot& snapshot) override {
@@ -93,6 +105,7 @@ class SqliteWatcher : public Service, private ServiceContext {
       const std::string server =
           call->kind == SystemCall::Kind::connect ? unproxied(call->server, *consumer) : "";
       if (!server.empty() && consumer->run->is_baseline()) traits.other_servers.insert(server);
+      if (consumer->run->is_baseline()) note_file_call(*call, *consumer->run);
       if (options.copy && leaves_copy(*call, server, *consumer)) {
         watch->resume(*call, EACCES);
         continue;
@@ -104,10 +117,13 @@ class SqliteWatcher : public Service, private ServiceContext {
         continue;
       }
       if (continues_pause(*call)) continue;
-      const std::optional<MomentKind> point = point_at(*call, *writes, consumer->run->current());
+      std::optional<MomentKind> point = point_at(*call, *writes, consumer->run->current());
       if (point == MomentKind::writing) record_file(call->path());
       Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
-      if (job != nullptr && point == MomentKind::writing && starts_race_of_threads(*call, *job)) {
+      if (job != nullptr && point == MomentKind::writing && !job->is_in_progress() &&
+          !unnamed_.has_stored_queue())
+        point = MomentKind::unnamed_writing;
+      if (job != nullptr && is_sqlite_write(*point) && starts_race_of_threads(*call, *point, *job)) {
         yielding_ = call->thread;
         writes->erase({call->process(), call->path()});
         watch->resume(*call, EAGAIN);
@@ -115,6 +131,25 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (job == nullptr) watch->resume(*call);
       if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer));
     }
+  }
+
+  // A start and the first payment may fill caches. A socket stays connected.
+  void note_file_call(const SystemCall& call, const Run& run) {
+    const bool is_for_payment = run.last_delivered >= std::min(run.job_count, 2U);
+    if (call.kind == SystemCall::Kind::unix_socket ||
+        (call.kind == SystemCall::Kind::change_file && is_for_payment))
+      note_state_in(call.file);
+  }
+
+  void note_state_in(const std::string& file) {
+    std::error_code failed;
+    const std::string path = std::filesystem::weakly_canonical(file, failed);
+    const auto is_its_database = [&](const std::string& each) {
+      return path == each || path == each + "-journal" || path == each + "-wal" || path == each + "-shm";
+    };
+    if (!is_stateless(file) && !is_stateless(path) &&
+        std::ranges::none_of(traits.sqlite_files, is_its_database))
+      traits.has_unwatched_state = true;
   }
 
   // Ends a copy of --parallel before it touches what other copies can reach.
@@ -183,11 +218,10 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   // SQLite holds a mutex during the call, so a pause would stop the other threads too. The lock is reported
   // as busy instead, as if the other payment had taken it first.
-  [[nodiscard]] bool starts_race_of_threads(const SystemCall& call, const Job& job) const {
+  [[nodiscard]] bool starts_race_of_threads(const SystemCall& call, MomentKind point, const Job& job) const {
     const Run& run = history.runs[job.run];
     return (run.has_race() || run.makes(Move::send_rival)) && !run.has_two_processes &&
-           call.thread != call.process() &&
-           run.hits_at({MomentKind::writing, job.number, count_of(job.seen, MomentKind::writing) + 1});
+           call.thread != call.process() && run.hits_at({point, job.number, count_of(job.seen, point) + 1});
   }
 
   static std::optional<MomentKind> point_at(const SystemCall& call, Writes& writes, const Job* job) {

@@ -41,9 +41,24 @@ class EnqueueSource : public Source, private SourceContext {
   Task<> open(Run& run) override {
     // The worker may have to create the queue first.
     const ConsumerPointer first = co_await supervisor.running(run);
+    if (first) co_await until_restarted(waiter, first);
+    if (first && first->start.is_overdue) co_return Referee(*this, run).stop(RunEnd::start_deadline);
     co_await waiter.until_idle_after_start(first);
+    if (first) supervisor.end_start(*first);
     if (run.is_baseline() && traits.sees_commits && first && !first->is_dead)
       co_await loop.sleep(Timeouts::kQueueWarmUp);
+  }
+
+  // A worker that sleeps during its start looks idle, so it must first use a store. One whose queue is out of
+  // sight may never do that.
+  Task<> until_restarted(Waiter& /*waiter*/, ConsumerPointer consumer) override {
+    const Condition uses_store = [&] {
+      return !shows_start_ || !consumer->connections.empty() || !traits.other_servers.empty() ||
+             (!traits.has_store() && traits.last_query_at > consumer->start.launched_at);
+    };
+    co_await waiter.until_ready(consumer, uses_store);
+    if (consumer->run->is_baseline() && consumer->start.is_overdue && consumer->start.missing_sign.empty())
+      shows_start_ = consumer->start.is_overdue = false;
   }
 
   Task<> send(Run& run, const Wave& wave) override {
@@ -70,6 +85,7 @@ class EnqueueSource : public Source, private SourceContext {
     const ConsumerPointer second = supervisor.start(run);
     supervisor.set_current(second);
     const Condition has_job = [&job] { return job.is_settled || !job.seen_of_copy.empty(); };
+    if (second) co_await until_restarted(waiter, second);
     co_await waiter.until_idle_after_start(second, has_job);
     const bool knows_recovery = longest_recovery_ > Millis(0);
     Elapsed end = loop.now() + (knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop
@@ -111,6 +127,7 @@ class EnqueueSource : public Source, private SourceContext {
     job.is_sent_early = true;
     const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
     if (!receiver) co_return nullptr;
+    co_await until_restarted(waiter, receiver);
     co_await waiter.until_idle_after_start(receiver);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
     co_await enqueue(job, Form::usual);
@@ -194,7 +211,7 @@ class EnqueueSource : public Source, private SourceContext {
       if (jobs.empty()) break;
       referee.silence(progress);
       const Backlog backlog{.trouble = "the queue still holds " + jobs.front()->name(),
-                            .patience = patience_,
+                            .patience = patience_ + traits.longest_start,
                             .is_retry = !run.is_baseline()};
       if (referee.gives_up(consumer, backlog)) co_return mark_retries(run, jobs);
     }
@@ -210,6 +227,7 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
   StoredQueue queue_;
+  bool shows_start_ = options.setting("ready").empty();
   const std::string command_ = options.setting("enqueue");
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
   Millis lease_patience_ = patience_;  // for a second worker to get the job of a frozen one

@@ -146,7 +146,7 @@ class KafkaSource : public Source, private SourceContext {
     auto& partitions = proxy_.log_of(run).partitions;
     co_await supervisor.running(run);
     const ConsumerPointer started = supervisor.start(run);
-    StartDeadline deadline(loop.now(), Timeouts::kSubscribe);
+    StartDeadline deadline(loop.now(), Timeouts::kSubscribe + 2 * traits.longest_start);
     const Condition is_busy = [&] { return activity_of(started->group).is_running; };
     for (bool has_rebalanced = false;
          started && !started->is_dead && !deadline.has_passed(loop.now(), is_busy);) {
@@ -185,7 +185,7 @@ class KafkaSource : public Source, private SourceContext {
 
   Task<> until_fetching(Run& run) {
     Referee referee(*this, run);
-    const ConsumerPointer consumer = co_await referee.until_subscribed(Timeouts::kBaselineProgress);
+    const ConsumerPointer consumer = co_await referee.until_subscribed(&proxy_.other_topic);
     if (consumer) co_return;
     // Java's client sends nothing when it finds that its protocol is not offered, but it names the setting.
     if (const std::string output = supervisor.last_output();

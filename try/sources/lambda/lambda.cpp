@@ -213,7 +213,7 @@ class LambdaSource : public Source, private SourceContext {
 
   Task<ConsumerPointer> ready_environment(Run& run) {
     Referee referee(*this, run);
-    const ConsumerPointer environment = co_await referee.until_subscribed(Timeouts::kBaselineProgress);
+    const ConsumerPointer environment = co_await referee.until_subscribed();
     if (!environment && run.trouble.empty())
       run.trouble = "the runtime never asked AWS_LAMBDA_RUNTIME_API for an invocation";
     co_return environment;

@@ -192,7 +192,7 @@ class RabbitMqSource : public Source, private SourceContext {
 
   Task<> until_subscribed(Run& run) {
     Referee referee(*this, run);
-    co_await referee.until_subscribed(Timeouts::kSubscribe);
+    co_await referee.until_subscribed(&proxy_.other_queue());
     const std::string& other = proxy_.other_queue();
     if (run.is_stuck && run.trouble.empty())
       run.trouble = other.empty() ? "the worker never read from a queue at AMQP_URL"

@@ -105,7 +105,7 @@ class SqsSource : public Source, private SourceContext {
 
   Task<> until_polling(Run& run) {
     Referee referee(*this, run);
-    co_await referee.until_subscribed(Timeouts::kSubscribe);
+    co_await referee.until_subscribed(&proxy_.other_queue());
     const std::string& other = proxy_.other_queue();
     if (run.is_stuck && run.trouble.empty())
       run.trouble = other.empty() ? "the worker never polled the queue SQS_QUEUE_URL at AWS_ENDPOINT_URL"

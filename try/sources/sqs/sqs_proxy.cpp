@@ -276,7 +276,8 @@ Task<SqsProxy::Response> SqsProxy::call_other_service(Exchange exchange) {
   Sight sight{MomentKind::calling, (target.empty() ? request.method : target.substr(target.find('.') + 1)) +
                                        " to " + aws_service_of(request)};
   const std::string detail = " (" + sight.operation + ")";
-  bool may_pass = co_await injector.at(MomentKind::aws_requested, job, exchange.connection);
+  const Sight request_sight{MomentKind::aws_requested, sight.operation};
+  bool may_pass = co_await injector.at(request_sight.kind, job, exchange.connection, &request_sight);
   if (std::exchange(exchange.connection->error, {})) co_return access_denied(request);
   if (may_pass) may_pass = co_await injector.at(sight.kind, job, exchange.connection, &sight, detail);
   if (!may_pass) co_return std::nullopt;

@@ -10,9 +10,9 @@
 #include "try/live/referee.hpp"
 #include "try/live/source.hpp"
 #include "try/process/shifted_clock.hpp"
-#include "try/process/start_deadline.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
+#include "try/sources/webhook/endpoint.hpp"
 #include "try/sources/webhook/senders.hpp"
 #include "try/sources/webhook/signature.hpp"
 
@@ -72,10 +72,6 @@ class WebhookSender : public Source, private SourceContext {
     traits.further.sends_older_event = !events_.older.empty();
     traits.further.overtakes = traits.further.sends_rivals = true;
     add_sender_notes(options, traits.notes);
-    if (!is_loopback(url.host)) {
-      ErrorCode refused;
-      hosts_ = {asio::ip::make_address(resolve_allowed("the endpoint", url.host, options, loop), refused)};
-    }
     path_ = url.rest.empty() ? "/" : url.rest;
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
@@ -106,6 +102,10 @@ class WebhookSender : public Source, private SourceContext {
       co_await start_replica(run);
   }
 
+  Task<> until_restarted(Waiter& /*waiter*/, ConsumerPointer consumer) override {
+    return endpoint_.until_loaded(consumer);
+  }
+
   Task<> send(Run& run, const Wave& wave) override {
     wave_.clear();
     rival_ = nullptr;
@@ -129,6 +129,7 @@ class WebhookSender : public Source, private SourceContext {
       if (job.is_settled || !is_answered() || !waiter.holds_for_lease(since, true)) break;
       co_await loop.sleep(Timeouts::kSlowAttempt);
     }
+    if (receiver && receiver->start.is_loading) recorder.run_of(job).has_lost_replica = true;
     if (receiver != paused && (!receiver || receiver->is_dead) && job.seen_of_copy.size() < 2)
       recorder.run_of(job).has_lost_replica = traits.replica_fails = true;
   }
@@ -172,7 +173,8 @@ class WebhookSender : public Source, private SourceContext {
       while (overtakers_ > 0 || (run.has_race() && run.is_stalled)) co_await loop.changed();
       co_await send_until_accepted(run, *event);
       // An endpoint that rejects one payment may accept the next, but the baseline has failed already.
-      if (!event->is_answered || (run.is_stuck && run.is_baseline())) co_return;
+      if (!event->is_answered || (run.is_stuck && run.is_baseline()) || run.end == RunEnd::start_deadline)
+        co_return;
       event->job->settled_at = loop.now();
       if (run.is_serial()) co_await worker_.until_drained(run);
       if (run.awaits_retry) co_return withhold_unsent();
@@ -217,35 +219,10 @@ class WebhookSender : public Source, private SourceContext {
     return receiver;
   }
 
-  Task<ConnectionPointer> connect(ConsumerPointer consumer) {
-    StartDeadline deadline(loop.now(), Timeouts::kListen);
-    const Condition is_busy = [&] { return activity_of(consumer->group).is_running; };
-    while (!consumer->is_dead && !deadline.has_passed(loop.now(), is_busy)) {
-      for (const asio::ip::address& host : hosts_) {
-        const tcp::endpoint endpoint(host, consumer->port);
-        auto connection = std::make_shared<Connection>(loop, consumer);
-        ErrorCode error = ports.open_inside(connection->socket, endpoint);
-        if (!error) co_await connection->socket.async_connect(endpoint, asio::redirect_error(kAwait, error));
-        if (error) continue;
-        // A container's published port accepts connections, and closes them, before the endpoint listens.
-        if (consumer->is_external() && consumer->last_job == nullptr) {
-          co_await loop.sleep(Timeouts::kPoll);
-          if (connection->has_hung_up()) continue;
-        }
-        register_connection(connection);
-        co_return connection;
-      }
-      co_await loop.changed(Timeouts::kConnectPoll);
-    }
-    if (!consumer->is_dead)
-      consumer->run->trouble = "nothing is listening on port " + std::to_string(consumer->port);
-    co_return nullptr;
-  }
-
   Task<bool> start_first(Run& run) {
     const ConsumerPointer first = co_await supervisor.running(run);
     ConnectionPointer connection;
-    if (first) connection = co_await connect(first);
+    if (first) connection = co_await endpoint_.connect(first);
     co_return connection != nullptr;
   }
 
@@ -254,12 +231,17 @@ class WebhookSender : public Source, private SourceContext {
   Task<> start_replica(Run& run) {
     const bool is_up = co_await start_first(run);
     if (!is_up || traits.replica_fails || replica_) co_return;
+    co_await endpoint_.until_loaded(supervisor.current());
     ConnectionPointer connection;
     if (const ConsumerPointer second = supervisor.start(run)) {
       second->is_retired = true;
-      connection = co_await connect(second);
+      // It may wait forever for something that the first process holds.
+      if (options.setting("startup").empty())
+        second->start.deadline = {loop.now(), Timeouts::kSecondWorker + 2 * traits.longest_start};
+      connection = co_await endpoint_.connect(second);
       // It may listen for a moment before it finds another of its ports in use.
       if (connection) connection->close();
+      co_await endpoint_.until_loaded(second);
       co_await waiter.until_idle(second, Timeouts::kBetweenJobs, Timeouts::kIdleLimit);
       if (second->is_dead) connection = nullptr;
     }
@@ -279,15 +261,8 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   Task<std::optional<HttpAnswer>> post(const SentEvent& event, ConnectionPointer connection) {
-    const HttpRequest request = request_for(event);
-    asio::steady_timer timeout(loop.io(), Timeouts::kResponse);
-    timeout.async_wait([connection](const ErrorCode& cancelled) {
-      if (!cancelled) connection->close();
-    });
-    const bool is_sent = co_await write_request(connection->socket, request);
-    std::optional<HttpAnswer> response;
-    if (is_sent) response = co_await read_answer(connection->socket);
-    co_return response;
+    const Endpoint::RequestMaker request = [&] { return request_for(event); };
+    co_return co_await endpoint_.post(request, *event.job, connection);
   }
 
   void record_rejection(Run& run, Job& job, const HttpAnswer& response) {
@@ -334,8 +309,21 @@ class WebhookSender : public Source, private SourceContext {
   Task<> retry_rival(Run& run, ConsumerPointer consumer) {
     while (overtakers_ > 0) co_await loop.changed();
     if (rival_->is_done) co_return;
-    const ConnectionPointer connection = co_await connect(consumer);
+    const ConnectionPointer connection = co_await endpoint_.connect(consumer);
     if (connection) co_await attempt(run, *rival_, connection);
+  }
+
+  // Whether the process has done nothing yet but to say that it is unavailable.
+  [[nodiscard]] bool may_be_starting() const {
+    const ConsumerPointer consumer = supervisor.current();
+    return consumer && !consumer->is_dead && !consumer->start.is_confirmed && !consumer->start.is_overdue;
+  }
+
+  // A delivery is the best test of a start, unless a fault could then hit the start.
+  [[nodiscard]] bool must_outlast_start(const Run& run) const {
+    return endpoint_.listens_early() && run.hits < run.faults.size() &&
+           (!traits.names_payment_first || !run.is_serial() ||
+            run.faults[run.hits].moment.kind == MomentKind::delivered);
   }
 
   // An endpoint may keep rejecting an additional event, which then has no effect either.
@@ -349,7 +337,7 @@ class WebhookSender : public Source, private SourceContext {
       return event.attempts < (is_optional ? kExtraAttempts : kQuickAttempts) && loop.now() < end;
     };
     while (!event.is_done && loop.is_ok() &&
-           (has_attempts() || (!is_optional && waiter.may_wait_for_lease(job)))) {
+           (has_attempts() || may_be_starting() || (!is_optional && waiter.may_wait_for_lease(job)))) {
       if (!has_attempts()) co_await loop.sleep(Timeouts::kSlowAttempt);
       const ConsumerPointer previous = supervisor.current();
       // A process is reused only if its work ends with its response.
@@ -361,16 +349,26 @@ class WebhookSender : public Source, private SourceContext {
       const Elapsed before = loop.now();
       while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
       const ConsumerPointer consumer = co_await worker_.running(run);
-      why = consumer ? RunEnd::start_deadline : RunEnd::exit_limit;
+      why = consumer ? RunEnd::progress_deadline : RunEnd::exit_limit;
       if (!consumer) break;
+      if (must_outlast_start(run)) co_await endpoint_.until_loaded(consumer);
       if (rival_ != nullptr && rival_ != &event) co_await retry_rival(run, consumer);
-      const ConnectionPointer connection = co_await connect(consumer);
-      if (!connection) continue;
-      end += loop.now() - before;  // a slow start on a busy machine is not the consumer's fault
-      co_await attempt(run, event, connection);
-      why = job.is_out ? RunEnd::progress_deadline : RunEnd::delivery_limit;
+      const ConnectionPointer connection = co_await endpoint_.connect(consumer);
+      Elapsed ready_at = loop.now();
+      if (connection) {
+        co_await attempt(run, event, connection);
+        why = job.is_out ? RunEnd::progress_deadline : RunEnd::delivery_limit;
+        ready_at = std::max(ready_at, consumer->start.ended_at);
+      }
+      if (connection || consumer->is_dead) end += ready_at - before;  // a start is no part of a delivery
+      if (!consumer->start.is_overdue || consumer->start.is_confirmed || consumer->is_dead) continue;
+      // Rejections that may come from a lease are judged as such.
+      const bool has_rejected = consumer->last_job != nullptr && !job.is_out && !consumer->start.is_loading;
+      why = has_rejected ? RunEnd::delivery_limit : RunEnd::start_deadline;
+      break;
     }
-    if (!(is_optional ? event.is_answered : event.is_done)) Referee(*this, run).stop(why);
+    if (!(is_optional ? event.is_answered : event.is_done) || why == RunEnd::start_deadline)
+      Referee(*this, run).stop(why);
     if (is_optional) finish_event(event);
     if (!is_optional) waiter.learn_lease(job);
   }
@@ -379,7 +377,7 @@ class WebhookSender : public Source, private SourceContext {
     Run& run = recorder.run_of(*event.job);
     run.last_delivered = event.job->number;
     count_attempt(event);
-    const ConnectionPointer connection = co_await connect(consumer);
+    const ConnectionPointer connection = co_await endpoint_.connect(consumer);
     if (connection) co_await attempt(run, event, connection);
     --overtakers_;
     loop.notify();
@@ -389,7 +387,7 @@ class WebhookSender : public Source, private SourceContext {
   Task<> send_once(SentEvent& event, ConsumerPointer consumer, std::shared_ptr<int> pending) {
     Job& job = *event.job;
     const Run& run = recorder.run_of(job);
-    const ConnectionPointer connection = co_await connect(consumer);
+    const ConnectionPointer connection = co_await endpoint_.connect(consumer);
     if (connection) {
       if (run.is_duplicating) co_await injector.at(MomentKind::delivered, &job, connection);
       const std::optional<HttpAnswer> response = co_await post(event, connection);
@@ -408,8 +406,9 @@ class WebhookSender : public Source, private SourceContext {
   // fewer jobs are sent.
   Task<> send_bursts(Run& run) {
     constexpr int kCopies = 5;  // fits the smallest common listen backlog
-    const Elapsed end = loop.now() + Timeouts::kAllBursts;
     const ConsumerPointer first = co_await supervisor.running(run);
+    if (first) co_await endpoint_.until_loaded(first);
+    const Elapsed end = loop.now() + Timeouts::kAllBursts;
     const ConsumerPointer second = replica_ ? replica_ : first;
     for (std::size_t next = 0, burst = 0; next < wave_.size(); ++burst) {
       if (!first || first->is_dead || run.is_stuck || loop.now() > end) {
@@ -445,8 +444,7 @@ class WebhookSender : public Source, private SourceContext {
   int last_status_ = 0;         // of a rejection
   int overtakers_ = 0;          // requests of send_beside() that have no response yet
   std::string path_;
-  // An endpoint that listens on "localhost" may use either address.
-  std::vector<asio::ip::address> hosts_{asio::ip::address_v4::loopback(), asio::ip::address_v6::loopback()};
+  Endpoint endpoint_{*this};
   std::uint16_t fixed_port_ = 0;
   ConsumerPointer replica_;  // a second process, if this run needs one
 };

@@ -1,0 +1,29 @@
+// Derives from the fault-free run which faults leave the same state, so that a trial runs one of each.
+#pragma once
+
+#include "try/core/plan/choices.hpp"
+
+namespace ackboard::trial {
+
+// Whether the consumer may keep state where Ackboard sees no write.
+bool may_miss_writes(const History& history);
+
+class Equivalents {
+ public:
+  explicit Equivalents(const Choices& choices);
+
+  // The fault that a default trial runs in place of this one, if there is one.
+  [[nodiscard]] std::optional<TrialFault> substitute_for(const TrialFault& fault) const;
+  // Whether this may be the first chance for a kill after a durable write or after the acknowledgment.
+  [[nodiscard]] bool follows_durable_step(const Moment& moment) const;
+
+ private:
+  void group_kills(const std::vector<Point>& points);
+  void group_pauses(const std::vector<Point>& points);
+
+  const Choices& choices_;
+  std::map<Moment, Moment> kills_, pauses_;  // from a point to the one that stands for its group
+  std::set<Moment> after_durable_steps_;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,169 @@
+#include "try/sources/webhook/endpoint.hpp"
+
+#include "try/process/process_state.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// An application that boots says 503, and a proxy in front of it 502 or 504.
+bool says_unavailable(const HttpAnswer& response) { return response.status >= 502 && response.status <= 504; }
+
+// Takes back the steps of a start that came while a rejected request was in flight.
+class StepsBefore {
+ public:
+  StepsBefore(const Run& run, Job job, const Traits& traits)
+      : job_(std::move(job)),
+        moments_(run.moments.size()),
+        lines_(run.story.size()),
+        charges_name_jobs_(traits.charges_name_jobs) {}
+
+  void restore(Run& run, Job& job, Traits& traits) {
+    if (run.moments.size() == moments_) return;
+    job_.requests = job.requests;  // the proxies refer to them by index
+    job = job_;
+    run.moments.resize(moments_);
+    run.story.resize(lines_);
+    traits.charges_name_jobs = charges_name_jobs_;
+  }
+
+ private:
+  Job job_;
+  std::size_t moments_, lines_;
+  bool charges_name_jobs_;
+};
+
+}  // namespace
+
+// One request and its response.
+struct Endpoint::Exchange {
+  ConnectionPointer connection;
+  std::size_t body_size = 0;
+  Elapsed sent_at{0};
+  std::size_t mentions = 0, hits = 0;  // before it was sent
+  Elapsed acted_at = sent_at;          // until the process has acted, the time of the latest look
+  bool is_over = false;
+};
+
+Task<ConnectionPointer> Endpoint::connect(ConsumerPointer consumer) {
+  Start& start = consumer->start;
+  const Elapsed end = loop.now() + Timeouts::kProgress;  // for a process that has closed its port again
+  while (!consumer->is_dead && !(start.is_overdue && !start.is_confirmed)) {
+    ConnectionPointer connection;
+    if (start.missing_sign.empty()) connection = co_await port_.open(consumer);
+    if (connection && !start.listening_at) start.listening_at = loop.now();
+    // A process may have been left alone for long, so the wait for its first response has its own limit.
+    if (connection && consumer->last_job == nullptr && !start.is_loading)
+      start.deadline = {loop.now(), supervisor.start_limit};
+    if (connection) co_return connection;
+    if (start.is_confirmed ? loop.now() >= end : supervisor.is_overdue(*consumer)) break;
+    const bool is_slow = loop.since(start.launched_at) > Timeouts::kSlowPoll;
+    co_await loop.changed(is_slow ? Timeouts::kFastPoll : Timeouts::kConnectPoll);
+  }
+  if (!consumer->is_dead && (start.is_confirmed || !start.listening_at))
+    consumer->run->trouble = "nothing is listening on port " + std::to_string(consumer->port);
+  co_return nullptr;
+}
+
+Task<> Endpoint::until_loaded(ConsumerPointer consumer) {
+  Start& start = consumer->start;
+  if (start.is_confirmed) co_return;
+  while (!start.listening_at && !consumer->is_dead && !supervisor.is_overdue(*consumer)) {
+    const bool is_open =
+        consumer->is_external() || is_listening(consumer->port, consumer->group).value_or(true);
+    if (is_open && start.missing_sign.empty()) start.listening_at = loop.now();
+    if (!start.listening_at) co_await loop.sleep(Timeouts::kFastPoll);
+  }
+  if (!listens_early() || !start.listening_at) co_return;
+  const Elapsed end = *start.listening_at + load_time_ * 11 / 10;
+  while (!consumer->is_dead && loop.now() < end) co_await loop.changed();
+  co_await waiter.until_idle(consumer, Timeouts::kBlocked, Timeouts::kIdleLimit + load_time_);
+}
+
+// Whether a step of a starting process can belong to this request.
+bool Endpoint::has_taken(const Exchange& exchange) const {
+  const Consumer& consumer = *exchange.connection->consumer;
+  if (recorder.mentions() != exchange.mentions) return true;
+  if (listens_early() && traits.names_payment_first) return false;
+  ErrorCode closed;
+  return unread_bytes(consumer.port, exchange.connection->socket.local_endpoint(closed).port(),
+                      consumer.group) <= exchange.body_size;
+}
+
+// A step that names no payment may be part of the start. After a fault, it more likely checks a lease.
+bool Endpoint::has_acted(const Exchange& exchange) const {
+  const Consumer& consumer = *exchange.connection->consumer;
+  const std::size_t hits = consumer.run->hits;
+  if (consumer.start.is_confirmed || recorder.mentions() != exchange.mentions || hits != exchange.hits)
+    return true;
+  return hits > 0 && !listens_early() &&
+         (consumer.start.is_over || traits.last_query_at > exchange.sent_at) && has_taken(exchange);
+}
+
+Task<> Endpoint::limit_time(ExchangePointer exchange) {
+  Consumer& consumer = *exchange->connection->consumer;
+  while (!exchange->is_over && !has_acted(*exchange)) {
+    exchange->acted_at = loop.now();
+    if (supervisor.is_overdue(consumer) && loop.since(exchange->sent_at) > Timeouts::kSlowPoll)
+      co_return exchange->connection->close();
+    co_await loop.changed();
+  }
+  if (!exchange->is_over) end_start(*exchange);
+  while (!exchange->is_over && loop.since(exchange->acted_at) < Timeouts::kResponse)
+    co_await loop.sleep(Timeouts::kPoll);
+  if (!exchange->is_over) exchange->connection->close();
+}
+
+void Endpoint::end_start(const Exchange& exchange) {
+  Consumer& consumer = *exchange.connection->consumer;
+  Start& start = consumer.start;
+  start.is_loading = false;
+  if (std::exchange(start.is_confirmed, true)) return;
+  supervisor.end_start(consumer);
+  if (consumer.run->index >= history.fault_free_runs) return;
+  const Millis usual_wait = Timeouts::kSlowPoll + traits.longest_step;
+  const Millis time = std::chrono::ceil<Millis>(std::max(start.ended_at, exchange.sent_at) -
+                                                start.listening_at.value_or(exchange.sent_at));
+  load_time_ = rejects_at_start_ || start.ended_at - exchange.sent_at > usual_wait ? time : Millis(0);
+}
+
+Task<std::optional<HttpAnswer>> Endpoint::post_once(const HttpRequest& request, ExchangePointer exchange) {
+  tcp::socket& socket = exchange->connection->socket;
+  Start& start = exchange->connection->consumer->start;
+  start.is_loading = start.is_loading || (!start.is_confirmed && listens_early());
+  start.has_delivery = [this, &sent = *exchange] { return has_taken(sent); };
+  loop.spawn(limit_time(exchange));
+  const bool is_sent = co_await write_request(socket, request);
+  std::optional<HttpAnswer> response;
+  if (is_sent) response = co_await read_answer(socket);
+  exchange->is_over = true;
+  start.has_delivery = nullptr;
+  co_return response;
+}
+
+Task<std::optional<HttpAnswer>> Endpoint::post(const RequestMaker& request, Job& job,
+                                               ConnectionPointer connection) {
+  Consumer& consumer = *connection->consumer;
+  Run& run = recorder.run_of(job);
+  StepsBefore steps(run, job, traits);
+  for (;;) {
+    const HttpRequest message = request();
+    const auto exchange = std::make_shared<Exchange>(
+        Exchange{connection, message.body.size(), loop.now(), recorder.mentions(), run.hits});
+    std::optional<HttpAnswer> response = co_await post_once(message, exchange);
+    const bool is_unready =
+        !has_acted(*exchange) && (response ? says_unavailable(*response) : supervisor.is_overdue(consumer));
+    if (!is_unready && !consumer.is_dead) end_start(*exchange);
+    // After a fault, the status may come from a lease that Ackboard cannot see.
+    if (!is_unready || consumer.is_dead || (run.hits > 0 && !listens_early() && !rejects_at_start_))
+      co_return response;
+    rejects_at_start_ = consumer.start.is_loading = true;
+    consumer.start.is_over = false;
+    if (run.hits == 0 && run.is_serial()) steps.restore(run, job, traits);
+    co_await loop.sleep(Timeouts::kPoll);
+    const ConnectionPointer next = co_await connect(connection->consumer);
+    if (!next) co_return response;
+    connection->socket = std::move(next->socket);
+  }
+}
+
+}  // namespace ackboard::trial
