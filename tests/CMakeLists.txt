@@ -86,6 +86,10 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part IN ITEMS Review Exercises)
     ackboard_script_test("contracts: ${part}" try try/review.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  foreach(part Starts Limits FewerStarts)
+    ackboard_script_test("starts: ${part}" extended-try try/starts.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
+  ackboard_script_test("starts: LongStarts" long try/starts.py $<TARGET_FILE:ackboard> LongStarts)
   ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
   # A broken handler for each source, and two correct ones.
   ackboard_script_test("try judges a sample of generated consumers" extended-try try/generated_trials.py

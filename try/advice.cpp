@@ -30,6 +30,7 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
         return "Look for a lock or a wait that a declined charge leaves behind.";
       if (row.exhausts_pool)
         return "Look for a handler that takes a second connection from the pool while it holds the first.";
+      if (row.faults.empty()) return "";  // a burst, in which the consumer may only be slow
       if (source.selector.name != "enqueue")
         return "Shorten the retry delay to less than 30 s for the trial.";
       return "Shorten the queue's retry delay and locks for the trial, or outlast them, such as with --wait "
@@ -53,7 +54,7 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
       if (row.miss == Miss::no_second_process)
         return "Check that a second process can start beside the first. If you never run two, add --replicas "
                "1.";
-      return "If your consumer does something only once, such as creating a table, do it before the trial.";
+      return "";
   }
   return "";
 }

@@ -134,7 +134,9 @@ std::string run_html(const trial::TrialAnswer& answer, const trial::TrialRow& ro
                      const std::string& advice) {
   return element("h2", trial::run_name(answer, row)) + element("p", run_explanation(answer, row)) + advice +
          lines_table("Where", place_lines(row)) +
-         lines_table("What differs", trial::cause_of_failure(answer, row).evidence) +
+         lines_table("What differs", trial::is_break(row.outcome)
+                                         ? trial::cause_of_failure(answer, row).evidence
+                                         : row.evidence) +
          trace_figure(row, *answer.source);
 }
 

@@ -17,7 +17,7 @@ from generated import deployment, model, population  # noqa: E402
 from servers import PROGRAM_PATH, NotInstalled, Servers, Site  # noqa: E402
 from trials import existing_path  # noqa: E402
 
-WATCH_SECONDS, SLOW_START_SECONDS = 3, 2
+SLOW_START_SECONDS = 2
 PASS, FAIL = 0, 1
 PATH = os.pathsep.join([PROGRAM_PATH.split(os.pathsep)[0], os.path.dirname(sys.executable), PROGRAM_PATH])
 
@@ -40,6 +40,9 @@ PASSING = {
     "lambda": known("poison"),
 }
 SLOW = {"slow-webhook": "ledger_endpoint", "slow-rabbitmq": "ledger_worker"}
+QUICK = {"two-writes": (PASSING["webhook-sqlite"], 0),
+         "twenty-queries": (script("tests/benchmarks/twenty_queries.py", "--webhook", "/",
+                                   "--database", "temporary"), 4)}
 
 
 class Cost(NamedTuple):
@@ -91,7 +94,7 @@ class Benchmark(Servers):
     def redelivery(self, name):
         for case in SLOW.values():
             old, new = self.measure_both(known(case + ":bug"), "--fail-fast", expected=FAIL)
-            print(f"try, first failure on any {name}, {case}: {new}, older {old} (target 3 starts)", flush=True)
+            print(f"try, first failure on any {name}, {case}: {new}, older {old}", flush=True)
 
     def generated(self, name):
         consumer, pairs = deployment.install(self.folder), []
@@ -110,25 +113,32 @@ class Benchmark(Servers):
         if not pairs:
             sys.exit("no handler fails with both programs; choose others with --handlers")
         old, new = (Cost(*map(statistics.median, zip(*costs))) for costs in zip(*pairs))
-        print_row(f"median first failure of {len(pairs)} {name} consumers", old, new, 0.5)
+        print_row(f"median first failure of {len(pairs)} {name} consumers", old, new)
 
     def slow(self, name):
         deploy, settings = known(SLOW[name]), {"delay": SLOW_START_SECONDS, "expected": PASS}
         old, new = self.measure_both(deploy, **settings)
-        print_row(name, old, new, 0.7)
+        print_row(name, old, new)
         divided = self.measure(self.programs[1], deploy, "--parallel", "4", **settings)
-        print_row(name + " with --parallel 4", old, divided, 0.4)
+        print_row(name + " with --parallel 4", old, divided)
+
+    def quick(self, name):
+        deploy, delay = QUICK[name]
+        old, new = self.measure_both(deploy, delay=delay, expected=PASS)
+        print_row(name, old, new)
+        print_row(name + " with --quick", old,
+                  self.measure(self.programs[1], deploy, "--quick", delay=delay, expected=PASS))
 
     def passing(self, name):
         old, new = self.measure_both(PASSING[name], expected=PASS)
-        print_row(name + " without the watch", old, new._replace(seconds=new.seconds - WATCH_SECONDS), 1.5)
+        print_row(name, old, new)
 
 
-def print_row(title, old, new, target):
-    print(f"try, {title}: {new}, older {old}, ratio {new.seconds / old.seconds:.2f} (target {target})", flush=True)
+def print_row(title, old, new):
+    print(f"try, {title}: {new}, older {old}, ratio {new.seconds / old.seconds:.2f}", flush=True)
 
 
-ROWS = {"redelivery": Benchmark.redelivery, "generated": Benchmark.generated,
+ROWS = {"redelivery": Benchmark.redelivery, "generated": Benchmark.generated, **dict.fromkeys(QUICK, Benchmark.quick),
         **dict.fromkeys(SLOW, Benchmark.slow), **dict.fromkeys(PASSING, Benchmark.passing)}
 
 

@@ -6,7 +6,8 @@
 
 namespace ackboard::trial::mails_test {
 
-// A capital is a mail, "c" a call, "l" a lookup and "w" a write. The fault hits the step before "!".
+// A capital is a mail, "c" a call, "l" a lookup and "w" a write. A digit is a request to that HTTP service.
+// The fault hits the step before "!".
 void add_run(History& history, std::string_view steps, FaultAction action) {
   Run& run = history.runs.emplace_back();
   Job& job = run.jobs.emplace_back();
@@ -15,6 +16,9 @@ void add_run(History& history, std::string_view steps, FaultAction action) {
   for (const char step : steps) {
     if (step == '!') {
       run.faults.push_back({action, run.moments.back()});
+    } else if (step <= '9') {
+      add(MomentKind::http_requested);
+      job.sights.push_back({MomentKind::http_requested, std::string("POST to ") + step});
     } else if (step >= 'a') {
       add(step == 'c' ? MomentKind::requested : step == 'l' ? MomentKind::looked_up : MomentKind::writing);
     } else {
@@ -34,11 +38,11 @@ bool is_avoidable(std::string_view steps, FaultAction action = FaultAction::kill
 }
 
 TEST_CASE("a mail may be repeated only after a fault between it and the next call or mail") {
-  for (const char* const steps : {"A!Awc", "Aw!Awc", "AwB!Bw", "Awc!EcEc", "lAc!lAc"}) {
+  for (const char* const steps : {"A!Awc", "Aw!Awc", "AwB!Bw", "Awc!EcEc", "lAc!lAc", "1A1!1A1"}) {
     INFO(steps);
     CHECK(!is_avoidable(steps));
   }
-  for (const char* const steps : {"Ac!Acw", "Acw!Acw", "AB!ABw", "w!wAwAw"}) {
+  for (const char* const steps : {"Ac!Acw", "Acw!Acw", "AB!ABw", "w!wAwAw", "1A2!1A2"}) {
     INFO(steps);
     CHECK(is_avoidable(steps));
   }

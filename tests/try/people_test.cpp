@@ -273,6 +273,7 @@ TEST_CASE("a worker that never subscribes gets no verdict", "[people][rabbitmq][
   const TestBroker broker;
   TrialOptions options = payments_of(broker, 1);
   options.command = {"sleep", "100"};
+  options.settings["startup"] = "2s";
   const TrialAnswer answer = run_trial(options);
   CHECK(answer.end == TrialEnd::guest_failed);
   CHECK(answer.trouble.find("the worker never read from a queue at AMQP_URL") != std::string::npos);

@@ -70,4 +70,17 @@ TEST_CASE("the hint names the latest queries without a row, but not a driver's o
         "--migrate.");
 }
 
+TEST_CASE("the hint names no row without which the consumer went on") {
+  const auto has_hint_after = [](const std::string& next) {
+    MissingData missing;
+    missing.add_statement("select 1 from inbox");
+    missing.add_empty_result("select 1 from inbox", true);
+    missing.add_statement(next);
+    return !missing.hint().empty();
+  };
+  CHECK_FALSE(has_hint_after("insert into inbox values (1)"));
+  CHECK_FALSE(has_hint_after("select * from plans"));
+  CHECK(has_hint_after("insert into errors values (1)"));
+}
+
 }  // namespace ackboard::trial::sql_text_test

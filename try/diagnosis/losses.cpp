@@ -67,7 +67,7 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.answer.uses_celery && seen.ends_at(MomentKind::published))
     return {"The task is acknowledged, although the message that it published was lost.",
             "Check that broker_transport_options has confirm_publish, which Celery leaves off by default."};
-  if (seen.answer.uses_celery)
+  if (seen.answer.uses_celery && !seen.shows(Clue::retried_error))
     return {"Celery does not retry a task that raises an error.",
             "Set autoretry_for on the task, or call self.retry()."};
   if (seen.ends_at(MomentKind::batch_entry))
@@ -96,12 +96,12 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
     return {"A failed message is acknowledged with the rest of its batch.", retry};
   const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
                            seen.ends_at(MomentKind::committing) || seen.ends_at(MomentKind::unnamed_query);
-  if (seen.ends_at(MomentKind::writing))
+  if (is_sqlite_write(seen.row.faults.back().moment.kind))
     return {"An error does not lead to a redelivery.",
             retry + " Of all errors of SQLite, only a violated unique constraint means a duplicate."};
-  return {"An error does not lead to a redelivery.",
-          is_database ? retry + " Of all database errors, only a unique violation (23505) means a duplicate."
-                      : retry};
+  return {
+      "An error does not lead to a redelivery.",
+      is_database ? retry + " Of all database errors, only a unique violation means a duplicate." : retry};
 }
 
 // The payment came again, and the consumer accepted it without finishing it.
@@ -213,6 +213,11 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
                      "task_reject_on_worker_lost."};
   // The work is missing, and the crash caused no redelivery.
   if (seen.harm == Harm::wrong_state && seen.shows(Clue::changed_place)) return std::nullopt;
+  // A write before the acknowledgment may have stored the work for a relay.
+  if (!seen.answer.sights.empty() && seen.answer.sights.back().kind != MomentKind::settled &&
+      seen.shows(Clue::fault_after_ack))
+    return Diagnosis{"The work that follows the acknowledgment is not resumed after a crash.",
+                     advice_on_loss(seen.answer)};
   return acknowledged_too_early(seen.answer);
 }
 

@@ -178,8 +178,8 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
 Task<> Driver::record_wait(Run& run) {
   run.waited = loop.since(std::max(run.start, injector.last_hit_at()));
   const ConsumerPointer consumer = supervisor.current();
-  if (!consumer || (run.is_serial() && run.end != RunEnd::start_deadline)) co_return;
-  consumer->start.is_loading = false;
+  if (consumer) consumer->start.is_loading = false;
+  if (!consumer || run.is_serial()) co_return;
   const Rest rest = co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kIdleLimit);
   run.is_busy = rest == Rest::timed_out;
 }

@@ -106,12 +106,14 @@ Task<> Stages::repeat_if_unready(std::size_t& run) {
   if (!loop.is_ok() || first.end != RunEnd::start_deadline || first.is_next_day) co_return;
   co_await count();
   if (const auto row = row_of(options, history, first); row && is_break(row->outcome)) co_return;
-  supervisor.start_limit = 3 * std::max(supervisor.start_limit, Timeouts::kStart);
+  supervisor.start_limit = longer_start_limit_;
   co_await repeat(run);
   const Run& second = history.runs[run];
   if (!loop.is_ok() || second.end != RunEnd::start_deadline) co_return;
   can_start_ = false;
-  if (first.hits > 0 && !second.is_busy) first.end = RunEnd::never_ready;
+  constexpr int kMostSlowdown = 10;  // of a start on a busy machine
+  if (first.hits > 0 && longer_start_limit_ > kMostSlowdown * traits.longest_start)
+    first.end = RunEnd::never_ready;
   run = first.index;
 }
 

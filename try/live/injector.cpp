@@ -43,7 +43,7 @@ bool Injector::is_effect_of_start(Consumer& consumer, const std::string& form, b
   const Run& run = *consumer.run;
   std::uint32_t& without_faults = effects_of_start_[form];
   if (run.index < history.fault_free_runs) without_faults = count;
-  return !is_usual || count <= without_faults || (run.hits == 0 && run.is_serial());
+  return !is_usual || count <= without_faults || (run.hits == 0 && run.exits == 0 && run.is_serial());
 }
 
 // Any other step ends the start. The requests and mails that come this far belong to a payment.

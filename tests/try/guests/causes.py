@@ -73,6 +73,12 @@ def credits_other_amount(order):
     alone("insert into bonuses values (%s, %s) on conflict do nothing", order, 499 if is_first else 999)
 
 
+def parent_then_child(order):
+    if (order,) not in alone("select id from subscriptions"):
+        alone("insert into subscriptions values (%s)", order)
+        alone("insert into credits values (%s)", order)
+
+
 def abandons_row(order):
     alone("insert into outbox values (%s, 'pending') on conflict do nothing", order)
 
@@ -98,6 +104,7 @@ class Endpoint(BaseHTTPRequestHandler):
 
 alone("create table if not exists seen (id text primary key); create table if not exists credits (id text);"
       "create table if not exists intents (id text primary key);"
+      "create table if not exists subscriptions (id text primary key);"
       "create table if not exists bonuses (id text primary key, amount int);"
       "create table if not exists outbox (id text primary key, status text)")
 if sys.argv[1] == "abandons_row":

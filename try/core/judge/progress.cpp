@@ -218,7 +218,7 @@ bool may_have_expired(const History& history, const Run& run, const RunFinding& 
 
 // No lease excuses a process that does not come as far as a delivery.
 bool never_starts(const Run& run) {
-  return run.end == RunEnd::never_ready ||
+  return (run.end == RunEnd::never_ready && std::ranges::none_of(run.jobs, &Job::is_wanted_later)) ||
          (run.end == RunEnd::exit_limit && run.is_serial() &&
           std::ranges::none_of(std::span(run.moments).subspan(run.moments_at_hit),
                                [](const Moment& each) { return each.kind == MomentKind::delivered; }));
@@ -246,6 +246,7 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
 
 // A queue worker's step that names no payment may be a rare heartbeat, which fell into a payment by chance.
 bool may_be_heartbeat(const TrialOptions& options, const Moment& moment) {
+  if (moment.kind == MomentKind::writing && !options.setting("worker").empty()) return true;
   if (moment.kind == MomentKind::writing || moment.kind == MomentKind::written)
     return !options.setting("enqueue").empty();
   return is_unnamed_step(moment.kind);

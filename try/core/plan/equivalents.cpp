@@ -64,7 +64,8 @@ void Equivalents::group_kills(const std::vector<Point>& points) {
 }
 
 // A pause before a read and one after it differ only if the other message changes what is read. So a row of
-// reads keeps the pauses after the first two reads of the same written tables, and those at both of its ends.
+// reads keeps the pauses at its ends, and those after each statement that may read a written table. Of a
+// repeated statement, and of all other reads together, the first two count.
 void Equivalents::group_pauses(const std::vector<Point>& points) {
   constexpr int kReadsWithOwnPause = 2;
   TableNames known, written;
@@ -77,16 +78,17 @@ void Equivalents::group_pauses(const std::vector<Point>& points) {
   for (const Point& point : points) {
     if (!is_read(point)) written.merge(tables_in(point.operation, known));
   }
-  std::map<TableNames, int> reads;
+  std::map<std::string, int> reads;
   for (std::size_t next = 1; next < points.size(); ++next) {
     const Point &read = points[next - 1], &point = points[next];
     if (!is_read(read) || !is_read(point) || read.moment.job != point.moment.job) {
       reads.clear();
       continue;
     }
-    const bool may_be_view = tables_in(read.operation, known).empty();
-    if (++reads[may_be_view ? TableNames{read.operation} : tables_in(read.operation, written)] >
-        kReadsWithOwnPause)
+    // An unknown name may be a view.
+    const bool may_change =
+        !tables_in(read.operation, written).empty() || tables_in(read.operation, known).empty();
+    if (++reads[may_change ? read.operation : ""] > kReadsWithOwnPause)
       pauses_[point.moment] = pauses_.contains(read.moment) ? pauses_.at(read.moment) : read.moment;
   }
 }

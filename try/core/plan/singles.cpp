@@ -57,7 +57,8 @@ class Singles {
   void add(const TrialFault& fault) {
     Candidate candidate{choices_.schedule_of({fault}), is_wanted(fault)};
     if (fault.action == FaultAction::kill)
-      candidate.is_quick = fault.moment.job == 1 && equivalents_.follows_durable_step(fault.moment);
+      candidate.is_quick = !repeats_earlier_payment(choices_.history.fault_free(), fault.moment.job) &&
+                           equivalents_.follows_durable_step(fault.moment);
     const std::optional<TrialFault> other = equivalents_.substitute_for(fault);
     if (candidate.is_default && other && is_wanted(*other)) {
       candidate.is_default = false;

@@ -4,6 +4,7 @@
 
 #include "try/core/compare/fact.hpp"
 #include "try/core/guess/account_fields.hpp"
+#include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/net/http.hpp"
 #include "try/live/service.hpp"
@@ -153,7 +154,8 @@ class MockProvider : public Service, private ServiceContext {
     }
     if (!call.writes()) return consumer.is_starting() ? nullptr : job_of_lookup(call, run);
     if (injector.is_effect_of_start(consumer, call.operation,
-                                    history.fault_free().jobs.back().charges.contains(call.operation))) {
+                                    is_payment_operation(call.operation) ||
+                                        history.fault_free().jobs.back().charges.contains(call.operation))) {
       traits.notes.insert("Your consumer sent " + call.operation +
                           " while it started. That request names no payment, so it was not counted.");
       return nullptr;

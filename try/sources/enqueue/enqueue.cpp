@@ -57,8 +57,13 @@ class EnqueueSource : public Source, private SourceContext {
              (!traits.has_store() && traits.last_query_at > consumer->start.launched_at);
     };
     co_await waiter.until_ready(consumer, uses_store);
-    if (consumer->run->is_baseline() && consumer->start.is_overdue && consumer->start.missing_sign.empty())
-      shows_start_ = consumer->start.is_overdue = false;
+    Start& start = consumer->start;
+    if (!consumer->run->is_baseline() || !start.is_overdue || !start.missing_sign.empty()) co_return;
+    shows_start_ = start.is_overdue = false;
+    start.launched_at = loop.now();
+    traits.notes.insert(
+        "Your worker used no store during its start, so Ackboard waited for the whole time limit. To save "
+        "that time, add --ready.");
   }
 
   Task<> send(Run& run, const Wave& wave) override {

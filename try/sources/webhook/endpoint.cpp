@@ -82,8 +82,13 @@ Task<> Endpoint::until_loaded(ConsumerPointer consumer) {
 // Whether a step of a starting process can belong to this request.
 bool Endpoint::has_taken(const Exchange& exchange) const {
   const Consumer& consumer = *exchange.connection->consumer;
-  if (recorder.mentions() != exchange.mentions) return true;
-  if (listens_early() && traits.names_payment_first) return false;
+  // A login comes before the query that names the payment.
+  const Run& run = *consumer.run;
+  const bool refuses_login =
+      run.hits < run.faults.size() && run.faults[run.hits].moment.kind == MomentKind::connecting;
+  if (listens_early() && traits.names_payment_first && recorder.mentions() == exchange.mentions &&
+      !refuses_login)
+    return false;
   ErrorCode closed;
   return unread_bytes(consumer.port, exchange.connection->socket.local_endpoint(closed).port(),
                       consumer.group) <= exchange.body_size;
@@ -93,14 +98,17 @@ bool Endpoint::has_taken(const Exchange& exchange) const {
 bool Endpoint::has_acted(const Exchange& exchange) const {
   const Consumer& consumer = *exchange.connection->consumer;
   const std::size_t hits = consumer.run->hits;
-  if (consumer.start.is_confirmed || recorder.mentions() != exchange.mentions || hits != exchange.hits)
-    return true;
-  return hits > 0 && !listens_early() &&
-         (consumer.start.is_over || traits.last_query_at > exchange.sent_at) && has_taken(exchange);
+  if (consumer.start.is_confirmed || hits != exchange.hits) return true;
+  const bool may_check_lease =
+      hits > 0 && !listens_early() && (consumer.start.is_over || traits.last_query_at > exchange.sent_at);
+  return (may_check_lease || recorder.mentions() != exchange.mentions) && has_taken(exchange);
 }
 
 Task<> Endpoint::limit_time(ExchangePointer exchange) {
   Consumer& consumer = *exchange->connection->consumer;
+  // What looks like the first step of a restarted process may be its recovery.
+  const Millis limit =
+      Timeouts::kResponse + (consumer.start.is_confirmed ? Millis(0) : 2 * slowest_first_response_);
   while (!exchange->is_over && !has_acted(*exchange)) {
     exchange->acted_at = loop.now();
     if (supervisor.is_overdue(consumer) && loop.since(exchange->sent_at) > Timeouts::kSlowPoll)
@@ -108,8 +116,7 @@ Task<> Endpoint::limit_time(ExchangePointer exchange) {
     co_await loop.changed();
   }
   if (!exchange->is_over) end_start(*exchange);
-  while (!exchange->is_over && loop.since(exchange->acted_at) < Timeouts::kResponse)
-    co_await loop.sleep(Timeouts::kPoll);
+  while (!exchange->is_over && loop.since(exchange->acted_at) < limit) co_await loop.sleep(Timeouts::kPoll);
   if (!exchange->is_over) exchange->connection->close();
 }
 
@@ -124,6 +131,15 @@ void Endpoint::end_start(const Exchange& exchange) {
   const Millis time = std::chrono::ceil<Millis>(std::max(start.ended_at, exchange.sent_at) -
                                                 start.listening_at.value_or(exchange.sent_at));
   load_time_ = rejects_at_start_ || start.ended_at - exchange.sent_at > usual_wait ? time : Millis(0);
+}
+
+void Endpoint::doubt_dropped_operations() {
+  for (const std::string& operation : dropped_operations_) {
+    if (history.fault_free().jobs.back().charges.contains(operation))
+      traits.doubts["a new process sent " + operation +
+                    " without a payment ID, and then rejected the delivery"] =
+          "Check whether the redelivery repeats that request. If it belongs to the start, add --ready.";
+  }
 }
 
 Task<std::optional<HttpAnswer>> Endpoint::post_once(const HttpRequest& request, ExchangePointer exchange) {
@@ -145,6 +161,8 @@ Task<std::optional<HttpAnswer>> Endpoint::post(const RequestMaker& request, Job&
   Consumer& consumer = *connection->consumer;
   Run& run = recorder.run_of(job);
   StepsBefore steps(run, job, traits);
+  const Elapsed first_sent_at = loop.now();
+  doubt_dropped_operations();
   for (;;) {
     const HttpRequest message = request();
     const auto exchange = std::make_shared<Exchange>(
@@ -153,12 +171,19 @@ Task<std::optional<HttpAnswer>> Endpoint::post(const RequestMaker& request, Job&
     const bool is_unready =
         !has_acted(*exchange) && (response ? says_unavailable(*response) : supervisor.is_overdue(consumer));
     if (!is_unready && !consumer.is_dead) end_start(*exchange);
+    if (response && run.index < history.fault_free_runs && job.number == 1)
+      slowest_first_response_ = std::max(slowest_first_response_, loop.since(exchange->sent_at));
     // After a fault, the status may come from a lease that Ackboard cannot see.
-    if (!is_unready || consumer.is_dead || (run.hits > 0 && !listens_early() && !rejects_at_start_))
-      co_return response;
-    rejects_at_start_ = consumer.start.is_loading = true;
+    consumer.start.is_loading = is_unready && !consumer.is_dead && (run.hits == 0 || rejects_at_start_);
+    if (!consumer.start.is_loading) co_return response;
+    if (run.hits > 0)
+      traits.longest_lease = std::max(traits.longest_lease, loop.since(first_sent_at) - 2 * load_time_);
+    rejects_at_start_ = rejects_at_start_ || response.has_value();
     consumer.start.is_over = false;
-    if (run.hits == 0 && run.is_serial()) steps.restore(run, job, traits);
+    if (run.hits == 0 && run.is_serial()) {
+      for (const auto& each : job.charges) dropped_operations_.insert(each.first);
+      steps.restore(run, job, traits);
+    }
     co_await loop.sleep(Timeouts::kPoll);
     const ConnectionPointer next = co_await connect(connection->consumer);
     if (!next) co_return response;

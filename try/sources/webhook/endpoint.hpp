@@ -33,11 +33,14 @@ class Endpoint : private SourceContext {
   Task<> limit_time(ExchangePointer exchange);
   [[nodiscard]] bool has_taken(const Exchange& exchange) const;
   [[nodiscard]] bool has_acted(const Exchange& exchange) const;
+  void doubt_dropped_operations();
   void end_start(const Exchange& exchange);
 
   ConsumerPort port_{*this, ports};
   Millis load_time_{0};  // from the open port to the first work, in the latest run without faults
+  Millis slowest_first_response_{0};
   bool rejects_at_start_ = false;
+  std::set<std::string> dropped_operations_;  // taken for a part of a start, although a request was in flight
 };
 
 }  // namespace ackboard::trial

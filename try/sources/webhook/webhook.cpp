@@ -2,6 +2,7 @@
 #include "try/sources/webhook/webhook.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
 #include <csignal>
 
 #include "try/core/guess/account_fields.hpp"
@@ -159,7 +160,11 @@ class WebhookSender : public Source, private SourceContext {
 
   [[nodiscard]] std::string hint() const override {
     if (last_status_ == 404 || last_status_ == 405) return " Check the path in --webhook.";
-    if (last_status_ != 400 && last_status_ != 401 && last_status_ != 403) return "";
+    // A body that gives another reason is the better evidence.
+    const std::string& body = history.fault_free().response;
+    const bool may_be_signature =
+        last_status_ == 400 && (body.empty() || boost::icontains(body + supervisor.last_output(), "sign"));
+    if (!may_be_signature && last_status_ != 401 && last_status_ != 403) return "";
     return " This status often means a wrong signature: set --secret to the one that your code expects, or "
            "add "
            "your sender's signature with --headers. For another kind of event, use --event or --payload.";
@@ -323,7 +328,8 @@ class WebhookSender : public Source, private SourceContext {
   [[nodiscard]] bool must_outlast_start(const Run& run) const {
     return endpoint_.listens_early() && run.hits < run.faults.size() &&
            (!traits.names_payment_first || !run.is_serial() ||
-            run.faults[run.hits].moment.kind == MomentKind::delivered);
+            run.faults[run.hits].moment.kind == MomentKind::delivered ||
+            run.faults[run.hits].moment.kind == MomentKind::connecting);
   }
 
   // An endpoint may keep rejecting an additional event, which then has no effect either.

@@ -1,0 +1,73 @@
+// Which kills and pauses stand for others, in a handler that is given as a list of statements.
+#include "try/core/plan/equivalents.hpp"
+
+#include "tests/support/catch.hpp"
+
+namespace ackboard::trial::equivalents_test {
+
+struct Handler {
+  Handler() {
+    options.settings["webhook"] = "/";
+    history.traits.watches_files = history.traits.further.overtakes = true;
+    history.runs.emplace_back().jobs.emplace_back();
+    for (const char* const table : {"plans", "inbox", "wallets"})
+      history.stores.places[{"PostgreSQL", table}];
+    add({MomentKind::delivered});
+  }
+
+  void add(const Sight& sight) {
+    Run& run = history.runs.front();
+    run.jobs.front().sights.push_back(sight);
+    run.moments.push_back({sight.kind, 1, ++run.jobs.front().seen[sight.kind]});
+  }
+  void read(const std::string& table, int times = 1) {
+    while (times-- > 0) add({MomentKind::queried, "select * from " + table, "", Durability::read});
+  }
+  void write(const std::string& table, Durability durability = Durability::uncommitted) {
+    add({MomentKind::queried, "update " + table + " set n = ?", "", durability});
+    add({MomentKind::committing});
+    add({MomentKind::committed});
+  }
+
+  // For each point of this kind, "x" if the fault runs there and "-" if another one stands for it.
+  std::string runs(FaultAction action, MomentKind kind) {
+    add({MomentKind::settled});
+    const Choices choices(options, history);
+    std::string marks;
+    for (const Moment& moment : history.fault_free().moments) {
+      if (moment.kind == kind) marks += Equivalents(choices).substitute_for({action, moment}) ? '-' : 'x';
+    }
+    return marks;
+  }
+
+  TrialOptions options;
+  History history;
+};
+
+TEST_CASE_METHOD(Handler, "a row of reads keeps the pauses after the reads that a rival can change") {
+  read("plans", 5);
+  read("inbox");
+  read("wallets");
+  read("plans", 2);
+  read("a_view");
+  read("plans");
+  write("inbox");
+  write("wallets");
+  CHECK(runs(FaultAction::race, MomentKind::queried) == "xxx---xx--xxx");
+}
+
+TEST_CASE_METHOD(Handler, "a kill before a commit equals the last one, unless something may have lasted") {
+  write("inbox");
+  write("wallets");
+  write("wallets", Durability::lasting);
+  REQUIRE(runs(FaultAction::kill, MomentKind::committing) == "x-x");
+  CHECK(runs(FaultAction::kill, MomentKind::committed) == "xxx");
+  SECTION("a file") { history.traits.has_unwatched_state = true; }
+  SECTION("a server without a proxy") { history.traits.other_servers = {"127.0.0.1:6379"}; }
+  SECTION("a relay") { history.traits.has_relay = true; }
+  SECTION("--exhaustive") { options.settings["exhaustive"] = "true"; }
+  SECTION("--skip of the other kill") { options.settings["skip"] = "kill after"; }
+  CHECK(runs(FaultAction::kill, MomentKind::committing) == "xxx");
+}
+
+}  // namespace ackboard::trial::equivalents_test
