@@ -147,7 +147,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
   CHECK(said.out.find("kill after the charge   twice      holds") != std::string::npos);
   CHECK(said.out.find("differ on 6 of 12 faults") != std::string::npos);
   CHECK(
-      said.out.starts_with("FAIL: 6 of 12 single faults cause a duplicate charge.\n\nFirst failure: kill "
+      said.out.starts_with("FAIL: 6 of 11 single faults cause a duplicate charge.\n\nFirst failure: kill "
                            "after the charge of job 1\n"));
   CHECK(contains(said.out, "\nFix: Send an Idempotency-Key"));
   CHECK(contains(said.out, "The other 6 faults caused no duplicate or loss."));

@@ -54,7 +54,7 @@ TEST_CASE("the mended endpoint holds under every fault, at the provider and in i
   const TrialAnswer answer = run_trial(options);
   INFO(answer.trouble << answer.output);
   CHECK(answer.end == TrialEnd::tried);
-  CHECK(answer.rows.size() == 47);
+  CHECK(answer.rows.size() + answer.equivalents.size() == 47);
   CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
   CHECK(answer.unseen_effects.empty());
 }

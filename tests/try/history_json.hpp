@@ -30,7 +30,7 @@ namespace ackboard::trial {
 // Enumerators are saved as numbers, so a new one goes at the end of its enum.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Moment, kind, job, count)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TrialFault, action, moment)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key, durability, is_of_start)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AcceptedMail, form, moments_before, fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StorePlace, store, name)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_value, is_stream, is_drained,
@@ -66,7 +66,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,
     longest_step, work_after_ack, longest_lease, longest_retry, shared_queue, filled_retry_queue, has_proxy,
     watches_sqlite, unseen_effects, other_servers, repeatable_operations, aged_columns, deadline_columns,
-    gaps, deadline_columns, looks_up_work, sqlite_files, uncompared)
+    gaps, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files, uncompared)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

@@ -146,20 +146,26 @@ TEST_CASE("real trials give the results of the saved histories", "[histories][lo
   }
 }
 
-TEST_CASE("the planner asks for exactly the runs of each saved history, in their order") {
+TEST_CASE("the planner asks for exactly the runs of each saved history") {
   for (const auto& entry : recipes()) {
     INFO(entry.first);
     const SavedTrial trial(entry.first);
     CHECK(baseline_error(trial.history).empty());
-    std::size_t finished = 0;
+    History replayed = trial.history;
+    std::vector<std::size_t> left = std::exchange(replayed.finished, {});
     for (const Stage stage : kStages) {
-      for (const FaultSchedule& schedule : trial.plan(stage, finished).schedules) {
-        const Run& run = trial.history.runs.at(trial.history.finished.at(finished++));
-        CHECK((schedule.faults == run.faults && schedule.pace == run.pace &&
-               schedule.job_count == run.job_count));
+      for (const FaultSchedule& schedule : plan_stage(stage, trial.options, replayed).schedules) {
+        const auto found = std::ranges::find_if(left, [&](std::size_t index) {
+          const Run& run = replayed.runs.at(index);
+          return schedule.faults == run.faults && schedule.pace == run.pace &&
+                 schedule.job_count == run.job_count;
+        });
+        REQUIRE(found != left.end());
+        replayed.finished.push_back(*found);
+        left.erase(found);
       }
     }
-    CHECK(finished == trial.history.finished.size());
+    CHECK(left.empty());
   }
 }
 
@@ -179,7 +185,7 @@ TEST_CASE("history: an endpoint without keys charges twice, and nothing further 
 TEST_CASE("history: options add faults, select one, or name one that does not exist") {
   SavedTrial trial("webhook-naive");
   trial.options.wait = std::chrono::seconds(1);
-  CHECK(trial.planned(Stage::singles, 0).at(8) == "stall after the charge of job 1");
+  CHECK(trial.planned(Stage::singles, 0).at(7) == "stall after the charge of job 1");
   trial.options.most_faults = 2;
   CHECK(trial.planned(Stage::pairs, 12).at(0) ==
         "kill at the delivery of job 1, then kill at the 2nd delivery of job 1");
@@ -305,7 +311,7 @@ TEST_CASE("history: a payment that is never accepted is lost, unless the endpoin
 TEST_CASE("history: a worker with auto-ack meets no duplicate, because the broker has no second copy") {
   SavedTrial trial("queue-auto-ack");
   trial.options.fault.clear();
-  const Names faults = trial.planned(Stage::singles, 0);
+  const Names faults = trial.planned(Stage::other_crashes, 0);  // all single faults that have not run
   CHECK(faults.size() == 10);
   for (const std::string& fault : faults) CHECK_FALSE(fault.starts_with("twin"));
 }

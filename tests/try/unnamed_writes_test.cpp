@@ -62,7 +62,8 @@ TEST_CASE("a write without a point is recorded if it comes with each payment and
   }
   CHECK(!first.has_point("rare cleanup"));
   first.run.is_watched = true;
-  CHECK(!first.has_point("heartbeat"));
+  CHECK(!first.has_point("balance"));  // that of the last payment, on a timer
+  for (int beat = 0; beat < 3; ++beat) CHECK(!first.has_point("heartbeat"));
   CHECK(first.traits.uncompared == std::map<std::string, std::string>{{"balance", kUnreachedWrite}});
 }
 

@@ -91,6 +91,7 @@ TEST_CASE("failures are grouped by cause, and the first fix is that of the first
                  run_of(FaultAction::kill, MomentKind::settled, Outcome::lost,
                         {Harm::missing_effect, Harm::missing_mail}),
                  run_of(FaultAction::kill, MomentKind::committing, Outcome::lost, {Harm::missing_effect})};
+  answer.rows.front().clues[Clue::no_key];
   const std::vector<Cause> causes = causes_of(answer);
   REQUIRE(causes.size() == 2);
   CHECK(causes[0].runs.size() == 2);
@@ -106,18 +107,28 @@ TEST_CASE("each harm gets its advice, whatever the text of the finding is") {
       {Harm::missing_effect, "Respond with 2xx only"},
       {Harm::missing_message, "Write the message to an outbox"},
       {Harm::reversed_charge, "Do not refund"},
-      {Harm::never_accepted, "Treat a duplicate as a success"},
-      {Harm::no_recovery, "Find out why"}};
+      {Harm::never_accepted, "Treat a duplicate as a success"}};
   for (const auto& [harm, start] : expected) {
     TrialAnswer answer = passing_trial();
     TrialRow& row = answer.rows.back() =
         run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {harm});
     row.found = "payment 1 sent to /v1/never 4 times";
+    row.clues = {{Clue::no_key, ""}, {Clue::second_copy, ""}, {Clue::rejected, ""}};
     row.lacks_only_messages = harm == Harm::missing_message;
     const std::vector<std::string> advice = advice_for(answer);
     INFO(start);
     REQUIRE(advice.size() == 1);
     CHECK(advice.front().starts_with(start));
+  }
+}
+
+TEST_CASE("a harm without evidence gets the requests in place of advice") {
+  for (const Harm harm :
+       {Harm::duplicate_charge, Harm::duplicate_effect, Harm::never_accepted, Harm::no_recovery}) {
+    TrialRow row = run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {harm});
+    row.requests = {"Delivery 1: select 1"};
+    const Cause cause = cause_of_failure(passing_trial(), row);
+    CHECK((cause.fixes.empty() && cause.evidence == row.requests));
   }
 }
 
@@ -150,7 +161,8 @@ TEST_CASE("a fault's name alone does not select a cause") {
     return cause_of_failure(passing_trial(), row).text;
   };
   for (const FaultAction action : {FaultAction::next_day, FaultAction::second_event, FaultAction::republish})
-    CHECK(cause(action, Harm::duplicate_effect, {}) == "No atomic check stops a second copy of the payment.");
+    CHECK(cause(action, Harm::duplicate_effect, {{Clue::second_copy, ""}}) ==
+          "No atomic check stops a second copy of the payment.");
   for (const FaultAction action : {FaultAction::outage, FaultAction::busy, FaultAction::batch_fail})
     CHECK(cause(action, Harm::missing_charge, {}) == "An error does not lead to a redelivery.");
   CHECK(cause(FaultAction::fail, Harm::missing_charge, {{Clue::retried_error, "delivery"}}) ==
