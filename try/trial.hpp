@@ -235,6 +235,12 @@ struct Question {
   bool is_suggested = true;                              // its names suggest that it is harmless
 };
 
+// A single fault that was not run, because a row stands for it.
+struct EquivalentFault {
+  std::string name, substitute;
+  std::ptrdiff_t position = 0;  // among the rows and the other such faults
+};
+
 struct TrialAnswer : Ending {
   bool has_contract = false;
   std::vector<ObservedEffect> effects;
@@ -245,8 +251,7 @@ struct TrialAnswer : Ending {
   std::vector<TrialRow> rows;   // in the order in which people think of them
   std::size_t faults = 0;       // that there are; more than rows if it ended early
   std::vector<TrialRow> pairs;  // of faults, where a single one breaks nothing
-  // The name of each fault that was not run because it is equivalent to a row, with the name of that row.
-  std::vector<std::pair<std::string, std::string>> equivalents;
+  std::vector<EquivalentFault> equivalents;
   // Many jobs at once, at the guest's own pace: what that broke, if it did. Whether such a race is met is
   // left to chance, so that it found nothing proves nothing.
   std::optional<TrialRow> crowd;

@@ -238,9 +238,10 @@ std::string json_of_trial(const TrialReport& report) {
                {"answer", summary_of(answer)}};
   json["faults"] = Json::array();
   for (const trial::TrialRow& row : answer.rows) json["faults"].push_back(row_json(row));
-  for (const auto& [name, substitute] : answer.equivalents) {
-    json["faults"].push_back(row_json(*std::ranges::find(answer.rows, substitute, &trial::TrialRow::name)));
-    json["faults"].back().update({{"fault", name}, {"same_as", substitute}});
+  for (const auto& [name, substitute, position] : answer.equivalents) {
+    Json fault = row_json(*std::ranges::find(answer.rows, substitute, &trial::TrialRow::name));
+    fault.update({{"fault", name}, {"same_as", substitute}});
+    json["faults"].insert(json["faults"].begin() + position, std::move(fault));
   }
   json["quick"] = answer.is_quick;
   json["pairs"] = Json::array();

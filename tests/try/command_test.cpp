@@ -145,12 +145,12 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
   INFO(said.out);
   CHECK(said.status == 1);
   CHECK(said.out.find("kill after the charge   twice      holds") != std::string::npos);
-  CHECK(said.out.find("differ on 6 of 12 faults") != std::string::npos);
+  CHECK(said.out.find("differ on 6 of 11 faults") != std::string::npos);
   CHECK(
       said.out.starts_with("FAIL: 6 of 11 single faults cause a duplicate charge.\n\nFirst failure: kill "
                            "after the charge of job 1\n"));
   CHECK(contains(said.out, "\nFix: Send an Idempotency-Key"));
-  CHECK(contains(said.out, "The other 6 faults caused no duplicate or loss."));
+  CHECK(contains(said.out, "The other 5 faults caused no duplicate or loss."));
   CHECK_FALSE(contains(said.out, "at the delivery"));
   CHECK(contains(said.out, "cut: connection reset   twin: concurrent duplicate"));
   CHECK(contains(said.out, "Not tested:\n  - crashes around database commits"));
@@ -161,6 +161,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
   const auto json = nlohmann::json::parse(content(report + ".json"));
   CHECK(json["status"] == 1);
   CHECK(json["faults"].size() == 12);
+  CHECK(json["faults"][0]["same_as"] == "kill before the charge of job 1");
   const auto place_with = [](const char* role) {
     return nlohmann::json{
         {"role", role},
@@ -178,7 +179,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
                                                 "Delivery 2: /v1/charges, amount 999, no idempotency key"})},
             {"places", nlohmann::json::array({place_with("repeated"), place_with("fault")})},
             {"on_the_board", "holds"}});
-  CHECK(content(report + ".xml").find("tests=\"12\" failures=\"6\" errors=\"0\"") != std::string::npos);
+  CHECK(content(report + ".xml").find("tests=\"11\" failures=\"6\" errors=\"0\"") != std::string::npos);
   CHECK(content(report + ".md").find("killed after the provider charged payment 1") != std::string::npos);
   CHECK(
       content(report + ".csv").find("twice,kill after the charge of job 1,payment 1 charged twice,holds\n") !=

@@ -168,10 +168,10 @@ TEST_CASE_METHOD(Shop, "a balance and a final status are effects", "[real]") {
     CHECK(Json::parse(std::ifstream(folder.file("report")))["faults"][0]["found"] ==
           R"(payment 1 left with the wrong status ("paying" instead of "paid"))");
   }
-  SECTION("without that row, the error says what to try") {
+  SECTION("without that row, the error shows the response") {
     const TrialAnswer answer = trial("pays_existing_order");
     CHECK(answer.end == TrialEnd::guest_failed);
-    CHECK(has(answer.trouble, "create them with --setup"));
+    CHECK_FALSE(has(answer.trouble, "create them with --setup"));
     CHECK(has(answer.trouble, "Its response was: no such order."));
     CHECK(has(answer.output, "cannot process the payment: no such order"));
   }

@@ -111,11 +111,14 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
 
 void arrange_rows(const Choices& choices, TrialAnswer& answer) {
   std::map<std::vector<TrialFault>, std::size_t> ranks;
-  for (const Candidate& each : all_single_faults(choices)) {
+  for (std::ptrdiff_t position = 0; const Candidate& each : all_single_faults(choices)) {
     ranks.emplace(each.schedule.faults, ranks.size());
-    if (!each.substitute) continue;
+    const bool has_run = std::ranges::count(answer.rows, each.schedule.faults, &TrialRow::faults) > 0;
+    if (has_run) ++position;
+    if (has_run || !each.substitute) continue;
     const auto row = std::ranges::find(answer.rows, std::vector{*each.substitute}, &TrialRow::faults);
-    if (row != answer.rows.end()) answer.equivalents.emplace_back(choices.name_of(each.schedule), row->name);
+    if (row != answer.rows.end())
+      answer.equivalents.push_back({choices.name_of(each.schedule), row->name, position++});
   }
   std::ranges::stable_sort(answer.rows, {}, [&](const TrialRow& row) {
     return ranks.contains(row.faults) ? ranks.at(row.faults) : ranks.size();
