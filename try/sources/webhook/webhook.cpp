@@ -360,6 +360,7 @@ class WebhookSender : public Source, private SourceContext {
       if (must_outlast_start(run)) co_await endpoint_.until_loaded(consumer);
       if (rival_ != nullptr && rival_ != &event) co_await retry_rival(run, consumer);
       const ConnectionPointer connection = co_await endpoint_.connect(consumer);
+      if (!connection && consumer->is_dead) why = RunEnd::exit_limit;
       Elapsed ready_at = loop.now();
       if (connection) {
         co_await attempt(run, event, connection);
