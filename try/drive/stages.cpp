@@ -248,11 +248,18 @@ bool Stages::has_uneven_results() const {
 }
 
 // A duplicate that ran before the crashes did not wait for a lease that they revealed.
-bool Stages::has_missed_lease(const Run& run) const {
-  const auto known = known_leases_.find(run.index);
-  if (known == known_leases_.end() || !options.is_quick || !goes_on()) return false;
+Task<> Stages::repeat_if_lease_was_unknown(std::size_t& run) {
+  const auto known = known_leases_.find(run);
+  if (known == known_leases_.end() || !options.is_quick || !goes_on()) co_return;
   const auto missed = [&](Millis least) { return known->second <= least && traits.longest_lease > least; };
-  return missed(Millis(0)) || missed(Timeouts::kShortestLease);
+  const Run& seen = history.runs[run];
+  const bool was_accepted =
+      seen.jobs.at(seen.faults.front().moment.job - 1).seen_of_copy.contains(MomentKind::acknowledged);
+  if (was_accepted || !(missed(Millis(0)) || missed(Timeouts::kShortestLease))) co_return;
+  co_await execute_(seen, trusts_reuse_);
+  if (!loop.is_ok()) co_return;
+  run = history.runs.back().index;
+  if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) co_await repeat(run);
 }
 
 // A relay that was discovered late may have needed more time, or a restart. A long wait shows which.
@@ -268,8 +275,8 @@ Task<> Stages::end_stage() {
     for (std::size_t& run : history.finished) {
       const Run& seen = history.runs[run];
       const bool was_impatient = traits.has_relay && seen.gave_up_early;
-      if (can_start_ && (was_impatient || (repeats_reused && seen.is_reused) || has_missed_lease(seen)))
-        co_await repeat(run);
+      if (can_start_ && (was_impatient || (repeats_reused && seen.is_reused))) co_await repeat(run);
+      co_await repeat_if_lease_was_unknown(run);
       if (was_impatient && !loop.is_ok()) run = 0;
     }
     done_ -= std::erase(history.finished, 0U);

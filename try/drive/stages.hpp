@@ -28,13 +28,13 @@ class Stages : private SourceContext {
   Task<> repeat(std::size_t& run, bool awaits_rows = false);
   Task<> repeat_if_missed(std::size_t& run);
   Task<> repeat_if_unready(std::size_t& run);
+  Task<> repeat_if_lease_was_unknown(std::size_t& run);
   Task<> count();
   Task<> review(std::size_t& run);
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);
   [[nodiscard]] bool has_uneven_results() const;
-  [[nodiscard]] bool has_missed_lease(const Run& run) const;
   [[nodiscard]] bool goes_on() const {
     return loop.is_ok() && can_start_ && !(options.fails_fast && !causes_.empty());
   }
