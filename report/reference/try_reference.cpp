@@ -65,6 +65,8 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "No `--replicas 1`. On Kafka, a second partition."},
     {"related", "Sends two payments of one customer in turn.", kNeedsCustomer},
     {"related race", "Pauses the payment while another of the same customer runs.", kNeedsCustomer},
+    {"batch twin", "Sends a new payment twice in one batch, followed by another payment.",
+     "Kafka, or Lambda with a batch size above 1."},
     {"related duplicate", "Sends a payment twice, and then another payment of the same customer.",
      kNeedsCustomer},
     {"related batch", "Sends two payments of one customer in one batch.", "What `related` and `batch` need."},

@@ -286,6 +286,23 @@ TEST_CASE("driver: a fault that could not be injected says how far its payment c
             "request for the payment."});
 }
 
+// It checks a whole batch against the earlier ones before it charges any of its messages.
+Task<bool> trusts_own_batch(ScriptedTrial& trial, Job& job, Form form) {
+  const bool is_done = co_await correct(trial, job, form);
+  const auto& batch = trial.recorder.run_of(job).waves.front().messages;
+  if (job.attempts > 1 && std::ranges::count(batch, job.number, &Message::payment) > 1)
+    job.charges["/v1/charges"].emplace_back();
+  co_return is_done;
+}
+
+TEST_CASE("driver: a batch can have one payment twice") {
+  ScriptedTrial trial(trusts_own_batch);
+  trial.history.traits.further.repeats_in_batch = true;
+  const TrialAnswer answer = trial.run();
+  REQUIRE(first_failure(answer) != nullptr);
+  CHECK(first_failure(answer)->name == "batch twin at the delivery of job 1");
+}
+
 TEST_CASE("driver: a payment must survive a 429") {
   CHECK(result_of(drops_client_errors) ==
         "fails rate limit before the charge of job 1: payment 1 never charged");

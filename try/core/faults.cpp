@@ -207,6 +207,13 @@ constexpr std::array kFaultKinds{
               .workload = WorkloadKind::related_duplicate,
               .reference = FaultAction::related,
               .skipped_with = FaultAction::republish},
+    FaultKind{
+        .action = FaultAction::batch_twin,
+        .words = {"batch twin", "one new payment twice in a batch", " received ", " twice in one batch"},
+        .stage = Stage::unreadable,
+        .workload = WorkloadKind::twice_in_batch,
+        .named_at = MomentKind::delivered,
+        .skipped_with = FaultAction::republish},
 };
 
 constexpr bool is_indexed_by_action() {

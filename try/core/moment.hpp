@@ -96,6 +96,7 @@ enum class FaultAction : std::uint8_t {
   late_event_race,
   early_event_race,
   related_duplicate,
+  batch_twin,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -157,7 +158,8 @@ struct FurtherFaults {
   bool redelivers = true;           // false with auto-ack, where a broker has no second copy to deliver
   bool overtakes = false, sends_rivals = false;  // the source implements overtake(), and send_rival()
   bool batches = false;
-  bool races_within = true;  // another job can reach a paused process
+  bool repeats_in_batch = false;  // a batch can have two messages for one payment
+  bool races_within = true;       // another job can reach a paused process
   bool gets_sigterm = true;
   bool relates = false, shifts_clock = false;
 };

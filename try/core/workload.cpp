@@ -53,6 +53,8 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments) {
       return {{together(4)}, 4};
     case WorkloadKind::duplicate_in_batch:
       return {.waves = {in_turn(1), Wave{{{2}, {1}, {3}}, true}}, .job_count = 3, .unusual_wave = 1};
+    case WorkloadKind::twice_in_batch:
+      return {{Wave{{{1}, {1}, {2}}, true}}, 2};
     case WorkloadKind::unreadable:
       return {.waves = {Wave{{{1}, {2, Form::unreadable}, {3}}, true}},
               .job_count = 3,

@@ -21,7 +21,8 @@ struct Message {
   friend bool operator==(const Message&, const Message&) = default;
 };
 
-// A wave is sent when the consumer has finished the wave before it. It has each payment at most once.
+// A wave is sent when the consumer has finished the wave before it. It has each payment at most once, unless
+// the source declares FurtherFaults::repeats_in_batch.
 struct Wave {
   std::vector<Message> messages;
   bool is_batch = false;  // the messages arrive together; otherwise each waits for its turn
@@ -74,6 +75,7 @@ enum class WorkloadKind : std::uint8_t {
   duplicate_in_batch,
   unreadable,
   declined,
+  twice_in_batch,
 };
 
 // `payments` is the number of payments in the fault-free run.

@@ -78,6 +78,10 @@ MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
         "Two events for one payment both pass the check before either has written.",
         "Make the check and the write one step, for the payment and not for the event: lock the payment's "
         "row when you read it, or update it with a condition and count the changed rows."};
+  if (seen.has(FaultAction::batch_twin) && seen.passes_with(FaultAction::batch))
+    return Diagnosis{"Two messages for one payment in one batch both pass the check.",
+                     "Remove the duplicates within a batch before you process it, or check and write each "
+                     "message in one step."};
   if (seen.shows(Clue::guarded_write))
     return Diagnosis{"The check that protects " + seen.text_of(Clue::guarded_write) + " does not cover " +
                          seen.effect() + ".",

@@ -76,6 +76,8 @@ bool Choices::can_send(WorkloadKind workload) const {
       return batches;
     case WorkloadKind::duplicate_in_batch:
       return batches && can_.republishes;
+    case WorkloadKind::twice_in_batch:
+      return batches && can_.repeats_in_batch;
     case WorkloadKind::unreadable:
       return batches && can_.sends_unreadable;
   }

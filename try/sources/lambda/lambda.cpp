@@ -44,7 +44,7 @@ class LambdaSource : public Source, private SourceContext {
     if (api_.trigger.retrier == Retrier::caller) second_event_ = events_of(options).second;
     traits.further.sends_second_event = !second_event_.empty();
     add_sender_notes(options, traits.notes);
-    traits.further.batches = api_.function.batch_size > 1;
+    traits.further.batches = traits.further.repeats_in_batch = api_.function.batch_size > 1;
     // An environment has one invocation at a time, and a deployment lets it finish.
     traits.further.races_within = traits.further.gets_sigterm = false;
     if (const std::string error = trigger_error(options); !error.empty()) loop.refuse(error);
