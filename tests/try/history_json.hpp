@@ -25,6 +25,14 @@ struct nlohmann::adl_serializer<std::optional<ackboard::trial::Job>> {
   }
 };
 
+template <>
+struct nlohmann::adl_serializer<ackboard::trial::RowValues> {
+  static void to_json(json& out, const ackboard::trial::RowValues& row) { out = row.copy(); }
+  static void from_json(const json& in, ackboard::trial::RowValues& row) {
+    row = in.get<ackboard::trial::Values>();
+  }
+};
+
 namespace ackboard::trial {
 
 // Enumerators are saved as numbers, so a new one goes at the end of its enum.

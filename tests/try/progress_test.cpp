@@ -54,9 +54,9 @@ TEST_CASE("with a contract, no name decides what is a lease or a finished row", 
     shop.after_waiting("");
     Run& run = history.runs.back();
     RowChange& key = run.stores.rows.emplace_back(
-        RowChange{{"redis", names.table + ":*"}, {}, {{"value", "1"}}, run.jobs.front().id});
+        RowChange{{"redis", names.table + ":*"}, {}, Values{{"value", "1"}}, run.jobs.front().id});
     CHECK(relay_delay(history, run.jobs.front()).empty());
-    key.after[kExpiryColumn] = "yes";
+    key.after = Values{{"value", "1"}, {kExpiryColumn, "yes"}};
     CHECK_FALSE(relay_delay(history, run.jobs.front()).empty());
   }
   SECTION("a retry") {

@@ -61,11 +61,13 @@ class Disguise {
     const Columns amounts = amount_columns(history);
     for (Run& run : history.runs) {
       for (RowChange& row : run.stores.rows) {
-        for (Values* const values : {&row.before, &row.after}) {
-          for (const auto& [name, value] : std::exchange(*values, {}))
-            (*values)[renamed(name)] = amounts.contains({row.place, name})
-                                           ? std::to_string(std::stoll(value) * factor_)
-                                           : renamed(value);
+        for (RowValues* const side : {&row.before, &row.after}) {
+          Values values;
+          for (const auto& [name, value] : *side)
+            values[renamed(name)] = amounts.contains({row.place, name})
+                                        ? std::to_string(std::stoll(value) * factor_)
+                                        : renamed(value);
+          *side = values;
         }
         row.place = renamed(row.place);
       }

@@ -1,6 +1,8 @@
 // Snapshots of real stores.
 #include <sqlite3.h>
 
+#include <numeric>
+
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/local_server.hpp"
 #include "tests/try/postgres.hpp"
@@ -43,7 +45,7 @@ TEST_CASE("PostgreSQL is read on one session, with each kind of password", "[rea
   };
   sql(R"(create schema shop; create table shop.\"Order\"(id serial primary key, data jsonb); insert into shop.\"Order\" values (1, null);
          create table parts(n int) partition by range (n); create table part partition of parts default;
-         create table big as select generate_series(0, 50000))");
+         create table big as select generate_series(0, 500000))");
   Loop loop;
   const Url url(postgres.url());
   PostgresReader reader(loop, url);
@@ -69,6 +71,72 @@ TEST_CASE("PostgreSQL is read on one session, with each kind of password", "[rea
     CHECK(snapshot.lacks({"PostgreSQL", "parts"}));
     CHECK(snapshot.lacks({"PostgreSQL", "late"}) == login.ends_with("wrong@"));
   }
+}
+
+TEST_CASE("only the changed pages of a PostgreSQL table are read again", "[real][state]") {
+  const OwnPostgres postgres;
+  NEEDS_POSTGRES(postgres);
+  Loop loop;
+  const Url url(postgres.url());
+  PostgresReader reader(loop, url);
+  Snapshot last;
+  const auto after = [&](const std::string& sql) {
+    REQUIRE(works("psql " + postgres.url() + " -c '" + sql + "'"));
+    const Snapshot before = std::exchange(last, snapshot_by(reader, loop));
+    REQUIRE(last.unread.empty());
+    return changes(before, last);
+  };
+  CHECK(after("create table t(id int primary key, n int); insert into t select generate_series(1, 9000)")
+            .size() == 9000);
+  CHECK(after("select 1").empty());
+  CHECK(after("update t set n = 1 where id = 2000; delete from t where id = 5000") ==
+        Names{"update t id=2000 n=1", "delete t"});
+  CHECK(after("vacuum full t").empty());
+  CHECK(after("delete from t where id > 10").size() == 8989);
+}
+
+Snapshot numbered_rows(const std::shared_ptr<RowFile>& file, const std::vector<int>& numbers) {
+  TableWriter writer(file);
+  for (const int number : numbers) {
+    std::string row;
+    pack_column(row, "n", std::to_string(number));
+    writer.add(row);
+  }
+  Snapshot snapshot;
+  snapshot.add({"store", "t"}, writer);
+  return snapshot;
+}
+
+TEST_CASE("snapshots share their blocks, and neither order nor blocks affect a difference", "[state]") {
+  const auto file = std::make_shared<RowFile>();
+  std::vector<int> numbers(kMostChangedRows + 1);
+  std::iota(numbers.begin(), numbers.end(), 0);
+  const Snapshot start = numbered_rows(file, numbers);
+  numbers.insert(numbers.begin(), 40'000);
+  const Snapshot next = numbered_rows(file, numbers);
+  const auto& blocks = next.tables.begin()->second->parts.at(0).blocks;
+  CHECK(blocks.size() > 1);
+  CHECK(std::ranges::count_if(blocks, [](const auto& block) { return block.use_count() == 1; }) == 1);
+  CHECK(changes(start, next) == Names{"insert t n=40000"});
+  std::ranges::reverse(numbers);
+  CHECK(changes(start, numbered_rows(file, numbers)) == Names{"insert t n=40000"});
+  std::set<StorePlace> skipped;
+  changes_between({}, start, {}, &skipped);
+  CHECK(skipped.contains({"store", "t"}));
+}
+
+TEST_CASE("the space of an unused block is used again, and recorded rows share equal cells", "[state]") {
+  const auto file = std::make_shared<RowFile>();
+  const RowFile::BlockPointer kept = file->store("kept");
+  const std::size_t offset = file->store("gone")->offset;
+  CHECK(file->store("next")->offset == offset);
+  CHECK(kept->bytes() == "kept");
+  const auto pool = std::make_shared<RowValues::Pool>();
+  RowValues one(Values{{"id", "1"}, {"plan", "pro"}}), other(Values{{"id", "2"}, {"plan", "pro"}});
+  one.share(pool);
+  other.share(pool);
+  CHECK(&one.at("plan") == &other.at("plan"));
+  CHECK(other.at("id") == "2");
 }
 
 Task<> run_script(PostgresScripts& scripts, std::string script, std::string& output) {

@@ -56,10 +56,12 @@ TEST_CASE("a list that may log deliveries is compared only on request", "[state]
 
 TEST_CASE("a long value shows a change beyond its kept start", "[state]") {
   const auto with_end = [](const std::string& end) {
-    Table table;
-    pack_column(table.rows.emplace_back(), "text", std::string(3'000, 'x') + end);
+    TableWriter table(std::make_shared<RowFile>());
+    std::string row;
+    pack_column(row, "text", std::string(3'000, 'x') + end);
+    table.add(row);
     Snapshot snapshot;
-    snapshot.tables[{"store", "notes"}] = sorted_table(std::move(table));
+    snapshot.add({"store", "notes"}, table);
     return snapshot;
   };
   const RowChange update = changes_between(with_end("999"), with_end("499"), {}).at(0);

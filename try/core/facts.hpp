@@ -8,12 +8,9 @@
 #include <vector>
 
 #include "try/core/job_ids.hpp"
+#include "try/core/row_values.hpp"
 
 namespace ackboard::trial {
-
-// The columns of a row, or the terms of a provider request. A null is left out. Each member of a JSON object
-// is a column of its own, such as "details.plan".
-using Values = std::map<std::string, std::string>;
 
 // The term with the IDs in a request's path, and the column that marks a Redis key with a lifetime.
 inline constexpr const char *kPathTerm = "path", *kExpiryColumn = "(ttl)";
@@ -42,7 +39,7 @@ using Owners = std::set<JobId>;  // 0 stands for the shared rows
 // A new row has nothing before, and a deleted one has nothing after.
 struct RowChange {
   StorePlace place;
-  Values before, after;
+  RowValues before, after;
   JobId owner = 0;  // the payment or account that the row names; 0 for a shared row
 };
 

@@ -18,7 +18,7 @@ namespace limits {
 inline constexpr Limit kJsonOption{1U << 20U, ""}, kHttpHeader{1U << 20U, ""}, kHttpBody{8U << 20U, ""},
     kMessage{16U << 20U, ""}, kCommandOutput{16U << 20U, ""}, kMemoryGrowth{112U << 20U, ""};
 inline constexpr Limit kNesting{64, "levels of nesting"}, kValues{100'000, "values"},
-    kSqlTokens{500'000, "tokens"};
+    kSqlTokens{500'000, "tokens"}, kKeyForms{50'000, "patterns"};
 }  // namespace limits
 
 // Any task of the event loop may throw this. It ends the trial with status 2.

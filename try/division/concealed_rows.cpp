@@ -37,10 +37,15 @@ class RowConcealer {
       }
       history_.baseline.stores = state;
     }
+    const auto cells = std::make_shared<RowValues::Pool>();
     for (Run& run : history_.runs) {
       for (RowChange& row : run.stores.rows) {
-        for (auto& [name, value] : row.after) value = concealed(column_at(row.place, name), value);
-        for (auto& [name, value] : row.before) value = concealed(column_at(row.place, name), value);
+        for (RowValues* const side : {&row.after, &row.before}) {
+          Values values = side->copy();
+          for (auto& [name, value] : values) value = concealed(column_at(row.place, name), value);
+          *side = std::move(values);
+          side->share(cells);
+        }
       }
     }
   }

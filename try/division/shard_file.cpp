@@ -80,6 +80,14 @@ class Archive {
     if (state) pointer = std::make_shared<const ExpectedState>(std::move(*state));
   }
 
+  void transfer(RowValues& row) {
+    Values values = row.copy();
+    transfer(values);
+    if (!is_reading_) return;
+    row = std::move(values);
+    row.share(cells_);
+  }
+
   // merge_shards() makes these two from the options.
   void transfer(CompareRule& /*rule*/) {}
   void transfer(std::shared_ptr<const Standard>& /*standard*/) {}
@@ -156,6 +164,7 @@ class Archive {
   }
 
   bool is_reading_ = false;
+  std::shared_ptr<RowValues::Pool> cells_ = std::make_shared<RowValues::Pool>();
   Mask mask_;
   std::string_view rest_;
   std::string written_;

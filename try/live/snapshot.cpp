@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 
 #include "try/core/elements.hpp"
-#include "try/live/pickle.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -52,9 +51,7 @@ Values unpacked(std::string_view packed) {
   return row;
 }
 
-std::vector<Values> rows_only_in(const Table& table, const Table& other) {
-  std::vector<std::string> packed;
-  std::ranges::set_difference(table.rows, other.rows, std::back_inserter(packed));
+std::vector<Values> all_unpacked(const std::vector<std::string>& packed) {
   std::vector<Values> rows(packed.size());
   std::ranges::transform(packed, rows.begin(), unpacked);
   return rows;
@@ -97,23 +94,24 @@ std::string summary_of_rest(const std::string& value, JobId owner) {
          std::to_string(sum.checksum());
 }
 
-void shorten_values(RowChange& change) {
+RowChange shortened_change(const StorePlace& place, Values old_row, Values new_row, JobId owner) {
   std::set<std::string> changed;
-  for (auto& [column, after] : change.after) {
-    const auto before = change.before.find(column);
-    if (before == change.before.end() || before->second == after) continue;
+  for (auto& [column, after] : new_row) {
+    const auto before = old_row.find(column);
+    if (before == old_row.end() || before->second == after) continue;
     if (after.size() < kLongestStoredValue || keep_changed_part(before->second, after))
       changed.insert(column);
   }
-  for (Values* const row : {&change.before, &change.after}) {
+  for (Values* const row : {&old_row, &new_row}) {
     Values rests;
     for (auto& [column, value] : *row) {
       if (value.size() <= kLongestStoredValue) continue;
-      if (!changed.contains(column)) rests[column + kRestOfValue] = summary_of_rest(value, change.owner);
+      if (!changed.contains(column)) rests[column + kRestOfValue] = summary_of_rest(value, owner);
       value = value.substr(0, kLongestStoredValue);
     }
     row->merge(rests);
   }
+  return {place, std::move(old_row), std::move(new_row), owner};
 }
 
 class TableDifference {
@@ -121,17 +119,29 @@ class TableDifference {
   TableDifference(const StorePlace& place, const Table& before, const Table& after,
                   const std::set<JobId>& known)
       : place_(place),
-        info_(after.rows.empty() ? before.info : after.info),
+        info_(after.rows == 0 ? before.info : after.info),
         known_(known),
-        is_one_row_(before.rows.size() == 1 && after.rows.size() == 1),
-        removed_(rows_only_in(before, after)),
-        added_(rows_only_in(after, before)) {}
+        is_one_row_(before.rows == 1 && after.rows == 1),
+        before_(before),
+        after_(after) {}
 
-  void append_to(std::vector<RowChange>& changes) {
-    if (!info_.key.empty()) pair_by_key(changes);
-    if (!info_.is_key_value) pair_by_likeness(changes);
-    for (const Values& row : removed_) changes.push_back({place_, row, {}, owner_of(row)});
-    for (const Values& row : added_) changes.push_back({place_, {}, row, owner_of(row)});
+  // Returns false if too many rows differ.
+  bool append_to(std::vector<RowChange>& changes) {
+    const auto removed = rows_only_in(before_, after_), added = rows_only_in(after_, before_);
+    if (!removed || !added) return false;
+    removed_ = all_unpacked(*removed);
+    added_ = all_unpacked(*added);
+    if (!info_.key.empty() && !removed_.empty()) pair_by_key(changes);
+    if (!info_.is_key_value && !removed_.empty()) pair_by_likeness(changes);
+    for (Values& row : removed_) {
+      const JobId owner = owner_of(row);
+      changes.push_back(shortened_change(place_, std::move(row), {}, owner));
+    }
+    for (Values& row : added_) {
+      const JobId owner = owner_of(row);
+      changes.push_back(shortened_change(place_, {}, std::move(row), owner));
+    }
+    return true;
   }
 
  private:
@@ -150,7 +160,7 @@ class TableDifference {
   }
 
   [[nodiscard]] RowChange update(const Values& before, const Values& after) const {
-    return {place_, before, after, owner_of(common_values(before, after))};
+    return shortened_change(place_, before, after, owner_of(common_values(before, after)));
   }
 
   [[nodiscard]] Values key_of(const Values& row) const {
@@ -196,28 +206,22 @@ class TableDifference {
   const PlaceInfo& info_;
   const std::set<JobId>& known_;
   bool is_one_row_;
+  const Table &before_, &after_;
   std::vector<Values> removed_, added_;
 };
 
 }  // namespace
 
-void pack_column(std::string& row, std::string_view name, std::string_view value) {
-  const std::optional<std::string> decoded = unpickled(value);
-  for (const std::string_view text : {name, decoded ? std::string_view(*decoded) : value}) {
-    const std::size_t start = row.size();
-    row += text;
-    for (std::size_t at = start; (at = row.find('\0', at)) != std::string::npos;) row[at] = ' ';
-    row += '\0';
+void Snapshot::add(const StorePlace& place, TableWriter& writer) {
+  if (const std::shared_ptr<const Table> table = writer.finish()) {
+    tables[place] = table;
+  } else {
+    unread[place] = kUnwritable;
   }
 }
 
-std::shared_ptr<const Table> sorted_table(Table table) {
-  std::sort(table.rows.begin(), table.rows.end());
-  return std::make_shared<const Table>(std::move(table));
-}
-
 std::vector<RowChange> changes_between(const Snapshot& before, const Snapshot& after,
-                                       const std::set<JobId>& known) {
+                                       const std::set<JobId>& known, std::set<StorePlace>* skipped) {
   Tables old = before.tables, now = after.tables;
   for (const auto& each : after.initial) {
     if (!before.initial.contains(each.first)) old.insert(each);
@@ -227,10 +231,10 @@ std::vector<RowChange> changes_between(const Snapshot& before, const Snapshot& a
   std::vector<RowChange> changes;
   for (const auto& [place, table] : now) {
     const auto& earlier = old.emplace(place, empty).first->second;
-    if (earlier != table && !before.lacks(place) && !after.lacks(place))
-      TableDifference(place, *earlier, *table, known).append_to(changes);
+    if (earlier == table || before.lacks(place) || after.lacks(place)) continue;
+    const bool is_complete = TableDifference(place, *earlier, *table, known).append_to(changes);
+    if (!is_complete && skipped != nullptr) skipped->insert(place);
   }
-  for (RowChange& change : changes) shorten_values(change);
   return changes;
 }
 

@@ -94,7 +94,8 @@ Task<> StoreWatch::update() {
   if (run_ == nullptr) co_return;
   run_->stores = {{}, std::time(nullptr)};
   late_.clear();
-  for (RowChange& change : changes_between(start_, last_, known_)) {
+  skipped_.clear();
+  for (RowChange& change : changes_between(start_, last_, known_, &skipped_)) {
     const bool is_late = change.owner != 0 && run_of_id_.at(change.owner) != run_->index;
     const bool is_shared = changes_amount(change, history.has_contract) &&
                            (is_late ? !was_unfinished(history.runs[run_of_id_.at(change.owner)], change.owner)
@@ -113,6 +114,13 @@ Task<bool> StoreWatch::end(bool may_fail) {
   history.stores.unread.insert(last_.unread.begin(), last_.unread.end());
   // Before the first run, the consumer may not have created its database yet.
   if (!run_->is_baseline()) history.stores.unread.insert(start_.unread.begin(), start_.unread.end());
+  for (const StorePlace& place : skipped_) history.stores.unread.emplace(place, kTooManyChanges);
+  for (auto* const changes : {&run_->stores.rows, &late_}) {
+    for (RowChange& change : *changes) {
+      change.before.share(cells_);
+      change.after.share(cells_);
+    }
+  }
   record_late_changes();
   for (const auto& [operation, snapshot] : std::exchange(marks_, {})) {
     if (operation == kFirstDelivery && snapshot.unread != last_.unread) continue;

@@ -37,7 +37,9 @@ class StoreWatch : private TrialContext {
   std::map<std::string, Snapshot> marks_;
   std::map<JobId, std::size_t> run_of_id_;
   std::set<JobId> known_;
-  std::vector<RowChange> late_;  // of this run, in rows of earlier runs
+  std::vector<RowChange> late_;   // of this run, in rows of earlier runs
+  std::set<StorePlace> skipped_;  // this run has changed too many of their rows
+  std::shared_ptr<RowValues::Pool> cells_ = std::make_shared<RowValues::Pool>();  // of all finished runs
   bool is_reading_ = false;
 };
 

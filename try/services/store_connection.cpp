@@ -2,7 +2,7 @@
 
 #include <fcntl.h>
 
-#include "try/live/snapshot.hpp"
+#include "try/core/limits.hpp"
 
 namespace ackboard::trial {
 
@@ -31,7 +31,7 @@ Task<bool> StoreConnection::receive() {
   buffer_.erase(0, std::exchange(taken_, 0));
   const auto timer = deadline();
   const bool has_more = co_await read_more(*socket_, buffer_);
-  if (!has_more || buffer_.size() > kMostSnapshotBytes) close();
+  if (!has_more || buffer_.size() > limits::kMessage.most) close();
   co_return is_open();
 }
 

@@ -13,7 +13,7 @@ class StoreConnection {
   Task<> open(std::string host, int port);
   Task<> send(std::string bytes);
   // Appends to pending(). Closes the connection and returns false if the server is gone or silent, or if one
-  // message exceeds the limit of a snapshot.
+  // message exceeds limits::kMessage.
   Task<bool> receive();
   void close();
 

@@ -59,5 +59,5 @@ ackboard_wire_fuzzer(provider services/provider/fields.cpp services/provider/obj
 ackboard_wire_fuzzer(redis services/proxy/resp.cpp)
 ackboard_wire_fuzzer(smtp services/smtp/smtp_session.cpp)
 ackboard_wire_fuzzer(snapshot live/snapshot.cpp services/proxy/redis_tables.cpp services/proxy/resp.cpp core/job_ids.cpp
-                     core/elements.cpp live/pickle.cpp)
+                     core/elements.cpp core/row_values.cpp live/pickle.cpp live/row_file.cpp live/table.cpp)
 ackboard_wire_fuzzer(url core/url.cpp)

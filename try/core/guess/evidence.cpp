@@ -126,7 +126,7 @@ class EvidenceFinder {
 
   // The column of interest comes first, and IDs last.
   [[nodiscard]] std::string row_text(const RowChange& row, const std::string& first = "") const {
-    const Values& values = row.after.empty() ? row.before : row.after;
+    const RowValues& values = row.after.empty() ? row.before : row.after;
     std::multimap<int, std::string> columns;
     for (const auto& [name, value] : values) {
       const bool is_changed =

@@ -135,7 +135,7 @@ bool fits_deliveries(const Run& run, const Job& job, const Difference& column) {
   const auto events = [&](MomentKind kind) {
     return count_of(job.seen, kind) + count_of(job.seen_of_copy, kind);
   };
-  const auto number = [&](const Values& row) {
+  const auto number = [&](const RowValues& row) {
     return row.contains(column.column) ? number_in(row.at(column.column)).value_or(0) : 0;
   };
   double count = 0;

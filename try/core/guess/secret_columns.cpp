@@ -10,7 +10,7 @@ namespace ackboard::trial {
 std::string without_secret_columns(std::string text, const Run& run, const Job& job) {
   constexpr std::size_t kShortestValue = 6;
   for (const RowChange& row : run.stores.rows) {
-    for (const Values* const values : {&row.after, &row.before}) {
+    for (const RowValues* const values : {&row.after, &row.before}) {
       for (const auto& [name, value] : *values) {
         if (value.size() >= kShortestValue && text.find(value) != std::string::npos &&
             value != id_text(job.id) && may_be_secret(row.place, name))

@@ -101,27 +101,79 @@ Task<> StoreReader::list_columns() {
   co_await run(kInvisibleQuery, on_column);
 }
 
-// MySQL has no cheap and reliable sign that a table has changed, so each snapshot reads all rows.
-Task<> StoreReader::read_table(std::string name, KnownTable& table) {
-  Table contents{table.info, {}};
-  std::size_t bytes = 0;
+Task<std::string> StoreReader::read_rows(std::string part, std::string columns, std::string rest,
+                                         TableWriter& writer) {
+  std::string packed;
   const RowHandler on_row = [&](const Row& row) {
-    if (bytes > kMostSnapshotBytes) return;
-    std::string& packed = contents.rows.emplace_back();
-    for (std::size_t i = 0; i < std::min(row.size(), response_.columns().size()); ++i) {
+    if (writer.is_too_large()) return;
+    packed.clear();
+    for (std::size_t i = 0; i + 1 < std::min(row.size(), response_.columns().size()); ++i) {
       if (const auto& value = row[i]) pack_column(packed, response_.columns()[i].name, *value);
     }
-    bytes += packed.size();
+    writer.add(packed, std::stoll(cell_at(row, row.size() - 1)));
   };
-  const std::string sql = "select " + table.columns + " from " + in_backticks(name) + " limit " +
-                          std::to_string(kMostSnapshotRows + 1);
-  table.unread = co_await query(sql, on_row);
-  if (bytes_ + bytes > 2 * kMostSnapshotBytes) table.unread = "the tables have more than 32 MB together";
-  if (bytes > kMostSnapshotBytes || contents.rows.size() > kMostSnapshotRows) table.unread = kTooLarge;
+  const std::string sql = "select " + columns + ", " + part + " from " + rest;
+  co_return co_await query(sql, on_row);
+}
+
+// MySQL has no reliable sign that a row has changed, so the server sums up a checksum of each row. The outer
+// CRC reads the inner ones as decimal text. Otherwise equal changes of two rows could cancel out.
+Task<std::string> StoreReader::read_changed_parts(std::string name, const KnownTable& table,
+                                                  TableWriter& writer) {
+  const RowHandler none;
+  const std::string source = in_backticks(name),
+                    header = "select " + table.columns + " from " + source + " limit 0";
+  std::string error = co_await query(header, none);
+  if (!error.empty()) co_return error;
+  std::string checksum = "crc32(concat_ws(','", changed;
+  for (const auto& column : response_.columns())
+    checksum += ", ifnull(crc32(" + in_backticks(column.name) + "), -1)";
+  checksum += "))";
+  const std::string form = " " + std::to_string(std::hash<std::string>()(checksum)), to_part = " % 256";
+  std::size_t rows = 0;
+  const RowHandler on_part = [&](const Row& row) {
+    rows += std::stoul(cell_at(row, 2));
+    if (!writer.keep_part(std::stoll(cell_at(row, 0)), cell_at(row, 1) + form, table.contents.get()))
+      changed += (changed.empty() ? "" : ",") + cell_at(row, 0);
+  };
+  const std::string sums = "select c" + to_part + ", sum(c), count(*) from (select " + checksum + " c from " +
+                           source + " limit " + std::to_string(kMostSnapshotRows + 1) + ") t group by 1";
+  error = co_await query(sums, on_part);
+  if (rows > kMostSnapshotRows) error = kTooLarge;
+  if (!error.empty() || changed.empty()) co_return error;
+  const std::string part = checksum + to_part, rest = source + " where " + part + " in (" + changed + ")";
+  error = co_await read_rows(part, table.columns, rest, writer);
+  // An engine without transactions, such as MyISAM, can change between the two queries.
+  if (error.empty() && writer.rows() != rows && !writer.is_too_large())
+    error = "it changed while it was read";
+  co_return error;
+}
+
+Task<> StoreReader::read_table(std::string name, KnownTable& table) {
+  const std::string one_part = "0", few = in_backticks(name) + " limit " + std::to_string(kFewRows + 1),
+                    all = in_backticks(name) + " limit " + std::to_string(kMostSnapshotRows + 1);
+  TableWriter writer(row_file_, table.info);
+  const bool had_many_rows = table.contents && table.contents->rows > kFewRows;
+  if (!had_many_rows) table.unread = co_await read_rows(one_part, table.columns, few, writer);
+  if (had_many_rows || writer.rows() > kFewRows) {
+    writer = TableWriter(row_file_, table.info);
+    table.unread = co_await read_changed_parts(name, table, writer);
+    if (!table.unread.empty() && table.unread != kTooLarge) {
+      writer = TableWriter(row_file_, table.info);
+      table.unread = co_await read_rows(one_part, table.columns, all, writer);
+    }
+  }
+  if (writer.is_too_large()) table.unread = kTooLarge;
+  table.contents = table.unread.empty() ? writer.finish() : nullptr;
   if (!table.unread.empty()) co_return;
-  bytes_ += bytes;
-  const std::shared_ptr<const Table> sorted = sorted_table(std::move(contents));
-  if (!table.contents || table.contents->rows != sorted->rows) table.contents = sorted;
+  if (!table.contents) {
+    table.unread = kUnwritable;
+  } else if (bytes_ + table.contents->bytes > 2 * kMostSnapshotBytes) {
+    table.unread = kTooLargeTogether;
+    table.contents = nullptr;
+  } else {
+    bytes_ += table.contents->bytes;
+  }
 }
 
 Task<> StoreReader::read_all() {
@@ -133,7 +185,8 @@ Task<> StoreReader::read_all() {
   co_await list_columns();
   co_await run("start transaction with consistent snapshot, read only", none);
   for (auto& each : tables_) {
-    if (each.second.unread != kTooLarge) co_await read_table(each.first, each.second);
+    if (each.second.unread != kTooLarge && each.second.unread != kTooLargeTogether)
+      co_await read_table(each.first, each.second);
   }
   co_await run("rollback", none);
   if (error_.empty()) co_return;

@@ -30,6 +30,9 @@ class StoreReader {
   Task<> run(std::string sql, RowHandler on_row);               // any error is a failure
   Task<> read_catalog();
   Task<> list_columns();
+  // These two return the server's error. `part` is the expression for a row's part, and `rest` follows FROM.
+  Task<std::string> read_rows(std::string part, std::string columns, std::string rest, TableWriter& writer);
+  Task<std::string> read_changed_parts(std::string name, const KnownTable& table, TableWriter& writer);
   Task<> read_table(std::string name, KnownTable& table);
   Task<> read_all();
 
@@ -39,6 +42,7 @@ class StoreReader {
   std::map<std::string, KnownTable> tables_;
   std::size_t bytes_ = 0;  // of the current snapshot
   std::string error_;
+  std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();
 };
 
 }  // namespace ackboard::trial::mysql

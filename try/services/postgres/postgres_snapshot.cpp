@@ -9,13 +9,19 @@ namespace {
 constexpr const char* kPostgresStore = "PostgreSQL";
 
 // A write gives a row a new xmin or ctid, so this changes with the rows and costs far less than reading them.
+constexpr const char* kRowVersions = "sum(hashtext(xmin::text || ctid::text))";
+constexpr std::int64_t kPagesInPart = 4;
+
+std::string part_of_row() { return "(ctid::text::point)[0]::bigint / " + std::to_string(kPagesInPart); }
+
 std::string version_query(const std::string& source) {
-  return "select count(*), sum(hashtext(xmin::text || ctid::text)) from (select xmin, ctid from " + source +
+  return std::string("select count(*), ") + kRowVersions + " from (select xmin, ctid from " + source +
          " limit " + std::to_string(kMostSnapshotRows + 1) + ") t;";
 }
 
 constexpr const char* kBeginSnapshot =
-    "begin isolation level repeatable read read only; set local lock_timeout = '1s';";
+    "begin isolation level repeatable read read only; set local lock_timeout = '1s';"
+    "select txid_current_snapshot()";
 
 // An extension's table can hold the user's data, as a queue does. One that is closed to the user is left out.
 // An hstore or a composite value is selected as JSON, and an interval in minutes, because many seconds would
@@ -61,11 +67,18 @@ PlaceInfo info_from_indexes(const std::string& text) {
 
 }  // namespace
 
+Task<bool> PostgresReader::begin_snapshot() {
+  std::string visible;
+  const RowHandler on_row = [&](const Row& row) { visible = cell_of(row, 0); };
+  co_await client_.query(kBeginSnapshot, on_row);
+  co_return std::exchange(visible_transactions_, visible) != visible || catalog_version_.empty();
+}
+
 Task<> PostgresReader::read_catalog() {
   std::string version;
   const RowHandler on_version = [&](const Row& row) { version = cell_of(row, 1); };
-  const std::string begin = kBeginSnapshot + version_query("pg_class");
-  co_await client_.query(begin, on_version);
+  const std::string sql = version_query("pg_class");
+  co_await client_.query(sql, on_version);
   if (std::exchange(catalog_version_, version) == version) co_return;
   tables_.clear();
   const RowHandler on_table = [this](const Row& row) {
@@ -92,41 +105,65 @@ Task<> PostgresReader::find_changed_tables() {
     if (next == asked.size()) return;
     KnownTable& table = *asked[next++];
     if (cell_of(row, 0) == std::to_string(kMostSnapshotRows + 1)) table.unread = kTooLarge;
-    if (std::exchange(table.version, cell_of(row, 1)) != cell_of(row, 1)) table.contents = nullptr;
+    if (std::exchange(table.version, cell_of(row, 1)) != cell_of(row, 1)) table.is_stale = true;
+    table.has_many_rows = std::stoul(cell_of(row, 0)) > kFewRows;
   };
   co_await client_.query(sql, on_version);
 }
 
+Task<std::string> PostgresReader::keep_unchanged_pages(const KnownTable& table, TableWriter& writer) {
+  std::set<std::int64_t> changed;
+  const RowHandler on_part = [&](const Row& row) {
+    const std::int64_t part = std::stoll(cell_of(row, 0));
+    if (!writer.keep_part(part, cell_of(row, 1), table.contents.get())) changed.insert(part);
+  };
+  const std::string sql =
+      "select " + part_of_row() + ", " + kRowVersions + " from " + table.source + " group by 1";
+  co_await client_.query(sql, on_part);
+  if (changed.empty()) co_return "false";
+  if (writer.rows() == 0) co_return "true";
+  std::string list;
+  for (const std::int64_t part : changed) list += (list.empty() ? "" : ",") + std::to_string(part);
+  // From version 14, the server skips the pages outside of this range.
+  co_return "ctid >= '(" + std::to_string(*changed.begin() * kPagesInPart) + ",0)' and ctid < '(" +
+      std::to_string((*changed.rbegin() + 1) * kPagesInPart) + ",0)' and " + part_of_row() + " in (" + list +
+      ")";
+}
+
 Task<> PostgresReader::read_table(KnownTable& table) {
-  Table contents{table.info, {}};
-  std::size_t bytes = 0;
+  TableWriter writer(row_file_, table.info);
+  std::string condition = "true", packed;
+  if (table.has_many_rows) condition = co_await keep_unchanged_pages(table, writer);
   const RowHandler on_row = [&](const Row& row) {
-    if (bytes > kMostSnapshotBytes) return;
-    std::string& packed = contents.rows.emplace_back();
-    for (std::size_t i = 0; i < std::min(row.size(), client_.columns().size()); ++i) {
+    if (writer.is_too_large()) return;
+    packed.clear();
+    for (std::size_t i = 1; i < std::min(row.size(), client_.columns().size()); ++i) {
       if (const auto& value = row[i]) pack_column(packed, client_.columns()[i], *value);
     }
-    bytes += packed.size();
+    writer.add(packed, std::stoll(cell_of(row, 0)));
   };
-  const std::string sql = "select " + table.columns + " from " + table.source;
+  const std::string sql = "select " + part_of_row() + (table.columns.empty() ? "" : ", ") + table.columns +
+                          " from " + table.source + " where " + condition;
   if (!table.version.empty()) co_await client_.query(sql, on_row);
-  table.bytes = 0;
-  std::size_t all = bytes;
-  for (const auto& each : tables_) all += each.second.bytes;
-  if (bytes > kMostSnapshotBytes || all > 2 * kMostSnapshotBytes) {
-    table.unread = bytes > kMostSnapshotBytes ? kTooLarge : "the tables have more than 32 MB together";
-  } else {
-    table.bytes = bytes;
-    table.contents = sorted_table(std::move(contents));
-  }
+  table.is_stale = false;
+  if (writer.is_too_large()) table.unread = kTooLarge;
+  table.contents = writer.finish();
+  if (!table.contents) table.unread = kUnwritable;
+  std::size_t bytes = 0;
+  for (const auto& each : tables_) bytes += each.second.contents ? each.second.contents->bytes : 0;
+  if (table.unread.empty() && bytes > 2 * kMostSnapshotBytes) table.unread = kTooLargeTogether;
+  if (!table.unread.empty()) table.contents = nullptr;
 }
 
 Task<> PostgresReader::read_all() {
   co_await client_.connect();
-  co_await read_catalog();
-  co_await find_changed_tables();
+  const bool may_differ = co_await begin_snapshot();
+  if (may_differ) {
+    co_await read_catalog();
+    co_await find_changed_tables();
+  }
   for (auto& each : tables_) {
-    if (!each.second.contents && each.second.unread.empty()) co_await read_table(each.second);
+    if (each.second.is_stale && each.second.unread.empty()) co_await read_table(each.second);
   }
   const RowHandler none;
   co_await client_.query("rollback", none);

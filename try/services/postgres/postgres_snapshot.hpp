@@ -24,20 +24,25 @@ class PostgresReader {
     std::string unread{};   // the reason
     std::string version{};  // changes with each write
     std::shared_ptr<const Table> contents{};
-    std::size_t bytes = 0;
+    bool is_stale = true, has_many_rows = false;
   };
   using Row = PostgresClient::Row;
   using RowHandler = PostgresClient::RowHandler;
 
+  // Returns false if no transaction has ended since the last snapshot.
+  Task<bool> begin_snapshot();
   Task<> read_catalog();
   Task<> find_changed_tables();
+  // Returns the condition for the rows that `writer` still needs.
+  Task<std::string> keep_unchanged_pages(const KnownTable& table, TableWriter& writer);
   Task<> read_table(KnownTable& table);
   Task<> read_all();
 
   PostgresClient client_;
   std::map<std::string, KnownTable> tables_;
   std::set<std::string> foreign_tables_;
-  std::string catalog_version_;
+  std::string catalog_version_, visible_transactions_;
+  std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();
 };
 
 }  // namespace ackboard::trial

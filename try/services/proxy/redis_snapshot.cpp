@@ -1,6 +1,7 @@
 #include "try/services/proxy/redis_snapshot.hpp"
 
 #include <boost/algorithm/string/predicate.hpp>
+#include <unordered_set>
 
 #include "try/core/limits.hpp"
 #include "try/services/proxy/redis_tables.hpp"
@@ -31,33 +32,96 @@ void RedisReader::observe(const std::string& name, const Command& command) {
     login_ = {"AUTH", command[3], command[4]};
 }
 
+std::string_view RedisReader::take_value(bool is_header) {
+  const std::string_view pending = connection_.pending();
+  return connection_.take(is_header ? pending.find('\n') + 1 : resp_size(pending));
+}
+
+Task<> RedisReader::receive() {
+  const bool has_more = co_await connection_.receive();
+  if (!has_more) error_ = "the server did not respond";
+}
+
 Task<std::vector<std::string>> RedisReader::execute(std::vector<Command> commands, bool allows_errors) {
   std::string bytes;
   for (const Command& command : commands) bytes += resp_encoded(command);
   if (error_.empty()) co_await connection_.send(bytes);
   std::vector<std::string> replies;
   while (error_.empty() && replies.size() < commands.size()) {
-    const std::size_t size = resp_size(connection_.pending());
-    if (size == 0) {
-      const bool has_more = co_await connection_.receive();
-      if (!has_more) error_ = "the server did not respond";
+    const std::string_view reply = take_value();
+    if (reply.empty()) {
+      co_await receive();
       continue;
     }
-    const std::string& reply = replies.emplace_back(connection_.take(size));
-    bytes_ += size;
-    if (reply.starts_with('-') && !allows_errors) error_ = reply_line(reply);
-    if (bytes_ > kMostSnapshotBytes) error_ = kTooLarge;
+    replies.emplace_back(reply);
+    if (reply.starts_with('-') && !allows_errors) error_ = reply_line(replies.back());
   }
   if (!error_.empty()) replies.assign(commands.size(), "");
   co_return replies;
 }
 
-Task<std::vector<std::string>> RedisReader::list_keys(std::string database) {
-  std::set<std::string> keys;  // a scan can return a key twice
+// Takes the replies to PTTL and to the key's read command.
+Task<> RedisReader::read_key(const std::string& database, const std::string& key, const std::string& type,
+                             TableWriter& table) {
+  std::vector<std::int64_t> numbers;
+  while (numbers.size() < 2 && error_.empty()) {
+    const std::string line(take_value(true));
+    if (line.empty()) co_await receive();
+    if (line.starts_with('-')) error_ = reply_line(line);
+    if (!line.empty()) numbers.push_back(std::strtoll(line.c_str() + 1, nullptr, 10));
+  }
+  if (!error_.empty()) co_return;
+  const std::int64_t left_ms = numbers.front();
+  if (left_ms >= 0) table.info().lifetime_s = std::max(table.info().lifetime_s, left_ms / 1000 + 1);
+  RedisKeyRows rows(table, type, key, left_ms >= 0);
+  bytes_ += key.size();
+  for (std::int64_t left = numbers.back(); left > 0 && error_.empty();) {
+    const std::string_view element = take_value();
+    if (element.empty()) {
+      co_await receive();
+      continue;
+    }
+    --left;
+    bytes_ += element.size();
+    const std::optional<std::string> field = rows.add(element);
+    if (field && find_id(key + " " + *field, [this](JobId id) { return id == watched_id_; }))
+      watched_fields_.push_back({database, key, *field});
+    if (bytes_ > kMostSnapshotBytes || table.rows() > kMostSnapshotRows) error_ = kTooLarge;
+  }
+  rows.finish();
+}
+
+Task<> RedisReader::read_keys(std::string database, std::vector<std::string> keys, Writers& tables) {
+  constexpr std::size_t kMostOpenTables = 200;
+  std::vector<Command> commands;
+  commands.reserve(keys.size());
+  for (const std::string& key : keys) commands.push_back({"TYPE", key});
+  std::vector<std::string> types = co_await execute(commands);
+  std::string requests;
+  std::vector<std::size_t> readable;
+  for (std::size_t i = 0; i < keys.size() && error_.empty(); ++i) {
+    types[i] = reply_line(types[i]);
+    const Command command = redis_read_command(types[i], keys[i]);
+    if (command.empty() && types[i] != "none") of_modules_.insert(redis_key_form(keys[i]));
+    if (command.empty()) continue;
+    readable.push_back(i);
+    requests += resp_encoded({"PTTL", keys[i]}) + resp_encoded(command);
+  }
+  if (!requests.empty()) co_await connection_.send(requests);
+  for (const std::size_t i : readable) {
+    TableWriter& table = tables.try_emplace(redis_key_form(keys[i]), row_file_).first->second;
+    co_await read_key(database, keys[i], types[i], table);
+    if (tables.size() > kMostOpenTables && table.rows() < kFewRows) table.flush();
+  }
+  check_limit("the number of Redis key patterns", tables.size(), limits::kKeyForms);
+}
+
+Task<> RedisReader::read_database(std::string database, Writers& tables) {
+  std::unordered_set<std::size_t> seen;  // a scan can return a key twice
   for (std::string cursor; cursor != "0" && error_.empty();) {
     std::vector<Command> commands(2);
     commands[0] = {"SELECT", database};
-    commands[1] = {"SCAN", cursor.empty() ? "0" : cursor, "COUNT", "5000"};
+    commands[1] = {"SCAN", cursor.empty() ? "0" : cursor, "COUNT", "1000"};
     const std::vector<std::string> replies = co_await execute(commands);
     const std::vector<std::string_view> parts = resp_elements(replies[1]);
     const std::vector<std::string> start = resp_words(replies[1]);
@@ -65,72 +129,40 @@ Task<std::vector<std::string>> RedisReader::list_keys(std::string database) {
       error_ = "the server does not respond as Redis does";
     if (!error_.empty()) break;
     cursor = start.front();
-    for (std::string& key : resp_words(parts[1])) keys.insert(std::move(key));
-    if (keys.size() > kMostSnapshotRows) error_ = kTooLarge;
-  }
-  co_return std::vector<std::string>(keys.begin(), keys.end());
-}
-
-Task<> RedisReader::read_keys(std::string database, std::vector<std::string> keys,
-                              std::map<std::string, Table>& tables) {
-  std::vector<Command> commands;
-  commands.reserve(2 * keys.size());
-  for (const std::string& key : keys) commands.push_back({"TYPE", key});
-  const std::vector<std::string> types = co_await execute(commands);
-  commands.clear();
-  std::vector<std::size_t> readable;
-  for (std::size_t i = 0; i < keys.size(); ++i) {
-    Command command = redis_read_command(reply_line(types[i]), keys[i]);
-    if (command.empty() && error_.empty() && reply_line(types[i]) != "none")
-      of_modules_.insert(redis_key_form(keys[i]));
-    if (command.empty()) continue;
-    readable.push_back(i);
-    commands.push_back({"PTTL", keys[i]});
-    commands.push_back(std::move(command));
-  }
-  const std::vector<std::string> replies = co_await execute(commands);
-  for (std::size_t i = 0; i < readable.size() && error_.empty(); ++i) {
-    const std::string& key = keys[readable[i]];
-    const std::int64_t left_ms = std::strtoll(reply_line(replies[2 * i]).c_str(), nullptr, 10);
-    Table& table = tables[redis_key_form(key)];
-    const std::size_t first = table.rows.size();
-    add_redis_rows(table, reply_line(types[readable[i]]), key, replies[2 * i + 1]);
-    if (table.rows.size() > kMostSnapshotRows) error_ = kTooLarge;
-    if (reply_line(types[readable[i]]) == "hash") hashes_.push_back({database, key, replies[2 * i + 1]});
-    if (left_ms < 0) continue;
-    table.info.lifetime_s = std::max(table.info.lifetime_s, left_ms / 1000 + 1);
-    for (std::size_t row = first; row < table.rows.size(); ++row)
-      pack_column(table.rows[row], kExpiryColumn, "set");
+    std::vector<std::string> keys = resp_words(parts[1]);
+    std::erase_if(keys,
+                  [&](const std::string& key) { return !seen.insert(std::hash<std::string>()(key)).second; });
+    if (seen.size() > kMostSnapshotRows) error_ = kTooLarge;
+    co_await read_keys(database, keys, tables);
   }
 }
 
-Task<std::map<std::string, Table>> RedisReader::read_all() {
+Task<> RedisReader::read_all(Writers& tables) {
   error_.clear();
   bytes_ = 0;
-  hashes_.clear();
+  watched_fields_.clear();
+  tables.clear();
   if (!connection_.is_open()) {
     co_await connection_.open(url_.host, url_.port.value_or(0));
     const std::vector<Command> login(login_.empty() ? 0 : 1, login_);
     co_await execute(login);
   }
-  std::map<std::string, Table> tables;
-  for (const std::string& database : databases_) {
-    const std::vector<std::string> keys = co_await list_keys(database);
-    co_await read_keys(database, keys, tables);
-  }
+  for (const std::string& database : databases_) co_await read_database(database, tables);
+  is_over_limit_ = error_ == kTooLarge;
   if (!error_.empty()) connection_.close();
-  co_return tables;
 }
 
 Task<> RedisReader::read(Snapshot& snapshot) {
   const bool was_open = connection_.is_open();
-  std::map<std::string, Table> tables;
+  Writers tables;
   try {
-    if (error_ != kTooLarge) tables = co_await read_all();
+    if (!is_over_limit_) co_await read_all(tables);
     // The server may have ended an idle connection.
-    if (was_open && !error_.empty() && error_ != kTooLarge) tables = co_await read_all();
-  } catch (const LimitExceeded&) {
-    error_ = kTooLarge;
+    if (was_open && !error_.empty() && !is_over_limit_) co_await read_all(tables);
+  } catch (const LimitExceeded& excess) {
+    error_ = excess.what();
+    error_.resize(error_.find(". "));
+    is_over_limit_ = true;
     connection_.close();
   }
   if (!error_.empty()) {
@@ -138,19 +170,17 @@ Task<> RedisReader::read(Snapshot& snapshot) {
     co_return;
   }
   for (const std::string& form : of_modules_) snapshot.unread[{name_, form}] = "its type belongs to a module";
-  for (auto& [form, table] : tables) snapshot.tables[{name_, form}] = sorted_table(std::move(table));
+  for (auto& [form, table] : tables) snapshot.add({name_, form}, table);
 }
 
 // Before 7.4, Redis responds to HPTTL with an error, and no field can expire.
 Task<std::map<std::string, Millis>> RedisReader::expiring_fields(JobId id) {
+  Snapshot unused;
+  if (std::exchange(watched_id_, id) != id) co_await read(unused);
   std::vector<Command> commands;
-  for (const Hash& hash : hashes_) {
-    const std::vector<std::string> words = resp_words(hash.contents);
-    for (std::size_t i = 0; i < words.size(); i += 2) {
-      if (!find_id(hash.key + " " + words[i], [id](JobId each) { return each == id; })) continue;
-      commands.push_back({"SELECT", hash.database});
-      commands.push_back({"HPTTL", hash.key, "FIELDS", "1", words[i]});
-    }
+  for (const Field& field : watched_fields_) {
+    commands.push_back({"SELECT", field.database});
+    commands.push_back({"HPTTL", field.key, "FIELDS", "1", field.name});
   }
   std::map<std::string, Millis> fields;
   if (commands.empty()) co_return fields;

@@ -22,16 +22,21 @@ class RedisReader {
   Task<std::map<std::string, Millis>> expiring_fields(JobId id);
 
  private:
-  struct Hash {
-    std::string database, key;
-    std::string contents;  // the reply to HGETALL
+  using Writers = std::map<std::string, TableWriter>;  // by the form of their keys
+  struct Field {
+    std::string database, key, name;
   };
 
+  // Takes a value that has arrived, or with `is_header` only its first line. Returns nothing if it has not.
+  std::string_view take_value(bool is_header = false);
+  Task<> receive();
   // Returns one reply for each command. After a failure it sets error_, and the replies are empty.
   Task<std::vector<std::string>> execute(std::vector<Command> commands, bool allows_errors = false);
-  Task<std::vector<std::string>> list_keys(std::string database);
-  Task<> read_keys(std::string database, std::vector<std::string> keys, std::map<std::string, Table>& tables);
-  Task<std::map<std::string, Table>> read_all();
+  Task<> read_key(const std::string& database, const std::string& key, const std::string& type,
+                  TableWriter& table);
+  Task<> read_keys(std::string database, std::vector<std::string> keys, Writers& tables);
+  Task<> read_database(std::string database, Writers& tables);
+  Task<> read_all(Writers& tables);
 
   std::string name_;
   Url url_;
@@ -39,9 +44,12 @@ class RedisReader {
   Command login_;
   std::set<std::string> databases_;
   std::set<std::string> of_modules_;  // the forms of keys with a type such as RedisJSON
-  std::vector<Hash> hashes_;          // of this snapshot
+  JobId watched_id_ = 0;
+  std::vector<Field> watched_fields_;  // the hash fields of this snapshot that name that payment
+  std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();
   std::string error_;
-  std::size_t bytes_ = 0;  // of this snapshot
+  std::size_t bytes_ = 0;  // of the keys and values of this snapshot
+  bool is_over_limit_ = false;
 };
 
 }  // namespace ackboard::trial

@@ -1,7 +1,9 @@
 #include "try/services/proxy/redis_tables.hpp"
 
 #include <algorithm>
+#include <utility>
 
+#include "try/core/limits.hpp"
 #include "try/services/proxy/resp.hpp"
 
 namespace ackboard::trial {
@@ -15,39 +17,6 @@ bool is_key_id(std::string_view segment) {
   const auto capitals = std::ranges::count_if(segment, [](char each) { return each >= 'A' && each <= 'Z'; });
   if (segment.size() >= kLongestName && (has_digit(segment) || capitals > 4)) return true;
   return has_digit(segment.substr(0, std::max<std::size_t>(segment.size(), 2) - 1));
-}
-
-std::string& add_key_row(Table& table, const std::string& key) {
-  pack_column(table.rows.emplace_back(), "key", key);
-  return table.rows.back();
-}
-
-// A hash is a record if its fields are names, and a table if they are IDs.
-void add_hash_rows(Table& table, const std::string& key, const std::vector<std::string>& words,
-                   bool is_sorted_set) {
-  std::map<std::string, std::string> record;
-  for (std::size_t i = 0; i + 1 < words.size(); i += 2) {
-    if (is_sorted_set || is_key_id(words[i])) {
-      std::string& row = add_key_row(table, key);
-      pack_column(row, "member", words[i]);
-      pack_column(row, "value", words[i + 1]);
-    } else {
-      record[words[i] == "key" || words[i] == "member" ? words[i] + " field" : words[i]] = words[i + 1];
-    }
-  }
-  if (record.empty()) return;
-  std::string& row = add_key_row(table, key);
-  for (const auto& [field, value] : record) pack_column(row, field, value);
-}
-
-void add_stream_rows(Table& table, const std::string& key, std::string_view reply) {
-  for (const std::string_view entry : resp_elements(reply)) {
-    const std::vector<std::string_view> parts = resp_elements(entry);
-    if (parts.size() != 2) continue;
-    const std::vector<std::string> words = resp_words(parts[1]);
-    std::string& row = add_key_row(table, key);
-    for (std::size_t i = 0; i + 1 < words.size(); i += 2) pack_column(row, words[i], words[i + 1]);
-  }
 }
 
 }  // namespace
@@ -76,19 +45,56 @@ std::vector<std::string> redis_read_command(const std::string& type, const std::
   return {};
 }
 
-void add_redis_rows(Table& table, const std::string& type, const std::string& key, std::string_view reply) {
-  table.info.is_key_value = true;
-  table.info.is_stream = type == "stream";
-  if (type != "list" && type != "stream" && table.info.key.empty()) {
-    table.info.key = {"key", "member"};
-    table.info.unique = {"key", "member"};
+RedisKeyRows::RedisKeyRows(TableWriter& table, std::string type, std::string key, bool expires)
+    : table_(table), type_(std::move(type)), key_(std::move(key)), expires_(expires) {
+  PlaceInfo& info = table.info();
+  info.is_key_value = true;
+  info.is_stream = info.is_stream || type_ == "stream";
+  if (type_ != "list" && type_ != "stream" && info.key.empty()) {
+    info.key = {"key", "member"};
+    info.unique = {"key", "member"};
   }
-  if (type == "stream") return add_stream_rows(table, key, reply);
-  if (reply == "*1\r\n$-1\r\n") return;  // the key has expired
-  const std::vector<std::string> words = resp_words(reply);
-  if (type == "hash" || type == "zset") return add_hash_rows(table, key, words, type == "zset");
-  for (const std::string& word : words)
-    pack_column(add_key_row(table, key), type == "set" ? "member" : "value", word);
+}
+
+void RedisKeyRows::add_row(const std::vector<std::string>& names_and_values) {
+  std::string row;
+  pack_column(row, "key", key_);
+  for (std::size_t i = 0; i + 1 < names_and_values.size(); i += 2)
+    pack_column(row, names_and_values[i], names_and_values[i + 1]);
+  if (expires_) pack_column(row, kExpiryColumn, "set");
+  table_.add(row);
+}
+
+std::optional<std::string> RedisKeyRows::add(std::string_view element) {
+  if (const std::vector<std::string_view> entry = resp_elements(element); entry.size() == 2)
+    add_row(resp_words(entry[1]));  // a stream's entry is its ID and its fields
+  if (!element.starts_with('$') || element.starts_with("$-"))
+    return std::nullopt;  // null: the key has expired
+  element.remove_prefix(element.find('\n') + 1);
+  std::string word(element.substr(0, element.size() - 2));
+  if (type_ != "hash" && type_ != "zset") {
+    add_row({type_ == "set" ? "member" : "value", word});
+    return std::nullopt;
+  }
+  std::optional<std::string> field = std::exchange(field_, std::nullopt);
+  // A hash is a record if its fields are names, and a table if they are IDs.
+  if (!field) {
+    field_ = std::move(word);
+  } else if (type_ == "zset" || is_key_id(*field)) {
+    add_row({"member", *field, "value", word});
+  } else {
+    record_bytes_ += field->size() + word.size();
+    check_limit("a Redis hash", record_bytes_, limits::kMessage);
+    check_limit("a Redis hash", record_.size(), limits::kValues);
+    record_[field == "key" || field == "member" ? *field + " field" : *field] = std::move(word);
+  }
+  return type_ == "hash" ? field : std::nullopt;
+}
+
+void RedisKeyRows::finish() {
+  std::vector<std::string> words;
+  for (const auto& [field, value] : record_) words.insert(words.end(), {field, value});
+  if (!words.empty()) add_row(words);
 }
 
 }  // namespace ackboard::trial

@@ -3,29 +3,45 @@
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <array>
 #include <boost/algorithm/string/replace.hpp>
 #include <filesystem>
 #include <fstream>
+
+#include "try/core/limits.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 constexpr std::array kSqliteEndings{"", "-wal", "-journal"};
-using SqliteBytes = std::array<std::string, kSqliteEndings.size()>;
 
-// Returns nothing if a file is too large.
-std::optional<SqliteBytes> read_database_files(const std::string& path) {
-  SqliteBytes all;
-  for (std::size_t i = 0; i < all.size(); ++i) {
+struct SqliteReading {
+  std::vector<std::size_t> hashes{};  // of each block, with a zero after each file
+  std::string error{};
+};
+
+// Also writes the bytes to the files of `copy`, unless that is empty.
+SqliteReading read_database_files(const std::string& path, const std::string& copy = "") {
+  SqliteReading reading;
+  std::string block(std::size_t{64} << 10U, '\0');
+  for (const char* const ending : kSqliteEndings) {
     std::error_code missing;
-    const std::uintmax_t size = std::filesystem::file_size(path + kSqliteEndings.at(i), missing);
-    if (missing) continue;
-    if (size > kMostSnapshotBytes) return std::nullopt;
-    all.at(i).resize(size);
-    std::ifstream(path + kSqliteEndings.at(i), std::ios::binary)
-        .read(all.at(i).data(), static_cast<std::streamsize>(size));
+    if (std::filesystem::file_size(path + ending, missing) > kMostSnapshotBytes && !missing)
+      return {.error = kTooLarge};
+    std::ifstream input(path + ending, std::ios::binary);
+    std::ofstream output;
+    if (!copy.empty()) {
+      std::filesystem::remove(copy + ending);
+      if (*ending == '\0' || input.peek() != EOF) output.open(copy + ending, std::ios::binary);
+    }
+    while (input.read(block.data(), std::ssize(block)).gcount() > 0) {
+      const std::string_view bytes(block.data(), static_cast<std::size_t>(input.gcount()));
+      reading.hashes.push_back(std::hash<std::string_view>()(bytes));
+      if (!copy.empty() && !(output << bytes << std::flush)) return {.error = kUnwritable};
+    }
+    reading.hashes.push_back(0);
   }
-  return all;
+  return reading;
 }
 
 std::string_view sqlite_cell(sqlite3_stmt* row, int column) {
@@ -35,10 +51,11 @@ std::string_view sqlite_cell(sqlite3_stmt* row, int column) {
 
 class SqliteCopy {
  public:
-  explicit SqliteCopy(const std::string& path) {
+  SqliteCopy(const std::string& path, std::shared_ptr<RowFile> row_file) : row_file_(std::move(row_file)) {
     sqlite3* opened = nullptr;
     sqlite3_open_v2(path.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
     database_.reset(opened);
+    sqlite3_limit(opened, SQLITE_LIMIT_LENGTH, static_cast<int>(limits::kMessage.most));
     sqlite3_exec(opened, "pragma locking_mode = exclusive; pragma synchronous = off", nullptr, nullptr,
                  nullptr);
   }
@@ -100,23 +117,26 @@ class SqliteCopy {
 
   void read_table(const StorePlace& place, Snapshot& snapshot) {
     const std::string literal = "'" + boost::replace_all_copy(place.name, "'", "''") + "'";
-    Table table{info_of(literal), {}};
+    TableWriter writer(row_file_, info_of(literal));
+    std::string packed;
     const bool is_read =
         for_each_row("select * from " + literal + " limit " + std::to_string(kMostSnapshotRows + 1),
                      [&](sqlite3_stmt* row) {
-                       std::string& packed = table.rows.emplace_back();
+                       packed.clear();
                        for (int i = 0; i < sqlite3_column_count(row); ++i) {
                          if (sqlite3_column_type(row, i) != SQLITE_NULL)
                            pack_column(packed, sqlite3_column_name(row, i), sqlite_cell(row, i));
                        }
+                       writer.add(packed);
                      });
-    if (is_read && table.rows.size() <= kMostSnapshotRows) {
-      snapshot.tables[place] = sorted_table(std::move(table));
+    if (is_read && writer.rows() <= kMostSnapshotRows) {
+      snapshot.add(place, writer);
     } else {
       snapshot.unread[place] = is_read ? kTooLarge : sqlite3_errmsg(database_.get());
     }
   }
 
+  std::shared_ptr<RowFile> row_file_;
   std::unique_ptr<sqlite3, int (*)(sqlite3*)> database_{nullptr, sqlite3_close};
 };
 
@@ -125,25 +145,15 @@ class SqliteCopy {
 // The consumer may be in the middle of a write, so the files count only when two readings agree.
 void SqliteReader::refresh(const std::string& path, File& file) const {
   constexpr int kMostReadings = 20;
-  std::optional<SqliteBytes> bytes = read_database_files(path), earlier;
-  if (bytes == file.bytes) return;
-  for (int readings = 1; bytes && bytes != earlier && readings < kMostReadings; ++readings)
-    earlier = std::exchange(bytes, read_database_files(path));
-  file = {file.name};
-  if (!bytes || bytes != earlier) {
-    file.contents.unread[{file.name, ""}] = bytes ? "it never stops changing" : kTooLarge;
-    return;
+  SqliteReading reading = read_database_files(path), earlier;
+  if (reading.error.empty() && reading.hashes == file.hashes) return;
+  for (int readings = 1; reading.error.empty() && reading.hashes != earlier.hashes; ++readings) {
+    earlier = std::exchange(reading, read_database_files(path, copy_));
+    if (readings == kMostReadings) reading = {.error = "it never stops changing"};
   }
-  for (std::size_t i = 0; i < bytes->size(); ++i) {
-    const std::string copy = copy_ + kSqliteEndings.at(i);
-    std::filesystem::remove(copy);
-    if (i > 0 && bytes->at(i).empty()) continue;
-    if (std::ofstream(copy, std::ios::binary) << bytes->at(i) << std::flush) continue;
-    file.contents.unread[{file.name, ""}] = "Ackboard cannot write a temporary copy";
-    return;
-  }
-  file.contents = SqliteCopy(copy_).read(file.name);
-  file.bytes = std::move(*bytes);
+  file.hashes = std::move(reading.hashes);
+  file.contents = reading.error.empty() ? SqliteCopy(copy_, row_file_).read(file.name) : Snapshot();
+  if (!reading.error.empty()) file.contents.unread[{file.name, ""}] = reading.error;
 }
 
 void SqliteReader::add_file(const std::string& path) {

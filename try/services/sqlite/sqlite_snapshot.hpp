@@ -2,8 +2,6 @@
 // the consumer wait or fail, and it leaves the recovery after a crash to the consumer.
 #pragma once
 
-#include <array>
-
 #include "try/live/snapshot.hpp"
 
 namespace ackboard::trial {
@@ -20,7 +18,7 @@ class SqliteReader {
  private:
   struct File {
     std::string name;
-    std::array<std::string, 3> bytes{};  // of the database, its write-ahead log and its journal
+    std::vector<std::size_t> hashes{};  // of the database, its write-ahead log and its journal
     Snapshot contents{};
   };
   void refresh(const std::string& path, File& file) const;
@@ -28,6 +26,7 @@ class SqliteReader {
   std::string copy_;
   std::map<std::string, File> files_;  // by path
   Tables initial_;
+  std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();
 };
 
 }  // namespace ackboard::trial
