@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <cctype>
+#include <filesystem>
+#include <fstream>
 #include <sstream>
 #include <string>
 #include <utility>
 
 #include "io/files/whole_file.hpp"
+#include "io/text/shell_words.hpp"
 #include "io/text/spelling.hpp"
 #include "try/process/processes.hpp"
 
@@ -39,9 +42,30 @@ bool is_installed_program(const std::string& name) {
                              [&](const std::string& folder) { return is_there(folder + "/" + name); });
 }
 
+bool names_sql_files(const std::string& path) {
+  std::error_code missing;
+  if (lower_case(path).ends_with(".sql") || (path.size() > 1 && path.starts_with('@'))) return true;
+  if (!std::filesystem::is_directory(path, missing)) return !archive_advice(path).empty();
+  return path.find('/') != std::string::npos || (path != "." && !is_installed_program(path));
+}
+
 }  // namespace
 
+std::string archive_advice(const std::string& file) {
+  std::error_code missing;
+  if (!std::filesystem::is_regular_file(file, missing)) return "";
+  std::string start(8, '\0');
+  std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start));
+  if (start.starts_with("PGDMP") || start.starts_with("toc.dat"))
+    return "is an archive of pg_dump, not SQL. Dump with --format=plain, or convert it: pg_restore "
+           "--no-owner "
+           "--file=schema.sql " +
+           ackboard::shell_word(file);
+  return start.starts_with("\x1F\x8B") ? "is compressed. Unpack it with gunzip" : "";
+}
+
 bool is_plain_sql(std::string_view script) {
+  if (is_list_of_sql_files(script)) return false;  // such as "create tables.sql"
   script.remove_prefix(std::min(script.size(), script.find_first_not_of(" \t\r\n(")));
   if (script.starts_with("--") || script.starts_with("/*")) return true;
   const std::string first(script.substr(0, script.find_first_of(" \t\r\n;(*'\"$")));
@@ -67,16 +91,23 @@ bool is_one_transaction(std::string_view script) {
 }
 
 std::vector<std::string> sql_file_words(std::string_view script) {
-  if (script.find_first_of(";|&<>\n") != std::string_view::npos) return {};
+  if (const std::string path(script.substr(script.starts_with('@') ? 1 : 0));
+      is_there(path) && names_sql_files(std::string(script)))
+    return {ackboard::shell_word(path)};
   std::vector<std::string> words;
-  std::string word;
+  std::string word, unquoted;
   char quote = 0;
   for (const char each : std::string(script) + " ") {
-    if (each == quote || (quote == 0 && (each == '"' || each == '\''))) quote = quote == 0 ? each : '\0';
-    if (quote != 0 || each != ' ') {
+    const bool is_escaped = quote == 0 && word.ends_with('\\');
+    const bool is_quote = !is_escaped && (each == quote || (quote == 0 && (each == '"' || each == '\'')));
+    if (is_quote) quote = quote == 0 ? each : '\0';
+    if (quote != '\'' && std::string_view(";|&<>\n").find(each) != std::string_view::npos) return {};
+    if (quote != 0 || is_escaped || each != ' ') {
       word += each;
+      if (!is_quote && each != '\\') unquoted += each;
     } else if (!word.empty()) {
-      if (!lower_case(word.substr(0, word.find_last_not_of("\"'") + 1)).ends_with(".sql")) return {};
+      if (!names_sql_files(unquoted)) return {};
+      if (std::exchange(unquoted, {}).starts_with('@')) word.erase(word.find('@'), 1);
       words.push_back(std::exchange(word, {}));
     }
   }

@@ -53,6 +53,10 @@ struct TrialOptions {
   bool locates = false;  // after the verdict, failures run again to find their lines in the consumer's code
   // Variables for the shell commands of options, such as the address of a temporary database.
   std::vector<std::pair<std::string, std::string>> command_environment;
+  // Replaces the captured IDs of --id in a text that is read later, such as a file of --setup.
+  std::function<std::string(const std::string&)> with_placeholders = [](const std::string& text) {
+    return text;
+  };
   // Receives the first failure of each cause as soon as it is confirmed.
   std::function<void(const std::string&)> on_failure = [](const std::string&) {};
   bool watches_sqlite = true, adds_second_job = true;

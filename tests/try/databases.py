@@ -182,6 +182,52 @@ class NoDamage(Trials):
 
 
 @NEEDS_POSTGRES
+class OwnFiles(Trials):
+    prepare = NoDamage.prepare
+
+    def write(self, name, text, encoding="utf-8"):
+        (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.folder / name).write_text(text, encoding=encoding)
+
+    def test_folders_and_patterns_run_by_version_and_lists_as_given(self):
+        flyway = ["my db/V1__a", "my db/z/V1_1__a", "my db/V1.2__a", "my db/V2__a", "my db/V10__a", "my db/R__a"]
+        for number, name in enumerate([*flyway, "db/9_a/up", "db/10_a/up", "db/10_a/down", "create it"]):
+            self.write(name + ".sql", f"insert into ran (n) values ({number}) -- ä", "utf-16")
+        url = self.site.database("create table ran (n int)")
+        for script, order in {"my db": "012345", "my\\ db/V*.sql db": "023467", "create it.sql": "9",
+                              "@db/10_a/up.sql @db/9_a/up.sql": "76"}.items():
+            self.prepare("--database", url, "--migrate", script)
+            self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), order, script)
+
+    def test_only_the_files_of_setup_are_templates(self):
+        self.write("Ann's rows.sql", "insert into ran values ('{id}:ORD-1042')")
+        url = self.site.database("create table ran (id text)")
+        self.prepare("--database", url, "--migrate", "Ann's rows.sql", "--setup", "Ann's rows.sql",
+                     "--payload", '{"order": "ORD-1042"}', "--id", "order")
+        self.assertRegex(" ".join(rows_of(url, "table ran")), r"^{id}:ORD-1042( (ORD-\d{9}):\2)+$")
+
+    def test_a_dump_that_cannot_load_names_the_option_of_pg_dump(self):
+        source, url = self.site.database(TABLES), servers.Site(SERVERS, self.folder / "other").database()
+        for flag, name, advice in ("-Fc", "shop.dump", "--format=plain"), ("-cC", "shop.sql", "without --create"):
+            subprocess.run([servers.program("pg_dump"), flag, "-f", self.folder / name, source], check=True)
+            self.assertIn(advice, self.trial(2, "", "--database", url, "--migrate", name, "--", "true")["text"])
+
+    def test_a_temporary_server_gets_the_roles_of_a_dump_and_needs_no_tls(self):
+        self.write("dump.sql", 'create role own; create table t (); alter table t owner to "My Shop"')
+        self.prepare("--database", "temporary", "--migrate", "dump.sql", PGSSLMODE="require")
+
+    def test_other_forms_of_an_address_work_or_name_the_cause(self):
+        server = self.site.database().split("@")[1]
+        for url in f"jdbc:postgresql://{server}?user=postgres", f"postgis://postgres@{server}":
+            self.trial(2, "", "--database", url, "--migrate", "select 1", "--env", "MINE={database}",
+                       "--", "sh", "-c", "echo $MINE >seen")
+            self.assertEqual((self.folder / "seen").read_text().split("//")[0], url.split("//")[0])
+        for url, cause in {"sqlite:///test.db": "SQLite needs no", "host=localhost dbname=test": "not keywords",
+                           "mongodb://localhost/test": "--proxy"}.items():
+            self.assertIn(cause, self.trial(2, "", "--database", url, "--", "true")["text"])
+
+
+@NEEDS_POSTGRES
 class TemporaryRules(Trials):
     def test_it_does_not_outlive_a_killed_trial(self):
         migrate = "cp \"$(psql -Atc 'show data_directory')/postmaster.pid\" state; kill -KILL $PPID"

@@ -53,7 +53,8 @@ std::string as_url_part(std::string_view text) {
   return escaped;
 }
 
-DatabaseAddress::DatabaseAddress(std::string_view text) {
+DatabaseAddress::DatabaseAddress(std::string_view text) : is_jdbc(text.starts_with("jdbc:")) {
+  if (is_jdbc) text.remove_prefix(text.find(':') + 1);
   const std::size_t separator = text.find("://");
   if (separator == std::string_view::npos) return;
   scheme = text.substr(0, separator);

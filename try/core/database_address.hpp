@@ -14,7 +14,10 @@ struct DatabaseAddress {
 
   // The URL, with a login that every client reads in the same way.
   [[nodiscard]] std::string text() const;
+  // The URL with its "jdbc:", if it had one.
+  [[nodiscard]] std::string text_as_given() const { return (is_jdbc ? "jdbc:" : "") + text(); }
 
+  bool is_jdbc = false;
   std::string scheme, host, name;
   std::optional<int> port;
   std::string user, password;                     // from the query string, or else from the login

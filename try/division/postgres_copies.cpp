@@ -62,7 +62,7 @@ std::string copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard&
       return postgres_obstacle(created.output);
     DatabaseAddress own = database_of(options);
     copy.copy->database = std::exchange(own.name, name);
-    copy.settings["database"] = own.text();
+    copy.settings["database"] = own.text_as_given();
   }
   return "";
 }

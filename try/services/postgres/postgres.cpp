@@ -9,7 +9,7 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array<std::string_view, 1> kPostgresSchemes{"postgres"};
+constexpr std::array<std::string_view, 2> kPostgresSchemes{"postgres", "postgis"};
 constexpr std::array<std::string_view, 5> kPostgresBypasses{"host", "hostaddr", "port", "dbname", "service"};
 constexpr std::array<std::string_view, 2> kPostgresBypassingVariables{"PGHOSTADDR", "PGSERVICE"};
 constexpr std::array<std::string_view, 4> kPostgresPrefixes{"PG_", "PG", "POSTGRES_", "POSTGRESQL_"};

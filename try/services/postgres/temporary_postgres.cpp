@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <boost/algorithm/string/replace.hpp>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -51,7 +52,8 @@ bool is_postgres_ready(const std::string& data) {
 
 }  // namespace
 
-TemporaryPostgres::TemporaryPostgres(std::string database, std::function<bool()> interrupted)
+TemporaryPostgres::TemporaryPostgres(std::string database, std::function<bool()> interrupted,
+                                     const std::set<std::string>& roles)
     : database_(std::move(database)), programs_(postgres_programs()), interrupted_(std::move(interrupted)) {
   if (programs_.empty()) {
     ending_.end = TrialEnd::bad_input;
@@ -65,11 +67,14 @@ TemporaryPostgres::TemporaryPostgres(std::string database, std::function<bool()>
     fail("As root, Ackboard needs the user postgres or nobody, and must be able to give that user a folder.");
     return;
   }
+  std::string sql = "create database " + database_;
+  for (const std::string& role : roles)
+    sql += "\ncreate user \"" + boost::replace_all_copy(role, "\"", "\"\"") + '"';
   const char* const script =
       R"("$0/initdb" -D data -U postgres --auth=trust -E UTF8 --no-locale --no-sync >/dev/null && )"
-      R"(echo "create database $1" | "$0/postgres" --single -F -D data postgres >/dev/null)";
+      R"(printf '%s\n' "$1" | "$0/postgres" --single -F -D data postgres >/dev/null)";
   const CommandResult result =
-      run_to_end(as_owner({"/bin/sh", "-c", script, programs_, database_}), guard_, interrupted_);
+      run_to_end(as_owner({"/bin/sh", "-c", script, programs_, sql}), guard_, interrupted_);
   if (!result.succeeded) fail(result.output);
   // A killed server leaves a System V shared memory segment, whose ID is on the seventh line.
   std::ofstream(guard_.folder() + "/postgres.cleanup")

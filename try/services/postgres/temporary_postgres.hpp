@@ -10,7 +10,8 @@ namespace ackboard::trial {
 class TemporaryPostgres {
  public:
   // Creates the data. The superuser is "postgres", and any password is accepted.
-  TemporaryPostgres(std::string database, std::function<bool()> interrupted);
+  TemporaryPostgres(std::string database, std::function<bool()> interrupted,
+                    const std::set<std::string>& roles = {});
   ~TemporaryPostgres();
   TemporaryPostgres(const TemporaryPostgres&) = delete;
   TemporaryPostgres& operator=(const TemporaryPostgres&) = delete;

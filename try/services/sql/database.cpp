@@ -41,12 +41,23 @@ constexpr std::array kDatabasePoints{
                    "write for {}", false, kQueryErrors}};
 
 std::string unknown_database_error(const std::string& given) {
+  const std::string scheme = DatabaseAddress(given).scheme;
+  if (boost::contains(scheme.empty() ? given : scheme, "sqlite") || given.starts_with("file:") ||
+      given.ends_with(".db"))
+    return "SQLite needs no --database, because Ackboard watches the files that your consumer opens. Pass "
+           "the "
+           "address with --env DATABASE_URL=...";
+  if (scheme.empty() && boost::contains(given, "="))
+    return "--database takes a URL, not keywords such as host=: write "
+           "postgres://USER:PASSWORD@HOST:PORT/NAME";
   const std::vector<std::string_view> words{kTemporaryDatabase};
   const bool is_near = kTemporaryDatabase.starts_with(given) || !nearest_name(given, words).empty();
   return std::string(
              "the database URL must have the form postgres://USER:PASSWORD@127.0.0.1:PORT/NAME or "
              "mysql://..., or be the word temporary") +
-         (is_near ? ". Did you mean --database temporary?" : "");
+         (is_near          ? ". Did you mean --database temporary?"
+          : scheme.empty() ? ""
+                           : ". For another kind of server, use --proxy");
 }
 
 std::string database_url_error(const DatabaseAddress& address, const DatabaseKind& kind) {

@@ -14,7 +14,6 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::string_view kJdbc = "jdbc:";
 constexpr std::string_view kUrlParts = " URL URI ", kHostParts = " HOST HOSTNAME ",
                            kNameParts = " NAME DATABASE DB ", kPortParts = " PORT TCP_PORT ",
                            kUserParts = " USER USERNAME ", kPasswordParts = " PASSWORD PASS PWD ";
@@ -46,7 +45,7 @@ bool is_location_part(const std::string& part) {
 // Reads a URL, also JDBC's, or libpq's "host=... dbname=...", whose keywords become parameters. The result
 // has no kind unless the value names a database.
 DatabaseAddress database_in(const std::string& value) {
-  DatabaseAddress address(value.substr(value.starts_with(kJdbc) ? kJdbc.size() : 0));
+  DatabaseAddress address(value);
   if (boost::contains(" " + value, " dbname=") && value.find('=') < value.find(' ')) {
     std::istringstream words(boost::erase_all_copy(value, "'"));
     for (std::string word; words >> word;)
@@ -173,11 +172,11 @@ std::string address_like(const std::string& value, const DatabaseAddress& addres
   const DatabaseAddress model = database_in(value);
   DatabaseAddress result = address;
   if (database_kind_of(model) == database_kind_of(address)) result.scheme = model.scheme;
-  if (!value.starts_with(kJdbc)) return result.text();
-  if (!std::exchange(result.login, "").empty())
+  result.is_jdbc = model.is_jdbc;
+  if (result.is_jdbc && !std::exchange(result.login, "").empty())
     result.query += (result.query.empty() ? "?user=" : "&user=") + as_url_part(result.user) +
                     "&password=" + as_url_part(result.password);
-  return std::string(kJdbc) + result.text();
+  return result.text_as_given();
 }
 
 Variables database_variables(const DatabaseAddress& address, const TrialOptions& options) {

@@ -1,9 +1,11 @@
 #include "try/services/sql/migration_files.hpp"
 
+#include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
+#include <map>
 #include <sstream>
 
 #include "io/files/whole_file.hpp"
@@ -38,6 +40,7 @@ bool is_down_file(const std::filesystem::path& file) {
 
 // A word that cannot be expanded stays, so that the database's client reports it as a missing file.
 std::vector<std::string> expansions_of(const std::string& word, const std::string& assignments) {
+  if (ackboard::shell_word(word) == word) return {word};
   const std::string command = "exec 2>/dev/null\n" + assignments + "printf '%s\\0' " + word;
   std::FILE* const shell = popen(command.c_str(), "r");
   if (shell == nullptr) return {word};
@@ -49,6 +52,55 @@ std::vector<std::string> expansions_of(const std::string& word, const std::strin
     if (each > 0) file += static_cast<char>(each);
   }
   return pclose(shell) == 0 ? files : std::vector{word};
+}
+
+// A folder without SQL stays, so that it is reported.
+std::vector<std::string> sql_files_below(const std::string& path) {
+  std::vector<std::string> files;
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator each(path, error), end; each != end;
+       each.increment(error)) {
+    const std::string name = each->path().filename();
+    if (name.starts_with('.')) {
+      each.disable_recursion_pending();
+    } else if (lower_case(name).ends_with(".sql")) {
+      files.push_back(each->path());
+    }
+  }
+  return files.empty() || error ? std::vector{path} : files;
+}
+
+// Texts in this form sort by the values of their numbers.
+std::string with_padded_numbers(const std::string& text) {
+  constexpr std::size_t kDigits = 30;
+  std::string padded;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t digits = std::min(text.size(), text.find_first_not_of("0123456789", at)) - at;
+    if (digits > 0) padded.append(kDigits - std::min(digits, kDigits), '0');
+    padded.append(text, at, std::max<std::size_t>(digits, 1));
+    at += std::max<std::size_t>(digits, 1);
+  }
+  return padded;
+}
+
+// Flyway runs V1__a, V1_1__a, V1.2__a and then R__a, whichever folders they are in. Empty for another name.
+std::string flyway_rank(const std::filesystem::path& file) {
+  const std::string name = file.filename(), version = name.substr(0, name.find("__"));
+  if (version == "R") return "W" + name;
+  if (!version.starts_with('V') || version.find_first_not_of("0123456789._", 1) != std::string::npos)
+    return "";
+  return boost::replace_all_copy(version, "_", ".");
+}
+
+void sort_by_version(std::vector<std::string>& files) {
+  const bool is_flyway = std::ranges::none_of(files, &std::string::empty, flyway_rank);
+  std::map<std::string, std::pair<std::string, std::string>> ranks;
+  for (const std::string& file : files) {
+    const std::string rank = flyway_rank(file), folder = is_flyway ? "" : file.substr(0, file.rfind('/') + 1);
+    ranks[file] = {with_padded_numbers(rank.empty() ? file : folder + rank), file};
+  }
+  std::ranges::sort(files,
+                    [&](const auto& one, const auto& other) { return ranks.at(one) < ranks.at(other); });
 }
 
 struct SectionMarker {
@@ -84,9 +136,17 @@ std::vector<std::string> sql_files_of(const std::string& list,
   std::vector<std::string> files;
   for (const std::string& word : sql_file_words(list)) {
     const bool is_pattern = word.find_first_of("*?[") != std::string::npos;
-    for (const std::string& file : expansions_of(word, assignments)) {
-      if (!is_pattern || !is_there(file) || !is_down_file(file)) files.push_back(file);
+    std::vector<std::string> found;
+    for (const std::string& path : expansions_of(word, assignments)) {
+      std::vector<std::string> below = sql_files_below(path);
+      std::erase_if(below, [&](const std::string& file) {
+        return (is_pattern || file != path) && is_there(file) && is_down_file(file);
+      });
+      sort_by_version(below);
+      found.insert(found.end(), below.begin(), below.end());
     }
+    if (is_pattern) sort_by_version(found);
+    files.insert(files.end(), found.begin(), found.end());
   }
   return files;
 }

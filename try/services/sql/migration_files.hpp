@@ -7,8 +7,8 @@
 
 namespace ackboard::trial {
 
-// Expands a list such as "db/*.sql seed.sql" as a shell does, but a pattern never matches a down migration.
-// `variables` override those of Ackboard's own environment.
+// Expands a list such as "db/*.sql seed.sql" as a shell does. The files of a pattern or a folder are sorted
+// by version, and none is a down migration. `variables` override those of Ackboard's own environment.
 std::vector<std::string> sql_files_of(const std::string& list,
                                       const std::vector<std::pair<std::string, std::string>>& variables);
 

@@ -14,6 +14,7 @@
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -51,6 +52,13 @@ std::string with_dump_sources(std::string script, TrialOptions& options) {
   return script;
 }
 
+// The role whose absence ended a migration. A dump names the owner of each table, and does not create it.
+std::string missing_role(const Ending& ending) {
+  const std::string before = "ERROR:  role \"", &output = ending.output;
+  const std::size_t start = output.rfind(before), end = output.find("\" does not exist", start);
+  return end == std::string::npos ? "" : output.substr(0, end).substr(start + before.size());
+}
+
 }  // namespace
 
 PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(given)) {
@@ -60,11 +68,22 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
     if (migrates && ending_.end == TrialEnd::tried) migrate();
     return;
   }
-  server_.emplace(kTemporaryName, options_.interrupted);
+  // These describe the login of another server. The temporary one has neither TLS nor passwords.
+  for (const char* const name : {"PGSSLMODE", "PGREQUIRESSL", "PGSSLNEGOTIATION", "PGSSLROOTCERT",
+                                 "PGGSSENCMODE", "PGCHANNELBINDING", "PGREQUIREAUTH"})
+    unsetenv(name);
   // An application with a fixed port also runs its migrations there. The proxy needs that port afterwards.
   const std::uint16_t fixed = migrates ? fixed_database_port(options_) : 0;
-  start_server(fixed != 0 ? fixed : free_port());
-  if (migrates && ending_.end == TrialEnd::tried) migrate();
+  // Only a failure shows that no file creates a role. The files then run again, on a new server that has it.
+  constexpr std::size_t kMostRoles = 30;
+  for (std::set<std::string> roles; roles.size() <= kMostRoles;) {
+    server_.emplace(kTemporaryName, options_.interrupted, roles);
+    start_server(fixed != 0 ? fixed : free_port());
+    if (migrates && ending_.end == TrialEnd::tried) migrate();
+    const std::string role = missing_role(ending_);
+    if (role.empty() || !is_list_of_sql_files(options_.setting("migrate")) || !roles.insert(role).second)
+      break;
+  }
   if (fixed != 0 && ending_.end == TrialEnd::tried) start_server(free_port());
 }
 
@@ -83,7 +102,7 @@ void PreparedDatabase::use_database() {
     database = checked_database(options_, guards);
     ending_ = guards.ending();
     if (!guards.is_ok()) return;
-    options_.settings["database"] = database_of(options_).text();
+    options_.settings["database"] = database_of(options_).text_as_given();
     // No value turns these off, so no child may inherit them.
     for (const std::string_view name : database_kind_of(database)->bypassing_variables)
       unsetenv(std::string(name).c_str());
@@ -116,6 +135,8 @@ void PreparedDatabase::migrate() {
     ending_.end = TrialEnd::budget_ended;
   } else if (!result.succeeded) {
     ending_ = {TrialEnd::guest_failed, "the --migrate command failed: " + script, "", result.output};
+    if (!missing_role(ending_).empty())
+      ending_.trouble += ". Create the missing role, or run pg_dump with --no-owner --no-acl";
   }
 }
 

@@ -2,52 +2,21 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
-#include <filesystem>
-#include <fstream>
-#include <sstream>
 
-#include "io/files/whole_file.hpp"
+#include "io/text/shell_words.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/migration_files.hpp"
+#include "try/services/sql/sql_file.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// psql resolves \ir from the folder of the running file, so a copy must name the original's folder. psql
-// joins a quoted text and the word that follows it into one argument.
-std::string with_includes_from(const std::filesystem::path& folder, const std::string& sql) {
-  const std::string prefix =
-      "'" + boost::replace_all_copy(boost::replace_all_copy(folder.string(), "\\", "\\\\"), "'", "''") + "'/";
-  std::string result;
-  std::istringstream lines(sql);
-  for (std::string line; std::getline(lines, line);) {
-    std::string command, path;
-    std::istringstream(line) >> command >> path;
-    const bool is_relative = path.find_first_not_of('\'') < path.find_first_of("/~");
-    if ((command == "\\ir" || command == "\\include_relative") && is_relative)
-      line.insert(line.find(path, line.find(command) + command.size()), prefix);
-    result.append(line) += '\n';
-  }
-  return result;
-}
-
-// A copy's path ends with that of the original, because the client names it in an error.
-std::string forward_part_of(const std::string& file, const std::string& folder) {
-  const std::string whole = read_whole_file(file).value_or(""), forward = without_down_sections(whole);
-  if (forward == whole) return file;
-  const std::filesystem::path copy = folder + "/up" + std::filesystem::canonical(file).string();
-  std::filesystem::create_directories(copy.parent_path());
-  const std::string text = with_includes_from(std::filesystem::absolute(file).parent_path(), forward);
-  if (!(std::ofstream(copy) << text << std::flush)) throw std::runtime_error("cannot write " + copy.string());
-  return copy;
-}
-
 // The URL keeps its login and its schema, which the consumer uses too.
 std::string on_server_of(const DatabaseAddress& database, const std::string& url) {
-  DatabaseAddress found(boost::erase_first_copy(url, "jdbc:"));
+  DatabaseAddress found(url);
   if (database_kind_of(found) != database_kind_of(database)) return url;
   if (!is_test_database(found.name) || !bypassing_parameter(found).empty())
     return address_like(url, database);
@@ -82,13 +51,30 @@ std::vector<std::string> script_command(const std::string& script, const TrialOp
     const std::string client = kind->client_command(database) + kind->before_file;
     std::vector<std::string> words{"/bin/sh", "-c", "for file; do " + client + "\"$file\" || exit; done",
                                    "sh"};
-    for (const std::string& file : sql_files_of(script, options.command_environment))
-      words.push_back(forward_part_of(file, folder));
+    for (const std::string& path : sql_files_of(script, options.command_environment)) {
+      const SqlFile file(path, database.name);
+      if (!file.error().empty()) return {"/bin/sh", "-c", R"(printf '%s\n' "$0" >&2; exit 1)", file.error()};
+      words.push_back(file.path_for_client(folder));
+    }
     return words;
   }
   const bool is_sql = kind != nullptr && is_plain_sql(script);
   return {"/bin/sh", "-c",
           is_sql ? kind->statement_command(database, without_down_sections(script)) : script};
+}
+
+std::string setup_script(const TrialOptions& options, JobId id, const std::string& folder) {
+  const std::string script = fill_template(options.setting("setup"), id);
+  std::string list;
+  bool is_filled = false;
+  for (const std::string& path : sql_files_of(script, options.command_environment)) {
+    SqlFile file(path, database_of(options).name);
+    const std::string text = options.with_placeholders(file.sql);
+    file.sql = fill_template(text, id);
+    is_filled = is_filled || file.sql != text;
+    list += (list.empty() ? "@" : " @") + ackboard::shell_word(file.path_for_client(folder));
+  }
+  return is_filled ? list : script;
 }
 
 std::vector<std::pair<std::string, std::string>> script_environment(const TrialOptions& options,
@@ -110,7 +96,7 @@ std::vector<std::pair<std::string, std::string>> script_environment(const TrialO
     variables.merge(own);
     const Variables visible = gets_all ? given_variables(options) : given_variables({});
     for (const auto& [name, value] : kind->session_variables(database, visible)) given[name] = value;
-    placeholders["{database}"] = database.text();
+    placeholders["{database}"] = database.text_as_given();
     placeholders["{database_port}"] = std::to_string(database.port.value_or(0));
   }
   for (auto& [name, value] : given) {
@@ -131,7 +117,7 @@ std::vector<std::string> down_pattern_warnings(const TrialOptions& options) {
   std::vector<std::string> warnings;
   for (const char* const option : {"migrate", "setup"}) {
     for (const std::string& word : sql_file_words(options.setting(option))) {
-      if (word.find_first_of("*?[") != std::string::npos && planned_sql_files(option, word, options).empty())
+      if (planned_sql_files(option, "@" + word, options).empty())
         warnings.push_back("the pattern " + word + " of --" + option +
                            " matches only down migrations, which do not run. To run one, name its file.");
     }

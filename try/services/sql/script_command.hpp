@@ -7,9 +7,12 @@
 namespace ackboard::trial {
 
 // Returns a program and its arguments: the database's client if `script` is SQL or names .sql files, and
-// otherwise a shell. `folder` receives the copies of files that have a down section.
+// otherwise a shell. `folder` receives the copies of files that the client cannot run as they are.
 std::vector<std::string> script_command(const std::string& script, const TrialOptions& options,
                                         const std::string& folder);
+
+// The script of --setup for one payment. Files with placeholders are replaced by filled copies in `folder`.
+std::string setup_script(const TrialOptions& options, JobId id, const std::string& folder);
 
 enum class ScriptVariables : std::uint8_t { database_only, with_env_and_proxies };
 

@@ -27,7 +27,7 @@ void SqlProxy::attach(const ConsumerPointer& consumer) {
   proxied.port = port;
   if (options.copy) proxied.name = options.copy->database;
   for (const auto& [name, value] : database_variables(proxied, options)) consumer->variables[name] = value;
-  consumer->placeholders["{database}"] = proxied.text();
+  consumer->placeholders["{database}"] = proxied.text_as_given();
   consumer->placeholders["{database_port}"] = std::to_string(port);
 }
 

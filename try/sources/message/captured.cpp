@@ -251,9 +251,11 @@ std::string expand_captured_ids(TrialOptions& options) {
     return error;
   if (!options.setting("kafka").empty() && options.setting("message").empty())
     options.add_pair("message", "key={id}");
+  options.with_placeholders = [ids, first](const std::string& text) {
+    return ids.replaced_in(boost::replace_all_copy(text, "{id}", first));
+  };
   for (const char* const option : {"setup", "enqueue", "headers", "signed", "objects", "message", "webhook"})
-    options.settings[option] =
-        ids.replaced_in(boost::replace_all_copy(options.setting(option), "{id}", first));
+    options.settings[option] = options.with_placeholders(options.setting(option));
   return "";
 }
 
