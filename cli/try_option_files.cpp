@@ -25,7 +25,7 @@ std::string read_option_file(const std::string& file, bool may_be_binary, std::s
   const Input input = may_be_binary ? read_bytes(file, console) : read_input(file, console);
   if (!input.text) return "cannot read " + input.name + ": " + input.fault;
   const bool is_small = input.text->size() <= trial::limits::kJsonOption.most * sizeof(char32_t);
-  value = may_be_binary && is_small ? trial::template_of_file(*input.text) : *input.text;
+  value = may_be_binary && is_small ? trial::payload_of_file(*input.text) : *input.text;
   if (value.find_first_not_of(" \t\r\n") == std::string::npos) return input.name + " is empty";
   return is_small && trial::is_binary(value) ? input.name + " is not text" : "";
 }

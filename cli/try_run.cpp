@@ -27,6 +27,7 @@
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/script_command.hpp"
 #include "try/shorthands.hpp"
+#include "try/sources/message/payload_format.hpp"
 
 namespace ackboard {
 namespace {
@@ -113,8 +114,8 @@ ExitStatus run_trial_shard(const TryArguments& arguments, const trial::TrialOpti
 }
 
 void print_input_warnings(const trial::TrialOptions& options, Console& console) {
-  for (const auto check :
-       {trial::live_key_warnings, trial::other_database_warnings, trial::down_pattern_warnings}) {
+  for (const auto check : {trial::live_key_warnings, trial::other_database_warnings,
+                           trial::down_pattern_warnings, trial::payload_warnings}) {
     for (const std::string& warning : check(options))
       console.error << "warning: " << printable(warning) << '\n';
   }

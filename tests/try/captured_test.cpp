@@ -8,6 +8,7 @@
 #include "try/sources/kafka/compression.hpp"
 #include "try/sources/kafka/kafka_wire.hpp"
 #include "try/sources/message/body.hpp"
+#include "try/sources/webhook/signature.hpp"
 
 using namespace ackboard::trial;
 
@@ -61,6 +62,45 @@ TEST_CASE("the IDs around a captured ID change too, and stay different") {
   const TrialOptions uuids = expanded({{"id", "data.order"}, {"payload", R"({"type": "paid",
     "id": "00000000-0000-4000-8000-000000000001", "data": {"order": "00000000-0000-4000-8000-000000000002"}})"}});
   CHECK(mentions(events_of(uuids).second, R"("id":"2c4b0a2d-0000-4000-8000-000{number}")"));
+}
+
+TEST_CASE("--id names a field of a form or of XML") {
+  CHECK(template_for(payload_of_file("txn_id=61E67681CH3238416&status=Completed\r\n"), "txn_id") ==
+        "txn_id=61E67681{number}&status=Completed");
+  CHECK(template_for("n=7&order%5Bid%5D=7", "order[id]") == "n=7&order%5Bid%5D={number}");
+  CHECK(template_for("order=A%2012", "order") == "order=A%20{number}");
+  CHECK(template_for("<o n='7'><id> 7 </id><item><id>7</id></item></o>", "id") ==
+        "<o n='7'><id> {number} </id><item><id>7</id></item></o>");
+  CHECK(template_for(R"(<?xml version="1.0"?><o ref="R-1"><a><![CDATA[B-2]]></a></o>)", "ref,a") ==
+        R"(<?xml version="1.0"?><o ref="R-{number}"><a><![CDATA[B-{number}]]></a></o>)");
+}
+
+TEST_CASE("an event gets the content type of its format, unless one is stated") {
+  const auto type_of = [](const Settings& settings) {
+    std::string type;
+    for (const auto& [name, value] : EventHeaders(expanded(settings)).of({})) {
+      if (name == "Content-Type") type = value;
+    }
+    return type;
+  };
+  CHECK(type_of({{"payload", "id={id}"}}) == "application/x-www-form-urlencoded");
+  CHECK(type_of({{"payload", "<id>{id}</id>\n"}, {"shopify", "orders/paid"}}) == "application/xml");
+  CHECK(type_of({{"payload", "id={id}"}, {"headers", R"({"Content-Type": "text/plain"})"}}) == "text/plain");
+  CHECK(type_of({{"payload", R"(["a={id}"])"}}).starts_with("application/json"));
+  CHECK(default_content_type(expanded({{"payload", "id={id}"}})) == "application/json");  // of a queue
+}
+
+TEST_CASE("broken JSON is reported with its place") {
+  const std::string event = R"({"order_id": "A-1"})";
+  for (const auto& [bytes, place] : Settings{{"Ready!\n" + event, "line 1, column 1"},
+                                             {"\n\x1B[1m" + event, "line 2, column 1"},
+                                             {event + "\n" + event, "line 2, column 1"},
+                                             {R"({"order_id": 1,})", "line 1, column 1"}}) {
+    TrialOptions options;
+    options.settings = {{"payload", payload_of_file(bytes)}, {"id", "order_id"}};
+    CHECK(mentions(missing_id_error(options), "not valid JSON: " + place));
+    CHECK(mentions(expand_captured_ids(options), "not valid JSON: " + place));
+  }
 }
 
 TEST_CASE("a binary file survives as a template, and a text file becomes UTF-8") {

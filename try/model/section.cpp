@@ -155,7 +155,9 @@ class SectionReader {
         MockedHost unused;
         for (Problem& problem : read_responses(value, unused))
           add(problem.place, path, std::move(problem.message), std::move(problem.nearest));
-        add_host(place, host + "=" + json_of(value).dump());
+        const std::string exact = document_text(value), compact = json_of(value).dump();
+        const bool keeps_numbers = document_text(parse_document(compact).root.value_or(Node{})) == exact;
+        add_host(place, host + "=" + (keeps_numbers ? compact : exact));
       } else if (expect(value, Node::Kind::string, path)) {
         add_host(place, host + "=" + value.text);
       }

@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string/split.hpp>
 
+#include "io/document/document.hpp"
 #include "io/text/quoted_text.hpp"
 
 namespace ackboard::trial {
@@ -38,6 +39,23 @@ void fill_strings(Fields& json, const Placeholders& value_of) {
     const std::optional<Fields> value = is_whole ? value_of(text.substr(1, text.size() - 2)) : std::nullopt;
     json = value ? *value : Fields(filled_text(text, value_of));
   }
+}
+
+// A number that still has its value in `written` keeps its spelling there, because a client may read 19.90 as
+// a decimal.
+std::string json_text_like(const Fields& value, const Node* written) {
+  if (written == nullptr) return json_text(value);
+  if (written->is_number() && value == Fields::parse(written->text, nullptr, false)) return written->text;
+  if (!value.is_structured()) return json_text(value);
+  std::string text;
+  std::size_t index = 0;
+  for (const auto& each : value.items()) {
+    const Node* const item = index < written->items.size() ? &written->items[index] : nullptr;
+    if (index++ > 0) text += ',';
+    if (value.is_object()) text += json_text(each.key()) + ':';
+    text += json_text_like(each.value(), value.is_object() ? written->find(each.key()) : item);
+  }
+  return value.is_object() ? '{' + text + '}' : '[' + text + ']';
 }
 
 std::optional<Fields> request_placeholder(const std::string& name, const ProviderRequest& request) {
@@ -134,7 +152,8 @@ void ApiObjects::apply_route(const ApiCall& call, JobId job, ProviderAnswer& ans
   // A later lookup shows what the response has added, such as the object's own ID.
   if (answer.is_new && object == nullptr && body.is_object() && call.request.method == "POST")
     merge_fields(written_.back().fields, body);
-  answer.body = json_text(body);
+  const Node written = parse_value(*route.body).root.value_or(Node{});
+  answer.body = json_text_like(body, &written);
 }
 
 ProviderAnswer ApiObjects::execute(const ApiCall& call, JobId job, const std::string& new_id) {

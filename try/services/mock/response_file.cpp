@@ -3,7 +3,6 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "io/files/whole_file.hpp"
-#include "io/json/json.hpp"
 #include "io/text/encoding.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
@@ -90,7 +89,7 @@ class ResponseReader {
         route.status = static_cast<int>(value.integer);
       } else if (name == "body") {
         route.is_json = value.kind != Node::Kind::string;
-        route.body = route.is_json ? json_of(value).dump() : value.text;
+        route.body = route.is_json ? document_text(value) : value.text;
       } else if (name == "headers") {
         read_headers(route, value);
       } else if (name == "effect") {

@@ -7,6 +7,7 @@
 
 #include "io/text/encoding.hpp"
 #include "io/text/quoted_text.hpp"
+#include "try/sources/message/payload_format.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -42,6 +43,11 @@ std::string template_of_file(const std::string& bytes) {
         is_plain ? std::string(1, byte) : "{0x" + boost::algorithm::hex_lower(std::string(1, byte)) + "}";
   }
   return escaped;
+}
+
+std::string payload_of_file(const std::string& bytes) {
+  const std::string text = template_of_file(bytes), line = text.substr(0, text.find_last_not_of("\r\n") + 1);
+  return payload_format(line) == PayloadFormat::form ? line : text;
 }
 
 bool has_id_placeholder(std::string_view text) { return fill_template(text, 1) != fill_template(text, 2); }

@@ -6,8 +6,10 @@
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "try/core/database_address.hpp"
 #include "try/sources/message/body.hpp"
 #include "try/sources/message/json_path.hpp"
+#include "try/sources/message/payload_format.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -210,21 +212,69 @@ std::string expand_json_ids(TrialOptions& options, const std::vector<std::string
   return make_json_template(older, paths, ids, true);
 }
 
-// The ID keeps its length, because a binary format stores that length too.
-std::string expand_literal_ids(TrialOptions& options, const std::vector<std::string>& names, CapturedIds& ids,
-                               std::string& first) {
-  const bool is_bytes = has_binary_payload(options);
-  const std::size_t shortest = is_bytes ? kIdDigits : kShortestUniqueId;
-  for (const std::string& id : names) {
-    if (!boost::contains(options.setting("payload"), id)) return unknown_id_error(id, {});
-    if (id.size() < shortest)
-      return "--id: in a " + std::string(is_bytes ? "binary payload" : "payload that is not JSON") +
-             ", the ID must be text of at least " + std::to_string(shortest) + " characters";
-    ids.add(id);
+// A short or escaped value changes only in the fields with its name. `templates` is by the name of a field.
+std::string text_template(const std::string& text, const PathValues& templates, const CapturedIds& ids,
+                          bool is_bytes) {
+  std::string result;
+  std::size_t copied = 0;
+  std::set<std::string> done;  // a later XML element of the same name belongs to another object
+  for (const TextField& field : text_fields_of(text)) {
+    if (!templates.contains(field.name) || field.offset < copied || !done.insert(field.name).second) continue;
+    std::string value = templates.at(field.name);
+    if (payload_format(text) == PayloadFormat::form)
+      value = boost::replace_all_copy(boost::replace_all_copy(as_url_part(value), "%7B", "{"), "%7D", "}");
+    result += ids.replaced_in(with_literal_braces(text.substr(copied, field.offset - copied))) + value;
+    copied = field.offset + field.size;
   }
-  first = ids.add(names.front());
+  return result + ids.replaced_in(with_literal_braces(text.substr(copied)), is_bytes);
+}
+
+// The first value of each name in a form or an XML document.
+PathValues text_values_of(const std::string& text) {
+  PathValues values;
+  const bool is_form = payload_format(text) == PayloadFormat::form;
+  for (const TextField& field : text_fields_of(text)) {
+    const std::string value = text.substr(field.offset, field.size);
+    values.emplace(field.name, is_form ? percent_decoded(boost::replace_all_copy(value, "+", " ")) : value);
+  }
+  return values;
+}
+
+std::string literal_id_error(const std::string& id, const std::string& payload, bool is_bytes) {
+  const std::size_t shortest = is_bytes ? kIdDigits : kShortestUniqueId;
+  const PathValues values = text_values_of(payload);
+  const auto is_part_of_name = [&](const auto& field) {
+    return id.find_first_of(kDecimalDigits) == id.npos && boost::contains(field.first, id);
+  };
+  const bool is_found = boost::contains(payload, id) && std::ranges::none_of(values, is_part_of_name);
+  // In broken JSON, a word without digits is the name of a field.
+  if (const std::string error = json_syntax_error(payload);
+      !error.empty() && (!is_found || id.size() < shortest || id.find_first_of(kDecimalDigits) == id.npos))
+    return "the payload " + error;
+  if (!is_found) return unknown_id_error(id, values);
+  if (id.size() >= shortest) return "";
+  return "--id: in a " + std::string(is_bytes ? "binary payload" : "payload that is not JSON") +
+         ", the ID must be text of at least " + std::to_string(shortest) + " characters";
+}
+
+// The ID keeps its length, because a binary format stores that length too.
+std::string expand_text_ids(TrialOptions& options, const std::vector<std::string>& names, CapturedIds& ids,
+                            std::string& first) {
+  const bool is_bytes = has_binary_payload(options);
+  const PathValues values = text_values_of(options.setting("payload"));
+  PathValues templates;
+  for (const std::string& name : names) {
+    if (values.contains(name)) {
+      templates[name] = ids.add(values.at(name));
+    } else if (std::string error = literal_id_error(name, options.setting("payload"), is_bytes);
+               !error.empty()) {
+      return error;
+    }
+    const std::string its_template = values.contains(name) ? templates.at(name) : ids.add(name);
+    if (first.empty()) first = its_template;
+  }
   for (const char* const option : {"payload", "older"})
-    options.settings[option] = ids.replaced_in(with_literal_braces(options.setting(option)), is_bytes);
+    options.settings[option] = text_template(options.setting(option), templates, ids, is_bytes);
   return "";
 }
 
@@ -246,7 +296,7 @@ std::string expand_captured_ids(TrialOptions& options) {
   const bool is_json = !values_by_path(options.setting("payload")).empty();
   CapturedIds ids(!is_json);
   std::string first;
-  if (std::string error = (is_json ? expand_json_ids : expand_literal_ids)(options, names, ids, first);
+  if (std::string error = (is_json ? expand_json_ids : expand_text_ids)(options, names, ids, first);
       !error.empty())
     return error;
   if (!options.setting("kafka").empty() && options.setting("message").empty())
@@ -261,11 +311,16 @@ std::string expand_captured_ids(TrialOptions& options) {
 
 std::string missing_id_error(const TrialOptions& options) {
   const std::string payload = options.setting("payload"), older = options.setting("older");
+  for (const auto& [subject, text] : {std::pair("the payload ", payload), std::pair("--older ", older)}) {
+    if (const std::string error = json_syntax_error(text); !error.empty() && !has_id_placeholder(text))
+      return subject + error;
+  }
+  PathValues values = values_by_path(payload);
+  values.merge(text_values_of(payload));
   if (!payload.empty() && !has_id_placeholder(payload))
     return "the payload has no payment ID. Put {id}, {number} or {uuid} where the ID belongs, or " +
-           (values_by_path(payload).empty()
-                ? "give the ID that it contains with --id"
-                : "name its field with --id" + likely_ids(values_by_path(payload)));
+           (values.empty() ? "give the ID that it contains with --id"
+                           : "name its field with --id" + likely_ids(values));
   if (!older.empty() && !has_id_placeholder(older))
     return "--older has no payment ID: put {id}, {number} or {uuid} where the ID belongs, or name its field "
            "with --id";

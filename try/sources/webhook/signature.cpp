@@ -12,6 +12,7 @@
 
 #include "try/services/provider/fields.hpp"
 #include "try/sources/message/body.hpp"
+#include "try/sources/message/payload_format.hpp"
 #include "try/sources/webhook/senders.hpp"
 
 namespace ackboard::trial {
@@ -97,6 +98,10 @@ EventHeaders::EventHeaders(const TrialOptions& options)
       has_named_sender_(sender_of(options) != nullptr) {
   if (signed_text_.empty()) signed_text_ = "{body}";
   if (const NamedSender* const sender = sender_of(options)) add_templates(headers_of(*sender, options));
+  if (const std::string type = http_content_type(options.setting("payload")); !type.empty()) {
+    content_type_ = type;
+    std::erase_if(templates_, [](const auto& header) { return header.first == "Content-Type"; });
+  }
   add_templates(options.setting("headers"));
   for (const auto& [name, value] : of({})) {
     if (name.empty() || name.find_first_of(": \t\r\n") != name.npos ||

@@ -1,0 +1,108 @@
+#include "try/sources/message/payload_format.hpp"
+
+#include <boost/algorithm/string.hpp>
+
+#include "io/document/document.hpp"
+#include "try/core/url.hpp"
+#include "try/services/provider/fields.hpp"
+#include "try/sources/message/body.hpp"
+#include "try/sources/message/captured.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr const char* kPayloadSpaces = " \t\r\n";
+
+// Empty unless every part is NAME=VALUE.
+std::vector<TextField> form_fields(std::string_view text) {
+  std::vector<TextField> fields;
+  if (text.find_first_of("\t\r\n") != text.npos || text.find_first_not_of('=', text.find('=')) == text.npos)
+    return {};
+  for (std::size_t start = 0, end = 0; start < text.size(); start = end + 1) {
+    end = std::min(text.size(), text.find('&', start));
+    const std::size_t sign = text.find_first_of("={<\" ", start);
+    if (sign == start || sign >= end || text[sign] != '=') return {};
+    fields.push_back({percent_decoded(text.substr(start, sign - start)), sign + 1, end - sign - 1});
+  }
+  return fields;
+}
+
+void add_xml_attributes(const std::string& text, std::size_t open, std::size_t close,
+                        std::vector<TextField>& fields) {
+  for (std::size_t quote = text.find_first_of("\"'>", open); quote < close;) {
+    const std::size_t end = std::min(close, text.find(text[quote], quote + 1)),
+                      last = text.find_last_not_of("= ", quote - 1),
+                      first = text.find_last_of(" \t\r\n<", last) + 1;
+    fields.push_back({text.substr(first, last + 1 - first), quote + 1, end - quote - 1});
+    quote = text.find_first_of("\"'>", end + 1);
+  }
+}
+
+std::vector<TextField> xml_fields(const std::string& text) {
+  constexpr std::string_view kCdata = "<![CDATA[";
+  std::vector<TextField> fields;
+  for (std::size_t open = text.find('<'), close = 0; open != text.npos; open = text.find('<', close)) {
+    close = text.find('>', open);
+    if (close == text.npos || text.find_first_not_of("/?!", open + 1) != open + 1) continue;
+    add_xml_attributes(text, open, close, fields);
+    std::size_t start = std::min(text.size(), text.find_first_not_of(kPayloadSpaces, close + 1));
+    const bool is_cdata = std::string_view(text).substr(start).starts_with(kCdata);
+    if (is_cdata) start += kCdata.size();
+    const std::size_t end =
+        text.find_last_not_of(kPayloadSpaces, text.find(is_cdata ? "]]>" : "<", start) - 1) + 1;
+    if (end > start)
+      fields.push_back(
+          {text.substr(open + 1, text.find_first_of(" \t\r\n>", open) - open - 1), start, end - start});
+  }
+  return fields;
+}
+
+}  // namespace
+
+PayloadFormat payload_format(std::string_view text) {
+  const std::string bytes = fill_template(text, 1), trimmed = boost::trim_copy(bytes);
+  if (is_binary(bytes)) return PayloadFormat::other;
+  if (trimmed.starts_with('<') && trimmed.ends_with('>')) return PayloadFormat::xml;
+  return form_fields(bytes).empty() ? PayloadFormat::other : PayloadFormat::form;
+}
+
+std::string http_content_type(std::string_view text) {
+  const PayloadFormat format = payload_format(text);
+  if (format == PayloadFormat::other) return "";
+  return format == PayloadFormat::form ? "application/x-www-form-urlencoded" : "application/xml";
+}
+
+std::vector<TextField> text_fields_of(const std::string& text) {
+  const PayloadFormat format = payload_format(text);
+  if (format == PayloadFormat::other) return {};
+  return format == PayloadFormat::form ? form_fields(text) : xml_fields(text);
+}
+
+std::string json_syntax_error(const std::string& text) {
+  // Each placeholder keeps its length, so that the columns are those of the file.
+  const std::string bytes =
+      fill_template(with_literal_braces(boost::replace_all_copy(text, "{number}", "11111111")), 1);
+  const bool has_object = bytes.find_first_of("\"':", bytes.find('{')) != bytes.npos &&
+                          boost::contains(bytes, ":") &&
+                          (bytes.starts_with("{\n") || bytes.find_first_of("\"'") != bytes.npos);
+  if (!has_object || is_binary(boost::erase_all_copy(bytes, "\x1B")) ||
+      payload_format(text) != PayloadFormat::other || Fields::accept(bytes))
+    return "";
+  const std::vector<Problem> problems = parse_value(bytes).problems;
+  if (problems.empty()) return has_comments(bytes) ? "is not valid JSON: it has comments" : "";
+  return "is not valid JSON: " + ackboard::place_text(problems.back().place) + ": " +
+         problems.back().message +
+         (boost::contains(bytes, "\x1B[") ? ". It has a terminal's color codes, so capture it without colors"
+                                          : "");
+}
+
+std::vector<std::string> payload_warnings(const TrialOptions& options) {
+  std::vector<std::string> warnings;
+  for (const std::string option : {"payload", "older"}) {
+    const std::string text = options.setting(option), error = json_syntax_error(text);
+    if (!error.empty() && has_id_placeholder(text)) warnings.push_back(("--" + option + " ").append(error));
+  }
+  return warnings;
+}
+
+}  // namespace ackboard::trial
