@@ -4,6 +4,7 @@
 #include "tests/try/sdk.hpp"
 #include "try/core/limits.hpp"
 #include "try/process/command_line.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/sources/kafka/compression.hpp"
 #include "try/sources/kafka/kafka_wire.hpp"
@@ -119,6 +120,16 @@ TEST_CASE("placeholders are substituted in the command, but not in a program or 
   CHECK(command_line_of({"sh", "-c", "serve :{port} ${port}"}, consumer, {}).back() == "serve :80 ${port}");
   CHECK(command_line_of({"node", "-e", "const {port} = a", "{port}"}, consumer, {}) ==
         Names{"node", "-e", "const {port} = a", "80"});
+}
+
+TEST_CASE("a setting in --env stays readable, and a word that may be a password does not") {
+  TrialOptions options;
+  options.environment = {{"NODE_ENV", "production"},
+                         {"AWS_REGION", "us-east-1"},
+                         {"DB", "swordfishes"},
+                         {"SECRET_MODE", "open-sesame"}};
+  CHECK(without_secrets(options, "production us-east-1 swordfishes open-sesame") ==
+        "production us-east-1 $DB $SECRET_MODE");
 }
 
 TEST_CASE("a compressed Kafka batch is bounded, and Java's Snappy framing is read") {

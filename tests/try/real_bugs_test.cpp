@@ -221,14 +221,16 @@ TEST_CASE("no value of --env reaches a report, and each report lists what was no
   }
 }
 
-TEST_CASE("only events about a payment can share a customer", "[bugs]") {
+TEST_CASE("only events about a payment or a subscription can share a customer", "[bugs]") {
   const auto relates = [](const std::string& type) {
     TrialOptions options;
     options.settings["event"] = type;
     return can_relate(events_of(options).usual, true);
   };
   CHECK((relates("invoice.paid") && relates("checkout.session.completed") &&
-         !relates("customer.subscription.created")));
+         relates("customer.subscription.created")));
+  CHECK_FALSE(
+      can_relate(R"({"type": "customer.updated", "id": "{id}", "at": "{id}", "customer": "{id}"})", true));
   CHECK(can_relate(R"({"order": "{id}", "user": {"id": {number}}})", false));
   CHECK_FALSE(can_relate(R"({"event_id": "{id}", "user_id": "{id}"})", true));
   CHECK(can_relate(R"({"subscription": {"id": "{id}", "order_id": "{id}"}})", false));

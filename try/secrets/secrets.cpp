@@ -84,6 +84,19 @@ bool is_in_context(const Credential& secret, std::string_view text, std::size_t 
          (secret.before.starts_with('-') && text == secret.value);
 }
 
+// NODE_ENV=production, TZ=Europe/Berlin or HOST=127.0.0.1. Under any other name, a word may be a password.
+bool is_plain_setting(const std::string& name, const std::string& value) {
+  constexpr std::string_view kChoices =
+                                 " ENV ENVIRONMENT STAGE MODE PROFILE LEVEL REGION TZ TIMEZONE LANG LOCALE "
+                                 "MODULE CLIENT DRIVER DIALECT ENGINE BACKEND FORMAT ",
+                             kValues = " production development localhost 127.0.0.1 ";
+  const std::string upper = as_variable_name(name);
+  const bool is_short_name = value.size() <= 40 && std::ranges::count_if(value, boost::is_digit()) <= 1 &&
+                             boost::all(value, boost::is_alnum() || boost::is_any_of("_-./"));
+  return boost::contains(kValues, " " + value + " ") ||
+         (is_short_name && boost::contains(kChoices, " " + upper.substr(upper.rfind('_') + 1) + " "));
+}
+
 Secrets::Text widest_for_variable(const std::string& name, const std::string& value) {
   if (names_file(value)) return Secrets::Text::quoted;
   if (is_secret_name(name)) return Secrets::Text::option;
@@ -158,6 +171,7 @@ void Secrets::add_variable(const std::string& name, const std::string& value) {
   const bool is_named_so =
       std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
                           [&](const char* word) { return boost::icontains(name, word); });
+  if (!is_named_so && !is_secret_name(name) && is_plain_setting(name, value)) return;
   const Text widest = widest_for_variable(name, value);
   const std::vector<std::string> parts = literal_parts(value);
   if (value.size() >= (is_named_so ? kShortestNamedSecret : kShortestSecret))

@@ -26,6 +26,13 @@ std::string member_text(const Payload& object, const char* name) {
   return object.contains(name) && object.at(name).is_string() ? object.at(name).get<std::string>() : "";
 }
 
+// Two Stripe events about one subscription would be the same change, so each job keeps its subscription.
+bool is_about_own_subscription(const Payload& event, JobId id) {
+  const Payload::json_pointer subject("/data/object");
+  return event.contains(subject) && member_text(event.at(subject), "object") == "subscription" &&
+         boost::contains(member_text(event.at(subject), "id"), std::to_string(id));
+}
+
 struct AccountWriter {
   const Job& job;
   bool shares_subscription;
@@ -55,7 +62,9 @@ std::string with_account(const std::string& json, const Job& job, const std::str
   Payload payload = Payload::parse(json, nullptr, false);
   if (!payload.is_structured()) return json;
   // Each checkout starts a subscription of its own.
-  AccountWriter{job, !mentions(json, {"checkout"}), field}.write(payload, "", "", false);
+  const bool has_own =
+      mentions(json, {"checkout"}) || (field.empty() && is_about_own_subscription(payload, job.id));
+  AccountWriter{job, !has_own, field}.write(payload, "", "", false);
   return payload.dump();
 }
 
@@ -86,8 +95,8 @@ bool can_relate(const std::string& payload, bool has_event_id, const std::string
   const Payload event = Payload::parse(text, nullptr, false);
   const std::string type =
       member_text(event, "type") + member_text(event, "event_type") + member_text(event, "event");
-  const bool is_about_account =
-      (means_account(type) || mentions(type, {"subscription"})) && !means_payment(type);
+  const bool is_about_account = (means_account(type) || mentions(type, {"subscription"})) &&
+                                !means_payment(type) && !is_about_own_subscription(event, job.id);
   return (!is_about_account || !field.empty()) && boost::contains(text, std::to_string(job.account)) &&
          text.find(id) != (has_event_id ? text.rfind(id) : text.npos);
 }
