@@ -1,5 +1,6 @@
 // The search for the record of a request. databases.py tests the preloads that write the records.
 #include "tests/support/catch.hpp"
+#include "try/locations/frames.hpp"
 #include "try/locations/location_log.hpp"
 
 namespace ackboard::trial::locations_test {
@@ -27,6 +28,29 @@ TEST_CASE("malformed records give no location") {
           R"({"ports": ["a", 2], "text": "", "stack": []})" + "\n" +
           R"({"ports": [1, 2], "text": "", "stack": [[1, 2], ["a"], ["a", -1], 7]})" + "\n");
   CHECK(log.take({1, 2}, "").empty());
+}
+
+// The frame that is chosen for an insert, in a run that also reads another table. Line 9 of each file names
+// the table.
+CodeLine chosen_frame(const CodeLocation& of_insert, const CodeLocation& of_select) {
+  const auto query = [](const char* sql, const CodeLocation& stack) {
+    return StoryLine{.text = "", .moment = Moment{MomentKind::queried}, .request = sql, .location = stack};
+  };
+  std::vector<LocatedRun> runs{
+      {{},
+       {query("insert into shop_entries values (?)", of_insert), query("select * from users", of_select)}}};
+  choose_frames(runs, [](const CodeLine& frame) { return frame.line == 9 ? "Entry.add(" : "save("; });
+  return runs[0].story[0].location.at(0);
+}
+
+TEST_CASE("the line is the innermost one that unrelated statements do not share") {
+  const CodeLine driver{"node_modules/pg/client.js", 1}, orm{"node_modules/orm/insert.js", 1},
+      server{"server.js", 1}, wrapper{"db.js", 1}, handler{"hook.js", 2},
+      plugin{"node_modules/plugin/hook.js", 2};
+  CHECK(chosen_frame({driver, orm, wrapper, handler, {"route.js", 1}}, {driver, wrapper}) == handler);
+  CHECK(chosen_frame({driver, wrapper, {"entries.js", 9}, server}, {driver, server}).file == "entries.js");
+  CHECK(chosen_frame({driver, orm, plugin, server}, {driver, server}) == plugin);
+  CHECK(chosen_frame({driver, orm, plugin}, {driver}) == plugin);
 }
 
 }  // namespace ackboard::trial::locations_test

@@ -14,7 +14,7 @@ struct CodeLine {
   friend auto operator<=>(const CodeLine&, const CodeLine&) = default;  // NOLINT(*-use-nullptr)
 };
 
-// A line of the user's own code, followed by the lines that called it. Empty if it is not known.
+// A line of the consumer's code, followed by the lines that called it. Empty if it is not known.
 using CodeLocation = std::vector<CodeLine>;
 
 // A request that explains a run.

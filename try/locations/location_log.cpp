@@ -7,7 +7,7 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::size_t kLongestRecord = 16'000, kMostRecords = 256, kMostFrames = 6, kMostSockets = 1'000;
+constexpr std::size_t kLongestRecord = 32'000, kMostRecords = 256, kMostFrames = 80, kMostSockets = 1'000;
 
 bool is_pair(const nlohmann::json& value) {
   return value.is_array() && value.size() == 2 && value[1].is_number_unsigned();

@@ -2,7 +2,7 @@
 // I/O.
 //
 // Each line is a JSON object. "ports" has the two ports of the socket to which the consumer is about to
-// write, its own first, or two zeros for SQLite. "text" is the start of the bytes, and "stack" has the user's
+// write, its own first, or two zeros for SQLite. "text" is the start of the bytes, and "stack" has the
 // frames as [file, line], from the innermost one.
 #pragma once
 

@@ -5,6 +5,7 @@
 #include "io/files/embedded.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
+#include "try/locations/frames.hpp"
 #include "try/process/preloads.hpp"
 #include "try/services/sql/sql_text.hpp"
 #include "try/verdict.hpp"
@@ -25,6 +26,34 @@ bool runs_node_or_python(pid_t process) {
   if (!std::filesystem::exists("/proc/self/exe", unknown)) return true;  // this system does not tell
   return program.starts_with("node") || program.starts_with("python") || program.starts_with("uwsgi");
 }
+
+class SourceLines {
+ public:
+  // The line with its neighbors, where a call's receiver and arguments are.
+  const std::string& around(const CodeLine& frame) {
+    constexpr std::uint32_t kNeighbors = 2;
+    const auto [known, is_new] = texts_.try_emplace(frame);
+    std::error_code missing;
+    if (!is_new || !std::filesystem::is_regular_file(frame.file, missing)) return known->second;
+    std::ifstream file(frame.file);
+    std::string line;
+    for (std::uint32_t number = 1; number <= frame.line + kNeighbors && std::getline(file, line); ++number) {
+      if (number == frame.line && line.size() > kLongestWritten) minified_.insert(frame);
+      if (number + kNeighbors >= frame.line) known->second.append(line, 0, kLongestWritten) += '\n';
+    }
+    return known->second;
+  }
+
+  bool is_minified(const CodeLine& frame) {
+    around(frame);
+    return minified_.contains(frame);
+  }
+
+ private:
+  static constexpr std::size_t kLongestWritten = 500;
+  std::map<CodeLine, std::string> texts_;
+  std::set<CodeLine> minified_;
+};
 
 }  // namespace
 
@@ -73,6 +102,50 @@ void Locator::end_run() {
   log_.reset();
 }
 
+std::string Locator::advice_on_missing_lines() const {
+  if (!options.locates) return "";
+  if (!has_preload_)
+    return inspected_points_.empty() && options.setting("start").empty()
+               ? ""
+               : "A failure gets its line of code only if the command after -- runs Node or Python. Search "
+                 "your code for "
+                 "the request instead.";
+  std::set<MomentKind> seen, located;
+  for (const LocatedRun& run : runs_) {
+    for (const StoryLine& line : run.story) {
+      if (line.moment && !line.request.empty()) seen.insert(line.moment->kind);
+      if (line.moment && !line.location.empty()) located.insert(line.moment->kind);
+    }
+  }
+  if (!seen.empty() && located.empty())
+    return "No line of code was found. Your command must pass NODE_OPTIONS and PYTHONPATH on to your "
+           "consumer, "
+           "and its clients must not send from native code.";
+  if (seen.contains(MomentKind::queried) && !located.contains(MomentKind::queried))
+    return "The SQL has no line of code, because native code or another process sends it. A driver in "
+           "JavaScript or Python gives one, such as a driver adapter of Prisma.";
+  return "";
+}
+
+std::vector<LocatedRun> Locator::runs() const {
+  std::vector<LocatedRun> chosen = runs_;
+  SourceLines sources;
+  choose_frames(chosen, [&](const CodeLine& frame) { return sources.around(frame); });
+  std::string advice = advice_on_missing_lines();
+  for (const LocatedRun& run : chosen) {
+    for (const StoryLine& line : run.story) {
+      if (advice.empty() && !line.request.empty() && !line.location.empty() &&
+          sources.is_minified(line.location.front()))
+        advice =
+            line.location.front().file +
+            " is minified and has no source map. For the lines of your source, build with source maps (in "
+            "Next.js: experimental.serverSourceMaps).";
+    }
+  }
+  if (!advice.empty()) chosen.emplace_back().story.push_back({.text = advice, .request = kAdviceOnLines});
+  return chosen;
+}
+
 // The verdict is known, so this run need not wait for a lease or for missing work.
 Task<> Locator::end_when_silent(std::size_t located_runs) {
   const std::size_t earlier_runs = history.runs.size();
@@ -93,6 +166,8 @@ Task<> Locator::end_when_silent(std::size_t located_runs) {
 
 void Locator::add_preloads(Consumer& consumer) const {
   if (!log_) return;
+  if (!options.setting("webhook").empty() && options.setting("worker").empty())
+    consumer.variables["ACKBOARD_IS_ENDPOINT"] = "1";
   add_preload(consumer, folder, "locate.cjs", node_location_files().front().text);
   add_preload(consumer, folder, "locate.py", python_location_files().front().text);
 }

@@ -20,11 +20,13 @@ class Locator : private SourceContext {
   void begin_run();
   void end_run();
 
-  void add_places(TrialAnswer& answer) const { trial::add_places(answer, runs_); }
-  [[nodiscard]] const std::vector<LocatedRun>& runs() const { return runs_; }
+  void add_places(TrialAnswer& answer) const { trial::add_places(answer, runs()); }
+  // The repeated runs, with the chosen frame of each request.
+  [[nodiscard]] std::vector<LocatedRun> runs() const;
 
  private:
   void add_preloads(Consumer& consumer) const;
+  [[nodiscard]] std::string advice_on_missing_lines() const;
   void read_log();
   void locate(StoryLine& line, const Connection& connection);
   Task<> end_when_silent(std::size_t located_runs);
@@ -33,7 +35,7 @@ class Locator : private SourceContext {
   std::set<MomentKind> inspected_points_;
   std::optional<LocationLog> log_;  // during a run
   std::ifstream file_;
-  std::vector<LocatedRun> runs_;
+  std::vector<LocatedRun> runs_;  // with whole stacks
 };
 
 }  // namespace ackboard::trial

@@ -5,6 +5,7 @@
 
 #include "try/core/guess/evidence.hpp"
 #include "try/services/sql/sql_text.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -14,25 +15,6 @@ using StepKey = std::pair<MomentKind, std::string>;
 StepKey step_key(const StoryLine& line) { return {line.moment.value_or(Moment{}).kind, line.request}; }
 
 bool is_of_kind(const StoryLine& line, MomentKind kind) { return line.moment && line.moment->kind == kind; }
-
-// A line that sends more kinds of request than its caller is a wrapper such as query(sql). The caller says
-// more.
-void skip_wrappers(std::vector<LocatedRun>& runs) {
-  std::map<CodeLine, std::set<StepKey>> steps;
-  for (const LocatedRun& run : runs) {
-    for (const StoryLine& line : run.story) {
-      if (line.request.empty()) continue;
-      for (const CodeLine& frame : line.location) steps[frame].insert(step_key(line));
-    }
-  }
-  const auto kinds_sent_by = [&](const CodeLine& frame) { return steps[frame].size(); };
-  for (LocatedRun& run : runs) {
-    for (StoryLine& line : run.story) {
-      CodeLocation& frames = line.location;
-      if (!frames.empty()) frames.erase(frames.begin(), std::ranges::min_element(frames, {}, kinds_sent_by));
-    }
-  }
-}
 
 // The names that Clue::changed_place can stand for: "billing.orders.status" may end in a table or a column.
 std::vector<StorePlace> changed_tables(const TrialRow& row) {
@@ -59,7 +41,6 @@ bool writes_table(const StoryLine& line, const StorePlace& table) {
 class PlaceFinder {
  public:
   explicit PlaceFinder(std::vector<LocatedRun> runs) : runs_(std::move(runs)) {
-    skip_wrappers(runs_);
     for (const LocatedRun& run : runs_) {
       for (const StoryLine& line : run.story) {
         if (!line.location.empty()) steps_.push_back(&line);
@@ -216,6 +197,13 @@ class PlaceFinder {
 }  // namespace
 
 void add_places(TrialAnswer& answer, std::vector<LocatedRun> runs) {
+  for (const LocatedRun& run : runs) {
+    for (const StoryLine& line : run.story) {
+      if (line.request == kAdviceOnLines && std::ranges::count(answer.notes, line.text) == 0 &&
+          !causes_of(answer).empty())
+        answer.notes.push_back(line.text);
+    }
+  }
   const PlaceFinder finder(std::move(runs));
   for (TrialRow& row : answer.rows) finder.add_to(row);
   for (TrialRow& row : answer.pairs) finder.add_to(row);

@@ -11,7 +11,10 @@ struct LocatedRun {
   std::vector<StoryLine> story;
 };
 
-// Sets TrialRow::places and StoryLine::location, and changes nothing else.
+// The request of a line that is no event. Its text says what would give a failure its lines of code.
+inline constexpr const char* kAdviceOnLines = " advice";
+
+// Sets TrialRow::places and StoryLine::location, and adds that advice to the notes of a failed trial.
 void add_places(TrialAnswer& answer, std::vector<LocatedRun> runs);
 
 }  // namespace ackboard::trial

@@ -7,24 +7,35 @@ const net = require("node:net");
 const path = require("node:path");
 const { fileURLToPath } = require("node:url");
 
-/** @typedef {[file: string, line: number]} Frame */
+/** @typedef {{file: string, line: number, within: string}} Frame `within` identifies the function. */
+
+/**
+ * The call stack at the creation of a promise, timer or socket. It is read only if a request descends from it.
+ * @typedef {object} Origin
+ * @property {{stack?: unknown}} [trace]
+ * @property {Origin} [parent] The origin of the code that was running then.
+ * @property {number} depth
+ * @property {Frame[]} [frames]
+ * @property {Frame[]} [earlier] The stack of the request whose response woke that code.
+ */
 
 const LOG = fs.openSync(path.join(__dirname, "../locations.log"), "a");
 const TRIAL_FOLDER = path.dirname(__dirname) + path.sep;
-const MOST_FRAMES = 6;
+const WORKING_FOLDER = process.cwd() + path.sep;
+const [MOST_FRAMES, MOST_LIBRARY_FRAMES, MOST_ANCESTORS] = [80, 60, 1000];
 // The code that started a server did not cause the requests that arrive there.
 const SERVER_RESOURCES = new Set(["TCPSERVERWRAP", "HTTPINCOMINGMESSAGE"]);
 
 /** @type {Map<string, Frame | null>} */
 const mappedFrames = new Map();
-/** @type {WeakMap<object, Frame[]>} The user's stack at the creation of each promise, timer and socket. */
+/** @type {WeakMap<object, Origin>} */
 const origins = new WeakMap();
 /** @type {{text: string, stack: Frame[]}[]} Statements that wait in a client's queue or pool. */
 const queued = [];
 
 /** @param {string} file */
 function isLibrary(file) {
-  return !path.isAbsolute(file) || file.includes("/node_modules/") || file.startsWith(TRIAL_FOLDER);
+  return file.includes("/node_modules/", file.startsWith(WORKING_FOLDER) ? WORKING_FOLDER.length - 1 : 0);
 }
 
 /**
@@ -40,51 +51,91 @@ function sourcePath(source) {
 
 /**
  * @param {string} name
- * @param {number} line
- * @param {number} column
+ * @param {NodeJS.CallSite} site
  * @returns {Frame | null}
  */
-function originalFrame(name, line, column) {
+function originalFrame(name, site) {
+  const [line, column] = [site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1];
+  // A library seldom ships the sources that its maps name.
+  const map = isLibrary(sourcePath(name)) ? undefined : Module.findSourceMap(name);
   /** @type {Partial<import("node:module").SourceMapping> | undefined} */
-  const entry = Module.findSourceMap(name)?.findEntry(line - 1, column - 1);
+  const entry = map?.findEntry(line - 1, column - 1);
   // A line without a mapping belongs to a compiler's helper, such as __awaiter.
   if (entry !== undefined && entry.generatedLine !== line - 1) return null;
   const file = sourcePath(entry?.originalSource ?? name);
-  return isLibrary(file) ? null : [file, entry?.originalLine === undefined ? line : entry.originalLine + 1];
+  if (!path.isAbsolute(file) || file.startsWith(TRIAL_FOLDER)) return null;
+  const within = `${name}:${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
+  return { file, line: entry?.originalLine === undefined ? line : entry.originalLine + 1, within };
 }
 
-/** @returns {NodeJS.CallSite[]} */
-function callSites() {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  try {
-    Error.stackTraceLimit = 50;
-    Error.prepareStackTrace = (_, sites) => sites;
-    const sites = new Error().stack;
-    return Array.isArray(sites) ? sites : [];
-  } finally {
-    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-  }
-}
-
-/** @returns {Frame[]} */
-function userStack() {
-  /** @type {Frame[]} */
-  const stack = [];
-  for (const site of callSites()) {
+/**
+ * @param {Origin["trace"]} trace
+ * @returns {Frame[]}
+ */
+function framesIn(trace) {
+  const { prepareStackTrace } = Error;
+  Error.prepareStackTrace = (_, sites) => sites;
+  /** @type {NodeJS.CallSite[]} */
+  const sites = Array.isArray(trace?.stack) ? trace.stack : [];
+  Error.prepareStackTrace = prepareStackTrace;
+  return sites.flatMap((site) => {
     const name = site.getFileName();
-    if (!name || name.startsWith("node:") || name.includes("/node_modules/") || name === __filename) continue;
-    const [line, column] = [site.getLineNumber() ?? 1, site.getColumnNumber() ?? 1];
-    const key = `${name}:${line}:${column}`;
-    if (!mappedFrames.has(key)) mappedFrames.set(key, originalFrame(name, line, column));
-    const frame = mappedFrames.get(key);
-    if (frame && stack.push(frame) === MOST_FRAMES) break;
-  }
-  return stack;
+    if (!name || name.startsWith("node:") || name === __filename) return [];
+    const key = `${name}:${site.getPosition()}`;
+    if (!mappedFrames.has(key)) mappedFrames.set(key, originalFrame(name, site));
+    return mappedFrames.get(key) ?? [];
+  });
 }
 
+/** @returns {Origin} */
 function currentOrigin() {
-  const stack = userStack();
-  return stack.length > 0 ? stack : (origins.get(executionAsyncResource()) ?? []);
+  const { stackTraceLimit } = Error;
+  const trace = {};
+  Error.stackTraceLimit = MOST_FRAMES;
+  Error.captureStackTrace(trace);
+  Error.stackTraceLimit = stackTraceLimit;
+  const parent = origins.get(executionAsyncResource());
+  return parent && parent.depth < MOST_ANCESTORS ? { trace, parent, depth: parent.depth + 1 } : { trace, depth: 0 };
+}
+
+/**
+ * Continues a stack with an older one. If that has the same function, its inner frames are calls that have ended.
+ * @param {Frame[]} frames
+ * @param {Frame[]} older
+ */
+function joined(frames, older) {
+  const running = new Set(frames.map((frame) => frame.within));
+  const start = older.findIndex((frame) => frame.within === frames.at(-1)?.within) + 1;
+  return [...frames, ...older.slice(start).filter((frame) => !running.has(frame.within))]
+    .filter((frame, index) => index < MOST_LIBRARY_FRAMES || !isLibrary(frame.file))
+    .slice(0, MOST_FRAMES);
+}
+
+/**
+ * @param {Origin} origin
+ * @returns {Frame[]}
+ */
+function framesOf(origin) {
+  if (origin.frames) return origin.frames;
+  const frames = joined(framesIn(origin.trace), origin.parent ? framesOf(origin.parent) : []);
+  Object.assign(origin, { frames, earlier: origin.parent?.earlier, depth: 0, trace: undefined, parent: undefined });
+  return frames;
+}
+
+/** @param {Origin} origin */
+function stackOf(origin = currentOrigin()) {
+  const frames = framesOf(origin);
+  return frames.every((frame) => isLibrary(frame.file)) ? joined(frames, origin.earlier ?? []) : frames;
+}
+
+/**
+ * @param {(number | undefined)[]} ports
+ * @param {string} text
+ * @param {Frame[]} frames
+ */
+function writeRecord(ports, text, frames) {
+  const stack = frames.map(({ file, line }) => [file, line]);
+  fs.writeSync(LOG, JSON.stringify({ ports, text: text.slice(0, 400), stack }) + "\n");
 }
 
 /** @param {() => void} action */
@@ -117,14 +168,15 @@ function before(prototype, name, observe) {
  * @param {string | Uint8Array} data
  */
 function logWrite(socket, data) {
+  if (!socket.connecting && !socket.remotePort) return;
   const text = typeof data === "string" ? data.slice(0, 2000) : Buffer.from(data.subarray(0, 2000)).toString();
   const waiting = queued.findIndex((each) => text.includes(each.text));
-  const stack = waiting < 0 ? currentOrigin() : queued.splice(waiting, 1)[0].stack;
+  const stack = waiting < 0 ? stackOf() : queued.splice(waiting, 1)[0].stack;
   // A client may answer the response with a further message, as it does after it has prepared a statement.
-  if (socket._handle) origins.set(socket._handle, socket.localPort === Number(process.env.PORT) ? [] : stack);
+  const earlier = socket.localPort === Number(process.env.PORT) ? [] : stack;
+  if (socket._handle) origins.set(socket._handle, { depth: 0, frames: [], earlier });
   const log = () => {
-    const record = { ports: [socket.localPort, socket.remotePort], text: text.slice(0, 400), stack };
-    if (socket.remotePort) fs.writeSync(LOG, JSON.stringify(record) + "\n");
+    if (socket.remotePort) writeRecord([socket.localPort, socket.remotePort], text, stack);
   };
   if (socket.connecting) socket.prependOnceListener("connect", () => ignoringErrors(log));
   else log();
@@ -141,13 +193,12 @@ function rememberStatement(_, statement) {
   // mysql2 puts the values in place of the question marks.
   const text = sql.split("?")[0].slice(0, 1000);
   if (text === "" || queued.some((each) => each.text === text)) return;
-  if (queued.push({ text, stack: currentOrigin() }) > 100) queued.shift();
+  if (queued.push({ text, stack: stackOf() }) > 100) queued.shift();
 }
 
 /** @param {unknown} sql */
 function logSqlite(sql) {
-  if (typeof sql !== "string") return;
-  fs.writeSync(LOG, JSON.stringify({ ports: [0, 0], text: sql.slice(0, 400), stack: currentOrigin() }) + "\n");
+  if (typeof sql === "string") writeRecord([0, 0], sql, stackOf());
 }
 
 /**
@@ -192,9 +243,11 @@ const hook = createHook({
   },
 });
 
-process.setSourceMapsEnabled(true);
+if ("setSourceMapsSupport" in Module && typeof Module.setSourceMapsSupport === "function")
+  Module.setSourceMapsSupport(true, { nodeModules: WORKING_FOLDER.includes("/node_modules/"), generatedCode: true });
+else process.setSourceMapsEnabled(true);
 watchClients();
-// The hook slows down every promise, so it stays off while the consumer loads its modules.
-before(net.Server.prototype, "listen", () => hook.enable());
-before(net.Socket.prototype, "connect", () => hook.enable());
+// The hook slows down every promise, so it stays off while the consumer starts.
+before(net.Server.prototype, "emit", (_, event) => event === "connection" && hook.enable());
+if (!process.env.ACKBOARD_IS_ENDPOINT) before(net.Socket.prototype, "connect", () => hook.enable());
 before(net.Socket.prototype, "write", logWrite);

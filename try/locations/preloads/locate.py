@@ -16,27 +16,32 @@ Describe = Callable[..., Tuple[Any, Any]]
 
 TRIAL_FOLDER = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 LOG = os.open(os.path.join(TRIAL_FOLDER, "locations.log"), os.O_WRONLY | os.O_APPEND)
-LIBRARIES = (TRIAL_FOLDER + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
+RUNTIME = (TRIAL_FOLDER + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
 # The code that started one of these loops did not cause the requests within it.
 LOOPS = {"serve_forever", "run_forever", "_run_once", "start_consuming", "execute_from_command_line", "main"}
-MOST_FRAMES = 6
+MOST_FRAMES, MOST_LIBRARY_FRAMES = 80, 60
 SQLITE = -1  # stands for a file descriptor
 
 task_origin: contextvars.ContextVar[Stack] = contextvars.ContextVar("task_origin", default=[])
 
 
-def user_stack() -> Stack:
+def current_stack() -> Stack:
     stack: Stack = []
+    has_own_code = False
     frame: FrameType | None = sys._getframe(1)
     while frame is not None and len(stack) < MOST_FRAMES:
         file = frame.f_code.co_filename
-        if file.startswith(LIBRARIES) or "/site-packages/" in file or "/dist-packages/" in file:
+        is_library = "/site-packages/" in file or "/dist-packages/" in file
+        if is_library or file.startswith(RUNTIME):
             if frame.f_code.co_name in LOOPS:
                 break
+            if is_library and len(stack) < MOST_LIBRARY_FRAMES:
+                stack.append((file, frame.f_lineno))
         elif file.endswith(".py"):
+            has_own_code = True
             stack.append((os.path.abspath(file), frame.f_lineno))
         frame = frame.f_back
-    return stack or task_origin.get()
+    return stack if has_own_code else (stack + task_origin.get())[:MOST_FRAMES]
 
 
 def ports_of(descriptor: int) -> list[int]:
@@ -60,7 +65,7 @@ def logging_call(method: Callable[..., Any], describe: Describe) -> Callable[...
         try:
             descriptor, data = describe(*values)
             text = bytes(data[:400]).decode("latin-1") if isinstance(data, (bytes, bytearray, memoryview)) else data
-            record = {"ports": ports_of(descriptor), "text": text[:2000], "stack": user_stack()}
+            record = {"ports": ports_of(descriptor), "text": text[:2000], "stack": current_stack()}
             os.write(LOG, (json.dumps(record) + "\n").encode())
         except Exception:  # A missing location must not disturb the consumer.
             pass
@@ -153,13 +158,18 @@ def remember_task_origins(module: Any) -> None:
     create_task = module.BaseEventLoop.create_task
 
     def create_task_with_origin(loop: Any, *values: Any, **named: Any) -> Any:
-        token = task_origin.set(user_stack() if loop.is_running() else [])
+        token = task_origin.set(current_stack() if loop.is_running() else [])
         try:
             return create_task(loop, *values, **named)
         finally:
             task_origin.reset(token)
 
     module.BaseEventLoop.create_task = create_task_with_origin
+
+
+def replace_uvloop(module: Any) -> None:
+    """uvloop writes to its sockets in C, so this run uses the loop of asyncio, which has the same interface."""
+    module.Loop = sys.modules["asyncio"].SelectorEventLoop
 
 
 def patch_socket(module: Any) -> None:
@@ -171,4 +181,4 @@ def patch_socket(module: Any) -> None:
 # Database clients that write to their sockets or files in C need patches of their own.
 PATCHES = {("socket", "ssl"): patch_socket, ("asyncio.base_events",): remember_task_origins,
            ("psycopg2",): patch_psycopg2, ("psycopg",): patch_psycopg, ("sqlite3.dbapi2",): patch_sqlite,
-           ("MySQLdb.connections",): patch_mysqlclient}
+           ("MySQLdb.connections",): patch_mysqlclient, ("uvloop",): replace_uvloop}

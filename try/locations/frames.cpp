@@ -1,0 +1,126 @@
+#include "try/locations/frames.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string.hpp>
+
+#include "io/text/spelling.hpp"
+#include "try/services/sql/sql_text.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+bool is_library_frame(const CodeLine& frame) {
+  return std::ranges::any_of(
+      std::array{"/node_modules/", "/site-packages/", "/dist-packages/"},
+      [&](const char* folder) { return ("/" + frame.file).find(folder) != std::string::npos; });
+}
+
+bool is_sql_step(MomentKind kind) {
+  return kind == MomentKind::queried || kind == MomentKind::unnamed_query || kind == MomentKind::committing;
+}
+
+// Requests are related if they have one subject: a table, or else the whole request. BEGIN has none.
+std::string subject_of_step(MomentKind kind, const std::string& request) {
+  if (!is_sql_step(kind)) return request;
+  const std::string name = statement_name(request);
+  return name.find(' ') == name.npos ? "" : name.substr(name.rfind(' ') + 1);
+}
+
+// "MemberPaymentEvent.add(" names members_payment_events. A prefix such as Django's application may be
+// missing.
+bool names_table(const std::string& code, const std::string& table) {
+  std::vector<std::string> words;
+  boost::split(words, table, boost::is_any_of("_"));
+  const std::string lower = lower_case(code);
+  return !table.empty() &&
+         std::all_of(words.begin() + (words.size() > 1 ? 1 : 0), words.end(), [&](const std::string& word) {
+           return boost::contains(lower, word.substr(0, word.find_last_not_of("ies") + 1));
+         });
+}
+
+class FrameChooser {
+ public:
+  FrameChooser(const std::vector<LocatedRun>& runs, const SourceReader& source_at) : source_at_(source_at) {
+    for (const LocatedRun& run : runs) {
+      for (const StoryLine& line : run.story) {
+        if (line.moment && !line.request.empty()) count(line.moment->kind, line);
+      }
+    }
+  }
+
+  CodeLocation choose(MomentKind kind, const StoryLine& line) {
+    constexpr std::size_t kMostShown = 6;
+    const std::string table = is_sql_step(kind) ? subject_of_step(kind, line.request) : "";
+    CodeLocation frames = line.location;
+    const std::optional<CodeLine> own = own_frame(frames, table),
+                                  inner =
+                                      line.request.empty() ? std::nullopt : library_frame(frames, table, own);
+    if (!inner) std::erase_if(frames, is_library_frame);
+    frames.erase(frames.begin(), std::find(frames.begin(), frames.end(), inner ? inner : own));
+    frames.resize(std::min(frames.size(), kMostShown));
+    return frames;
+  }
+
+ private:
+  struct Use {
+    std::set<std::string> subjects;
+    std::set<std::pair<MomentKind, std::string>> steps;
+  };
+
+  void count(MomentKind kind, const StoryLine& line) {
+    const std::string subject = kind == MomentKind::committing ? "" : subject_of_step(kind, line.request);
+    for (const CodeLine& frame : line.location) {
+      uses_[frame].steps.emplace(kind, line.request);
+      if (subject.empty()) continue;
+      uses_[frame].subjects.insert(subject);
+      subjects_.insert(subject);
+    }
+  }
+
+  // A line with more subjects or steps than its caller is a wrapper such as query(sql). If the runs had only
+  // one insert, an ORM's code for inserts is not shared either, but it does not name the table.
+  std::optional<CodeLine> own_frame(CodeLocation frames, const std::string& table) {
+    std::erase_if(frames, is_library_frame);
+    if (frames.empty()) return std::nullopt;
+    return *std::ranges::min_element(frames, {}, [&](const CodeLine& frame) {
+      const Use& use = uses_[frame];
+      const bool is_specific = use.subjects.size() == 1 && names_table(source_at_(frame), table);
+      return std::tuple(use.subjects.size(), !is_specific, use.steps.size());
+    });
+  }
+
+  // A library has the handler if the user's own line leads to unrelated requests too. Of equal frames the
+  // outermost wins, because the inner ones are those of an ORM or a driver.
+  std::optional<CodeLine> library_frame(CodeLocation frames, const std::string& table,
+                                        const std::optional<CodeLine>& own) {
+    const std::size_t of_own = own ? uses_[*own].subjects.size() : subjects_.size() + 1;
+    std::erase_if(frames, [&](const CodeLine& frame) {
+      const std::size_t subjects = uses_[frame].subjects.size();
+      return !is_library_frame(frame) || subjects == 0 || subjects >= of_own ||
+             (of_own < subjects_.size() && !names_table(source_at_(frame), table));
+    });
+    if (frames.empty()) return std::nullopt;
+    std::ranges::reverse(frames);
+    return *std::ranges::min_element(frames, {}, [&](const CodeLine& frame) {
+      const Use& use = uses_[frame];
+      return std::tuple(use.subjects.size(), !names_table(source_at_(frame), table), use.steps.size());
+    });
+  }
+
+  const SourceReader& source_at_;
+  std::map<CodeLine, Use> uses_;
+  std::set<std::string> subjects_;
+};
+
+}  // namespace
+
+void choose_frames(std::vector<LocatedRun>& runs, const SourceReader& source_at) {
+  FrameChooser chooser(runs, source_at);
+  for (LocatedRun& run : runs) {
+    for (StoryLine& line : run.story) {
+      if (line.moment && !line.location.empty()) line.location = chooser.choose(line.moment->kind, line);
+    }
+  }
+}
+
+}  // namespace ackboard::trial
