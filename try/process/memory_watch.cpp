@@ -24,7 +24,7 @@ std::uint64_t resident_bytes() {
 MemoryWatch::MemoryWatch() : bytes_at_start_(resident_bytes()) {}
 
 bool MemoryWatch::is_exceeded(std::size_t payments) {
-  constexpr std::uint64_t kBytesPerPayment = 64U << 10U;
+  constexpr std::uint64_t kBytesPerPayment = 512U << 10U;  // an ORM sends 100 long queries for one
   const auto now = std::chrono::steady_clock::now();
   if (now < next_check_) return false;
   next_check_ = now + std::chrono::milliseconds(4);

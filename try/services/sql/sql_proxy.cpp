@@ -266,7 +266,8 @@ Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
   const std::string detail = ": " + statement_summary(sql);
   if (job != nullptr) {
     const Query query = read_query(sql);
-    Request request{query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read, sql};
+    Request request{query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read,
+                    without_long_strings(sql)};
     request.is_in_transaction = query.begins || !link->transaction().commits_next_write();
     link->last_query = {job, log_request(recorder.run_of(*job), *job, std::move(request))};
   }

@@ -214,6 +214,17 @@ std::string without_values(std::string_view sql) {
   return boost::trim_right_copy(text) + (sql.empty() ? "" : " ...");
 }
 
+std::string without_long_strings(std::string_view sql) {
+  constexpr std::size_t kLongest = 400;
+  std::string text;
+  while (!sql.empty()) {
+    const std::string_view token = sql.substr(0, sql_token_size(sql));
+    sql.remove_prefix(token.size());
+    text += token.front() == '\'' && token.size() > kLongest ? "'...'" : token;
+  }
+  return text;
+}
+
 bool commits_in_block(std::string_view sql) {
   return std::ranges::any_of(statements_of(sql), [](const SqlTokens& statement) {
     return statement.front() == "do" &&

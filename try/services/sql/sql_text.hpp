@@ -26,6 +26,8 @@ std::vector<std::string> columns_with_deadline(std::string_view sql);
 
 // The text with a question mark for each string and number, without comments, and on one line.
 std::string without_values(std::string_view sql);
+// The text with '...' for each string that is too long for a report, such as a document.
+std::string without_long_strings(std::string_view sql);
 // Like without_values(), but a long list of selected columns becomes "...".
 std::string statement_summary(std::string_view sql);
 // The verb and the table: "insert into orders".
