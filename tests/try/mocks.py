@@ -132,6 +132,13 @@ class Files(Trials):
         report = json.loads((self.folder / "report.json").read_text())
         self.assertEqual(report["compared"], [f"API calls: {HOST}/payouts (amount, to)"])
 
+    def test_numbers_are_sent_as_written_and_a_rejected_key_gets_advice(self):
+        (self.folder / "api.json").write_text('{"GET /a": {"body": {"prices": [19.90, 1e2, "{path.1}"]}}}')
+        code = ("import os, urllib.request; "
+                f"exit(urllib.request.urlopen('https://{HOST}/a').read().decode() + os.environ['STRIPE_API_KEY'])")
+        self.trial(ERROR, "", "--mock", f"{HOST}=api.json", "--provider", "stripe", "--", sys.executable, "-c", code,
+                   says=['{"prices":[19.90,1e2,"a"]}', "STRIPE_SECRET_KEY=sk_test_"])
+
     def test_errors_have_a_place_and_the_nearest_name(self):
         (self.folder / "api.json").write_text('{"efect": "none",\n "GET /a": {"stats": 200}, "/b": {"status": 99}}')
         self.trial(ERROR, "", "--mock", f"{HOST}=api.json", "--", "true",

@@ -15,6 +15,7 @@
 #include "try/process/shifted_clock.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
 #include "try/services/sql/script_command.hpp"
@@ -230,6 +231,7 @@ class Runner {
   void add_obstacles(std::string& error) const {
     std::string obstacles = has_ignored_payment() ? response_sentence(history_.fault_free()) : "";
     for (const auto& service : services_) obstacles += service->obstacles();
+    obstacles += test_key_advice(options_, error + loop_.ending().output);
     if (!obstacles.empty() && !error.ends_with('.')) error += '.';
     error += obstacles + last_advice_;
   }
@@ -305,8 +307,9 @@ class Runner {
     for (const Job& job : run.jobs) ids.push_back(job.id);
     for (const JobId id : ids) {
       if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
+      const std::string filled = setup_script(options_, id, guard_.folder());
       const std::optional<std::string> output =
-          co_await supervisor_.run_command("setup", fill_template(script, id), run.is_reused);
+          co_await supervisor_.run_command("setup", filled, run.is_reused);
       run.is_stuck = !output;
     }
     if (loop_.is_ok() && !run.is_stuck) co_await supervisor_.start_totals(run);

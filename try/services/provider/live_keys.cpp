@@ -29,7 +29,7 @@ std::string live_key_sentence(const std::string& place) {
 std::string live_variable_text(const InheritedVariable& variable) {
   return live_key_sentence("the variable " + variable.title()) +
          (variable.is_loaded ? "" : " if your consumer loads that file") +
-         ". Remove it, or replace it with --env " + variable.name + "=sk_test_ackboard";
+         ". Remove it, or replace it with --env " + variable.name + "=" + kStripeTestKey;
 }
 
 }  // namespace
@@ -45,6 +45,14 @@ std::string live_key_error(const TrialOptions& options) {
     if (each.is_loaded && has_live_key(each.value)) return live_variable_text(each);
   }
   return "";
+}
+
+std::string test_key_advice(const TrialOptions& options, const std::string& output) {
+  if (options.setting("provider") != "stripe" || output.find(kStripeTestKey) == std::string::npos) return "";
+  return " Its output names Ackboard's Stripe key. If that is too short for it, set any other test key: "
+         "--env "
+         "STRIPE_SECRET_KEY=sk_test_" +
+         std::string(24, 'a') + ".";
 }
 
 std::vector<std::string> live_key_warnings(const TrialOptions& options) {

@@ -13,4 +13,8 @@ std::string live_key_error(const TrialOptions& options);
 // A warning for each live key in a .env file that the consumer may not load, such as .env.production.
 std::vector<std::string> live_key_warnings(const TrialOptions& options);
 
+inline constexpr const char* kStripeTestKey = "sk_test_ackboard";
+// How to set another key, if the output of a consumer that has failed quotes that one.
+std::string test_key_advice(const TrialOptions& options, const std::string& output);
+
 }  // namespace ackboard::trial

@@ -115,7 +115,7 @@ class MockProvider : public Service, private ServiceContext {
     // These also redirect an SDK that was given another address than Stripe's.
     add_preload(*consumer, folder, "stripe_to_mock.cjs", provider_file("stripe_to_mock"));
     add_preload(*consumer, folder, "stripe_client.py", provider_file("stripe_client"));
-    consumer->variables["STRIPE_SECRET_KEY"] = consumer->variables["STRIPE_API_KEY"] = "sk_test_ackboard";
+    consumer->variables["STRIPE_SECRET_KEY"] = consumer->variables["STRIPE_API_KEY"] = kStripeTestKey;
   }
 
   [[nodiscard]] std::string hint() const override {
