@@ -251,7 +251,8 @@ class TemporaryRules(Trials):
                       "consumer needs such a row, create it with --setup.", report["answer"])
 
 
-@needs(f"ls /usr/lib/postgresql/*/bin/initdb {GUESTS}/sdk/node_modules/pg && {sys.executable} -c 'import psycopg'")
+@needs(f"ls /usr/lib/postgresql/*/bin/initdb {GUESTS}/sdk/node_modules/postgres && "
+       f"{sys.executable} -c 'import psycopg, uvloop'")
 class PostgresClients(Trials):
     def test_migrations_find_the_database_on_a_fixed_port(self):
         with contextlib.ExitStack() as holder:
@@ -264,6 +265,17 @@ class PostgresClients(Trials):
         self.check_lines("node", "kill after the commit", *database, fault_line="mark")
         report = self.trial(1, "kill after the charge", *database, *shop("node", "charge"))
         self.assertEqual(report["causes"][0]["places"][0]["line"], line_of("node", "charge"))
+
+    def test_a_lazy_query_has_the_line_that_wrote_it(self):
+        (self.folder / "app.js").write_text(LAZY)
+        report = self.trial(1, "cut before the answer", "--database", self.site.database(TABLES),
+                            "--", "node", "app.js", NODE_PATH=str(GUESTS / "sdk/node_modules"))
+        self.assertEqual(report["causes"][0]["places"][0]["line"], 4)
+
+    def test_lines_are_found_under_uvloop(self):
+        (self.folder / "app.py").write_text(UVLOOP)
+        report = self.trial(1, "kill after the charge", "--", sys.executable, "app.py")
+        self.assertEqual(report["causes"][0]["places"][0]["line"], 6)
 
     def test_a_missing_table_and_a_missing_row_are_named(self):
         for schema, hint in {"": 'relation "orders" does not exist. Create your tables with --migrate.',
@@ -288,6 +300,25 @@ function helper(handle) { return (order) => handle(order); }
 //# sourceMappingURL=app.js.map"""
 # Line N comes from line N + 10 of the source. The helper has no mapping.
 SOURCE_MAP = {"version": 3, "sources": ["../src/app.ts"], "names": [], "mappings": "AAUA" + ";AACA" * 5}
+LAZY = """const sql = require("postgres")(process.env.DATABASE_URL);
+async function credit(id) {
+  await sql`select * from seen where id = ${id}`;
+  return sql`insert into credits values (${id})`;
+}
+require("http").createServer((request, response) => request.on("data", (id) => {
+  credit(String(id)).then(() => response.end());
+})).listen(process.env.PORT);"""
+UVLOOP = r"""import asyncio, os, uvloop
+async def handle(request, response):
+    await request.readuntil(b"try-")
+    order = await request.readexactly(9)
+    answer, provider = await asyncio.open_connection("127.0.0.1", os.environ["PAYMENTS_URL"].split(":")[2])
+    provider.write(b"POST /v1/charges HTTP/1.1\r\nContent-Length: 24\r\n\r\namount=9&order=" + order)
+    await answer.readline()
+    response.write(b"HTTP/1.1 204 OK\r\n\r\n")
+loop = uvloop.new_event_loop()
+loop.run_until_complete(asyncio.start_server(handle, "127.0.0.1", os.environ["PORT"]))
+loop.run_forever()"""
 COUNTER = r"""const redis = require("net").connect(process.env.REDIS_PORT, "127.0.0.1");
 require("http").createServer((request, response) => request.on("data", (id) => {
   const key = `credits:${id}:f3a9c1d2e4b5a6978`;
@@ -316,6 +347,14 @@ class Places(Trials):
             self.assertIn(part, page)
         for part in ("<script", "abc123"):
             self.assertNotIn(part, page)
+
+    def test_a_minified_bundle_and_a_cleared_environment_get_advice(self):
+        (self.folder / "node_modules").mkdir()
+        (self.folder / "node_modules/pay.js").write_text(LIBRARY)
+        (self.folder / "261.js").write_text("0;" * 300 + "".join(COMPILED.splitlines()[:-1]))
+        for launcher, advice in ([], "build with source maps"), (["env", "-u", "NODE_OPTIONS"], "pass NODE_OPTIONS"):
+            report = self.trial(1, "kill after the charge", "--", *launcher, "node", "261.js")
+            self.assertIn(advice, " ".join(report["not_seen"]))
 
     def test_a_redis_command_has_its_key_but_no_token(self):
         (self.folder / "app.js").write_text(COUNTER)

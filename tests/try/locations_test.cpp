@@ -20,6 +20,8 @@ TEST_CASE("a request gets the record of its own bytes, also in a pipeline") {
   log.add(record("", 4) + record("", 5).substr(0, 9));
   log.add(record("", 5).substr(9));
   CHECK(log.take({1, 2}, "insert into credits") == CodeLocation{{"a.js", 5}});
+  log.add(record("select oid from pg_type a where n = 1", 6) + record("select * from a where id = $1", 7));
+  CHECK(log.take({1, 2}, "select * from a where id = ?") == CodeLocation{{"a.js", 7}});
 }
 
 TEST_CASE("malformed records give no location") {

@@ -4,6 +4,8 @@
 #include <boost/algorithm/string.hpp>
 #include <nlohmann/json.hpp>
 
+#include "io/text/spelling.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -13,9 +15,28 @@ bool is_pair(const nlohmann::json& value) {
   return value.is_array() && value.size() == 2 && value[1].is_number_unsigned();
 }
 
-std::size_t shared_words(const std::vector<std::string>& words, const std::string& text) {
-  return static_cast<std::size_t>(std::ranges::count_if(
-      words, [&](const std::string& word) { return word.size() > 2 && boost::icontains(text, word); }));
+std::vector<std::string> words_of_request(std::string_view text) {
+  std::vector<std::string> words(1);
+  for (const char each : lower_case(text)) {
+    if (std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '_') {
+      words.back() += each;
+    } else if (!words.back().empty()) {
+      words.emplace_back();
+    }
+  }
+  std::erase(words, "");
+  return words;
+}
+
+// Two words in a row count again, because any long statement has SELECT, FROM and WHERE somewhere.
+std::size_t shared_words(const std::vector<std::string>& words, const std::string& bytes) {
+  const std::string text = boost::join(words_of_request(bytes), " ") + " ";
+  std::size_t shared = 0;
+  for (std::size_t at = 0; at < words.size(); ++at) {
+    if (words[at].size() > 2 && text.find(words[at]) != text.npos) ++shared;
+    if (at > 0 && text.find(words[at - 1] + " " + words[at] + " ") != text.npos) ++shared;
+  }
+  return shared;
 }
 
 }  // namespace
@@ -57,8 +78,7 @@ CodeLocation LocationLog::take(SocketPorts ports, std::string_view request) {
   if (found == sockets_.end()) return {};
   auto& [unread, last] = found->second;
   if (unread.empty()) return last;
-  std::vector<std::string> words;
-  boost::split(words, std::string(request), !(boost::is_alnum() || boost::is_any_of("_")));
+  const std::vector<std::string> words = words_of_request(request);
   auto best = std::ranges::max_element(unread, {},
                                        [&](const Record& each) { return shared_words(words, each.text); });
   if (shared_words(words, best->text) == 0) best = unread.end() - 1;

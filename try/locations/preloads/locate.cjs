@@ -32,6 +32,8 @@ const mappedFrames = new Map();
 const origins = new WeakMap();
 /** @type {{text: string, stack: Frame[]}[]} Statements that wait in a client's queue or pool. */
 const queued = [];
+/** @type {any[]} Instances of a subclass of Promise. Each query of postgres.js is one, and is sent later. */
+let lazyQueries = [];
 
 /** @param {string} file */
 function isLibrary(file) {
@@ -164,6 +166,21 @@ function before(prototype, name, observe) {
 }
 
 /**
+ * The lazy queries that a write sends. A prepared one is sent by its name, and one write can have several.
+ * @param {string} text
+ * @returns {{text: string, stack: Frame[]}[]}
+ */
+function takeLazyQueries(text) {
+  const sent = lazyQueries.filter((query) => {
+    const name = (query.wire ?? query).statement?.name;
+    if (!Array.isArray(query.strings) || name === undefined) return false;
+    return text.includes(name === "" ? query.strings[0].slice(0, 1000) : `${name}\0`);
+  });
+  lazyQueries = lazyQueries.filter((query) => query.strings && !sent.includes(query));
+  return sent.map((query) => ({ text: query.strings.join("?"), stack: stackOf(origins.get(query)) }));
+}
+
+/**
  * @param {net.Socket & {_handle?: object}} socket
  * @param {string | Uint8Array} data
  */
@@ -171,12 +188,14 @@ function logWrite(socket, data) {
   if (!socket.connecting && !socket.remotePort) return;
   const text = typeof data === "string" ? data.slice(0, 2000) : Buffer.from(data.subarray(0, 2000)).toString();
   const waiting = queued.findIndex((each) => text.includes(each.text));
-  const stack = waiting < 0 ? stackOf() : queued.splice(waiting, 1)[0].stack;
+  const requests = takeLazyQueries(text);
+  if (requests.length === 0) requests.push({ text, stack: waiting < 0 ? stackOf() : queued.splice(waiting, 1)[0].stack });
   // A client may answer the response with a further message, as it does after it has prepared a statement.
-  const earlier = socket.localPort === Number(process.env.PORT) ? [] : stack;
+  const earlier = socket.localPort === Number(process.env.PORT) ? [] : requests.at(-1)?.stack;
   if (socket._handle) origins.set(socket._handle, { depth: 0, frames: [], earlier });
   const log = () => {
-    if (socket.remotePort) writeRecord([socket.localPort, socket.remotePort], text, stack);
+    for (const each of socket.remotePort ? requests : [])
+      writeRecord([socket.localPort, socket.remotePort], each.text, each.stack);
   };
   if (socket.connecting) socket.prependOnceListener("connect", () => ignoringErrors(log));
   else log();
@@ -240,6 +259,7 @@ function watchClients() {
 const hook = createHook({
   init(_id, type, _trigger, resource) {
     if (!SERVER_RESOURCES.has(type)) ignoringErrors(() => origins.set(resource, currentOrigin()));
+    if (type === "PROMISE" && resource.constructor !== Promise && lazyQueries.push(resource) > 100) lazyQueries.shift();
   },
 });
 
