@@ -50,11 +50,10 @@ class FrameChooser {
 
   CodeLocation choose(MomentKind kind, const StoryLine& line) {
     constexpr std::size_t kMostShown = 6;
-    const std::string table = is_sql_step(kind) ? subject_of_step(kind, line.request) : "";
+    const std::string subject = subject_of_step(kind, line.request), table = is_sql_step(kind) ? subject : "";
     CodeLocation frames = line.location;
     const std::optional<CodeLine> own = own_frame(frames, table),
-                                  inner =
-                                      line.request.empty() ? std::nullopt : library_frame(frames, table, own);
+                                  inner = library_frame(frames, subject, table, own);
     if (!inner) std::erase_if(frames, is_library_frame);
     frames.erase(frames.begin(), std::find(frames.begin(), frames.end(), inner ? inner : own));
     frames.resize(std::min(frames.size(), kMostShown));
@@ -91,13 +90,13 @@ class FrameChooser {
 
   // A library has the handler if the user's own line leads to unrelated requests too. Of equal frames the
   // outermost wins, because the inner ones are those of an ORM or a driver.
-  std::optional<CodeLine> library_frame(CodeLocation frames, const std::string& table,
-                                        const std::optional<CodeLine>& own) {
+  std::optional<CodeLine> library_frame(CodeLocation frames, const std::string& subject,
+                                        const std::string& table, const std::optional<CodeLine>& own) {
     const std::size_t of_own = own ? uses_[*own].subjects.size() : subjects_.size() + 1;
     std::erase_if(frames, [&](const CodeLine& frame) {
-      const std::size_t subjects = uses_[frame].subjects.size();
-      return !is_library_frame(frame) || subjects == 0 || subjects >= of_own ||
-             (of_own < subjects_.size() && !names_table(source_at_(frame), table));
+      const std::set<std::string>& subjects = uses_[frame].subjects;
+      if (!is_library_frame(frame) || !subjects.contains(subject) || subjects.size() >= of_own) return true;
+      return (subjects.size() > 1 || of_own < subjects_.size()) && !names_table(source_at_(frame), table);
     });
     if (frames.empty()) return std::nullopt;
     std::ranges::reverse(frames);
