@@ -109,6 +109,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
+  ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
+                       "${PROJECT_SOURCE_DIR}/build/applications")
   ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)
 endif()
 if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)

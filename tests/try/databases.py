@@ -429,6 +429,11 @@ class MysqlRules(MysqlTrials):
                    "--effects", "select credits.id, count(*) from credits left join kept on false group by 1",
                    *shop("pymysql", "needs_order"))
 
+    def test_a_large_table_is_compared_in_parts(self):
+        rows = "insert into credits select seq from seq_1_to_60000"
+        self.assertEqual(self.found("kill after the commit", *self.database, "--migrate", rows,
+                                    *shop("pymysql", "two_commits")), LOST)
+
     def test_a_missing_row_is_named(self):
         report = self.trial(2, "", *self.database, *shop("pymysql", "ignores_unknown_order"))
         self.assertIn("found no row: `update orders set status = ? where id = ?`", report["answer"])

@@ -1,0 +1,2 @@
+"use strict";
+require("@vendure/core").bootstrap(require("./config.cjs"));
