@@ -57,6 +57,20 @@ std::vector<TextField> xml_fields(const std::string& text) {
   return fields;
 }
 
+// For a text that parse_value() accepts, because a scenario may have more than JSON allows.
+Problem strict_json_problem(const std::string& bytes) {
+  Problem problem{{1, 1}, "", "JSON allows neither a comment nor a comma before a closing bracket.", ""};
+  try {
+    std::ignore = Fields::parse(bytes);
+  } catch (const Fields::parse_error& error) {
+    for (const char each : bytes.substr(0, error.byte - 1)) {
+      if (each == '\n') problem.place = {problem.place.line + 1, 0};
+      if ((static_cast<unsigned char>(each) & 0xC0U) != 0x80U) ++problem.place.column;  // starts a character
+    }
+  }
+  return problem;
+}
+
 }  // namespace
 
 PayloadFormat payload_format(std::string_view text) {
@@ -88,12 +102,10 @@ std::string json_syntax_error(const std::string& text) {
   if (!has_object || is_binary(boost::erase_all_copy(bytes, "\x1B")) ||
       payload_format(text) != PayloadFormat::other || Fields::accept(bytes))
     return "";
-  const std::vector<Problem> problems = parse_value(bytes).problems;
-  if (problems.empty()) return has_comments(bytes) ? "is not valid JSON: it has comments" : "";
-  return "is not valid JSON: " + ackboard::place_text(problems.back().place) + ": " +
-         problems.back().message +
-         (boost::contains(bytes, "\x1B[") ? ". It has a terminal's color codes, so capture it without colors"
-                                          : "");
+  const ParsedDocument document = parse_value(bytes);
+  Problem problem = document.problems.empty() ? strict_json_problem(bytes) : document.problems.back();
+  if (boost::contains(bytes, "\x1B[")) problem.message += " Capture it without a terminal's color codes.";
+  return "is not valid JSON: " + ackboard::place_text(problem.place) + ": " + problem.message;
 }
 
 std::vector<std::string> payload_warnings(const TrialOptions& options) {
