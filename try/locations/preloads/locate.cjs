@@ -7,7 +7,10 @@ const net = require("node:net");
 const path = require("node:path");
 const { fileURLToPath } = require("node:url");
 
-/** @typedef {{file: string, line: number, within: string}} Frame `within` identifies the function. */
+/**
+ * In the code as it runs, `at` is the frame's "file:line:", and `within` is its function's "file:line:column".
+ * @typedef {{file: string, line: number, at: string, within: string}} Frame
+ */
 
 /**
  * The call stack at the creation of a promise, timer or socket. It is read only if a request descends from it.
@@ -67,7 +70,7 @@ function originalFrame(name, site) {
   const file = sourcePath(entry?.originalSource ?? name);
   if (!path.isAbsolute(file) || file.startsWith(TRIAL_FOLDER)) return null;
   const within = `${name}:${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
-  return { file, line: entry?.originalLine === undefined ? line : entry.originalLine + 1, within };
+  return { file, line: entry?.originalLine === undefined ? line : entry.originalLine + 1, at: `${name}:${line}:`, within };
 }
 
 /**
@@ -107,7 +110,10 @@ function currentOrigin() {
  */
 function joined(frames, older) {
   const running = new Set(frames.map((frame) => frame.within));
-  const start = older.findIndex((frame) => frame.within === frames.at(-1)?.within) + 1;
+  const last = frames.at(-1);
+  let start = older.findIndex((frame) => frame.within === last?.within) + 1;
+  // The line that only passes a callback, as in on("data", () => ...), is no caller worth showing.
+  if (start === 0 && older[0] && last?.file === older[0].file && last.within.startsWith(older[0].at)) start = 1;
   return [...frames, ...older.slice(start).filter((frame) => !running.has(frame.within))]
     .filter((frame, index) => index < MOST_LIBRARY_FRAMES || !isLibrary(frame.file))
     .slice(0, MOST_FRAMES);
