@@ -58,8 +58,7 @@ std::string archive_advice(const std::string& file) {
   std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start));
   if (start.starts_with("PGDMP") || start.starts_with("toc.dat"))
     return "is an archive of pg_dump, not SQL. Dump with --format=plain, or convert it: pg_restore "
-           "--no-owner "
-           "--file=schema.sql " +
+           "--no-owner --file=schema.sql " +
            ackboard::shell_word(file);
   return start.starts_with("\x1F\x8B") ? "is compressed. Unpack it with gunzip" : "";
 }

@@ -108,8 +108,7 @@ std::string Locator::advice_on_missing_lines() const {
     return inspected_points_.empty() && options.setting("start").empty()
                ? ""
                : "A failure gets its line of code only if the command after -- runs Node or Python. Search "
-                 "your code for "
-                 "the request instead.";
+                 "your code for the request instead.";
   std::set<MomentKind> seen, located;
   for (const LocatedRun& run : runs_) {
     for (const StoryLine& line : run.story) {
@@ -119,8 +118,7 @@ std::string Locator::advice_on_missing_lines() const {
   }
   if (!seen.empty() && located.empty())
     return "No line of code was found. Your command must pass NODE_OPTIONS and PYTHONPATH on to your "
-           "consumer, "
-           "and its clients must not send from native code.";
+           "consumer, and its clients must not send from native code.";
   if (seen.contains(MomentKind::queried) && !located.contains(MomentKind::queried))
     return "The SQL has no line of code, because native code or another process sends it. A driver in "
            "JavaScript or Python gives one, such as a driver adapter of Prisma.";
