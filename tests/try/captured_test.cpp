@@ -69,6 +69,8 @@ TEST_CASE("--id names a field of a form or of XML") {
   CHECK(template_for(payload_of_file("txn_id=61E67681CH3238416&status=Completed\r\n"), "txn_id") ==
         "txn_id=61E67681{number}&status=Completed");
   CHECK(template_for("n=7&order%5Bid%5D=7", "order[id]") == "n=7&order%5Bid%5D={number}");
+  CHECK(template_for("<o><buyer><id>7</id></buyer><id>8</id></o>", "id") ==
+        "<o><buyer><id>7</id></buyer><id>{number}</id></o>");
   CHECK(template_for("order=A%2012", "order") == "order=A%20{number}");
   CHECK(template_for("<o n='7'><id> 7 </id><item><id>7</id></item></o>", "id") ==
         "<o n='7'><id> {number} </id><item><id>7</id></item></o>");

@@ -191,16 +191,17 @@ class OwnFiles(Trials):
 
     def test_folders_and_patterns_run_by_version_and_lists_as_given(self):
         flyway = ["my db/V1__a", "my db/z/V1_1__a", "my db/V1.2__a", "my db/V2__a", "my db/V10__a", "my db/R__a"]
-        for number, name in enumerate([*flyway, "db/9_a/up", "db/10_a/up", "db/10_a/down", "create it"]):
+        for number, name in enumerate([*flyway, "db/9_a/up", "db/10_a/up", "db/10_a/down", "create it",
+                                       "db/revert/tables/a", "dated/20240101120000_a", "dated/20240102_a"]):
             self.write(name + ".sql", f"insert into ran (n) values ({number}) -- ä", "utf-16")
         url = self.site.database("create table ran (n int)")
         for script, order in {"my db": "012345", "my\\ db/V*.sql db": "023467", "create it.sql": "9",
-                              "@db/10_a/up.sql @db/9_a/up.sql": "76"}.items():
+                              "@db/10_a/up.sql @db/9_a/up.sql": "76", "dated/*.sql": "1112"}.items():
             self.prepare("--database", url, "--migrate", script)
             self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), order, script)
 
     def test_only_the_files_of_setup_are_templates(self):
-        self.write("Ann's rows.sql", "insert into ran values ('{id}:ORD-1042')")
+        self.write("Ann's rows.sql", "insert into ran values (json_build_object('id', '{id}:ORD-1042') #>> '{id}')")
         url = self.site.database("create table ran (id text)")
         self.prepare("--database", url, "--migrate", "Ann's rows.sql", "--setup", "Ann's rows.sql",
                      "--payload", '{"order": "ORD-1042"}', "--id", "order")

@@ -1,6 +1,7 @@
 #include "try/live/ports.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string.hpp>
 #include <charconv>
 
 #include "io/text/quoted_text.hpp"
@@ -50,7 +51,9 @@ Ports::Ports(const TrialContext& context) : TrialContext(context) {
   for (const auto& [name, port] : options.pairs("listen")) open(name, port);
   if (!network_) return;
   std::vector<std::pair<std::string, Url>> servers{
-      {"database", Url(options.setting("database"))},
+      {"database",
+       Url(boost::replace_first_copy(boost::erase_first_copy(options.setting("database"), "jdbc:"),
+                                     "postgis:", "postgres:"))},
       {"queue", Url(options.setting("broker") + options.setting("emulator"))}};
   if (!options.setting("queue").empty()) servers.back().second.scheme = "amqp";
   if (!options.setting("kafka").empty()) servers.back().second.scheme = "kafka";

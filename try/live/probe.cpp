@@ -47,11 +47,12 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   // An endpoint may go on with its start until it takes the first step for the payment.
   const bool ends_start = run.moments.size() == 2 && run.moments.front().kind == MomentKind::delivered &&
                           !source_of(options).has_queue && !point_of(point, source_of(options)).is_inbound &&
-                          point != MomentKind::acknowledged;
+                          point != MomentKind::acknowledged && loop.since(first_marked_at_) > Timeouts::kPoll;
   if ((run.moments.size() == 1 && point == MomentKind::delivered) || ends_start) {
     const Elapsed start = loop.now();
     supervisor_.is_probing = true;
     co_await supervisor_.stores.mark(kFirstDelivery);
+    first_marked_at_ = loop.now();
     supervisor_.is_probing = false;
     discount_pause(job, loop.now() - start);
   }

@@ -33,7 +33,7 @@ class EffectProbe : private TrialContext {
   std::map<std::string, Readings> before_requests_;  // by provider operation
   std::set<std::string> changed_with_sqlite_;        // titles of the commands
   bool has_other_write_ = false;  // an observed write that is not SQLite's, since the last count
-  Elapsed spent_{0};
+  Elapsed spent_{0}, first_marked_at_{0};
   bool has_started_ = false, has_seen_write_ = false;
   bool is_writing_ = false;  // an observed write may have taken effect since the last count
   bool has_ended_ = false;   // all effects have appeared, or counting fails or is too slow

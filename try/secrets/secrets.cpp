@@ -88,10 +88,14 @@ bool is_in_context(const Credential& secret, std::string_view text, std::size_t 
 bool is_plain_setting(const std::string& name, const std::string& value) {
   constexpr std::string_view kChoices =
                                  " ENV ENVIRONMENT STAGE MODE PROFILE LEVEL REGION TZ TIMEZONE LANG LOCALE "
-                                 "MODULE CLIENT DRIVER DIALECT ENGINE BACKEND FORMAT ",
+                                 "MODULE DRIVER DIALECT ENGINE BACKEND FORMAT ",
                              kValues = " production development localhost 127.0.0.1 ";
   const std::string upper = as_variable_name(name);
-  const bool is_short_name = value.size() <= 40 && std::ranges::count_if(value, boost::is_digit()) <= 1 &&
+  const auto changes_case = [](char one, char next) {
+    return boost::is_lower()(one) && boost::is_upper()(next);
+  };
+  const bool is_short_name = std::adjacent_find(value.begin(), value.end(), changes_case) == value.end() &&
+                             value.size() <= 40 && std::ranges::count_if(value, boost::is_digit()) <= 1 &&
                              boost::all(value, boost::is_alnum() || boost::is_any_of("_-./"));
   return boost::contains(kValues, " " + value + " ") ||
          (is_short_name && boost::contains(kChoices, " " + upper.substr(upper.rfind('_') + 1) + " "));

@@ -161,7 +161,13 @@ std::string gap_in_reference(const TrialOptions& options, const History& history
   const bool may_be_invalid =
       run.is_stuck && !run.reused_key && run.jobs.at(1).is_answered &&
       (options.setting("event") + options.setting("payload")).find("checkout") != std::string::npos;
-  return may_be_invalid || !accepts_account(history, run)
+  // An application may allow a customer only one subscription.
+  const bool may_allow_one =
+      row.outcome != Outcome::holds && !is_irreversible(finding_in(row)) &&
+      options.setting("account").empty() &&
+      (options.setting("event") + options.setting("payload")).find("customer.subscription.") !=
+          std::string::npos;
+  return may_be_invalid || may_allow_one || !accepts_account(history, run)
              ? "two payments of one customer (your consumer rejected them, or no counted effect showed them)"
              : "";
 }

@@ -61,7 +61,7 @@ std::vector<std::string> sql_files_below(const std::string& path) {
   for (std::filesystem::recursive_directory_iterator each(path, error), end; each != end;
        each.increment(error)) {
     const std::string name = each->path().filename();
-    if (name.starts_with('.')) {
+    if (name.starts_with('.') || is_among(lower_case(name), kDownWords)) {
       each.disable_recursion_pending();
     } else if (lower_case(name).ends_with(".sql")) {
       files.push_back(each->path());
@@ -92,7 +92,16 @@ std::string flyway_rank(const std::filesystem::path& file) {
   return boost::replace_all_copy(version, "_", ".");
 }
 
+// Dates and padded counters are made to sort as text, also if their lengths differ.
+bool sorts_as_text(const std::filesystem::path& file) {
+  constexpr std::size_t kDigitsOfDate = 8;
+  const std::string name = file.filename();
+  const std::size_t digits = name.find_first_not_of("0123456789");
+  return digits >= kDigitsOfDate || (digits > 1 && name.starts_with('0'));
+}
+
 void sort_by_version(std::vector<std::string>& files) {
+  if (std::ranges::all_of(files, sorts_as_text)) return std::sort(files.begin(), files.end());
   const bool is_flyway = std::ranges::none_of(files, &std::string::empty, flyway_rank);
   std::map<std::string, std::pair<std::string, std::string>> ranks;
   for (const std::string& file : files) {

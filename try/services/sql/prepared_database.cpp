@@ -68,10 +68,12 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
     if (migrates && ending_.end == TrialEnd::tried) migrate();
     return;
   }
-  // These describe the login of another server. The temporary one has neither TLS nor passwords.
-  for (const char* const name : {"PGSSLMODE", "PGREQUIRESSL", "PGSSLNEGOTIATION", "PGSSLROOTCERT",
-                                 "PGGSSENCMODE", "PGCHANNELBINDING", "PGREQUIREAUTH"})
-    unsetenv(name);
+  // These describe the login of another server, which only a dump may need. The temporary one has neither TLS
+  // nor passwords.
+  for (const char* const name : {"PGSSLMODE", "PGREQUIRESSL", "PGSSLNEGOTIATION", "PGGSSENCMODE",
+                                 "PGCHANNELBINDING", "PGREQUIREAUTH"}) {
+    if (options_.setting("migrate").find("pg_dump") == std::string::npos) unsetenv(name);
+  }
   // An application with a fixed port also runs its migrations there. The proxy needs that port afterwards.
   const std::uint16_t fixed = migrates ? fixed_database_port(options_) : 0;
   // Only a failure shows that no file creates a role. The files then run again, on a new server that has it.

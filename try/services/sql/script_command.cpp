@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
+#include <regex>
 
 #include "io/text/shell_words.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
@@ -13,6 +14,14 @@
 
 namespace ackboard::trial {
 namespace {
+
+// In `doc #>> '{id}'`, the braces are a path of PostgreSQL. A space keeps its meaning, and hides it from the
+// placeholders.
+std::string with_plain_paths(const std::string& sql) {
+  static const std::regex path(R"((#>>?|#-|jsonb_(?:set|insert)\([^,]{1,100},)(\s{0,20}'\{))",
+                               std::regex::icase);
+  return sql.find("'{") == sql.npos ? sql : std::regex_replace(sql, path, "$1$2 ");
+}
 
 // The URL keeps its login and its schema, which the consumer uses too.
 std::string on_server_of(const DatabaseAddress& database, const std::string& url) {
@@ -69,7 +78,7 @@ std::string setup_script(const TrialOptions& options, JobId id, const std::strin
   bool is_filled = false;
   for (const std::string& path : sql_files_of(script, options.command_environment)) {
     SqlFile file(path, database_of(options).name);
-    const std::string text = options.with_placeholders(file.sql);
+    const std::string text = options.with_placeholders(with_plain_paths(file.sql));
     file.sql = fill_template(text, id);
     is_filled = is_filled || file.sql != text;
     list += (list.empty() ? "@" : " @") + ackboard::shell_word(file.path_for_client(folder));

@@ -43,8 +43,13 @@ std::string other_database_advice(const std::string& sql, const std::string& dat
   const auto has = [&](const std::string& text) { return sql.find(text) != std::string::npos; };
   if (has("\n\\connect ") && has(" WITH TEMPLATE = template0 "))
     return "creates a database of its own, which the trial does not use. Run pg_dump without --create (-C)";
-  if (has("\n-- Current Database: `") && has("\nUSE `") && !has("\nUSE `" + database + "`"))
-    return "selects a database of its own, which the trial does not use. Run mysqldump without --databases";
+  // mysqldump saves the session's settings in versioned comments, also with --skip-comments or --compact.
+  const std::string use = "\nUSE `", own = use + database + "`";
+  for (std::size_t at = has("/*!40101 SET ") ? sql.find(use) : sql.npos; at != sql.npos;
+       at = sql.find(use, at + 1)) {
+    if (sql.compare(at, own.size(), own) != 0)
+      return "selects a database of its own, which the trial does not use. Run mysqldump without --databases";
+  }
   return "";
 }
 

@@ -212,14 +212,30 @@ std::string expand_json_ids(TrialOptions& options, const std::vector<std::string
   return make_json_template(older, paths, ids, true);
 }
 
+// Of the XML elements with one name, the outermost belongs to the document's own object.
+std::vector<TextField> outermost_fields_of(const std::string& text) {
+  std::vector<TextField> fields = text_fields_of(text);
+  std::map<std::string, std::pair<int, std::size_t>> outermost;  // the depth and the offset
+  int depth = 0;
+  for (std::size_t at = 0; const TextField& field : fields) {
+    for (; at < field.offset; ++at) {
+      if (text[at] == '<' && std::isalpha(static_cast<unsigned char>(text[at + 1])) != 0) ++depth;
+      if (text.compare(at, 2, "</") == 0 || text.compare(at, 2, "/>") == 0) --depth;
+    }
+    auto& best = outermost.try_emplace(field.name, depth, field.offset).first->second;
+    best = std::min(best, std::pair(depth, field.offset));
+  }
+  std::erase_if(fields, [&](const TextField& each) { return outermost.at(each.name).second != each.offset; });
+  return fields;
+}
+
 // A short or escaped value changes only in the fields with its name. `templates` is by the name of a field.
 std::string text_template(const std::string& text, const PathValues& templates, const CapturedIds& ids,
                           bool is_bytes) {
   std::string result;
   std::size_t copied = 0;
-  std::set<std::string> done;  // a later XML element of the same name belongs to another object
-  for (const TextField& field : text_fields_of(text)) {
-    if (!templates.contains(field.name) || field.offset < copied || !done.insert(field.name).second) continue;
+  for (const TextField& field : outermost_fields_of(text)) {
+    if (!templates.contains(field.name) || field.offset < copied) continue;
     std::string value = templates.at(field.name);
     if (payload_format(text) == PayloadFormat::form)
       value = boost::replace_all_copy(boost::replace_all_copy(as_url_part(value), "%7B", "{"), "%7D", "}");
@@ -229,11 +245,11 @@ std::string text_template(const std::string& text, const PathValues& templates, 
   return result + ids.replaced_in(with_literal_braces(text.substr(copied)), is_bytes);
 }
 
-// The first value of each name in a form or an XML document.
+// The value of each name in a form or an XML document.
 PathValues text_values_of(const std::string& text) {
   PathValues values;
   const bool is_form = payload_format(text) == PayloadFormat::form;
-  for (const TextField& field : text_fields_of(text)) {
+  for (const TextField& field : outermost_fields_of(text)) {
     const std::string value = text.substr(field.offset, field.size);
     values.emplace(field.name, is_form ? percent_decoded(boost::replace_all_copy(value, "+", " ")) : value);
   }

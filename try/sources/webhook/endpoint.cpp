@@ -116,7 +116,12 @@ Task<> Endpoint::limit_time(ExchangePointer exchange) {
     co_await loop.changed();
   }
   if (!exchange->is_over) end_start(*exchange);
-  while (!exchange->is_over && loop.since(exchange->acted_at) < limit) co_await loop.sleep(Timeouts::kPoll);
+  while (!exchange->is_over && loop.since(exchange->acted_at) < limit) {
+    const bool was_probing = supervisor.is_probing;
+    co_await loop.sleep(Timeouts::kPoll);
+    // The consumer is paused while Ackboard reads its stores.
+    if (was_probing || supervisor.is_probing) exchange->acted_at = loop.now();
+  }
   if (!exchange->is_over) exchange->connection->close();
 }
 
