@@ -196,7 +196,8 @@ class OwnFiles(Trials):
             self.write(name + ".sql", f"insert into ran (n) values ({number}) -- ä", "utf-16")
         url = self.site.database("create table ran (n int)")
         for script, order in {"my db": "012345", "my\\ db/V*.sql db": "023467", "create it.sql": "9",
-                              "@db/10_a/up.sql @db/9_a/up.sql": "76", "dated/*.sql": "1112"}.items():
+                              "@db/10_a/up.sql @db/9_a/up.sql": "76", "dated/*.sql": "1112",
+                              "db/*/*/*.sql db/9_a": "6"}.items():
             self.prepare("--database", url, "--migrate", script)
             self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), order, script)
 

@@ -34,9 +34,9 @@ TEST_CASE("an endpoint that charges for each event charges twice when it dies af
   const TrialAnswer answer = run_trial(webhook_trial({"python3", example("webhook_naive.py")}));
   INFO(answer.trouble << answer.output);
   CHECK(answer.end == TrialEnd::tried);
-  CHECK(names_of(answer, Outcome::holds) == Names{"kill at the delivery", "cut at the delivery",
-                                                  "kill before the charge", "cut before the charge",
-                                                  "fail before the charge", "kill after the answer"});
+  CHECK(names_of(answer, Outcome::holds) == Names{"cut at the delivery", "kill before the charge",
+                                                  "cut before the charge", "fail before the charge",
+                                                  "kill after the answer"});
   CHECK(names_of(answer, Outcome::twice) == Names{"twin before the charge", "kill after the charge",
                                                   "cut after the charge", "twin after the charge",
                                                   "kill before the answer", "cut before the answer"});

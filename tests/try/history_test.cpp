@@ -106,6 +106,13 @@ Names results_of(const TrialAnswer& answer) {
     if (const std::size_t at = each.find(" pairs of faults (add"); at != each.npos) each.erase(0, at);
   }
   for (const TrialRow* const row : runs_of(answer)) results.push_back(row->name + ": " + row->found);
+  // An equivalent fault must have the result that it had when it ran.
+  std::erase_if(results,
+                [](const std::string& each) { return each.find("an equivalent one ran") != each.npos; });
+  for (const EquivalentFault& each : answer.equivalents)
+    results.push_back(each.name + ": " +
+                      std::ranges::find(answer.rows, each.substitute, &TrialRow::name)->found);
+  std::ranges::sort(results);
   return results;
 }
 

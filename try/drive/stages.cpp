@@ -259,7 +259,10 @@ Task<> Stages::repeat_if_lease_was_unknown(std::size_t& run) {
   co_await execute_(seen, trusts_reuse_);
   if (!loop.is_ok()) co_return;
   run = history.runs.back().index;
-  if (history.runs[run].is_reused && !went_as_usual(history, history.runs[run])) co_await repeat(run);
+  const Run& reused = history.runs[run];
+  if (!reused.is_reused || went_as_usual(history, reused)) co_return;
+  co_await repeat(run);
+  doubt_replaced_run(reused, history.runs[run]);
 }
 
 // A relay that was discovered late may have needed more time, or a restart. A long wait shows which.

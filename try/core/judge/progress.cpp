@@ -163,7 +163,7 @@ std::string gap_in_reference(const TrialOptions& options, const History& history
       (options.setting("event") + options.setting("payload")).find("checkout") != std::string::npos;
   // An application may allow a customer only one subscription.
   const bool may_allow_one =
-      row.outcome != Outcome::holds && !is_irreversible(finding_in(row)) &&
+      !run.reused_key && row.outcome != Outcome::holds && !is_irreversible(finding_in(row)) &&
       options.setting("account").empty() &&
       (options.setting("event") + options.setting("payload")).find("customer.subscription.") !=
           std::string::npos;

@@ -38,6 +38,13 @@ bool is_down_file(const std::filesystem::path& file) {
          is_there(start + stem[last] + "upgrade.sql");
 }
 
+// Whether a wildcard of the pattern has matched a folder such as "revert".
+bool is_in_down_folder(const std::filesystem::path& file, const std::string& pattern) {
+  return std::any_of(file.begin(), file.end(), [&](const std::filesystem::path& part) {
+    return is_among(lower_case(part.string()), kDownWords) && !boost::contains(pattern, part.string());
+  });
+}
+
 // A word that cannot be expanded stays, so that the database's client reports it as a missing file.
 std::vector<std::string> expansions_of(const std::string& word, const std::string& assignments) {
   if (ackboard::shell_word(word) == word) return {word};
@@ -101,12 +108,12 @@ bool sorts_as_text(const std::filesystem::path& file) {
 }
 
 void sort_by_version(std::vector<std::string>& files) {
-  if (std::ranges::all_of(files, sorts_as_text)) return std::sort(files.begin(), files.end());
+  const bool has_text_order = std::ranges::all_of(files, sorts_as_text);
   const bool is_flyway = std::ranges::none_of(files, &std::string::empty, flyway_rank);
   std::map<std::string, std::pair<std::string, std::string>> ranks;
   for (const std::string& file : files) {
     const std::string rank = flyway_rank(file), folder = is_flyway ? "" : file.substr(0, file.rfind('/') + 1);
-    ranks[file] = {with_padded_numbers(rank.empty() ? file : folder + rank), file};
+    ranks[file] = {with_padded_numbers(rank.empty() && !has_text_order ? file : folder + rank), file};
   }
   std::ranges::sort(files,
                     [&](const auto& one, const auto& other) { return ranks.at(one) < ranks.at(other); });
@@ -149,7 +156,8 @@ std::vector<std::string> sql_files_of(const std::string& list,
     for (const std::string& path : expansions_of(word, assignments)) {
       std::vector<std::string> below = sql_files_below(path);
       std::erase_if(below, [&](const std::string& file) {
-        return (is_pattern || file != path) && is_there(file) && is_down_file(file);
+        return (is_pattern || file != path) && is_there(file) &&
+               (is_down_file(file) || (is_pattern && is_in_down_folder(file, word)));
       });
       sort_by_version(below);
       found.insert(found.end(), below.begin(), below.end());
