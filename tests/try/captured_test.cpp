@@ -65,7 +65,7 @@ TEST_CASE("the IDs around a captured ID change too, and stay different") {
   CHECK(mentions(events_of(uuids).second, R"("id":"2c4b0a2d-0000-4000-8000-000{number}")"));
 }
 
-TEST_CASE("--id names a field of a form or of XML") {
+TEST_CASE("the option --id names a field of a form or of XML") {
   CHECK(template_for(payload_of_file("txn_id=61E67681CH3238416&status=Completed\r\n"), "txn_id") ==
         "txn_id=61E67681{number}&status=Completed");
   CHECK(template_for("n=7&order%5Bid%5D=7", "order[id]") == "n=7&order%5Bid%5D={number}");

@@ -82,7 +82,7 @@ TEST_CASE("a trial that takes long says how far it is", "[real]") {
       "--webhook /webhook --jobs 1 --budget 25s -- node tests/try/guests/endpoint.js lease 500 60000",
       "ACKBOARD_NO_PROGRESS= LEASES=" + leases.file(""));
   INFO(said.out);
-  CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of 12, [0-9]+ s\n)")));
+  CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of 11, [0-9]+ s\n)")));
 }
 
 TEST_CASE("one fault is told moment by moment, and as a diagram", "[real][quick]") {
@@ -160,7 +160,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
             "[{\"step\": \"call\", \"requests\": 1}, \"ack\"]}") != std::string::npos);
   const auto json = nlohmann::json::parse(content(report + ".json"));
   CHECK(json["status"] == 1);
-  CHECK(json["faults"].size() == 12);
+  CHECK(json["faults"].size() == 17);  // with one equivalent kill and five SIGTERMs
   CHECK(json["faults"][0]["same_as"] == "kill before the charge of job 1");
   const auto place_with = [](const char* role) {
     return nlohmann::json{

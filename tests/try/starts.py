@@ -51,6 +51,10 @@ class Starts(Trials):
     def test_a_charge_that_a_restart_repeats_counts_without_a_name(self):
         self.assertIn("charged twice", self.trial(1, "notes_work charges_again configures", *CRASH))
 
+    def test_a_fault_that_may_have_hit_the_start_is_no_pass(self):
+        self.trial(3, "loads_lazily configures no_key", *CRASH, CONFIGURATION="/v1/products")
+        self.assertIn("--ready", " ".join(self.report["advice"]))
+
     def test_a_contract_can_expect_no_mail(self):
         self.assertIn('"mail": 0', self.trial(2, "", *CRASH, "--smtp"))
         self.trial(0, "", *CRASH, "--smtp", "--contract", '{"effects": {"mail": 0}}')

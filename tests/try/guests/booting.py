@@ -39,7 +39,7 @@ def boot():
             post("/v1/charges", {"amount": 999})
     write("create table if not exists payments (id text primary key)")
     if "configures" in HABITS:
-        post("/v1/billing_portal/configurations", {})
+        post(os.getenv("CONFIGURATION", "/v1/billing_portal/configurations"), {})
     is_ready.set()
     print("The shop is \x1b[32mopen\x1b[0m")
 
@@ -67,6 +67,8 @@ class Hook(BaseHTTPRequestHandler):
 
     def do_POST(self):
         event = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if "loads_lazily" in HABITS and not is_ready.is_set():
+            boot()
         if accepts := is_ready.is_set():
             handle(event["data"]["object"]["id"])
         self.respond(accepts)
@@ -80,7 +82,7 @@ with open("starts", "a") as starts:
     print(file=starts)
 if "handles_sigterm" in HABITS:
     signal.signal(signal.SIGTERM, lambda *_: os._exit(0))
-if not HABITS & {"rejects", "queues"}:
+if not HABITS & {"rejects", "queues", "loads_lazily"}:
     boot()
 server = ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Hook)
 if "rejects" in HABITS:

@@ -78,6 +78,17 @@ bool retries_request(const History& history, const Run& run) {
   return job.attempts == 1 && job.seen.at(moment.kind) > usual.seen.at(moment.kind);
 }
 
+// A whole trial also has the faults at the payment's own requests, but --fault has only this one.
+void doubt_fault_at_start(const History& history, const Run& run, TrialAnswer& answer) {
+  if (history.traits.charges_name_jobs || !run.is_serial() || run.faults.size() != 1) return;
+  const auto [kind, job, count] = run.faults.front().moment;
+  if (job != 1 || (kind != MomentKind::requested && kind != MomentKind::charged)) return;
+  const std::string& operation = sight_at(run, {MomentKind::requested, job, count}).operation;
+  if (!operation.empty() && std::ranges::count(history.baseline.sights, operation, &Sight::operation) == 0)
+    answer.doubts["the fault hit " + operation + ", which later payments do not send"] =
+        "If your consumer sends that request while it starts, mark the end of its start with --ready.";
+}
+
 // A difference that did not come again is no failure, but it prevents a pass until it is accepted.
 std::vector<const Run*> unconfirmed_runs(const TrialOptions& options, const History& history,
                                          TrialAnswer& answer) {
@@ -166,6 +177,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   for (const Run& run : finished_runs(history)) {
     std::optional<TrialRow> judged = row_of(options, history, run);
     if (!judged && !answer.is_one_fault) doubt_unjudged_run(run, answer);
+    if (answer.is_one_fault) doubt_fault_at_start(history, run, answer);
     if (judged || (!history.has_contract && !run.is_serial() && history.traits.charges_name_jobs))
       questioned.push_back(&run);
     if (!judged) continue;

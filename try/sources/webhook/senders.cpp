@@ -10,15 +10,15 @@ namespace {
 
 constexpr std::string_view kGitHubRepository =
     R"("repository": {"id": 1, "name": "shop", "full_name": "ackboard/shop",
- "private": false, "fork": false, "description": null, "html_url": "https://github.com/ackboard/shop",
- "url": "https://api.github.com/repos/ackboard/shop", "clone_url": "https://github.com/ackboard/shop.git",
- "ssh_url": "git@github.com:ackboard/shop.git", "git_url": "git://github.com/ackboard/shop.git",
+ "private": false, "fork": false, "description": null, "html_url": "https://github.example/shop",
+ "url": "https://api.github.com/repositories/1", "clone_url": "https://github.example/shop.git",
+ "ssh_url": "git@github.example:shop.git", "git_url": "git://github.example/shop.git",
  "owner": {"id": 1, "login": "ackboard", "name": "ackboard"}, "default_branch": "main"},
  "installation": {"id": 1}, "sender": {"id": 2, "login": "octocat", "type": "User",
  "html_url": "https://github.com/octocat"})";
 constexpr std::string_view kGitHubCommit =
     R"({"id": "ac4b0a2d00000000000000000000000{number}", "message": "Fix the checkout", "distinct": true,
- "url": "https://github.com/ackboard/shop/commit/ac4b0a2d00000000000000000000000{number}",
+ "url": "https://github.example/shop/commit/ac4b0a2d00000000000000000000000{number}",
  "timestamp": "2025-01-01T00:00:00Z", "added": [], "removed": [], "modified": ["README.md"],
  "author": {"name": "octocat", "email": "octocat@example.com", "username": "octocat"},
  "committer": {"name": "octocat", "email": "octocat@example.com", "username": "octocat"}})";
@@ -31,20 +31,20 @@ constexpr std::array kGitHubEvents{
         R"({"action": "{action}", "number": {number}, "pull_request": {"id": {number}, "number": {number},
  "state": "open", "title": "Fix the checkout", "body": "", "draft": false, "merged": false, "labels": [],
  "user": {"id": 2, "login": "octocat"}, "head": {"ref": "fix", "sha": "ac4b0a2d00000000000000000000000{number}"},
- "html_url": "https://github.com/ackboard/shop/pull/{number}", "base": {"ref": "main"}}, {repository}})"},
+ "html_url": "https://github.example/shop/pull/{number}", "base": {"ref": "main"}}, {repository}})"},
     SenderEvent{"issue_comment", "issue.number, comment.id",
                 R"({"action": "{action}", "issue": {"id": {number}, "number": {number}, "state": "open",
- "html_url": "https://github.com/ackboard/shop/issues/{number}",
+ "html_url": "https://github.example/shop/issues/{number}",
  "title": "The checkout fails", "labels": [], "user": {"id": 2, "login": "octocat"}},
  "comment": {"id": {number}, "body": "It still fails.", "user": {"id": 2, "login": "octocat"}}, {repository}})"},
     SenderEvent{"issues", "issue.number",
                 R"({"action": "{action}", "issue": {"id": {number}, "number": {number}, "state": "open",
- "html_url": "https://github.com/ackboard/shop/issues/{number}",
+ "html_url": "https://github.example/shop/issues/{number}",
  "title": "The checkout fails", "body": "", "labels": [], "user": {"id": 2, "login": "octocat"}}, {repository}})"},
     SenderEvent{"push", "after",
                 R"({"ref": "refs/heads/main", "before": "ac4b0a2d0000000000000000000000000000000a",
  "after": "ac4b0a2d00000000000000000000000{number}", "created": false, "deleted": false, "forced": false,
- "compare": "https://github.com/ackboard/shop/compare/ac4b0a2d0000...ac4b0a2d0001", "base_ref": null,
+ "compare": "https://github.example/shop/compare/ac4b0a2d0000...ac4b0a2d0001", "base_ref": null,
  "commits": [{commit}], "head_commit": {commit},
  "pusher": {"name": "octocat", "email": "octocat@example.com"}, {repository}})"}};
 
