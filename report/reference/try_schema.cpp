@@ -1,7 +1,7 @@
 // The member "try"; try/model/section.cpp reads it, docs/try.md says more.
 #include "report/reference/scenario_schema.hpp"
 #include "report/reference/value_schema.hpp"
-#include "try/core/contract.hpp"
+#include "try/core/allowance.hpp"
 #include "try/kinds.hpp"
 
 namespace ackboard {

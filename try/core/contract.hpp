@@ -2,22 +2,14 @@
 // the format.
 #pragma once
 
-#include <array>
 #include <optional>
 #include <string_view>
 
 #include "io/document/document.hpp"
+#include "try/core/allowance.hpp"
 #include "try/core/facts.hpp"
 
 namespace ackboard::trial {
-
-// `once`: the second payment of a customer does not repeat a change.
-enum class Allowance : std::uint8_t { extra, missing, different, declined, unread, once };
-inline constexpr std::array<std::string_view, 6> kAllowanceNames{"extra",    "missing", "different",
-                                                                 "declined", "unread",  "once"};
-inline std::string name_of(Allowance kind) {
-  return std::string(kAllowanceNames.at(static_cast<std::size_t>(kind)));
-}
 
 // The selectors that name no column.
 inline constexpr const char *kAnyRow = "*", *kNewRow = "new", *kDeletedRow = "deleted";
