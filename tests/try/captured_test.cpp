@@ -97,7 +97,7 @@ TEST_CASE("broken JSON is reported with its place") {
   const std::string event = R"({"order_id": "A-1"})";
   for (const auto& [bytes, place] : Settings{{"Ready!\n" + event, "line 1, column 1"},
                                              {"\n\x1B[1m" + event, "line 2, column 1"},
-                                             {event + "\n" + event, "line 2, column 1"},
+                                             {(event + "\n").append(event), "line 2, column 1"},
                                              {R"({"order_id": 1,})", "line 1, column 16"}}) {
     TrialOptions options;
     options.settings = {{"payload", payload_of_file(bytes)}, {"id", "order_id"}};
