@@ -62,11 +62,14 @@ struct Effect {
   bool has_total = false;   // see totals.hpp
   bool is_row = false;      // its total is one row, which a write locks
   PartId holder = kNoPart;  // the part that a condition asks
+  bool is_status = false;   // see statuses.hpp
+  bool is_shared = false;   // all queues that apply it at this holder apply one effect
   // Of a card. Only these count as `jobs_charged_twice`.
   [[nodiscard]] bool is_charge() const { return name == "charge"; }
   // Whoever charges it, a payment is to be charged once; all else each subscriber has for itself.
   [[nodiscard]] bool is_same(const Effect& other) const {
-    return name == other.name && (queue == other.queue || is_charge());
+    return name == other.name &&
+           (queue == other.queue || is_charge() || is_status || (is_shared && holder == other.holder));
   }
 };
 
@@ -115,6 +118,8 @@ struct BoardStep {
   std::uint8_t read_column = 0;
   bool is_waiver = false;              // see waivers.hpp
   std::vector<std::uint8_t> waives{};  // the effects that count as applied if this condition skips its step
+  std::vector<std::uint8_t> from{};    // the statuses that a `status` step's guard matches; empty: all
+  std::uint8_t transition = 0;         // a `status` step's place in StatusRules::transitions
   static constexpr std::uint8_t kNoRequirement = 0xFF;
 };
 
@@ -270,13 +275,17 @@ class Board {
   std::size_t values_at = 0;  // the version in each cell
   std::size_t arrivals_at =
       0;  // with `tracks_arrivals`, each entity's newest version, then each job's version
-  std::size_t waivers_at = 0;  // with `tests_newer`, whether each effect of each job is waived
-  std::size_t offsets_at = 0;  // the rows of State::record for `store_offset`, one for each partition
+  std::size_t waivers_at = 0;   // with `tests_newer`, whether each effect of each job is waived
+  std::size_t offsets_at = 0;   // the rows of State::record for `store_offset`, one for each partition
+  std::size_t statuses_at = 0;  // with `has_statuses`, each job's status and committed transitions
+  std::size_t merges_at = 0;    // with `merges_jobs`, the skipped message for each effect of each job
   std::vector<PartId> schedulers;
   bool has_undos = false, has_conditions = false, has_minimum = false, stores_offsets = false;
   bool has_rows = false;      // see stores/rows.hpp
   bool has_versions = false;  // a `set` effect writes the version of an entity
   bool has_entities = false;
+  bool has_statuses = false;         // see statuses.hpp
+  bool merges_jobs = false;          // see merged_jobs.hpp
   bool shares_entities = false;      // several producers have the same entities
   bool tracks_arrivals = false;      // the number of a job does not tell which version it writes
   bool tests_newer = false;          // a step has the condition `newer`

@@ -79,6 +79,7 @@ struct ParamSpec {
   std::string_view unset{};        // what holds when it is not set and there is no fixed default
   std::string_view endless{};      // the word for "no limit" where one is allowed: unlimited, never
   bool may_name_producer = false;  // a count that can be the name of a producer instead, as a string_view
+  bool may_be_list = false;        // a name of a step that can also be a list of names
   std::span<const std::string_view> choices{};  // of a choice
   bool required = false;
   bool makes_bigger = false;  // more of it is a bigger part, which is what money buys: sizes, workers

@@ -1,5 +1,7 @@
 #include "sim/effects.hpp"
 
+#include "sim/job_end.hpp"
+#include "sim/merged_jobs.hpp"
 #include "sim/parts/scheduler.hpp"
 #include "sim/simulation.hpp"
 #include "sim/versions.hpp"
@@ -14,6 +16,25 @@ inline void count_required(State& state, JobId job) {
   if (--row.missing != 0) return;
   if (row.place < state.counters.last_applied_place) state.counters.order_kept = false;
   state.counters.last_applied_place = row.place;
+}
+
+// What a job with a status is owed changes with its transitions, so the job is judged again after each write.
+void recount_missing(Simulation& simulation, JobId job) {
+  std::uint8_t& missing = simulation.state().jobs[index(job)].missing;
+  const bool is_applied = end_of(simulation, job).is_applied;
+  if (is_applied && missing == 0) return;
+  missing = 1;
+  if (is_applied) count_required(simulation.state(), job);
+}
+
+// Must be called when the effect has begun or ceased to stand.
+void count_change(Simulation& simulation, JobId job, const Effect& effect, bool stands) {
+  if (simulation.board().has_statuses) {
+    recount_missing(simulation, job);
+  } else if (effect.is_required) {
+    stands ? count_required(simulation.state(), job) : void(++simulation.state().jobs[index(job)].missing);
+  }
+  tell_schedulers(simulation, job);
 }
 
 // One step's write to one effect of a job.
@@ -66,6 +87,18 @@ struct EffectWrite {
     }
     if (write == EntityWrite::overwrote) note(What::overwrote);
     if (write == EntityWrite::skipped) note(What::kept_newer);
+    if (write == EntityWrite::newer && simulation.board().merges_jobs)
+      merge_skipped_jobs(simulation, job, step, entry);
+  }
+
+  // Only the first write of each status counts, so a repeat is no duplicate.
+  void set_status(bool stood) const {
+    const std::uint32_t transitions = transitions_of(simulation, job);
+    commit_status(simulation, job, step);
+    EffectRow& row = simulation.effect_row(job, step.effect);
+    stood ? note(What::unchanged) : row.effects > 0 ? note(What::rewritten) : count(row, true);
+    if (!stood || transitions != transitions_of(simulation, job))
+      count_change(simulation, job, effect(), true);
   }
 
   void undo(bool stood) const {
@@ -88,6 +121,7 @@ struct EffectWrite {
                                     std::uint32_t attempt, std::uint32_t delivery, EntryId& entry) {
   const EffectWrite write{simulation, step, part, attempt, delivery, entry};
   const bool stood = simulation.stands(write.job, step.effect);
+  if (!step.is_waiver && step.kind->sets_status) return write.set_status(stood);
   step.undoes ? write.undo(stood && !is_waived(simulation, write.job, step.effect)) : write.apply(stood);
   if (simulation.stands(write.job, step.effect) == stood) return;
   if (!write.state.undos.empty()) {
@@ -97,9 +131,7 @@ struct EffectWrite {
     if (simulation.board().has_obligations) row.changed_by = write.recovery_queue();
     if (row.stands && row.cancelled > 0) ++row.redone;
   }
-  if (write.effect().is_required && stood) ++write.state.jobs[index(write.job)].missing;
-  if (write.effect().is_required && !stood) count_required(write.state, write.job);
-  tell_schedulers(simulation, write.job);
+  count_change(simulation, write.job, write.effect(), !stood);
 }
 
 }  // namespace
@@ -112,6 +144,22 @@ void apply_effect(Simulation& simulation, const BoardStep& step, PartId part, st
   const bool is_first = row.effects == 0;
   write.count(row, is_first);
   if (is_first) count_required(write.state, write.job);
+}
+
+void count_as_applied(Simulation& simulation, MessageId message, std::uint8_t effect, EntryId cause) {
+  State& state = simulation.state();
+  const JobId job = state.messages[index(message)].job;
+  const Effect& covered = simulation.board().effects_of(job)[effect];
+  const auto note = [&](What what, EntryId after) {
+    return simulation.note(what, covered.holder, job, message, state.messages[index(message)].deliveries,
+                           after, effect);
+  };
+  EffectRow& row = simulation.effect_row(job, effect);
+  row = {state.now, note(What::applied, cause), 1};
+  note(What::kept_newer, row.entry);
+  ++state.counters.effects;
+  if (!state.undos.empty()) state.undos[simulation.effect_place(job, effect)].stands = true;
+  count_change(simulation, job, covered, true);
 }
 
 std::uint8_t missing_at_first(const std::vector<Effect>& effects) {

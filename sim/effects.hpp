@@ -43,9 +43,12 @@ static_assert(sizeof(UndoRow) == 24);
 // The value of JobRow::missing before any of these effects is applied.
 std::uint8_t missing_at_first(const std::vector<Effect>& effects);
 
-// Applies or undoes the effect of `step` at `part`, on behalf of that attempt and delivery. Nothing else
-// counts effects.
+// Applies or undoes the effect of `step` at `part`, on behalf of that attempt and delivery.
 void apply_effect(Simulation& simulation, const BoardStep& step, PartId part, std::uint32_t attempt,
                   std::uint32_t delivery, EntryId& entry);
+
+// Counts a `set` effect of the message's job, because another job's write covers it. Precondition: the job
+// has never had that effect.
+void count_as_applied(Simulation& simulation, MessageId message, std::uint8_t effect, EntryId cause);
 
 }  // namespace ackboard

@@ -4,6 +4,7 @@
 
 #include <bitset>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,38 @@ struct AllowedOutcome {
   std::string name;
   std::vector<std::string> effects;
   friend bool operator==(const AllowedOutcome&, const AllowedOutcome&) = default;
+};
+
+inline constexpr std::size_t kMostTransitions = 32;
+
+// The handlers of jobs that have a status, reduced to what decides which effects a job is owed.
+struct StatusRules {
+  // A status that the handler of one queue writes.
+  struct Transition {
+    QueueId queue{};
+    std::uint8_t status = 0;
+    friend bool operator==(const Transition&, const Transition&) = default;
+  };
+  struct Step {
+    std::optional<std::uint8_t> effect{}, transition{};
+    bool undoes = false;
+    EffectSet from{};               // the statuses that a transition's guard matches
+    EffectSet needs{}, excludes{};  // by its `if` and `unless`
+    std::optional<bool> needs_enough{};
+    std::vector<QueueId> feeds{};
+  };
+  // A handler or an `on_giving_up`. A guard stands before the writes that it would roll back.
+  struct Flow {
+    QueueId queue{};
+    bool is_handler = true;
+    std::vector<Step> steps{};
+  };
+
+  EffectSet all;           // empty if these jobs have no status
+  std::uint8_t first = 0;  // kFirstStatus
+  std::vector<Transition> transitions;
+  std::vector<Flow> flows;
+  std::vector<QueueId> entries;  // the queues that the producers feed
 };
 
 // The rules for the jobs that enter the board at one broker.
@@ -46,9 +79,12 @@ struct EndRules {
   std::vector<Allowed> allowed;         // empty if no outcome is about these jobs
   std::vector<Obligation> obligations;  // only without outcomes
   std::vector<Exclusion> exclusions;
+  StatusRules statuses;
 
   // Whether a job that has all required effects is always right.
-  [[nodiscard]] bool is_plain() const { return allowed.empty() && obligations.empty() && exclusions.empty(); }
+  [[nodiscard]] bool is_plain() const {
+    return allowed.empty() && obligations.empty() && exclusions.empty() && statuses.all.none();
+  }
 };
 
 }  // namespace ackboard

@@ -153,6 +153,9 @@ std::span<const EventKind> event_kinds() {
       {What::waived, "waived", "skipped an effect because of `newer`, so it counts as applied", warning},
       {What::applied_late, "applied_late", "applied an effect that another attempt had skipped", warning,
        kEndsStep},
+      {What::status_unmatched, "status_unmatched", "found another status, so its guard matched no row",
+       warning},
+      {What::error_ignored, "error_ignored", "logged the error and went on", warning, kEndsStep},
   };
   static_assert(are_complete_and_in_order(kKinds), "Each What needs one row, in the order of the numbers.");
   static const std::vector<EventKind> kinds = [] {

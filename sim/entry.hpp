@@ -112,13 +112,15 @@ enum class What : std::uint8_t {
   conflict = 96,  // a serialization failure
   deadlock = 97,
   offset_stored = 98,
-  selected = 99,       // by a scan
-  scans_futile = 100,  // scans would select the same jobs without end, so the simulation leaves them out
-  arrived = 101,       // the job is now the newest version of its entity; see Board::tracks_arrivals
-  fetched = 102,       // `detail`: the step's place in Part::steps
-  waived = 103,        // the `applied` after this entry changes nothing; `detail`: the effect
-  applied_late = 104,  // a waived effect was applied after all; `detail`: the effect
-  end_of_built_in,     // not an event; stays last
+  selected = 99,           // by a scan
+  scans_futile = 100,      // scans would select the same jobs without end, so the simulation leaves them out
+  arrived = 101,           // the job is now the newest version of its entity; see Board::tracks_arrivals
+  fetched = 102,           // `detail`: the step's place in Part::steps
+  waived = 103,            // the `applied` after this entry changes nothing; `detail`: the effect
+  applied_late = 104,      // a waived effect was applied after all; `detail`: the effect
+  status_unmatched = 105,  // the guard of a `status` step matched no row; `detail`: the status that it found
+  error_ignored = 106,     // the handler goes on after a failed request; `detail`: its place in Part::steps
+  end_of_built_in,         // not an event; stays last
 };
 
 enum class SendFailure : std::uint8_t {

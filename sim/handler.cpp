@@ -64,6 +64,7 @@ const char* why_meaningless(std::span<const HandlerStep> earlier, const HandlerS
   const bool has_read = std::any_of(earlier.begin(), earlier.end(), [](const HandlerStep& each) {
     return each.kind->role == StepRole::reads;
   });
+  if (step.kind->sets_status && step.name.empty()) return R"({1} needs "becomes", the status that it writes)";
   if (!step.if_true.empty() && step.if_true == step.unless)
     return R"({1} has the same "if" and "unless", so it never runs)";
   if (!step.undoes.empty() && !step.name.empty())
@@ -90,7 +91,7 @@ std::span<const std::string_view> key_names() {
 }
 
 std::span<const std::string_view> after_answer_names() {
-  static constexpr std::string_view kNames[] = {"retry", "requeue", "refuse", "ack"};
+  static constexpr std::string_view kNames[] = {"retry", "requeue", "refuse", "ack", "continue"};
   return kNames;
 }
 

@@ -37,6 +37,7 @@ enum class AfterAnswer : std::uint8_t {
   requeue,  // gives its delivery back
   refuse,   // gives its delivery back for good
   ack,      // acknowledges its delivery, and is done
+  go_on,    // logs the error, and runs its next step
 };
 std::span<const std::string_view> after_answer_names();  // by AfterAnswer
 
@@ -56,6 +57,9 @@ inline constexpr std::string_view kRedelivered = "redelivered", kEnough = "enoug
 constexpr bool names_effect(std::string_view condition) {
   return !condition.empty() && condition != kRedelivered && condition != kEnough && condition != kNewer;
 }
+
+// The status that every job starts with.
+inline constexpr std::string_view kFirstStatus = "new";
 
 struct HandlerStep {
   const StepKind* kind = nullptr;
@@ -78,6 +82,7 @@ struct HandlerStep {
   std::string undoes{};                   // the effect that the step cancels
   bool adds_to_read = false;              // it writes the total that the attempt read, plus the amount
   bool locks = false;                     // a `read` keeps its row until the transaction ends
+  std::vector<std::string> from{};  // the guard of a `status` step, whose `name` is the status that it writes
 
   friend bool operator==(const HandlerStep&, const HandlerStep&) = default;
 };

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "sim/owed_effects.hpp"
 #include "sim/simulation.hpp"
 #include "sim/waivers.hpp"
 
@@ -65,14 +66,66 @@ void judge_unmentioned_job(const Board& board, const JobEffects& job, JobEnd& en
   end.is_wrong = !end.outcome && !end.is_applied && !end.is_withdrawn;
 }
 
+std::optional<std::size_t> matching_outcome(const EndRules& rules, const JobEffects& job) {
+  std::optional<std::size_t> outcome;
+  for (const EndRules::Allowed& each : rules.allowed) {
+    // An outcome may list a waived effect or not. The one that does not is the better match.
+    const bool fits = is_subset(each.effects ^ (job.standing & rules.listed), job.waived);
+    if (fits && (!outcome || (each.effects & job.waived).none())) outcome = each.outcome;
+  }
+  return outcome;
+}
+
+// The listed effects that no outcome has together with the job's status.
+EffectSet effects_of_other_statuses(const EndRules& rules, const JobEffects& job) {
+  EffectSet others = rules.listed;
+  for (const EndRules::Allowed& each : rules.allowed) {
+    if (((each.effects ^ job.standing) & rules.statuses.all & rules.listed).none()) others &= ~each.effects;
+  }
+  return others;
+}
+
+JobEnd end_with_status(const EndRules& rules, const JobEffects& job) {
+  const StatusRules& statuses = rules.statuses;
+  const EffectSet written = EffectSet(job.standing).reset(statuses.first), gone = job.undone & ~job.standing;
+  const EffectSet usual = owed_from_start(statuses, job).to_apply & rules.required & ~job.standing;
+  const OwedEffects owed = owed_after(statuses, job, statuses.all);
+  const EffectSet lacking = usual | (owed.to_apply & ~job.standing) | (job.must_apply & ~job.applied);
+  const EffectSet of_present_status =
+      lacking.any() ? owed_after(statuses, job, job.standing).to_apply & lacking : lacking;
+  const bool has_effects = (written & ~statuses.all & ~job.waived).any();
+  JobEnd end;
+  end.outcome = matching_outcome(rules, job);
+  end.is_wrong = !rules.allowed.empty() && !end.outcome;
+  end.is_declined = job.is_declined;
+  end.is_undone = gone.any() && (end.outcome || is_subset(gone, owed.to_undo) ||
+                                 (written & ~statuses.all & rules.required).none());
+  end.not_undone = (owed.to_undo | job.must_undo) & job.standing & ~job.undone;
+  const bool is_recovered = end.outcome && (written & ~rules.required).any();
+  end.missing = end.is_undone || end.is_declined ? (of_present_status | job.must_apply) & ~job.applied
+                : is_recovered                   ? lacking & owed.to_apply
+                                                 : lacking;
+  if (end.outcome) {
+    end.not_undone &= ~rules.listed;
+    if ((end.missing & statuses.all).none()) end.missing &= ~effects_of_other_statuses(rules, job);
+  }
+  const bool is_complete = end.missing.none() && end.not_undone.none();
+  end.is_applied = is_complete && lacking.none() && job.applied.any() && !is_recovered && !end.is_undone &&
+                   !end.is_declined;
+  end.is_withdrawn = is_complete && !end.is_applied && !end.is_wrong;
+  // An allowed outcome on the way to another status is not half done.
+  const bool may_stop =
+      end.outcome && ((end.missing & statuses.all).any() || (end.missing & of_present_status).none());
+  end.is_partial =
+      end.not_undone.any() || (!is_complete && !may_stop && (has_effects || of_present_status.any()));
+  end.spared = ~(job.standing | end.missing);
+  return end;
+}
+
 JobEnd end_with_outcomes(const Board& board, const EndRules& rules, const JobEffects& job) {
   JobEnd end;
   const EffectSet listed = job.standing & rules.listed;
-  for (const EndRules::Allowed& each : rules.allowed) {
-    // An outcome may list a waived effect or not. The one that does not is the better match.
-    const bool fits = is_subset(each.effects ^ listed, job.waived);
-    if (fits && (!end.outcome || (each.effects & job.waived).none())) end.outcome = each.outcome;
-  }
+  end.outcome = matching_outcome(rules, job);
   end.is_wrong = !end.outcome;
   end.is_declined = job.is_declined;
   const bool has_undo = (job.undone & ~job.standing).any();
@@ -104,8 +157,9 @@ void JobEffects::add_obligations(const EndRules& rules, std::size_t effect, Queu
 }
 
 JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job) {
-  JobEnd end =
-      rules.allowed.empty() ? end_without_outcomes(rules, job) : end_with_outcomes(board, rules, job);
+  JobEnd end = rules.statuses.all.any() ? end_with_status(rules, job)
+               : rules.allowed.empty()  ? end_without_outcomes(rules, job)
+                                        : end_with_outcomes(board, rules, job);
   if (rules.allowed.empty() && !board.outcomes.empty()) judge_unmentioned_job(board, job, end);
   end.conflicting = conflicts_in(rules, job.standing & ~job.waived);
   if (end.conflicting.any()) {
@@ -118,6 +172,7 @@ JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job) 
 JobEffects effects_in(const Simulation& simulation, const Part& origin, JobId job) {
   const State& state = simulation.state();
   JobEffects found;
+  if (simulation.board().has_statuses) found.transitions = transitions_of(simulation, job);
   for (std::size_t effect = 0; effect < origin.effects.size(); ++effect) {
     const std::size_t place = simulation.effect_place(job, effect);
     found.applied[effect] = state.effects[place].effects > 0;
@@ -150,7 +205,7 @@ const EndRules::Allowed& nearest_outcome(const EndRules& rules, const EffectSet&
 }
 
 bool can_still_end_well(const Board& board, const Part& origin, const EffectSet& standing) {
-  EffectSet lasting = standing;
+  EffectSet lasting = standing & ~origin.end_rules.statuses.all;
   for (const Part& part : board.parts) {
     for (const BoardStep& step : part.steps) {
       if (step.undoes && board.origin_of(part) == origin.origin) lasting[step.effect] = false;
@@ -178,6 +233,7 @@ EffectSet effects_that_outcomes_need(const EndRules& rules) {
 
 EffectSet effects_that_can_be_missing(const EndRules& rules) {
   EffectSet effects = rules.allowed.empty() ? rules.required : effects_that_outcomes_need(rules);
+  if (rules.statuses.all.any()) effects |= rules.required | effects_after_transitions(rules.statuses);
   for (const EndRules::Allowed& each : rules.allowed) {
     if (is_subset(each.effects, rules.required))
       effects |= each.effects.any() ? rules.unconditional : first_writes(rules);

@@ -16,6 +16,7 @@ struct JobEffects {
   EffectSet applied, undone;        // at least once
   EffectSet must_apply, must_undo;  // by the obligations of scheduled handlers
   EffectSet waived;                 // stand only because `newer` skipped their steps
+  std::uint32_t transitions = 0;    // see transitions_of()
   bool is_declined = false;
 
   // Adds what the handler of that queue owes, if it was the last to change whether the effect stands.
@@ -31,6 +32,10 @@ struct JobEnd {
   bool is_applied = false, is_undone = false, is_declined = false;
   bool is_withdrawn = false;  // it is not applied, but may end like this
   bool is_partial = false;    // it has some effects, and is neither applied nor withdrawn
+  EffectSet spared;           // neither stand nor are owed, because of the job's status
+
+  // Whether the job has that effect, or should have it.
+  [[nodiscard]] bool expects(std::size_t effect) const { return !is_withdrawn && !spared[effect]; }
 };
 
 JobEnd end_of(const Board& board, const EndRules& rules, const JobEffects& job);

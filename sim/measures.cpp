@@ -372,6 +372,7 @@ std::vector<std::string_view> effect_names(const Board& board) {
   std::vector<std::string_view> names;
   for (const Part& part : board.parts) {
     for (const Effect& each : part.effects) {
+      if (each.is_status && each.name == kFirstStatus) continue;
       if (std::find(names.begin(), names.end(), each.name) == names.end()) names.push_back(each.name);
     }
   }

@@ -23,6 +23,7 @@
 #include "sim/random.hpp"
 #include "sim/reach.hpp"
 #include "sim/state.hpp"
+#include "sim/statuses.hpp"
 #include "sim/tally.hpp"
 
 namespace ackboard {
@@ -268,8 +269,9 @@ class Simulation {
   [[nodiscard]] JobId job_of(std::uint32_t delivery) const {
     return state_.messages[index(state_.deliveries[delivery].message)].job;
   }
-  // Whether the effect was committed more often than it was undone.
+  // Whether the effect was committed more often than it was undone, or is the job's present status.
   [[nodiscard]] bool stands(JobId job, std::size_t effect) const {
+    if (board_.has_statuses && is_status(board_, job, effect)) return status_of(*this, job) == effect;
     const std::size_t at = effect_place(job, effect);
     return state_.effects[at].effects > (board_.has_undos ? state_.undos[at].cancelled : 0);
   }

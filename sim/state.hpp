@@ -52,7 +52,7 @@ enum class SubmissionState : std::uint8_t {
 };
 
 struct SubmissionRow {
-  Time last_published{};
+  Time last_published{};  // until an outbox row's first publish, the time of its commit
   JobId job{};
   std::uint32_t previous = kNone, next = kNone;  // unconfirmed ones, in the order of their last publish
   EntryId entry = kNoEntry;                      // of the last publish, or of what made it wait

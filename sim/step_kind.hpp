@@ -50,6 +50,7 @@ struct StepKind {
   StepRole role;
   bool takes_handling_time = false;  // else no time, unless the board states one
   bool joins_transaction = false;    // it runs at the transactional store, and a rollback undoes it
+  bool sets_status = false;          // its effect is a status; see statuses.hpp
   bool (*runs_at)(const Part&) = [](const Part&) { return false; };  // if it does not join
   const char* if_repeated = nullptr;  // the error for a handler that has it twice; nullptr allows that
   std::string_view follows{};         // an earlier step whose key and store it shares

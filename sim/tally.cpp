@@ -204,7 +204,7 @@ void Simulation::count_missing(JobId job, const JobEnd& end, const Part& broker,
         (broker.effects[effect].is_required && !stands(job, effect)))
       judge(broker.effects[effect].queue, &tally_.effects[first_sum + effect], end.missing[effect]);
   }
-  if (broker.end_rules.required.none())
+  if (broker.end_rules.required.none() && broker.end_rules.statuses.all.none())
     judge(broker.queues.front(), nullptr, broker.end_rules.allowed.empty());
   // A run that was cut short leaves users who would have published again.
   const bool may_come = held || (!is_told && tally_.ending != Ending::drained);
@@ -281,17 +281,18 @@ void Simulation::mark_fates() {
       mark_publish(submission.job, broker);
   }
   if (board_.relayed > 0) hand_fates_down();
-  if (board_.relayed > 0 || !board_.schedulers.empty()) mark_recoveries();
+  if (board_.relayed > 0 || !board_.schedulers.empty() || board_.has_statuses) mark_recoveries();
 }
 
-// A scan or a compensation that is still to come can change any effect of its job.
+// A scan, a compensation or a transition that is still to come can change any effect of its job.
 void Simulation::mark_recoveries() {
   const std::size_t queues = board_.queues.size();
   for (std::uint32_t job = 0; job < board_.jobs; ++job) {
     const std::span<std::uint8_t> fates(&fates_[job * queues], queues);
     bool is_held = awaits_scan(*this, JobId{job});
     for (std::size_t queue = 0; queue < queues; ++queue)
-      is_held = is_held || (board_.queues[queue].is_for_recovery && (fates[queue] & kHeld) != 0);
+      is_held = is_held || ((board_.queues[queue].is_for_recovery || board_.has_statuses) &&
+                            (fates[queue] & kHeld) != 0);
     for (std::uint8_t& fate : fates) fate |= is_held ? kHeld : 0;
   }
 }

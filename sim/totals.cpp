@@ -48,7 +48,7 @@ std::int64_t expected_change(const Simulation& simulation, const EntityColumn& c
   std::int64_t change = 0;
   for_each_writer(simulation.board(), column, entity, &Effect::has_total,
                   [&](JobId job, std::uint8_t effect) {
-                    if (simulation.is_applied(job) || (simulation.stands(job, effect) && may_keep(job)))
+                    if (simulation.stands(job, effect) && (simulation.is_applied(job) || may_keep(job)))
                       change += simulation.board().users_of(job).amount;
                   });
   return change;

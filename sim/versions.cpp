@@ -71,13 +71,19 @@ EntityWrite write_entity(Simulation& simulation, const BoardStep& step, std::uin
   return write;
 }
 
+bool has_version_of(const Simulation& simulation, JobId job, std::uint8_t effect) {
+  const Board& board = simulation.board();
+  return simulation.state().record[board.values_at + cell_of(board, job, effect)] >=
+         version_of_job(simulation, job);
+}
+
 bool is_stale(const Simulation& simulation, const EntityColumn& column, std::uint32_t entity) {
   const State& state = simulation.state();
   const std::uint32_t stored = state.record[simulation.board().values_at + column.first_cell + entity];
   bool lacks_one = false;
   for_each_writer(simulation.board(), column, entity, &Effect::sets, [&](JobId job, std::uint8_t effect) {
     lacks_one = lacks_one || (version_of_job(simulation, job) > stored && state.jobs[index(job)].accepted &&
-                              !end_of(simulation, job).is_withdrawn && !is_waived(simulation, job, effect));
+                              end_of(simulation, job).expects(effect) && !is_waived(simulation, job, effect));
   });
   return lacks_one;
 }

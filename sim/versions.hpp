@@ -28,6 +28,9 @@ enum class EntityWrite : std::uint8_t {
 EntityWrite prepare_write(Simulation& simulation, const BoardStep& step, std::uint32_t delivery);
 EntityWrite write_entity(Simulation& simulation, const BoardStep& step, std::uint32_t delivery);
 
+// Whether the cell of that effect has the job's version or a later one.
+bool has_version_of(const Simulation& simulation, JobId job, std::uint8_t effect);
+
 // Whether the entity's value is older than the newest accepted job that was to set it.
 bool is_stale(const Simulation& simulation, const EntityColumn& column, std::uint32_t entity);
 

@@ -86,8 +86,12 @@ void Attempts::read(const Entry& entry) {
   if (entry.what == What::attempt_ended || entry.what == What::attempt_stopped ||
       entry.what == What::discarded) {
     held.erase(found);
+  } else if (entry.what == What::status_unmatched) {
+    advance(*found, StepRole::applies);
+    found->is_known = true;
+    found->waits = false;
   } else if (finds_key(entry.what)) {
-    find_known(*found);
+    if (!found->is_known) find_known(*found);
   } else if (reports_write(entry.what)) {
     read_write(*found, entry);
   } else {

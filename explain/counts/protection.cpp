@@ -3,12 +3,14 @@
 #include <algorithm>
 
 #include "explain/counts/attempts.hpp"
+#include "explain/counts/run_summary.hpp"
 
 namespace ackboard {
 namespace {
 
 std::optional<Safeguard> safeguard_shown_by(What what) {
-  static constexpr std::pair<What, Safeguard> kShownBy[] = {{What::waiting_for_row, Safeguard::row_lock},
+  static constexpr std::pair<What, Safeguard> kShownBy[] = {{What::status_unmatched, Safeguard::status_guard},
+                                                            {What::waiting_for_row, Safeguard::row_lock},
                                                             {What::step_skipped, Safeguard::refund_condition},
                                                             {What::kept_newer, Safeguard::conditional_write},
                                                             {What::redriven, Safeguard::redrive},
@@ -65,6 +67,9 @@ class ProtectionFinder {
 
   [[nodiscard]] bool has_protected(Safeguard by, const Entry& entry, const Held* attempt) const {
     const Customer& customer = end_.customers[index(entry.job)];
+    if (by == Safeguard::status_guard)
+      return attempt != nullptr && recording_.board().parts[index(attempt->part)].first_replica ==
+                                       index(worker_of(recording_.board()));
     if (by == Safeguard::dead_letter) return customer.set_aside;
     if (customer.times(money_) != 1) return false;
     const auto trace = recording_.trace();

@@ -11,6 +11,7 @@ namespace ackboard {
 
 // These are in the order of how much they tell.
 enum class Safeguard : std::uint8_t {
+  status_guard,
   row_lock,
   refund_condition,
   conditional_write,

@@ -55,7 +55,7 @@ RunSummary summary_of(const Recording& recording) {
     const std::size_t charges = summary.charges[job];
     if (charges > 0) ++summary.paid;
     if (charges > 1) summary.paid_twice.push_back(JobId{job});
-    if (charges == 0 && !customer.set_aside && !customer.standing.is_withdrawn())
+    if (charges == 0 && !customer.set_aside && customer.standing.end().expects(money_of(board)))
       summary.unpaid.push_back(JobId{job});
     if (deliveries[job] > 1) summary.repeated.push_back(JobId{job});
   }

@@ -105,7 +105,9 @@ std::string EventWords::of_write(const Subject& subject, const std::vector<Entry
   all[entry.detail] = true;
   std::string clause = next.empty() ? of_shared_write(subject, effect) : std::string();
   if (!clause.empty()) return entry.what == What::applied_again ? say("{1}: a duplicate", {clause}) : clause;
-  if (next.empty() && effect.is_charge()) {
+  if (effect.is_status) {
+    clause = for_job(subject, actor + " " + say("set the status to `{1}`", {effect.name}));
+  } else if (next.empty() && effect.is_charge()) {
     clause = say(is_undo ? later("{1} refunded {2}") : later("{1} charged {2}"), {actor, job});
   } else if (is_undo) {
     clause = for_job(subject, say("{1} undid `{2}`", {actor, effect.name}));
@@ -224,6 +226,10 @@ std::string EventWords::of_guard(const Subject& subject) const {
       return say("{1} forgot the key of {2}", {actor, job});
     case What::suppressed:
       return say("{1} skipped {2} as a duplicate", {actor, job});
+    case What::status_unmatched:
+      return for_job(subject, actor + " " +
+                                  say("found the status `{1}`, so its guard matched no row",
+                                      {chronicle_.board().effects_of(entry.job)[entry.detail].name}));
     case What::recognized:
       return for_job(subject, say("{1} only replayed its first response", {actor}));
     case What::giving_up:

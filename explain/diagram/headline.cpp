@@ -112,7 +112,7 @@ class Headline {
     }
     if (events_.trigger.times == 1) return words;
     return chronicle_.goes_on() ? say("{1} again and again", {words})
-                                : words + " " + times_text(events_.trigger.times);
+                                : words + (is_own ? " " : ", ") + times_text(events_.trigger.times);
   }
 
   // Says how the job came to be handled once more.
@@ -150,12 +150,19 @@ class Headline {
     tell_repeat();
     if (entry.what == What::undone_again) {
       const bool was_applied = was_applied_before(track_, entry.detail, cause_.decided);
-      harm_ = effect.is_charge() ? say(was_applied ? later("{1} was refunded twice")
-                                                   : later("{1} was refunded although it was never charged"),
-                                       {job_})
-                                 : say(was_applied ? later("`{2}` was undone twice for {1}")
-                                                   : later("`{2}` was undone for {1}, which never had it"),
-                                       {job_, effect.name});
+      const std::span<const EntryId> own = chronicle_.entries_of(track_.job);
+      const std::string undos =
+          times_text(static_cast<std::size_t>(std::count_if(own.begin(), own.end(), [&](EntryId id) {
+            return id <= cause_.decided && chronicle_[id].detail == entry.detail &&
+                   is_any_event(chronicle_[id].what, {What::undone, What::undone_again});
+          })));
+      if (was_applied) {
+        harm_ = effect.is_charge() ? say("{1} was refunded {2}", {job_, undos})
+                                   : say("`{2}` was undone {3} for {1}", {job_, effect.name, undos});
+      } else {
+        harm_ = effect.is_charge() ? say("{1} was refunded although it was never charged", {job_})
+                                   : say("`{2}` was undone for {1}, which never had it", {job_, effect.name});
+      }
       return;
     }
     const std::vector<EntryId>& all = track_.repeats_of[entry.detail];
@@ -192,12 +199,19 @@ class Headline {
 
   void tell_end_state() {
     if (harm_.empty()) harm_ = lack_words(events_.missing);
+    if (!cause_.harm.evidence.empty()) return make_room_for_mistake();
     if (events_.undo != kNoEntry && track_.standing.effects().any()) return tell_undo();
     if (events_.missing.none() && tell_scan()) return;
     for (std::size_t left = events_.shown.size(); left > 0; --left) {
       const EntryId id = events_.shown[left - 1].entry;
       if (const std::string reason = why_no_retry(id); !reason.empty()) return void(reason_ = reason);
     }
+  }
+
+  // The steps list the effects too, but only the headline names the mistake.
+  void make_room_for_mistake() {
+    if (count_words_in(harm_) + count_words_in(reason_) > kMostHeadlineWords)
+      harm_ = say("{1} ended with the wrong effects", {job_});
   }
 
   // A scan can keep a run from ending, or start a second handler beside the first. Returns whether one did.

@@ -18,6 +18,7 @@ bool JobTracks::is_published_again(EntryId published) const {
 bool JobTracks::is_undo(EntryId write) const {
   const Entry& entry = chronicle_[write];
   if (entry.what != What::unchanged) return entry.what == What::undone || entry.what == What::undone_again;
+  if (chronicle_.board().effects_of(entry.job)[entry.detail].is_status) return false;
   int standing = 0;
   for (const EntryId id : chronicle_.entries_of(entry.job)) {
     const Entry& each = chronicle_[id];

@@ -62,7 +62,11 @@ EntryId main_event_of(const JobTracks& tracks, EntryId id) {
       return main_event_of(
           tracks, entry.kept_by != kNoEntry && !has(What::acknowledged) ? entry.kept_by : entry.cause);
     case What::acknowledged:
-      return has(What::suppressed) && (*delivery)[What::suppressed] < id ? (*delivery)[What::suppressed] : id;
+      return has(What::suppressed) && (*delivery)[What::suppressed] < id
+                 ? main_event_of(tracks, (*delivery)[What::suppressed])
+                 : id;
+    case What::suppressed:
+      return chronicle[entry.cause].what == What::status_unmatched ? entry.cause : id;
     case What::received:
       return (*delivery)[What::sent];
     case What::published:
@@ -104,6 +108,7 @@ class KeyEventChooser {
     result_.has_ending = result_.missing.any() || (is_about_end_ && !harm_.words.empty() && !scans_for_ever);
     if (!is_about_end_) offer(decided_, EventRank::essential);
     for (const EntryId id : {rival_, result_.undo}) offer(id, EventRank::essential);
+    for (const EntryId id : harm_.evidence) offer(id, EventRank::essential);
     for (const EntryId id : injected) offer(id, EventRank::essential);
     const EntryId trigger = find_trigger();
     offer(trigger, EventRank::essential);
@@ -345,7 +350,8 @@ class KeyEventChooser {
     const Entry& entry = chronicle_[id];
     return entry.what == What::applied && ranks_.at(id) != EventRank::essential &&
            chronicle_[entry.cause].what != What::waived &&
-           !chronicle_.board().effects_of(entry.job)[entry.detail].has_total;
+           !chronicle_.board().effects_of(entry.job)[entry.detail].has_total &&
+           !chronicle_.board().effects_of(entry.job)[entry.detail].is_status;
   }
 
   [[nodiscard]] std::vector<KeyEvent> rows_of(const std::set<EntryId>& events) const {
@@ -364,6 +370,10 @@ class KeyEventChooser {
     std::stable_partition(events.begin(), events.end(), [this](EntryId id) {
       return ranks_.at(id) == EventRank::essential ||
              (result_.undo != kNoEntry && id > result_.undo && chronicle_[id].what == What::applied);
+    });
+    // The pauses that arrange a race must not take the rows of its checks and writes.
+    std::stable_partition(events.begin(), events.end(), [this](EntryId id) {
+      return std::count(harm_.evidence.begin(), harm_.evidence.end(), id) > 0;
     });
     std::set<EntryId> taken;
     for (const EntryId id : events) {

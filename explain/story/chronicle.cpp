@@ -18,7 +18,7 @@ void StepCount::read(What what, std::uint8_t detail) {
   if (is_over_) return;
   if (what == What::step_skipped) done_ = guarded_place(detail);
   if (what == What::waived) ++by_commit_;  // the `applied` after it is no step either
-  if (what == What::giving_up || what == What::fetched) done_ = detail;
+  if (what == What::giving_up || what == What::fetched || what == What::error_ignored) done_ = detail;
   if (what == What::transaction_begun) pending_ = 0;
   if (what == What::transaction_begun || what == What::transaction_committed)
     is_open_ = what == What::transaction_begun;
@@ -54,7 +54,7 @@ class JobReader {
   explicit JobReader(const Chronicle& chronicle, JobId job) : chronicle_(chronicle) {
     track_.job = job;
     if (job != kNoJob) track_.standing = Standing(chronicle.board(), job);
-    track_.has_detour = chronicle.board().stores_offsets;
+    track_.has_detour = chronicle.board().stores_offsets || chronicle.board().has_statuses;
   }
 
   void read(EntryId id) {
@@ -63,7 +63,7 @@ class JobReader {
     track_.standing.read(id, entry);
     track_.completed = track_.standing.completed();
     for (const What what : {What::condition_met, What::step_skipped, What::giving_up, What::undone,
-                            What::undone_again, What::selected})
+                            What::undone_again, What::selected, What::error_ignored})
       track_.has_detour = track_.has_detour || entry.what == what;
     if (entry.what == What::applied || entry.what == What::applied_again) read_effect(id, entry);
     if (entry.message == kNoMessage || entry.what == What::stored) return;

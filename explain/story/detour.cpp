@@ -4,6 +4,7 @@
 #include <set>
 
 #include "explain/story/comeback.hpp"
+#include "explain/story/mistake.hpp"
 #include "explain/story/outcome.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
@@ -13,6 +14,14 @@
 
 namespace ackboard {
 namespace {
+
+// The mistake becomes the reason of the headline, and the last sentence of the story.
+void add_mistake(Mistake mistake, StoryHarm& harm, std::string& sentence) {
+  if (mistake.words.empty()) return;
+  sentence += ' ' + say("This was possible because {1}.", {mistake.words});
+  harm.reason = std::move(mistake.words);
+  harm.evidence = std::move(mistake.evidence);
+}
 
 class Detour {
  public:
@@ -74,7 +83,13 @@ class Detour {
     const auto of_effect = [&](const char* words) {
       clause.say(words, {effects_[entry.detail].name, at_time(id)});
     };
+    if ((entry.what == What::applied || entry.what == What::rewritten) && effects_[entry.detail].is_status)
+      return of_effect(later("its status became `{1}` {2}"));
     switch (entry.what) {
+      case What::status_unmatched:
+        return of_effect(later("a guard found the status `{1}` {2} and stopped its handler"));
+      case What::error_ignored:
+        return by_part(later("{1} logged the error {2} and went on"));
       case What::applied_late:
         return of_effect(later("`{1}` was applied {2}"));
       case What::applied:
@@ -109,6 +124,7 @@ class Detour {
       case What::recognized:
         return by_part(later("{1} only replayed its first response {2}"));
       case What::suppressed:
+        if (chronicle_[entry.cause].what == What::status_unmatched) return;
         return by_part(is_behind_later_offset(entry)
                            ? later("{1} skipped it {2} because a later offset was stored")
                            : later("{1} skipped it as a duplicate {2}"));
@@ -185,6 +201,8 @@ std::string condition_words(const Chronicle& chronicle, const JobTrack& track, c
   const std::string& name = board.effects_of(entry.job)[step.effect].name;
   if (step.condition.on == Condition::On::enough)
     return is_true ? say("found enough in `{1}`", {name}) : say("found too little in `{1}`", {name});
+  if (board.effects_of(entry.job)[step.effect].is_status)
+    return is_true ? say("read the status `{1}`", {name}) : say("read a status other than `{1}`", {name});
   return is_true ? say("found `{1}` committed", {name}) : say("did not find `{1}`", {name});
 }
 
@@ -227,6 +245,9 @@ Story tell_detour_duplicate(const Chronicle& chronicle, const JobTrack& track, E
         is_undo ? what == What::undone : what == What::applied || what == What::applied_again;
     if (id < again && is_alike && chronicle[id].detail == entry.detail) story.harm.rival = id;
   }
+  if (story.harm.reason.empty())
+    add_mistake(mistake_behind_duplicate(chronicle, track, story.harm.rival, again), story.harm,
+                story.sentence);
   return story;
 }
 
@@ -239,6 +260,7 @@ Story tell_detour_loss(const Chronicle& chronicle, const JobTrack& track, std::s
   detour.say_end();
   Story story = detour.draft.finish(StoryKind::lost_write, chronicle.entries_of(track.job).back());
   story.harm.reason.clear();  // the last clause is only the last event
+  add_mistake(mistake_behind_end(chronicle, track), story.harm, story.sentence);
   return story;
 }
 
@@ -263,7 +285,8 @@ Cause tell_detour(const Chronicle& chronicle, const JobTrack& track) {
   } else if (end.outcome && !end.is_applied && !end.is_partial) {
     detour.draft.say("{1} has the outcome `{2}`", {job, board.outcomes[*end.outcome].name});
   } else if (end.not_undone.any()) {
-    detour.draft.say("{1} still has {2}, which a scheduled handler had to undo",
+    detour.draft.say(board.has_statuses ? later("{1} still has {2}, which its handler had to undo")
+                                        : later("{1} still has {2}, which a scheduled handler had to undo"),
                      {job, effect_list(board, track.job, end.not_undone)});
   } else if (end.is_undone && end.missing.any()) {
     detour.draft.say("{1} was undone, but lacks {2}", {job, detour.names(false)});
@@ -290,7 +313,9 @@ Cause tell_detour(const Chronicle& chronicle, const JobTrack& track, const Story
         say("the run ended before the next scan of {1}", {chronicle.board().parts[index(scheduler)].drafted});
     detour.draft.clause().say("{1}", {harm.reason});
   }
-  return {detour.draft.sentence(), detour.draft.mention(last).entries(), last, harm};
+  Cause cause{detour.draft.sentence(), detour.draft.mention(last).entries(), last, harm};
+  add_mistake(mistake_behind_end(chronicle, track), cause.harm, cause.sentence);
+  return cause;
 }
 
 PartId awaited_scheduler(const Chronicle& chronicle, const JobTrack& track) {

@@ -547,7 +547,7 @@ std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrac
   std::vector<std::uint8_t> lost;
   if (!is_accepted(chronicle, track) || awaited_scheduler(chronicle, track) != kNoPart) return lost;
   for (std::size_t queue = 0; queue < chronicle.board().queues.size(); ++queue) {
-    if (chronicle.board().queues[queue].is_for_recovery &&
+    if ((chronicle.board().queues[queue].is_for_recovery || chronicle.board().has_statuses) &&
         is_held(chronicle, track, QueueId{static_cast<std::uint8_t>(queue)}))
       return lost;
   }
@@ -556,7 +556,8 @@ std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrac
       lost.push_back(static_cast<std::uint8_t>(effect));
   };
   const EndRules& rules = end_rules_of(chronicle.board(), track.job);
-  if (rules.required.none() && rules.allowed.empty() && !track.standing.stands(0))
+  if (rules.required.none() && rules.statuses.all.none() && rules.allowed.empty() &&
+      !track.standing.stands(0))
     judge(0, queue_of(chronicle, track, 0));
   for (std::size_t effect = 0; effect < effects_due(chronicle, track).size(); ++effect) {
     if (track.standing.end().missing[effect]) judge(effect, queue_of(chronicle, track, effect));

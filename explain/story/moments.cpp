@@ -64,6 +64,7 @@ std::string MomentWords::crash_words(const Entry& crash) const {
 std::string MomentWords::applied_words(EntryId id) const {
   const Entry& entry = chronicle_[id];
   const Effect& effect = chronicle_.board().effects_of(entry.job)[entry.detail];
+  if (effect.is_status) return say("set the status to `{1}`", {effect.name});
   if (effect.name == part_of(entry).kind->effect.noun) return say("{1} it", {say(effect.done)});
   return say("applied `{1}`", {effect.name});
 }
@@ -109,7 +110,11 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
     case What::returned:
       if (was_last_try(id)) return phrase(later("took it back after the last <attempt>"));
       break;
+    case What::status_unmatched:
+      return say("found the status `{1}`, so its guard matched no row",
+                 {chronicle_.board().effects_of(job_)[entry.detail].name});
     case What::suppressed:
+      if (chronicle_[entry.cause].what == What::status_unmatched) return say("skipped its remaining steps");
       if (chronicle_[entry.cause].what == claim_events().busy)
         return say("skipped it, because its key was claimed");
       if (had_effect_before(entry))
@@ -124,6 +129,8 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
       if (is_accepted_late(entry)) return say("accepted the late <ack>, so the message is done");
       break;
     case What::effect_done:
+      if (chronicle_.board().effects_of(job_)[entry.detail].is_status)
+        return say("{1} in its open transaction", {applied_words(id)});
       return say("made the {1} in its open transaction", {effect_noun(chronicle_, id)});
     case What::applied:
       if (chronicle_[entry.cause].what == What::waived)

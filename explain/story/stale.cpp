@@ -20,7 +20,7 @@ std::optional<StaleValue> stale_value_of(const Chronicle& chronicle, const Versi
   std::uint32_t newest = 0;
   for_each_writer(chronicle.board(), column, entity, &Effect::sets, [&](JobId job, std::uint8_t effect) {
     if (history.version_of(job) <= newest || history.is_waived(job, effect) ||
-        !is_accepted(chronicle, chronicle.track(job)) || chronicle.standing_of(job).is_withdrawn())
+        !is_accepted(chronicle, chronicle.track(job)) || !chronicle.standing_of(job).end().expects(effect))
       return;
     newest = history.version_of(job);
     value = {job, effect};

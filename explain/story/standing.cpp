@@ -4,13 +4,14 @@ namespace ackboard {
 
 Standing::Standing(const Board& board, JobId job)
     : board_(&board), rules_(&end_rules_of(board, job)), rows_(board.effects_of(job).size()) {
+  if (rules_->statuses.all.any()) effects_.standing[rules_->statuses.first] = true;
   judge(kNoEntry);
 }
 
 void Standing::read(EntryId id, const Entry& entry) {
   switch (entry.what) {
     case What::attempt_started:
-      if (!rules_->obligations.empty())
+      if (!rules_->obligations.empty() || board_->has_statuses)
         queues_[entry.message] = board_->links[index(board_->parts[index(entry.part)].links.front())].queue;
       return;
     case What::waived:
@@ -25,7 +26,12 @@ void Standing::read(EntryId id, const Entry& entry) {
     case What::applied:
     case What::applied_again:
     case What::undone:
-      change(entry, entry.what == What::undone);
+      rules_->statuses.all[entry.detail] ? change_status(entry) : change(entry, entry.what == What::undone);
+      break;
+    case What::rewritten:
+    case What::unchanged:
+      if (!rules_->statuses.all[entry.detail]) return;
+      change_status(entry);
       break;
     default:
       return;
@@ -41,6 +47,15 @@ void Standing::change(const Entry& entry, bool is_undo) {
   effects_.standing.flip(entry.detail);
   row.is_declined = false;
   if (const auto queue = queues_.find(entry.message); queue != queues_.end()) row.changed_by = queue->second;
+}
+
+void Standing::change_status(const Entry& entry) {
+  const StatusRules& rules = rules_->statuses;
+  effects_.standing = (effects_.standing & ~rules.all).set(entry.detail);
+  if (entry.what == What::applied) effects_.applied[entry.detail] = true;
+  const StatusRules::Transition own{queues_[entry.message], entry.detail};
+  for (std::size_t at = 0; at < rules.transitions.size(); ++at)
+    effects_.transitions |= std::uint32_t{rules.transitions[at] == own} << at;
 }
 
 void Standing::judge(EntryId id) {

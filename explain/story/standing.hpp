@@ -25,7 +25,7 @@ class Standing {
   [[nodiscard]] bool has_some() const { return rules_ != nullptr && (effects() & rules_->required).any(); }
   // Whether the total of that effect should include the job's amount.
   [[nodiscard]] bool counts_in_total(std::size_t effect) const {
-    return stands(effect) && (end_.outcome || (rules_->required & ~effects()).none());
+    return stands(effect) && (end_.outcome || end_.is_applied || (rules_->required & ~effects()).none());
   }
   // How the job would be judged if the run ended here.
   [[nodiscard]] const JobEnd& end() const { return end_; }
@@ -42,12 +42,13 @@ class Standing {
     std::optional<QueueId> changed_by;  // as in UndoRow
   };
   void change(const Entry& entry, bool is_undo);
+  void change_status(const Entry& entry);
   void judge(EntryId id);
 
   const Board* board_ = nullptr;
   const EndRules* rules_ = nullptr;
   std::vector<Row> rows_;
-  std::map<MessageId, QueueId> queues_;  // only if the rules have obligations
+  std::map<MessageId, QueueId> queues_;  // only if the rules have obligations or statuses
   JobEffects effects_;
   JobEnd end_;
   EntryId completed_ = kNoEntry;

@@ -394,6 +394,10 @@ std::string fault_words(const Board& board, const Injection& fault) {
       return step_words(board, point);
     case Question::answering:
       if (fault.at == kNever) return failure_words(board, point);
+      if (board.parts[point.place].role == Role::called && fault.at != kForGood)
+        return say("let {1} decline every `{2}` of job {3} until {4}",
+                   {board.parts[point.place].name, std::string(effect_of_call(board, point)),
+                    job_number(point.job), exact_text(fault.at - kStart)});
       if (board.parts[point.place].role == Role::called)
         return say("let {1} decline every `{2}` of job {3}",
                    {board.parts[point.place].name, std::string(effect_of_call(board, point)),

@@ -46,6 +46,7 @@ struct StoryHarm {
   std::string words{};       // "job 10 was charged last, at 2 s"; empty if the kind and the trace tell it
   std::string reason{};      // why nothing prevented it: "the request to bank had no idempotency key"
   EntryId rival = kNoEntry;  // the earlier write that was repeated or ignored
+  std::vector<EntryId> evidence{};  // the checks and writes that `reason` speaks of; see mistake.hpp
 };
 
 struct Story {

@@ -48,7 +48,7 @@ bool needs_its_name(const Node& step, std::string_view member) {
   const bool is_custom = kind != nullptr && kind->role == StepRole::custom;
   return (is_custom && member != "to") || member == "only_if" || member == "requires" ||
          member == "if_missing" || member == "if" || member == "unless" || member == "undoes" ||
-         member == "lock";
+         member == "lock" || member == "from" || member == "becomes";
 }
 
 bool says_the_same(const Node& one, const Node& other) {

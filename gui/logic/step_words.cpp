@@ -45,6 +45,20 @@ StepLine effect_line(const Node& step) {
   return line_with(later("insert"), say("add a row: {1}", {what}));
 }
 
+StepLine status_line(const Node& step) {
+  const std::string status = with_words(member_text(step, "becomes"));
+  const Node& from = node_at(step, "from");
+  std::string guard = from.text.empty() ? "" : with_words(from.text);
+  for (const Node& each : from.items)
+    guard = guard.empty() ? with_words(each.text) : say("{1} or {2}", {guard, with_words(each.text)});
+  if (!guard.empty())
+    return line_with("UPDATE … WHERE", say("change {1} to {2}, or skip to ack", {guard, status}),
+                     say("status + guard"));
+  const bool checks = step.find("if") != nullptr || step.find("unless") != nullptr;
+  return line_with(checks ? "SELECT, UPDATE" : "UPDATE", say("set the status to {1}", {status}),
+                   checks ? say("read, then status") : "");
+}
+
 StepLine call_line(const Node& step) {
   const std::string name = member_text(step, "name"), key = step_key(step);
   const std::string timeout = member_text(step, "timeout");
@@ -111,7 +125,7 @@ StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue)
     case StepRole::records:
       return record_line(step, kind);
     case StepRole::applies:
-      return effect_line(step);
+      return kind.sets_status ? status_line(step) : effect_line(step);
     case StepRole::calls:
       return call_line(step);
     case StepRole::acknowledges:
@@ -156,6 +170,7 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
     line.does = say("{1}; needs {2} first", {line.does, with_words(required)});
   const auto condition = [&step](std::string_view member) {
     const std::string name = member_text(step, member);
+    if (name == kFirstStatus) return say("the status is new");
     return names_effect(name) ? say("the {1} exists", {with_words(name)})
            : name == kEnough  ? say("there is enough")
            : name == kNewer   ? say("the event is not outdated")

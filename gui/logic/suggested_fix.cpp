@@ -8,20 +8,25 @@
 #include "io/text/layout.hpp"
 #include "io/text/say.hpp"
 #include "io/values/goal_text.hpp"
-#include "verdict/repair/scenario_fix.hpp"
+#include "verdict/repair/brief_repair.hpp"
+#include "verdict/repair/code/code.hpp"
+#include "verdict/search/scenario_search.hpp"
 
 namespace ackboard {
 namespace {
 
-// A change that leaves a goal violated may only prepare the one that matters, so both are offered together.
-std::optional<Repair> whole_change(const Variant& variant, std::uint64_t seed, const SearchPolicy& policy,
-                                   const Context& context) {
-  std::optional<Repair> first = best_change(variant, seed, policy, context);
-  if (!first || first->screening.violated.empty()) return first;
-  std::optional<Repair> second = best_change(first->design.variant, seed, policy, context);
-  if (!second || second->screening.violated.size() >= first->screening.violated.size()) return first;
-  second->changes.insert(second->changes.begin(), first->changes.begin(), first->changes.end());
-  return second;
+constexpr std::uint64_t kEventsOfSuggestion = 30'000'000;
+
+// Changes to other people's systems are the last resort.
+std::optional<BriefRepair> best_change(const Variant& variant, const SearchOptions& options) {
+  const auto is_whole = [](const std::optional<BriefRepair>& found) {
+    return found && found->standing != BriefRepair::Standing::partial;
+  };
+  std::optional<BriefRepair> own = brief_repair(variant, {options}, {kEventsOfSuggestion});
+  if (is_whole(own)) return own;
+  std::optional<BriefRepair> foreign =
+      brief_repair(variant, {options}, {kEventsOfSuggestion, [](const Remedy&) { return true; }});
+  return is_whole(foreign) || !own ? std::move(foreign) : std::move(own);
 }
 
 }  // namespace
@@ -30,13 +35,14 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
                                         std::uint32_t most_faults, std::chrono::milliseconds budget) {
   const std::optional<Variant> variant = session.variant_now();
   if (!variant) return std::nullopt;
-  const Context context{.spent = [budget, start = std::chrono::steady_clock::now()](std::int64_t percent) {
-    return std::chrono::steady_clock::now() - start >= budget * percent / 100;
-  }};
-  const std::optional<Repair> found =
-      whole_change(for_own_faults ? *variant : variant_to_search(*variant, false), session.seed(),
-                   {.most_faults = most_faults}, context);
-  if (!found) return std::nullopt;
+  SearchOptions options = search_options_of(session.seed(), {.most_faults = most_faults}, {});
+  options.stop = [end = std::chrono::steady_clock::now() + budget] {
+    return std::chrono::steady_clock::now() >= end;
+  };
+  const std::optional<BriefRepair> best =
+      best_change(for_own_faults ? *variant : variant_to_search(*variant, false), options);
+  if (!best) return std::nullopt;
+  const Repair* const found = &best->repair;
   SuggestedFix fix{session.scenario(), {}, {}, {}};
   for (const char* section : {"board", "links"})
     set_member(fix.scenario, section, node_at(found->design.variant.document, section));
@@ -52,6 +58,8 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
   }
   for (const MeasureKind* measure : found->screening.violated)
     fix.unfixed.push_back(measure != nullptr ? label_text(*measure) : say("the run never finishes"));
+  if (best->standing == BriefRepair::Standing::unchecked)
+    fix.changes.push_back(say("Unchecked: the search has not confirmed this change."));
   if (!found->reliance.empty())
     fix.changes.push_back(say("This fix only works while faults are as short as the search assumes."));
   for (const PartCode& each : repair_code(variant->board, found->design.variant.board))

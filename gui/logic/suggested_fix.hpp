@@ -20,7 +20,7 @@ struct SuggestedFix {
   std::vector<std::string> code{};       // for each changed part, its name and then its lines of code
 };
 
-// Runs `ackboard fix --faults N`, and blocks for about `budget` at most. It leaves out the scenario's own
+// Runs brief_repair(), and blocks for about `budget` at most. It leaves out the scenario's own
 // faults, as a search does, unless they are what the fix is for.
 std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_faults,
                                         std::uint32_t most_faults, std::chrono::milliseconds budget);

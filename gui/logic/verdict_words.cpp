@@ -46,6 +46,8 @@ std::string wrong_money_words(const RunReport& report, const RunSummary& summary
 // {1} is the payment, {2} the customer and {3} a step.
 const char* protection_sentence(const Protection& protection, const Board& board) {
   switch (protection.by) {
+    case Safeguard::status_guard:
+      return later("The status of {1} had changed, so the guard matched no row and the worker stopped.");
     case Safeguard::row_lock:
       return later("{1} waited for the row lock until the other transaction had ended.");
     case Safeguard::refund_condition:
@@ -149,6 +151,7 @@ std::string measure_words(const MeasureKind& measure, const Board& board) {
       Named{"latency_p50", later("median wait")},
       Named{"latency_p95", later("p95 wait")},
       Named{"stale", later("stale values")},
+      Named{"wrong_outcomes", later("contradictory orders")},
       Named{"wrong_totals", later("wrong balances")},
       Named{"below_minimum", later("overdrawn balances")},
       Named{"undone", later("canceled and refunded")},

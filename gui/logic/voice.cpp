@@ -9,6 +9,7 @@
 #include "explain/product_terms.hpp"
 #include "explain/story/highlights.hpp"
 #include "gui/logic/scene.hpp"
+#include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -90,7 +91,7 @@ constexpr EventLine kEventLines[] = {
      later("Payment {1} writes a balance from an outdated read, and erases another debit.")},
     {"overdrawn", Weight::money, later("The balance is overdrawn.")},
     {"waiting_for_row", Weight::again, later("Payment {1} waits for the row lock."),
-     later("Another transaction has locked the balance.")},
+     later("Another transaction has locked that row.")},
     {"declined", Weight::lost, later("Payment {1} is declined."), later("The balance is not enough.")},
     {"giving_up", Weight::lost, later("The worker gives up on payment {1}."),
      later("It runs its compensation.")},
@@ -113,6 +114,18 @@ class Teller {
   std::optional<Said> tell(const Entry& entry, const Scene& scene) const {
     const Filling number(entry.job == kNoJob ? 0U : job_number(entry.job));
     const std::string who = entry.job == kNoJob ? std::string() : customer_name(entry.job);
+    if (entry.what == What::status_unmatched)
+      return Said{Weight::again,
+                  {say("Payment {1} is {2} already.",
+                       {number, with_words(board_.effects_of(entry.job)[entry.detail].name)}),
+                   say("The guard matches no row, so that handler skips to ack.")}};
+    if (entry.what == What::suppressed && run_.playback.entry(entry.cause).what == What::status_unmatched)
+      return std::nullopt;
+    if (entry.what == What::selected &&
+        board_.links[index(board_.parts[index(entry.part)].links.front())].server != broker_of(board_))
+      return Said{Weight::crash,
+                  {say("Payment {1} has missed its deadline.", {number}),
+                   say("Another handler now cancels the order.")}};
     if (finds_key(entry.what)) return tell_known(entry, scene, who, number);
     if (queue_.is_sender && entry.what == What::dead_lettered)
       return Said{Weight::crash,

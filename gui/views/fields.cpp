@@ -17,6 +17,7 @@ using Typed = std::optional<std::string>;
 std::string shown_value(const ParamField& field) {
   if (field.written.kind == Node::Kind::string) return field.written.text;
   if (field.written.kind == Node::Kind::null) return value_text(field.spec, field.usual);
+  if (field.spec.may_be_list) return std::string(trimmed(document_text(field.written)));
   const Parsed<Value> value = read_value(field.spec, field.written);
   return value ? value_text(field.spec, *value.value) : field.written.text;
 }
@@ -141,6 +142,7 @@ std::optional<Node> draw_param(Player& player, const ParamField& field) {
   if (!typed) return std::nullopt;
   if (typed->empty()) return Node{};
   Node value = value_from_text(*typed);
+  if (spec.may_be_list && value.kind == Node::Kind::array) return value;
   if (chooses || spec.type == ParamType::name ||
       (value.kind != Node::Kind::array && spec.type == ParamType::arrivals))
     value = string_node(*typed);

@@ -42,6 +42,11 @@ void draw_sweeper(const StageDrawing& drawing, const Board& board, const Scene* 
   const auto& params = board.params<SchedulerParams>(id);
   Station station{say("Sweeper: scans every {1}", {exact_text(params.every)}),
                   say("republishes unfinished payments after {1}", {exact_text(params.older_than)})};
+  const bool republishes =
+      board.links[index(board.parts[index(id)].links.front())].server == broker_of(board);
+  if (!republishes)
+    station = {say("Deadline: scans every {1}", {exact_text(params.every)}),
+               say("cancels unpaid orders after {1}", {exact_text(params.older_than)})};
   if (scene != nullptr) station.jobs = scene->selected;
   const bool is_down = scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
                                                        [id](const Broken& each) { return each.part == id; });
@@ -50,7 +55,7 @@ void draw_sweeper(const StageDrawing& drawing, const Board& board, const Scene* 
                is_down);
   Signs signs = drawing.signs;
   const float x = layout.queue.middle().x;
-  if (scene != nullptr && !layout.is_stacked)
+  if (scene != nullptr && !layout.is_stacked && republishes)
     signs.arrow({x, layout.downstream.from.y}, {x, layout.queue.to.y - drawing.px(16)}, drawing.theme.faint);
 }
 

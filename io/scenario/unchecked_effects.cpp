@@ -18,6 +18,7 @@ std::vector<std::string_view> effects_where(const Board& board, const Test& test
   for (const Part& origin : board.parts) {
     for (std::size_t at = 0; at < origin.effects.size(); ++at) {
       const std::string& name = origin.effects[at].name;
+      if (origin.effects[at].is_status && name == kFirstStatus) continue;
       if (test(origin, at) && std::find(names.begin(), names.end(), name) == names.end())
         names.emplace_back(name);
     }
@@ -99,6 +100,13 @@ std::vector<std::string_view> unconstrained_effects(const Board& board) {
   if (!board.outcomes.empty()) return {};
   return effects_where(board, [](const Part& origin, std::size_t effect) {
     const std::vector<EndRules::Exclusion>& all = origin.end_rules.exclusions;
+    // Handlers that compete for a status each have their own effects, and only outcomes keep those apart.
+    const std::vector<StatusRules::Transition>& transitions = origin.end_rules.statuses.transitions;
+    const auto is_rival = [&](const StatusRules::Transition& each) {
+      return each.status != effect && each.queue != origin.effects[effect].queue;
+    };
+    if (origin.effects[effect].is_status && std::any_of(transitions.begin(), transitions.end(), is_rival))
+      return true;
     return !origin.effects[effect].is_required &&
            std::none_of(all.begin(), all.end(),
                         [effect](const EndRules::Exclusion& each) { return each.unless_enough[effect]; });

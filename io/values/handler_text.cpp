@@ -8,6 +8,7 @@
 #include "io/text/say.hpp"
 #include "io/values/value_parts.hpp"
 #include "io/values/value_text.hpp"
+#include "sim/end_rules.hpp"
 #include "sim/find_kind.hpp"
 #include "sim/handler.hpp"
 #include "sim/step_kind.hpp"
@@ -33,17 +34,25 @@ const StepKind* read_step_kind(const Spot& spot) {
 
 // ---- what a step can state, besides its name
 
-bool is_any(StepRole) { return true; }
-bool may_require(StepRole role) { return role != StepRole::acknowledges; }
-bool reads_total(StepRole role) { return role == StepRole::reads; }
-bool has_effect_name(StepRole role) { return has_effect(role) || reads_total(role); }
-bool may_be_skipped(StepRole role) { return has_effect(role) || role == StepRole::publishes; }
-bool calls(StepRole role) { return role == StepRole::calls; }
-bool looks_at_record(StepRole role) { return role == StepRole::looks_up || role == StepRole::records; }
+bool is_any(const StepKind&) { return true; }
+bool may_require(const StepKind& kind) { return kind.role != StepRole::acknowledges; }
+bool reads_total(const StepKind& kind) { return kind.role == StepRole::reads; }
+bool writes_status(const StepKind& kind) { return kind.sets_status; }
+bool writes_effect(const StepKind& kind) { return has_effect(kind.role) && !kind.sets_status; }
+bool has_effect_name(const StepKind& kind) { return writes_effect(kind) || reads_total(kind); }
+bool may_be_skipped(const StepKind& kind) {
+  return has_effect(kind.role) || kind.role == StepRole::publishes;
+}
+bool calls(const StepKind& kind) { return kind.role == StepRole::calls; }
+bool takes_key(const StepKind& kind) { return has_key(kind.role); }
+bool awaits_response(const StepKind& kind) { return asks_service(kind.role); }
+bool looks_at_record(const StepKind& kind) {
+  return kind.role == StepRole::looks_up || kind.role == StepRole::records;
+}
 
 struct StepMember {
   ParamSpec spec;
-  bool (*fits)(StepRole);
+  bool (*fits)(const StepKind&);
   std::string_view fits_only;  // a sentence for a step that it does not fit
   void (*read)(const ParamSpec&, const Spot&, HandlerStep&);
   // As it stands in a file; empty: not stated.
@@ -80,6 +89,23 @@ void read_effect_name(const ParamSpec&, const Spot& spot, HandlerStep& step) {
   step.*Field = spot.node.text;
 }
 
+void read_guard(const ParamSpec&, const Spot& spot, HandlerStep& step) {
+  constexpr std::string_view kForm = R"(a status or a list of statuses, such as "new" or ["new", "overdue"])";
+  const auto add = [&](const Spot& name) {
+    if (name.expect(Node::Kind::string, kForm)) step.from.push_back(name.node.text);
+  };
+  if (spot.node.kind != Node::Kind::array) return add(spot);
+  if (spot.node.items.empty() || spot.node.items.size() > kMostEffectsOfJob)
+    return spot.complain_expected(kForm);
+  for (std::size_t at = 0; at < spot.node.items.size(); ++at) add(spot.at(at));
+}
+
+std::string guard_text(const HandlerStep& step) {
+  std::string text;
+  for (const std::string& name : step.from) text += (text.empty() ? "" : ", ") + in_quotes(name);
+  return step.from.size() > 1 ? '[' + text + ']' : text;
+}
+
 constexpr std::string_view kWaysToDo[] = {"add", "set", "add_to_read"};
 
 void read_does(const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
@@ -95,7 +121,7 @@ std::string name_text(const HandlerStep& step) {
   return (step.*Field).empty() ? "" : in_quotes(step.*Field);
 }
 
-constexpr std::string_view kOnlySkipped = "Only an effect, a call or a publish has a condition";
+constexpr std::string_view kOnlySkipped = "Only an effect, a status, a call or a publish has a condition";
 constexpr std::string_view kOnlyCalls = "Only a call or a fetch waits for a response and retries";
 constexpr std::string_view kOnlyKeyedCalls = "Only a call sends an idempotency key";
 constexpr std::string_view kOnlyRecord =
@@ -113,7 +139,29 @@ const StepMember kStepMembers[] = {
      has_effect_name,
      kOnlyEffects,
      read_effect_name<&HandlerStep::name>,
-     name_text<&HandlerStep::name>},
+     [](const HandlerStep& step) {
+       return step.kind->sets_status ? "" : name_text<&HandlerStep::name>(step);
+     }},
+    {{.name = "from",
+      .type = ParamType::name,
+      .meaning = "The guard: a status, or a list of statuses, that the job must have (UPDATE ... WHERE "
+                 "status IN ...).",
+      .unset = "the last write wins",
+      .may_be_list = true},
+     writes_status,
+     "Only a status step has a guard",
+     read_guard,
+     guard_text},
+    {{.name = "becomes",
+      .type = ParamType::name,
+      .meaning = "The status that the step writes. Conditions and outcomes can name it like an effect.",
+      .required = true},
+     writes_status,
+     "Only a status step writes a status",
+     read_effect_name<&HandlerStep::name>,
+     [](const HandlerStep& step) {
+       return step.kind->sets_status ? name_text<&HandlerStep::name>(step) : "";
+     }},
     {{.name = "takes",
       .type = ParamType::delay,
       .meaning = "How long the step takes. Its work is done at the end.",
@@ -132,7 +180,7 @@ const StepMember kStepMembers[] = {
                  "duplicate. add_to_read: writes the total that a `read` step saw, plus the amount.",
       .unset = "add",
       .choices = kWaysToDo},
-     has_effect,
+     writes_effect,
      "Only an effect or a call adds or sets",
      read_does,
      [](const HandlerStep& step) {
@@ -156,7 +204,7 @@ const StepMember kStepMembers[] = {
                  "entity, from every queue.",
       .unset = "none for a call, otherwise business_id",
       .choices = key_names()},
-     has_key,
+     takes_key,
      "Only a step that identifies a job has a key",
      read_word<&HandlerStep::key>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::key>(key_names(), step); }},
@@ -178,7 +226,7 @@ const StepMember kStepMembers[] = {
       .most = std::int64_t{100},
       .meaning = "Maximum attempts of the call before the handler fails.",
       .source = "Ackboard's choice: two retries"},
-     asks_service,
+     awaits_response,
      kOnlyCalls,
      read_number<std::int64_t, &HandlerStep::requests>,
      [](const HandlerStep& step) { return step.requests ? std::to_string(*step.requests) : ""; }},
@@ -188,7 +236,7 @@ const StepMember kStepMembers[] = {
       .least = Duration{1ms},
       .meaning = "How long each attempt waits for a response.",
       .source = "Ackboard's choice; stripe-node waits for 80 s"},
-     asks_service,
+     awaits_response,
      kOnlyCalls,
      read_number<Duration, &HandlerStep::timeout>,
      [](const HandlerStep& step) { return step.timeout ? in_quotes(exact_text(*step.timeout)) : ""; }},
@@ -212,10 +260,11 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_422>(after_answer_names(), step); }},
     {{.name = "on_error",
       .type = ParamType::choice,
-      .meaning = "What to do when the called part returns an error.",
+      .meaning = "What to do when the called part returns an error. continue: log it and run the next step, "
+                 "also if the last attempt gets no response.",
       .unset = "retry",
       .choices = after_answer_names()},
-     asks_service,
+     awaits_response,
      kOnlyCalls,
      read_word<&HandlerStep::on_error>,
      [](const HandlerStep& step) { return word_text<&HandlerStep::on_error>(after_answer_names(), step); }},
@@ -225,7 +274,7 @@ const StepMember kStepMembers[] = {
                  "write counts as applied.",
       .unset = "the last write wins",
       .choices = kConditions},
-     has_effect,
+     writes_effect,
      "Only an effect or a call writes a version",
      [](const ParamSpec& spec, const Spot& spot, HandlerStep& step) {
        step.only_if_newer = read_value(spec, spot).has_value();
@@ -255,7 +304,7 @@ const StepMember kStepMembers[] = {
       .meaning = "The effect of which this step cancels one application, as a refund does. With nothing to "
                  "cancel, the step is a duplicate.",
       .unset = "none"},
-     has_effect,
+     writes_effect,
      "Only an effect or a call undoes something",
      read_effect_name<&HandlerStep::undoes>,
      name_text<&HandlerStep::undoes>},
@@ -314,7 +363,7 @@ void read_step_object(const Spot& spot, HandlerStep& step) {
   for (const StepMember& member : kStepMembers) {
     const std::optional<Spot> value = spot.find(member.spec.name);
     if (!value) continue;
-    if (step.kind != nullptr && !member.fits(step.kind->role)) {
+    if (step.kind != nullptr && !member.fits(*step.kind)) {
       value->complain(std::string(member.fits_only) + "; " + in_quotes(step.kind->name) + " does not.");
     } else {
       member.read(member.spec, *value, step);
@@ -340,7 +389,7 @@ void complain_about_order(const Spot& spot, const Handler& handler) {
 std::vector<ParamSpec> step_params(const StepKind& kind) {
   std::vector<ParamSpec> params;
   for (const StepMember& member : kStepMembers) {
-    if (member.fits(kind.role)) params.push_back(member.spec);
+    if (member.fits(kind)) params.push_back(member.spec);
   }
   params.insert(params.end(), kind.options().begin(), kind.options().end());
   return params;

@@ -66,6 +66,7 @@ Json json_of(const HandlerStep& step) {
   };
   if (!step.name.empty()) stated["name"] = step.name;
   if (!step.to.empty()) stated["to"] = step.to;
+  if (!step.from.empty()) stated["from"] = step.from;
   if (step.takes) stated["takes"] = step.takes->mean.count();
   if (step.takes && !step.takes->is_fixed()) {
     Json& spread = stated["spread"] = Json::array();

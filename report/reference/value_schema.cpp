@@ -114,6 +114,9 @@ Json form_schema(const ParamSpec& spec) {
     case ParamType::part:
     case ParamType::link:
     case ParamType::name:
+      if (spec.may_be_list)
+        return any_of({Json{{"type", "string"}},
+                       Json{{"type", "array"}, {"items", {{"type", "string"}}}, {"minItems", 1}}});
       return {{"type", "string"}};
     default:
       return amount_schema(spec, quantity_of(spec.type).value());

@@ -7,7 +7,7 @@
 #include "io/values/goal_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/search_text.hpp"
-#include "verdict/repair/verified_fix.hpp"
+#include "verdict/repair/advice.hpp"
 
 namespace ackboard {
 namespace {

@@ -32,7 +32,7 @@ std::string titled_list(std::string_view title, const std::vector<std::string>& 
   return text;
 }
 
-std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& style) {
+std::string fix_paragraphs(const std::optional<FixAdvice>& fix, const Style& style) {
   if (!fix) return {};
   std::string text;
   for (const std::string& sentence : fix_sentences(*fix))

@@ -11,7 +11,7 @@
 #include "io/text/layout.hpp"
 #include "verdict/exit_status.hpp"
 #include "verdict/margin_words.hpp"
-#include "verdict/repair/verified_fix.hpp"
+#include "verdict/repair/advice.hpp"
 #include "verdict/run/run_words.hpp"
 
 namespace ackboard {
@@ -26,7 +26,7 @@ std::string titled_list(std::string_view title, const std::vector<std::string>& 
 std::string cause_text(const Sequence& sequence, const Style& style);
 
 // "Fix: ...", the settings and the evidence. Empty if there is no fix.
-std::string fix_paragraphs(const std::optional<VerifiedFix>& fix, const Style& style);
+std::string fix_paragraphs(const std::optional<FixAdvice>& fix, const Style& style);
 
 // The name of the variant, followed by its label in quotes if it has one.
 std::string variant_title(const VariantHead& variant);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/entities.hpp"
+#include "sim/merged_jobs.hpp"
 #include "sim/parts/broker.hpp"
 #include "sim/parts/producer.hpp"
 #include "sim/parts/subscription.hpp"
@@ -164,6 +165,8 @@ bool Attempt::finish_step(const BoardStep& step, StepResult result) {
   // The delivery is a duplicate. It was not suppressed if the handler found that out only after its effect.
   if (!row_.has_effect) ++simulation_.state().counters.suppressed;
   note(What::suppressed, row_);
+  if (step.key == KeyOf::entity && simulation_.board().merges_jobs)
+    await_merge(simulation_, row_.delivery, part_.handler().subspan(row_.step), row_.entry);
   roll_back();
   if (!row_.acknowledged) Subscription(*this).acknowledge(row_, true);
   if (row_.is_active()) end_handler();
@@ -220,7 +223,9 @@ ACKBOARD_INLINE std::uint64_t Attempt::key_of(const BoardStep& step, std::uint32
   if (step.key == KeyOf::delivery_tag) return named(delivery_row(row_.delivery).tag);
   if (step.key == KeyOf::none) return 0;
   if (step.key == KeyOf::entity) return named(entity_of(simulation_.board(), message.job));
-  return named(step.key == KeyOf::fresh ? call : row_.first_call);
+  const std::uint32_t request = step.key == KeyOf::fresh ? call : row_.first_call;
+  // A step on the worker's own table sends no request, so its place and its delivery make the key new.
+  return named(request != kNone ? request : ((row_.step + std::uint64_t{1}) << 32U) | row_.delivery);
 }
 
 // Rolls back and starts the cleanup. A later event settles the delivery, because the caller is still running.

@@ -64,6 +64,7 @@ class Attempt : ConsumerContext {
   void ask();
   void ask_itself(std::uint8_t step);
   void ask_again();
+  void ignore_error();
   bool send_request(LinkId over, std::uint8_t step, bool rolls_back);
   void publish(std::uint32_t call);
   void stage(LinkId topic);

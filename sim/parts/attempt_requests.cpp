@@ -148,6 +148,7 @@ ACKBOARD_INLINE void Attempt::on_answer(std::uint32_t id, Answer answer, const E
                            : answer == Answer::error    ? step.on_error
                                                      : AfterAnswer::refuse;  // a retry would lack the key too
   if (then == AfterAnswer::retry) return ask_again();
+  if (then == AfterAnswer::go_on) return ignore_error();
   fail(then == AfterAnswer::requeue ? OnFailure::requeue
        : then == AfterAnswer::ack   ? OnFailure::ack
                                     : OnFailure::refuse);
@@ -159,10 +160,19 @@ void Attempt::ask_again() {
   cancel_event();
   if (row_.call != kNone) row_.kept_by = simulation_.state().calls[row_.call].entry;
   row_.call = kNone;
-  if (row_.requests >= current_step().requests) return fail(params_.on_failure);
+  if (row_.requests >= current_step().requests)
+    return current_step().on_error == AfterAnswer::go_on ? ignore_error() : fail(params_.on_failure);
   schedule(std::min<Duration>(params_.retry_pause * (1U << std::min(row_.requests - 1U, 4U)),
                               params_.retry_pause * 10),
            Signal::pause_over);
+}
+
+// A later event ends the step, because the caller may be inside one of the attempt's own sends.
+[[gnu::noinline]] void Attempt::ignore_error() {
+  note(What::error_ignored, row_, row_.step, std::exchange(row_.kept_by, kNoEntry));
+  row_.requests = 0;
+  row_.first_call = kNone;
+  schedule(Duration::zero(), Signal::step_done);
 }
 
 void Attempt::on_connection_up(LinkId link) {

@@ -416,7 +416,9 @@ Effect effect_of_step(const Board& board, const Part& part, const HandlerStep& s
   return {.name = is_own ? std::string(kind->effect.noun) : name,
           .done = is_own ? kind->effect.done : EffectWords{}.done,
           .queue = board.links[index(part.links.front())].queue,
-          .holder = PartId{holder.first_replica}};
+          .holder = PartId{holder.first_replica},
+          .is_status = step.kind->sets_status,
+          .is_shared = board.has_statuses && !is_own};
 }
 
 void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {

@@ -5,6 +5,7 @@
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/entity_layout.hpp"
 #include "sim/parts/scheduler.hpp"
+#include "sim/parts/status_layout.hpp"
 
 namespace ackboard {
 namespace {
@@ -37,9 +38,10 @@ void add_effects_of(Board& board, const Part& consumer, bool are_required) {
     Effect effect = effect_of_step(board, consumer, each.step);
     effect.is_required = is_required;
     effect.has_total = is_required && each.step.kind->role == StepRole::applies && !each.step.sets &&
-                       has_amounts(board, consumer);
+                       !effect.is_status && has_amounts(board, consumer);
     const auto is_this = [&](const Effect& known) {
-      return is_required ? known.is_same(effect) : known.name == effect.name;
+      return known.is_status == effect.is_status &&
+             (is_required ? known.is_same(effect) : known.name == effect.name);
     };
     if (std::none_of(effects.begin(), effects.end(), is_this)) effects.push_back(std::move(effect));
   }
@@ -95,8 +97,7 @@ class NameResolver {
     const auto count = std::count(names.begin(), names.end(), name);
     if (count == 1)
       place = static_cast<std::uint8_t>(std::find(names.begin(), names.end(), name) - names.begin());
-    if (count == 0)
-      complain({"names `{1}`, but no step applies an effect of that name", {name}}, name, names);
+    if (count == 0) complain(no_such_effect(board_, name), name, names);
     if (count > 1)
       complain(
           {"names `{1}`, which several queues apply separately; give their effects different names", {name}});
@@ -113,6 +114,7 @@ class NameResolver {
       return;
     }
     Effect& effect = effects_[step.effect];
+    if (step.kind->sets_status) return ask_holder(step);
     if (step.role != StepRole::reads && !step.adds_to_read) return;
     if (!has_amounts(board_, part_))
       return complain(R"(uses a total, but the producers have none; set "entities" and "amount" on them)");
@@ -184,9 +186,9 @@ void mark_step(Board& board, const Part& consumer, BoardStep& step) {
                    (step.role == StepRole::applies && board.has_rows);
   if (!has_effect(step.role)) return;
   Effect& effect = effects_at_origin(board, consumer)[step.effect];
-  step.locks = effect.is_row && step.role == StepRole::applies;
-  step.only_counts =
-      !step.sets && effect.is_required && !effect.has_total && !board.has_undos && board.schedulers.empty();
+  step.locks = (effect.is_row || effect.is_status) && step.role == StepRole::applies;
+  step.only_counts = !step.sets && effect.is_required && !effect.has_total && !board.has_undos &&
+                     board.schedulers.empty() && !board.has_statuses;
   effect.sets = effect.sets || (step.sets && !step.undoes && effect.is_required && !effect.has_total);
   board.has_versions = board.has_versions || (effect.sets && board.has_entities);
 }
@@ -210,15 +212,25 @@ StatedStep stated_step(const Part& consumer, const BoardStep& step) {
           is_giving_up};
 }
 
+Sentence no_such_effect(const Board& board, const std::string& name) {
+  if (board.has_statuses)
+    return {"names `{1}`, but no step writes an effect or a status of that name", {name}};
+  return {"names `{1}`, but no step applies an effect of that name", {name}};
+}
+
 void lay_out_effects(Board& board) {
+  board.has_statuses = has_status_step(board);
   for (const bool are_required : {true, false}) {
     for (const Part& part : board.parts) {
       if (part.role == Role::consumer) add_effects_of(board, part, are_required);
     }
   }
+  if (board.has_statuses) add_first_statuses(board);
 }
 
 void resolve_effect_names(Board& board, std::vector<BoardProblem>& problems) {
+  if (board.has_statuses) resolve_guards(board, problems);
+  if (!problems.empty()) return;
   for (Part& part : board.parts) {
     if (part.role == Role::consumer) NameResolver(board, part, problems).resolve_steps();
     if (part.role == Role::scheduler) NameResolver(board, part, problems).resolve_scheduler();
@@ -226,7 +238,7 @@ void resolve_effect_names(Board& board, std::vector<BoardProblem>& problems) {
   }
   if (!problems.empty()) return;
   lay_out_cells(board);
-  board.has_rows = board.total_rows > 0 || board.has_conditions || board.stores_offsets;
+  board.has_rows = board.total_rows > 0 || board.has_conditions || board.stores_offsets || board.has_statuses;
   for (Part& part : board.parts) {
     for (BoardStep& step : part.steps) mark_step(board, part, step);
   }

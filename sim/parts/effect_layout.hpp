@@ -24,6 +24,9 @@ std::vector<StatedStep> stated_steps(const Part& consumer);
 // The source of one of Part::steps. For a condition, it is the step that the condition guards.
 StatedStep stated_step(const Part& consumer, const BoardStep& step);
 
+// The error for a name that is no effect or status of the board.
+Sentence no_such_effect(const Board& board, const std::string& name);
+
 // The effect that the step applies, undoes or reads, with the part at which the step runs.
 Effect effect_of_step(const Board& board, const Part& part, const HandlerStep& step);
 

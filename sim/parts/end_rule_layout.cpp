@@ -5,7 +5,9 @@
 #include <string>
 
 #include "sim/measure_kind.hpp"
+#include "sim/parts/effect_layout.hpp"
 #include "sim/parts/scheduler.hpp"
+#include "sim/parts/status_layout.hpp"
 
 namespace ackboard {
 namespace {
@@ -61,6 +63,7 @@ void add_unconditional_steps(const Board& board, QueueId queue, StepList& steps,
     const Part& consumer = board.parts[index(board.links[index(link)].client)];
     EffectSet earlier = given;
     for (const BoardStep& step : consumer.handler()) {
+      if (step.kind->sets_status) break;  // StatusRules say what follows from it
       if (!is_unconditional(board, consumer, step, earlier)) continue;
       if (has_effect(step.role)) earlier[step.effect] = true;
       add_consequences(board, step, steps, earlier);
@@ -207,15 +210,14 @@ class EndRuleFinder {
 };
 
 void check_outcome(const Board& board, const AllowedOutcome& outcome, std::vector<BoardProblem>& problems) {
-  const std::vector<std::string_view> known = effect_names(board);
+  std::vector<std::string_view> known = effect_names(board);
+  if (board.has_statuses) known.push_back(kFirstStatus);
   const std::string path = "outcomes." + outcome.name;
   const std::size_t before = problems.size();
   for (std::size_t at = 0; at < outcome.effects.size(); ++at) {
     const std::string& name = outcome.effects[at];
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
-    problems.push_back({path + '.' + std::to_string(at),
-                        {"names `{1}`, but no step applies an effect of that name", {name}},
-                        name,
+    problems.push_back({path + '.' + std::to_string(at), no_such_effect(board, name), name,
                         std::vector<std::string>(known.begin(), known.end())});
   }
   const auto has_all = [&outcome](const Part& part) { return has_effects_of(part, outcome); };
@@ -247,6 +249,12 @@ void lay_out_end_rules(Board& board, std::vector<BoardProblem>& problems) {
   for (Part& part : board.parts) {
     if (part.effects.empty()) continue;
     part.end_rules = EndRuleFinder(board, part).find();
+    part.end_rules.statuses = lay_out_transitions(board, part, problems);
+    for (const EndRules::Allowed& each : part.end_rules.allowed) {
+      if ((each.effects & part.end_rules.statuses.all).count() > 1)
+        problems.push_back({"outcomes." + board.outcomes[each.outcome].name,
+                            "lists several statuses, but a job ends with only one"});
+    }
     board.judges_outcomes = board.judges_outcomes || !part.end_rules.exclusions.empty();
     board.has_obligations = board.has_obligations || !part.end_rules.obligations.empty();
   }

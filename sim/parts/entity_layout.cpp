@@ -104,6 +104,11 @@ void lay_out_reads(Board& board, Part& consumer) {
       if (uses_result_of(step, *earlier)) step.read_column = earlier->read_column;
     }
   }
+  const auto has_entity_key = [](const BoardStep& step) { return step.key == KeyOf::entity; };
+  const auto fetches = [](const BoardStep& step) { return step.role == StepRole::fetches; };
+  if (std::any_of(std::find_if(consumer.steps.begin(), consumer.steps.end(), has_entity_key),
+                  consumer.steps.end(), fetches))
+    board.merges_jobs = true;
   if (last > 0 || board.tests_newer) board.read_columns = std::max(board.read_columns, last + 1U);
 }
 
@@ -176,6 +181,8 @@ void lay_out_entity_steps(Board& board, std::vector<BoardProblem>& problems) {
   }
   board.arrivals_at = board.record_rows;
   if (board.tracks_arrivals) board.record_rows += std::size_t{board.entities} + board.jobs;
+  board.merges_at = board.record_rows;
+  if (board.merges_jobs) board.record_rows += std::size_t{board.jobs} * board.most_effects;
   if (board.tests_newer) lay_out_waivers(board);
 }
 

@@ -16,6 +16,9 @@ namespace ackboard {
 namespace {
 
 constexpr Duration kPauseAfterRefusal = 1s;
+// Without confirms, the client library buffers a message for this long (Kafka's delivery.timeout.ms), and
+// then drops it.
+constexpr Duration kDeliveryTimeout = 2min;
 constexpr std::uint8_t kAfterRefusal = 1;  // marks the confirm_overdue that ends that pause
 
 struct RelayParams : Machine {
@@ -30,9 +33,13 @@ struct RelayState {
   std::uint32_t end;    // it has read all rows before this one
   std::uint32_t timer;  // slot: until it looks again, or publishes the same once more
   bool is_busy;         // it has asked its database, or publishes
-  void hash(StateHasher& to) const { to.add(next, next == kNone ? 0 : end - next, is_busy); }
+  Time buffers_since;   // kNever unless a message without confirms waits for the connection
+  void hash(StateHasher& to) const {
+    to.add(next, next == kNone ? 0 : end - next, is_busy);
+    if (buffers_since != kNever) to.add_exact(to.history(buffers_since - kStart));
+  }
 };
-static_assert(sizeof(RelayState) == 16);
+static_assert(sizeof(RelayState) == 24);
 
 class Relay {
  public:
@@ -45,7 +52,9 @@ class Relay {
         params_(simulation.params<RelayParams>(part)),
         own_(simulation.part_state<RelayState>(part)) {}
 
-  void start() { own_ = {.next = kNone, .end = 0, .timer = kNone, .is_busy = false}; }
+  void start() {
+    own_ = {.next = kNone, .end = 0, .timer = kNone, .is_busy = false, .buffers_since = kNever};
+  }
 
   void on_event(const Event& event) {
     switch (event.signal) {
@@ -73,9 +82,10 @@ class Relay {
   // What it had asked or published over that connection is asked and published once more.
   void on_connection(LinkId link, bool up, EntryId /*cause*/) {
     const bool publishes = own_.next != kNone && own_.next < own_.end;
+    if (link == broker_ && up) own_.buffers_since = kNever;
     if (link == broker_ && publishes) {
       forget_timer();
-      if (up) publish();
+      up ? publish() : await_connection();
     } else if (link == database_ && up && !publishes) {
       forget_timer();
       ask();
@@ -148,8 +158,24 @@ class Relay {
     if (own_.next < state_.outbox.size()) look_later();  // it came in the meantime
   }
 
+  // How much longer the client library keeps the next message while the connection is down.
+  Duration time_left_in_buffer() {
+    own_.buffers_since = std::min(own_.buffers_since, simulation_.now());
+    return std::max<Duration>(
+        later(std::max(own_.buffers_since, submission(own_.next).last_published), kDeliveryTimeout) -
+            simulation_.now(),
+        0s);
+  }
+
+  void await_connection() {
+    if (!params_.confirms)
+      own_.timer =
+          simulation_.schedule(time_left_in_buffer(), {.part = part_id_, .signal = Signal::outbox_due});
+  }
+
   void publish() {
-    if (!connection(broker_).client_up) return;  // as soon as it is connected again
+    const bool is_up = connection(broker_).client_up;
+    if (!is_up && (params_.confirms || time_left_in_buffer() > 0s)) return await_connection();
     SubmissionRow& row = submission(own_.next);
     RelayedRow& relayed = simulation_.relayed_row(row.job, link(broker_).server);
     row.state = SubmissionState::unconfirmed;
@@ -160,6 +186,10 @@ class Relay {
                                  link_detail(broker_));
     EntryId entry = row.entry;
     row.lacks_confirm = !params_.confirms;
+    if (!is_up) {
+      simulation_.note(What::publish_lost, part_id_, row.job, kNoMessage, whose.copy, entry);
+      return go_to_next();
+    }
     if (params_.confirms)
       own_.timer =
           simulation_.schedule(kConfirmTimeout, {.part = part_id_, .signal = Signal::confirm_overdue});
@@ -186,6 +216,7 @@ class Relay {
   }
 
   void go_to_next() {
+    forget_timer();
     submission(own_.next).state = SubmissionState::accepted;
     own_.next = own_from(own_.next + 1);
     own_.timer = simulation_.schedule(Duration::zero(), {.part = part_id_, .signal = Signal::outbox_due});

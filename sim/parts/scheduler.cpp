@@ -46,7 +46,6 @@ class Scheduler {
   }
 
   void on_change(JobId job) {
-    if (board_.origin_of(board_.users_of(job)) != board_.origin_of(part_)) return;
     const auto number = static_cast<std::uint32_t>(job);
     ScanRow& row = row_of(number);
     const bool is_accepted = state_.jobs[number].accepted;
@@ -236,7 +235,13 @@ void lay_out_scheduler(Board& board, PartId id) {
 }  // namespace
 
 [[gnu::noinline]] void tell_schedulers(Simulation& simulation, JobId job) {
-  for (const PartId part : simulation.board().schedulers) Scheduler(simulation, part).on_change(job);
+  const Board& board = simulation.board();
+  if (board.schedulers.empty()) return;
+  const PartId origin = board.origin_of(board.users_of(job));
+  for (const PartId part : board.schedulers) {
+    if (board.parts[index(simulation.view(part).first_link->server)].origin == origin)
+      Scheduler(simulation, part).on_change(job);
+  }
 }
 
 // A scheduler that is down when nothing is left to happen never restarts.

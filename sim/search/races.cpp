@@ -49,7 +49,8 @@ bool Races::uses_key(const FaultPoint& point) const {
   const Part& part = board_.parts[point.place];
   const BoardStep& step = part.steps[point.step];
   const bool closes = step.role == StepRole::closes;
-  return step.key != KeyOf::none || step.uses_rows || (board_.has_conditions && has_effect(step.role)) ||
+  return step.key != KeyOf::none || step.uses_rows ||
+         ((board_.has_conditions || board_.has_statuses) && has_effect(step.role)) ||
          (closes && has_keyed_step(part)) ||
          (races_jobs_ && (closes || step.sets || step.role == StepRole::fetches));
 }
@@ -57,6 +58,8 @@ bool Races::uses_key(const FaultPoint& point) const {
 // Attempts of different subscribers only meet at a key that both use.
 bool Races::is_rival(const FaultPoint& one, const FaultPoint& other) const {
   if ((one.job != other.job) != races_jobs_ || is_same_attempt(one, other)) return false;
+  if (!races_jobs_ && options_.uses_conflicts)
+    return one.queue == other.queue || conflicts_.steps(one.place, other.place) != 0;
   const std::vector<JobRow>& jobs = simulation_.state().jobs;
   if (races_jobs_ && !board_.has_tag_keys && !board_.stores_offsets &&
       !(jobs[index(one.job)].is_alike && jobs[index(other.job)].is_alike) &&
@@ -131,7 +134,7 @@ void Races::for_each_race_of_jobs(const Visit& visit) {
   races_jobs_ = true;
   if (can_race_) race_after({}, visit);
   races_jobs_ = false;  // two services can race for one job
-  if (can_race_ && board_.has_conditions) race_after({}, visit);
+  if (can_race_ && (board_.has_conditions || board_.has_statuses)) race_after({}, visit);
 }
 
 void Races::race_after(const Schedule& schedule, const Visit& visit) {

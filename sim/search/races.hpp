@@ -10,6 +10,7 @@
 #include <functional>
 #include <vector>
 
+#include "sim/search/conflicts.hpp"
 #include "sim/search/probes.hpp"
 
 namespace ackboard {
@@ -52,6 +53,7 @@ class Races {
   const Board& board_;
   const SearchOptions& options_;
   const JobCycle* cycle_;
+  Conflicts conflicts_{board_};
   Duration longest_pause_;
   bool can_race_, races_jobs_ = false;
   Simulation simulation_;

@@ -55,8 +55,8 @@ std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, co
   if (how.fork) run_until(simulation_, how.last_hits_at);  // so that work() does not depend on the fork
   const std::uint64_t first_event = simulation_.state().counters.events;
   simulation_.set_event_limit(std::min(first_event + usual_run_length(board_), event_limit_));
-  // Copying and summing up the state takes time too.
-  work_ += 4 * std::uint64_t{board_.jobs} + board_.workers / 4 + 30;
+  work_ += overhead_of_run(board_);
+  if (options_.spent_events != nullptr) *options_.spent_events += overhead_of_run(board_);
   if (how.is_new) {
     const Duration wait = shortest_wait(board_);
     while (simulation_.state().queue.has_until(later(std::max(simulation_.now(), how.last_hits_at), wait)) &&
@@ -68,10 +68,13 @@ std::optional<MissedGoals> RunJudge::judge(std::span<const Injection> faults, co
     *how.shorter = durations_around_deadlines(simulation_, how.last_hits_at, faults.back(), how.waits);
   last_ending_ = Ending::drained;
   const std::optional<MissedGoals> missed =
-      cycle_ != nullptr && ends_idle(faults)
+      how.ends_well && how.ends_well(simulation_) ? MissedGoals{0}
+      : cycle_ != nullptr && ends_idle(faults)
           ? cycle_->missed(cycle_->damage_of(simulation_, cycle_->arrived(simulation_), fault_))
           : judge_rest(faults, how.most_events == 0 ? event_limit_ : how.most_events);
   work_ += simulation_.state().counters.events - first_event;
+  if (how.ends_well && options_.spent_events != nullptr)
+    *options_.spent_events += simulation_.state().counters.events - first_event;
   // A fault that is injected late can lose a tie with another event, and a counterexample has to replay.
   const bool may_differ = first_event > 0 && faults.back().point.question == Question::moment;
   return may_differ && missed.value_or(0) != 0 ? judge(faults, {.most_events = how.most_events}) : missed;
@@ -92,6 +95,7 @@ bool RunJudge::ends_idle(std::span<const Injection> faults) {
 
 std::optional<MissedGoals> RunJudge::judge_rest(std::span<const Injection> faults,
                                                 std::uint64_t most_events) {
+  if (options_.spent_events != nullptr) *options_.spent_events += overhead_of_run(board_);
   const bool loops = loops_for_ever(std::min(most_events, event_limit_));
   if (stopped_) return std::nullopt;
   if (loops) simulation_.give_up();
@@ -117,7 +121,11 @@ std::optional<MissedGoals> RunJudge::judge_rest(std::span<const Injection> fault
 bool RunJudge::run_to(std::uint64_t events) {
   simulation_.set_event_limit(events);
   do {
-    if (!simulation_.step(kEventsBetweenPolls)) return simulation_.state().counters.events >= events;
+    const std::uint64_t before = simulation_.state().counters.events;
+    const bool goes_on = simulation_.step(kEventsBetweenPolls);
+    if (options_.spent_events != nullptr)
+      *options_.spent_events += simulation_.state().counters.events - before;
+    if (!goes_on) return simulation_.state().counters.events >= events;
   } while (!ask_to_stop());
   return false;
 }
@@ -175,6 +183,7 @@ std::optional<RunJudge::Loop> RunJudge::find_loop(std::uint64_t most_events) {
       since = state.now;
       next_exchange = 2 * event + 1;
     }
+    if (options_.spent_events != nullptr) *options_.spent_events += may_recur ? overhead_of_run(board_) : 1;
     unpolled_bytes += state.bytes();
     if (unpolled_bytes >= kBytesBetweenPolls && ask_to_stop()) break;
     unpolled_bytes %= kBytesBetweenPolls;

@@ -29,6 +29,11 @@ inline constexpr MissedGoals kEndlessRun = MissedGoals{1} << kMostSearchedGoals;
 // More events than most runs of this board take.
 inline std::uint64_t usual_run_length(const Board& board) { return 1000 + std::uint64_t{board.jobs} * 50; }
 
+// Copying, hashing or summing up the state takes about as long as this many events.
+inline std::uint64_t overhead_of_run(const Board& board) {
+  return 4 * std::uint64_t{board.jobs} + board.workers / 4 + 30;
+}
+
 // Each thread of a search has its own.
 class RunJudge {
  public:
@@ -57,6 +62,8 @@ class RunJudge {
     std::function<bool(std::uint64_t)> is_new{};
     // If set, the run is shared only up to this fork. No fault after it may be at a moment.
     std::optional<Fork> fork{};
+    // If set, it may run on from the fork. True says that the rest of the run violates no goal.
+    std::function<bool(Simulation&)> ends_well{};
   };
   // These return nothing if the search was stopped. judge_rest() continues simulation() from its present
   // state.

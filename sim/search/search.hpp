@@ -19,6 +19,7 @@
 // for each different state, and the schedules of all depths but the last.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -70,6 +71,7 @@ struct SearchOptions {
   // True skips the remaining phases (timings, more faults) once a goal is violated.
   bool ends_at_violation = false;
   bool reuses_episodes = true;    // false simulates every schedule, with the same results
+  bool uses_conflicts = true;     // false also tries the races and pairs that conflicts.hpp rules out
   std::uint64_t event_limit = 0;  // of a run; 0: default_event_limit(board)
   // At most so many are judged, the run without a fault included. Always the same ones.
   std::uint64_t most_schedules = UINT64_MAX;
@@ -80,6 +82,8 @@ struct SearchOptions {
   std::vector<KnownState>* learned = nullptr;  // gets what was found out about them here
   // Gets what the judged runs have reached. judge_search() starts from what it already has.
   ReachLog* reached = nullptr;
+  // Counts the events of the judged runs as they happen, so that `stop` can keep a budget.
+  std::atomic<std::uint64_t>* spent_events = nullptr;
   // Asked now and then, from any thread: true ends the search early.
   std::function<bool()> stop;
   // `stage` gets the name and the size of each stage. Any thread then tells `progress` of more that is done.

@@ -9,6 +9,7 @@
 
 #include "sim/run_on_threads.hpp"
 #include "sim/search/fault_places.hpp"
+#include "sim/search/footprints.hpp"
 #include "sim/search/probes.hpp"
 
 namespace ackboard {
@@ -35,6 +36,7 @@ struct ProbeRun {
   std::optional<MissedGoals> missed{};
   std::uint64_t work = 0;
   Reach reach{};
+  Footprint footprint = kWholeBoard;  // of a single fault
 };
 
 // Only the first pair that meets a situation is run to its end. Threads work ahead on later first faults and
@@ -96,6 +98,16 @@ class PairTimer {
     return *judges_[thread];
   }
 
+  // A second fault stands for all single faults of its kind and place. One that no single fault shows can do
+  // anything.
+  [[nodiscard]] bool are_independent(const Schedule& first, const Injection& second) const {
+    if (first.empty() || !options_.uses_conflicts || options_.tries_all_timings || !footprints_.can_differ())
+      return false;
+    const auto known = footprints_at_.find(code_of(second.point));
+    return known != footprints_at_.end() &&
+           (known->second & footprints_at_.at(code_of(first.front().point))) == 0;
+  }
+
   bool goes_on(std::size_t thread, std::uint64_t most_work) {
     if (!result_.breaks.empty() || judge_of(thread).ask_to_stop()) return false;
     result_.has_more_timed_pairs |= work_ > most_work;
@@ -127,6 +139,13 @@ class PairTimer {
     const auto is_new = [this](std::uint64_t situation) { return after_pairs_.insert(situation).second; };
     std::vector<ProbeRun> redone;
     for (std::size_t probe = 0, end = 0; probe < task.probes.size() && goes_on(thread, most_work); ++probe) {
+      // A skipped pair uses up its share of the limit, so the other pairs are as many as without the
+      // reduction.
+      if (are_independent(task.first, task.probes[probe].fault)) {
+        work_ += work_of_probes_ / std::max<std::uint64_t>(probes_run_, 1);
+        continue;
+      }
+      probes_run_ += task.first.size();
       const std::size_t begin = end;
       while (end < task.ahead.size() && task.ahead[end].probe == probe) ++end;
       std::span<const ProbeRun> runs(task.ahead.data() + begin, end - begin);
@@ -161,6 +180,7 @@ class PairTimer {
     const Probe& probe = task.probes[at];
     if (!first.empty() && probe.fault.at == first.front().at && probe.fault.point == first.front().point)
       return true;
+    if (are_independent(first, probe.fault)) return true;
     std::array pair{first.empty() ? probe.fault : first.front(), probe.fault};
     MissedGoals missed = 0;
     const auto try_with = [&](Duration amount, bool is_longest, std::vector<Duration>* shorter) {
@@ -172,6 +192,7 @@ class PairTimer {
       const std::uint64_t work = judge.work();
       own.missed = judge.judge(std::span(pair).last(first.size() + 1), how);
       own.work = judge.work() - work;
+      if (first.empty() && own.missed) own.footprint = footprints_.of(probe.fault, judge.simulation());
       if (options_.reached != nullptr) own.reach = judge.take_reach();
       if (own.missed && *own.missed != 0) *own.missed &= goals_on_harm(goals_, judge.last_ending());
       missed |= own.missed.value_or(0);
@@ -188,6 +209,8 @@ class PairTimer {
 
   void count(const Schedule& first, Injection fault, const ProbeRun& done) {
     work_ += done.work;
+    work_of_probes_ += first.size() * done.work;
+    if (first.empty()) footprints_at_[code_of(fault.point)] |= done.footprint;
     if (!done.missed) return;
     if (options_.reached != nullptr) options_.reached->add(done.reach);
     const MissedGoals missed = *done.missed;
@@ -215,6 +238,9 @@ class PairTimer {
   std::size_t probed_ = 0;  // tasks that have their probes
   Situations after_pairs_;
   std::uint64_t work_ = 0;
+  std::uint64_t work_of_probes_ = 0, probes_run_ = 0;  // of second faults
+  Footprints footprints_{board_, {.seed = options_.seed, .event_limit = 10 * usual_run_length(board_)}};
+  std::map<PlaceCode, Footprint> footprints_at_;  // complete before the threads start
   Schedule longest_, shorter_;  // the first faults, with the assumed duration and with others
   SearchResult result_;
 };

@@ -184,6 +184,7 @@ void Store::put_in_outbox(const Errand& errand) {
   const MessageRow& handled = state_.messages[index(state_.deliveries[errand.delivery].message)];
   note(What::put_in_outbox, errand);
   state_.outbox.push_back({simulation_.submit_again(handled, *errand.entry), part_id_});
+  state_.submissions.back().last_published = state_.now;
   for (const LinkId link : simulation_.board().parts[index(part_id_)].links) {
     const Link& each = simulation_.board().links[index(link)];
     if (each.talk == Talk::relaying)
@@ -501,6 +502,13 @@ constexpr StepKind kDatabaseSteps[] = {
      .number = 13,
      .role = StepRole::tests,
      .joins_transaction = true},
+    {.name = "status",
+     .meaning = "Changes the job's status, which starts as `new`, and locks it until the transaction ends; "
+                "if `from` does not match, the delivery is skipped like a duplicate.",
+     .number = 15,
+     .role = StepRole::applies,
+     .joins_transaction = true,
+     .sets_status = true},
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "sim/entities.hpp"
+#include "sim/job_end.hpp"
 #include "sim/stores/store_kind.hpp"
 #include "sim/versions.hpp"
 #include "sim/waivers.hpp"
@@ -56,7 +57,20 @@ class Applications {
   std::uint32_t count_;
 };
 
+// The committed status, unless the reader's own transaction has written another.
+std::uint8_t status_seen_by(const Simulation& simulation, const Errand& errand, const BoardStep& reader) {
+  std::uint8_t status = status_of(simulation, simulation.job_of(errand.delivery));
+  for_each_bit(reader.is_inside ? simulation.state().transactions[errand.transaction].pending_effects : 0,
+               [&](std::size_t at) {
+                 if (errand.steps[at].kind->sets_status) status = errand.steps[at].effect;
+               });
+  return status;
+}
+
 bool finds_effect(const Simulation& simulation, const Errand& errand, const BoardStep& condition) {
+  if (simulation.board().has_statuses &&
+      is_status(simulation.board(), simulation.job_of(errand.delivery), condition.effect))
+    return status_seen_by(simulation, errand, condition) == condition.effect;
   Applications seen(simulation, simulation.job_of(errand.delivery), condition.effect);
   for_each_own_write(simulation.state(), errand, condition,
                      [&seen](const BoardStep& write) { seen.add(write); });
@@ -109,6 +123,13 @@ bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t p
 StepResult Rows::run(std::size_t place) {
   const BoardStep& step = errand_.steps[place];
   const MessageRow& message = message_of(errand_.delivery);
+  // A guard that matches no row waits for no lock. After a concurrent commit, a serializable transaction
+  // fails in lock() instead.
+  if (!step.from.empty() && !is_outdated(place)) {
+    const std::uint8_t found = status_seen_by(simulation_, errand_, step);
+    if (std::find(step.from.begin(), step.from.end(), found) == step.from.end())
+      return note(What::status_unmatched, StepResult::repeat, found);
+  }
   if (const StepResult result = step.locks ? lock(place) : StepResult::go_on; result != StepResult::go_on)
     return result;
   if (step.role == StepRole::stores_offset && message.place < state_.record[offset_place(errand_.delivery)])
@@ -126,7 +147,7 @@ StepResult Rows::run(std::size_t place) {
 // Of two serializable transactions that update one row, the first to commit wins.
 StepResult Rows::lock(std::size_t place) {
   const BoardStep& step = errand_.steps[place];
-  if (step.is_inside && (own().outdated >> place & 1U) != 0) return note(What::conflict, StepResult::refuse);
+  if (is_outdated(place)) return note(What::conflict, StepResult::refuse);
   const std::uint64_t row = row_of(step, errand_.delivery);
   const std::uint32_t holder = holder_of(row);
   if (holder == kNone || state_.transactions[holder].delivery == errand_.delivery) return StepResult::go_on;
@@ -140,9 +161,9 @@ StepResult Rows::lock(std::size_t place) {
 bool Rows::commit() {
   bool has_old_read = false, has_late_write = false;
   for_each_bit(own().pending_effects, [&](std::size_t at) {
-    const bool is_outdated = (own().outdated >> at & 1U) != 0, writes = writes_row(errand_.steps[at]);
-    has_old_read = has_old_read || (is_outdated && !writes);
-    has_late_write = has_late_write || (writes && (is_outdated || own().was_missed));
+    const bool writes = writes_row(errand_.steps[at]);
+    has_old_read = has_old_read || (is_outdated(at) && !writes);
+    has_late_write = has_late_write || (writes && (is_outdated(at) || own().was_missed));
   });
   if (has_old_read && has_late_write) {
     note(What::conflict, StepResult::refuse);
@@ -218,6 +239,9 @@ std::uint64_t Rows::row_of(const BoardStep& step, std::uint32_t delivery) const 
     return key_named(KeyOf::none, kOffsetSpace, offset_place(delivery));
   const Board& board = simulation_.board();
   const JobId job = message_of(delivery).job;
+  if (board.has_statuses && is_status(board, job, step.effect))
+    return key_named(KeyOf::none, kEffectSpace,
+                     simulation_.effect_place(job, end_rules_of(board, job).statuses.first));
   return board.effects_of(job)[step.effect].is_row && board.users_of(job).entities > 0
              ? key_named(KeyOf::none, kTotalSpace, cell_of(board, job, step.effect))
              : key_named(KeyOf::none, kEffectSpace, simulation_.effect_place(job, step.effect));

@@ -1,4 +1,4 @@
-// Rows that transactions compete for: totals, stored offsets, and the effects that conditions read.
+// Rows that transactions compete for: totals, statuses, stored offsets, and the effects that conditions read.
 // The rules were measured on PostgreSQL (docs/fidelity.md).
 //
 // A transaction holds the rows of those steps in its `pending_effects` that have BoardStep::locks.
@@ -38,6 +38,9 @@ class Rows {
   void outdate_others(const BoardStep& step);
   StepResult note(What what, StepResult result, std::uint8_t detail = 0);
   TransactionRow& own() { return state_.transactions[errand_.transaction]; }
+  bool is_outdated(std::size_t place) {
+    return errand_.steps[place].is_inside && (own().outdated >> place & 1U) != 0;
+  }
 
   Simulation& simulation_;
   State& state_;

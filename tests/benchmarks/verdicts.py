@@ -5,7 +5,6 @@ import collections
 import json
 import os
 import pathlib
-import signal
 import statistics
 import subprocess
 import sys
@@ -19,32 +18,42 @@ STATUS = {"pass": 0, "fail": 1, "inconclusive": 3}
 Usage = collections.namedtuple("Usage", "seconds megabytes")
 
 
-def measure(command, outcome=None, until=None):
-    """Returns the processor time and peak memory up to that outcome, or up to a line that starts with `until`."""
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as process:
-        is_shown = any(until and line.startswith(until) for line in process.stdout)
-        if is_shown:
-            os.kill(process.pid, signal.SIGKILL)  # Popen.kill() may reap the process, which loses its usage
+def measure(command, outcome):
+    """Returns the processor time and peak memory of a command that must have that outcome."""
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         _, status, usage = os.wait4(process.pid, 0)
-    if not is_shown and os.waitstatus_to_exitcode(status) != STATUS.get(outcome):
+    if os.waitstatus_to_exitcode(status) != STATUS[outcome]:
         sys.exit("This command has another result: " + " ".join(map(str, command)))
     return Usage(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024)
 
 
-def search_checkout(options, variant, **end):
-    new, old = (measure([program, "search", CHECKOUT, "--variant", variant, "--threads", "1"], **end)
-                for program in (options.program, options.older))
+def search_checkout(options, variant, outcome):
+    return compare(options, ["search", CHECKOUT, "--variant", variant, "--threads", "1"], outcome)
+
+
+def compare(options, words, outcome):
+    new, old = (measure([program, *words], outcome) for program in (options.program, options.older))
     return (f"{new.seconds:.1f} s, {new.megabytes:.0f} MB, older {old.seconds:.1f} s, "
             f"ratio {new.seconds / old.seconds:.2f}")
 
 
 def correct(options):
-    print(f"search, checkout passes: {search_checkout(options, 'correct', outcome='pass')} (target 0.25, 200 MB)")
+    print(f"search, checkout passes: {search_checkout(options, 'correct', outcome='pass')} (target 0.7, 200 MB)")
 
 
 def counterexample(options):
-    result = search_checkout(options, "no-refund", until="Counterexample:")
-    print(f"search, checkout without refund shows its counterexample: {result} (target 0.1)")
+    print(f"search, checkout without refund: {search_checkout(options, 'no-refund', outcome='fail')} (target 0.25)")
+
+
+def advice(options):
+    file = ROOT / "tests/data/findings/model/lambda-kafka.json"
+    print(f"run, with its advice: {compare(options, ['run', file, '--set', 'until=1min'], 'fail')} (target 0.05)")
+
+
+def templates(options):
+    for file in sorted(ROOT.glob("scenarios/designs/*.json")):
+        if subprocess.run([options.older, "check", file], capture_output=True).returncode == 0:
+            print(f"search, {file.stem}: {compare(options, ['search', file, '--threads', '1'], 'pass')} (target 1.3)")
 
 
 def loop(options):
@@ -76,7 +85,7 @@ def trials(options):
 
 
 def main():
-    rows = {row.__name__: row for row in (correct, counterexample, loop, playground, trials)}
+    rows = {row.__name__: row for row in (correct, counterexample, advice, templates, loop, playground, trials)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("older", type=os.path.abspath)

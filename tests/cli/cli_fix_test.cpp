@@ -6,7 +6,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/texts.hpp"
-#include "verdict/repair/verified_fix.hpp"
+#include "verdict/repair/advice.hpp"
 
 namespace ackboard::testing::cli_fix_test {
 namespace {
@@ -33,7 +33,7 @@ std::string working_advice(const std::string& board) {
   const ReadResult read = read_scenario(board, {});
   REQUIRE(read.scenario);
   CHECK(ackboard_says({"run", "-"}, board).status == 1);
-  const VerifiedFix fix = fix_for_run(read.scenario.value().variants.front(), 1, {}).value_or(VerifiedFix{});
+  const FixAdvice fix = fix_for_run(read.scenario.value().variants.front(), 1, {}).value_or(FixAdvice{});
   std::vector<std::string> words{"run", "-"};
   for (const FixSetting& setting : fix.settings)
     words.insert(words.end(), {"--set", setting.path + "=" + setting.value});
@@ -84,9 +84,15 @@ TEST_CASE("the fix for a run also survives a crash elsewhere, or says that it do
   };
   const std::string complete = explained("levels/data/nobody-retries.json", "untouched");
   CHECK(says(complete, R"(Set board.worker.handler to [{"step": "call", "key": "business_id"}, "ack"].)"));
-  CHECK(says(complete, "also pass with one short crash or lost message"));
+  CHECK(says(complete, "Fix: (partial) In"));
   CHECK(says(explained("scenarios/designs/sqs-workers.json", "visibility-30-s"),
-             R"(Another crash or lost message still violates "Duplicates")"));
+             R"(it still fails the search: other faults violate "Duplicates")"));
+}
+
+TEST_CASE("advice that the budget cannot confirm is marked as unchecked", "[large]") {
+  CHECK(says(ackboard_says({"explain", idempotent_consumer(), "--variant", "every-delivery"}).out,
+             "Fix: (unchecked) In"));
+  CHECK(says(ackboard_says({"explain", mini_board(), "--variant", "every-delivery"}).out, "Fix: In"));
 }
 
 TEST_CASE("no fix is suggested for a violation that no known change removes") {
@@ -103,9 +109,7 @@ TEST_CASE("a search gives the verdict, then the cause, the fix and the limits") 
       out.starts_with("FAIL: mini-board, variant every-delivery: 86 of 141 single faults violate a goal.\n"));
   CHECK(out.find("\nCounterexample: ") < out.find("\nFix: "));
   CHECK(out.find("\nFix: ") < out.find("\nLimits:\n"));
-  CHECK(says(
-      out,
-      "Checked by simulating all 201 single faults and their races with this change: every goal passes."));
+  CHECK(says(out, "The search passes with this change: no violation in all 201 single faults."));
   CHECK(says(out, "Another 50 single faults, in 5 groups, caused no violation."));
   CHECK_FALSE(contains(out, "crash before ack"));
 }
@@ -120,8 +124,8 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
     REQUIRE(read.scenario);
     for (const Variant& each : read.scenario.value().variants) {
       if (each.name != variant) continue;
-      const VerifiedFix fix = fix_for_run(each, 1, {}).value_or(VerifiedFix{});
-      CHECK(contains(fix.evidence, "every goal passes."));
+      const FixAdvice fix = fix_for_run(each, 1, {}).value_or(FixAdvice{});
+      CHECK_FALSE(contains(fix.evidence, "the same run still violates"));
       std::string settings;
       for (const FixSetting& change : fix.settings)
         settings += (settings.empty() ? "" : " ") + change.path + "=" + change.value;

@@ -36,7 +36,7 @@ TEST_CASE("JetStream has at most 1,000 unacknowledged messages by default") {
         10);
 }
 
-TEST_CASE("Lambda takes batches of 100 from Kafka", "[large]") {
+TEST_CASE("Lambda takes batches of 100 from Kafka") {
   CHECK(answer_to("run", patched(model("lambda-kafka"), R"({"until": "1 min"})")).status == 1);
   CHECK(answer_to("run", model("lambda-kafka", R"("w": {"batch": 10})")).status == 0);
   CHECK(answer_to("run", model("lambda-kafka", R"("w": {"prefetch": 20})")).status == 0);

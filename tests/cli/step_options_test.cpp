@@ -44,7 +44,7 @@ constexpr const char* kChanges = R"({
   "on_409": {"on_409": "ack", "key": "business_id"}, "on_422": {"on_422": "ack", "key": "business_id"},
   "only_if": {"only_if": "newer", "does": "set"}, "requires": {"requires": "order"},
   "if_missing": {"if_missing": "ack", "requires": "order"}, "if": {"if": "order"}, "unless": {"unless": "redelivered"}, "undoes": {"undoes": "order"}, "lock": {"lock": true},
-  "ttl": {"ttl": "5 ms"},
+  "ttl": {"ttl": "5 ms"}, "from": {"from": "new"}, "becomes": {"becomes": "new", "from": "new"},
   "on_busy": {"on_busy": "wait"}, "release": {"release": "on_failure"},
   "until_timeout": {"until_timeout": true, "on_busy": "wait"}})";
 
@@ -56,6 +56,7 @@ constexpr const char* kHandlers = R"([
   ["begin", "read", "effect", {"step": "effect", "name": "fee"}, "call", "commit", "publish", "ack"],
   ["begin", "store_offset", "effect", "call", "commit", "publish", "ack"],
   ["fetch", {"step": "effect", "does": "set"}, "call", "publish", "ack"],
+  ["status", "effect", "call", "publish", "ack"],
   ["claim", "effect", "call", "complete", "publish", "ack"]])";
 
 Json handler_with(const Json& step) {
@@ -63,6 +64,7 @@ Json handler_with(const Json& step) {
     for (Json& each : handler) {
       if (each != step.at("step")) continue;
       each = step;
+      if (step.at("step") == "status") each.emplace("becomes", "paid");
       return handler;
     }
   }

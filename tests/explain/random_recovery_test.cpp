@@ -6,6 +6,7 @@
 #include "explain/story/totals.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/simulation.hpp"
+#include "tests/explain/sentence_counts.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/dice.hpp"
 #include "tests/support/trace_measures.hpp"
@@ -117,10 +118,36 @@ Document random_scenario(std::uint64_t number) {
   return scenario;
 }
 
-void check_random_boards(std::uint64_t first, std::uint64_t end) {
+// Gives each list of steps a transition somewhere, and lets some calls go on after an error.
+Document random_scenario_with_statuses(std::uint64_t number) {
+  Document scenario = random_scenario(number);
+  Dice dice(~number);
+  for (Document& part : scenario["board"]) {
+    for (const char* list : {"handler", "on_giving_up"}) {
+      if (!part.contains(list)) continue;
+      Document& steps = part[list];
+      for (Document& step : steps) {
+        if (step.contains("key") && dice.one_in(3)) step["on_error"] = "continue";
+      }
+      Document status{{"step", "status"},
+                      {"becomes", &steps == &scenario["board"]["worker"]["handler"]
+                                      ? "paid"
+                                      : dice.one_of({"closed", "new", "paid"})}};
+      status.update(one_of_list(
+          dice,
+          R"([{}, {"if": "new"}, {"from": "new"}, {"from": "new"}, {"from": ["new", "paid"]}, {"from": "paid"}])"));
+      steps.insert(steps.begin() + dice.between(0, 3), status);
+    }
+  }
+  if (scenario.contains("outcomes")) scenario["outcomes"]["first"].push_back("paid");
+  return scenario;
+}
+
+void check_random_boards(std::uint64_t first, std::uint64_t end,
+                         Document (*scenario_of)(std::uint64_t) = random_scenario) {
   std::map<What, int> seen;
   for (std::uint64_t number = first; number < end; ++number) {
-    const std::string text = random_scenario(number).dump();
+    const std::string text = scenario_of(number).dump();
     const ReadResult read = read_scenario(text, {});
     if (!read.scenario) continue;
     INFO("seed " << number << ": " << text);
@@ -142,6 +169,7 @@ void check_random_boards(std::uint64_t first, std::uint64_t end) {
     if (tally.ending != Ending::drained) continue;
     REQUIRE(tally.deliveries_running == 0);  // no lock is left behind
     REQUIRE(stories[StoryKind::lost_write] == tally.lost_writes);
+    check_counts_in_sentences(simulation);
     for (const char* name :
          {"half_done", "undone", "declined", "wrong_totals", "below_minimum", "wrong_outcomes"}) {
       const MeasureKind& measure = *find_measure_kind(name);
@@ -183,6 +211,10 @@ TEST_CASE("a compensation after a rollback overwrites a total from its own read"
 
 TEST_CASE("random boards with recovery balance their books and are explained") {
   check_random_boards(0, 600);
+}
+
+TEST_CASE("random boards with statuses balance their books and are explained") {
+  check_random_boards(0, 600, random_scenario_with_statuses);
 }
 
 TEST_CASE("many random boards with recovery balance their books and are explained", "[long]") {

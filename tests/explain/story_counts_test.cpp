@@ -6,11 +6,13 @@
 
 #include "explain/story/story.hpp"
 #include "sim/measure_kind.hpp"
+#include "tests/explain/sentence_counts.hpp"
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/dice.hpp"
 #include "tests/support/drafts.hpp"
 #include "tests/support/random_boards.hpp"
+#include "tests/support/random_designs.hpp"
 
 namespace ackboard::story_counts_test {
 namespace {
@@ -67,6 +69,18 @@ TEST_CASE("random boards have as many stories as their measures count") {
     INFO("random board " << number);
     check_stories(random_board(number), number);
   }
+}
+
+TEST_CASE("every count in the sentences about random boards agrees with the trace") {
+  std::size_t checked = 0;
+  for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
+    INFO("random board " << number);
+    const Board board = must_make(random_design(number < 500 ? number : kDesigns + number));
+    Simulation simulation(board);
+    if (simulation.run(options(number)).ending == Ending::drained)
+      checked += check_counts_in_sentences(simulation);
+  }
+  CHECK(checked * kOneIn > 500);
 }
 
 TEST_CASE("every measure of random boards has its cause told, and every moment of each job its words") {

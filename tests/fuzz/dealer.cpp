@@ -195,6 +195,11 @@ HandlerStep Dealer::step(const BoardDraft& draft) {
   const StepRole role = dealt.kind->role;
   if (one_in(3)) dealt.takes = delay(0s, 50ms);
   if (one_in(8)) dealt.to = draft.parts[below(draft.parts.size())].name;
+  if (dealt.kind->sets_status) {
+    dealt.name = one_in(2) ? "paid" : "closed";
+    if (!one_in(3)) dealt.from = {std::string(kFirstStatus)};
+    return dealt;
+  }
   if (role == StepRole::applies && one_in(2)) {
     dealt.name = "value";
     dealt.sets = true;

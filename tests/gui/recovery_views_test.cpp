@@ -146,6 +146,15 @@ TEST_CASE("the stage and the film show a scan", "[player][recovery]") {
   CHECK(lasting(film_of(driver.player.levels.level()->untouched, 1), Stand::selected) == 1);
 }
 
+TEST_CASE("the stage shows the deadline that races a payment", "[player][recovery]") {
+  Driver driver;
+  play_untouched(driver, "paid-or-canceled");
+  CHECK(shows("checked before"));
+  watch_first(driver, What::selected);
+  CHECK(shows("Payment 2 has missed its deadline."));
+  CHECK(shows("Deadline: scans every 10 s"));
+}
+
 TEST_CASE("a crash by hand follows the chosen step, and not its condition", "[player][recovery]") {
   Driver driver;
   play_untouched(driver, "the-eager-sweeper");

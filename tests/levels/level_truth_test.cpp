@@ -98,7 +98,7 @@ TEST_CASE("the best refund of the-wrong-refund checks for the charge", "[truth]"
 }
 
 TEST_CASE("each card with handler code is an excerpt of a runnable example", "[truth]") {
-  // These cards show settings, a cleanup job or a protocol.
+  // These cards show settings, plain SQL, a cleanup job or a protocol.
   const std::set<std::string_view> without_handler{"poison",
                                                    "the-handler-throws",
                                                    "the-note-said-done",
@@ -112,7 +112,8 @@ TEST_CASE("each card with handler code is an excerpt of a runnable example", "[t
                                                    "still-alive",
                                                    "twelve-dollars",
                                                    "the-function-times-out",
-                                                   "nobody-retries"};
+                                                   "nobody-retries",
+                                                   "paid-or-canceled"};
   for (const LevelFile& file : level_files()) {
     INFO(file.name);
     const std::optional<Concept> card = level_named(file.name).lesson.at_work;

@@ -38,6 +38,14 @@ TEST_CASE("the-eager-sweeper: a grace period avoids the overlap, and a key makes
   CHECK(level.count(kSolution, "deliveries") == 6);
 }
 
+TEST_CASE("paid-or-canceled: only a guard keeps the late payment from the canceled order") {
+  const LevelRuns level("paid-or-canceled");
+  CHECK(level.count(kUntouched, "wrong_outcomes") == 1);
+  CHECK(level.count("transaction-only", "wrong_outcomes") == 1);
+  CHECK(level.count(kSolution, "wrong_outcomes") == 0);
+  CHECK(level.count(kSolution, "applied") == 4);
+}
+
 TEST_CASE("the answer of level 2 wins no star in the chapter on recovery") {
   const Level second = level_named("2");
   const Handler inbox = std::get<Handler>(changes_between(second, second.solution.board).front().value);

@@ -483,7 +483,7 @@ void add_details(Dice& dice, HandlerStep& step) {
   step.requests = dice.between(1, 3);
   constexpr Duration kTimeouts[] = {1ms, 20ms, 100ms, 10s};
   step.timeout = dice.one_of(kTimeouts);
-  const auto some_way = [&dice] { return static_cast<AfterAnswer>(dice.below(after_answer_names().size())); };
+  const auto some_way = [&dice] { return static_cast<AfterAnswer>(dice.below(index(AfterAnswer::go_on))); };
   if (dice.one_in(4)) step.on_409 = some_way();
   if (dice.one_in(4)) step.on_422 = some_way();
   if (dice.one_in(4)) step.on_error = some_way();

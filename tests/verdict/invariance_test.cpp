@@ -151,6 +151,17 @@ TEST_CASE("shifts, names and member order change no verdict in a sample of desig
   check_random_reconcilers(8, 1, 2);
 }
 
+TEST_CASE("shifts, names and member order change no verdict on the renewal", "[invariance][large]") {
+  const std::string renewal = file_text(source_path("scenarios/designs/renewal.json"));
+  const std::string unguarded =
+      patched(renewal, R"({"search": {"assume": {"pause": "5 min"}}, "board": {"closer": {"handler": [
+    {"step": "status", "becomes": "suspended"}, {"step": "call", "undoes": "charge", "key": "business_id", "if": "charge"}, "ack"]}}})");
+  Dice dice(1);
+  for (const Variant& variant :
+       {searched(renewal, "guarded"), searched(renewal, "check-then-write"), searched(unguarded, "guarded")})
+    check_invariance(variant, 1, 2, dice);
+}
+
 TEST_CASE("shifts, names and member order change no verdict on single faults", "[invariance][long]") {
   check_folders({"scenarios/designs", "scenarios/incidents", "tests/data/findings/designs"}, 1, 1, 3);
 }

@@ -66,11 +66,15 @@ class Mutator {
     for (std::size_t at = 0, begin = 0; at < steps.size(); ++at) {
       const std::string label = label_of_step(steps[at]);
       add_edited("delete " + label, [at](Json& all) { all.erase(at); });
-      for (const char* member : {"key", "if", "unless", "only_if", "requires", "lock"}) {
+      for (const char* member : {"key", "if", "unless", "only_if", "requires", "lock", "from"}) {
         if (steps[at].contains(member))
           add_edited("delete " + std::string(member) + " of " + label,
                      [&](Json& all) { all[at].erase(member); });
       }
+      for (std::size_t status = 0;
+           steps[at].value("from", Json()).is_array() && status < steps[at]["from"].size(); ++status)
+        add_edited("delete " + steps[at]["from"][status].get<std::string>() + " from the guard",
+                   [&](Json& all) { all[at]["from"].erase(status); });
       if (at + 1 < steps.size())
         add_edited("swap " + label + " with " + label_of_step(steps[at + 1]),
                    [at](Json& all) { std::swap(all[at], all[at + 1]); });

@@ -121,6 +121,15 @@ TEST_CASE("no mutant of a seeded sample passes its search", "[mutation][large]")
   }
 }
 
+TEST_CASE("the renewal fails without either guard, and with a narrower one", "[mutation][large]") {
+  std::vector<Mutant> mutants =
+      mutants_of(searched(file_text(source_path("scenarios/designs/renewal.json")), "guarded"));
+  std::erase_if(mutants,
+                [](const Mutant& mutant) { return mutant.change.find(" from ") == std::string::npos; });
+  REQUIRE(mutants.size() == 4);
+  for (const Mutant& mutant : mutants) check_conclusion(mutant, Conclusion::fail);
+}
+
 TEST_CASE("no mutant passes its search, unless it is listed as harmless", "[mutation][long]") {
   for (const Conclusion expected : {Conclusion::fail, Conclusion::inconclusive}) {
     for (const Mutant& mutant : mutants_that_should(expected)) check_conclusion(mutant, expected);

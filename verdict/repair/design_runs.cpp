@@ -66,6 +66,11 @@ DesignRuns::DesignRuns(const Variant& original, ScreenOptions options)
   if (size_.is_large || size_.single_faults * size_.events > kEventsOfOneSearch / 4) small_ = size_.first;
 }
 
+void DesignRuns::spend(std::uint64_t events) {
+  work_ += events;
+  if (options_.search.spent_events != nullptr) *options_.search.spent_events += events;
+}
+
 std::uint64_t DesignRuns::run_length_of(const Variant& variant) const {
   const std::uint32_t jobs = original_.board.jobs;
   return variant.board.jobs >= jobs ? run_length_ : run_length_ * variant.board.jobs / jobs + 1;
@@ -76,7 +81,7 @@ const Variant* DesignRuns::in_scope(const TriedDesign& design, Scope scope) {
   for (const auto& [known, variant] : design.scopes) {
     if (known == scope) return variant.get();
   }
-  work_ += kEventsOfReading;
+  spend(kEventsOfReading);
   std::optional<Variant> variant = variant_in(design.searched, scope);
   // The first jobs may fail without any fault, as when a batch never fills. That says nothing about the file.
   if (variant && scope.traffic == Scope::Traffic::first_jobs && !scope.arrival &&
@@ -87,7 +92,7 @@ const Variant* DesignRuns::in_scope(const TriedDesign& design, Scope scope) {
 }
 
 std::optional<TriedDesign> DesignRuns::read(const Node& document, const std::vector<Remedy>& changes) {
-  work_ += kEventsOfReading;
+  spend(kEventsOfReading);
   Variant variant = original_;
   variant.document = document;
   if (!changes.empty()) {
@@ -133,6 +138,8 @@ bool DesignRuns::fails(const Variant& variant, const KnownFailure& known) {
   const auto faults = carried_over(known.faults, *known.board, variant.board);
   if (!faults || known.pause > options.assume.pause) return false;
   std::vector<Goal> goals = goals_of_pass(variant);
+  if (faults->empty())
+    goals.insert(goals.begin(), options_.goals_without_faults.begin(), options_.goals_without_faults.end());
   std::erase_if(goals, [&known](const Goal& goal) { return goal.measure != known.measure; });
   work_ += 2 * run_length_of(variant);
   const MissedGoals missed = known.is_forced ? ForcedJudge(variant.board, goals, options).harm_of(*faults)

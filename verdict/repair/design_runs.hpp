@@ -25,13 +25,13 @@ std::vector<Goal> goals_of_pass(const Variant& variant);
 struct ScreenOptions {
   SearchOptions search{};     // with most_faults 0, only the run with the variant's own faults is checked
   bool keeps_faults = false;  // the search injects the variant's own faults too
-  // True: Screener::examine() also tries as many sets of several faults as the budget allows. False: it
-  // leaves them to Screener::confirm().
-  bool samples_sets = false;
+
   MeasureList tolerated_in_run{}, tolerated_in_search{};  // goals that may stay violated
   // On a large board, Screener::confirm() searches only the first jobs and the busiest one. That is never
   // enough for a repair.
   bool confirms_first_jobs = false;
+  // The run without faults must meet these, although the variant has relaxed them.
+  std::vector<Goal> goals_without_faults{};
   // The complete searches so far, by document. Copies of these options share them, so they must keep
   // `search`.
   std::shared_ptr<std::map<std::string, JudgedSearch>> searches =
@@ -73,6 +73,8 @@ class DesignRuns {
   // An estimate of the effort so far, in simulated events. It is the same on every machine.
   [[nodiscard]] std::uint64_t work() const { return work_; }
   void add_work(std::uint64_t events) { work_ += events; }
+  // The same for work that no RunJudge counts in SearchOptions::spent_events.
+  void spend(std::uint64_t events);
 
   // The original's run sets the limits of all others. Its length is 0 until then.
   [[nodiscard]] bool knows_run_length() const { return run_length_ > 0; }

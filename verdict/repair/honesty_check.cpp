@@ -3,11 +3,68 @@
 #include <algorithm>
 
 #include "io/text/layout.hpp"
+#include "sim/search/probes.hpp"
 #include "verdict/repair/carry_over.hpp"
 #include "verdict/repair/out_of_reach.hpp"
 #include "verdict/repair/waits.hpp"
+#include "verdict/search/declines.hpp"
 
 namespace ackboard {
+namespace {
+
+// Returns whether every job is applied once after that fault.
+bool recovers_from(Simulation& run, std::uint64_t seed, const Injection& fault) {
+  run.reach() = {.parts = std::vector<Reach::OfPart>(run.board().parts.size())};
+  run.reset({.seed = seed, .event_limit = 100 * usual_run_length(run.board())});
+  run.inject({&fault, 1});
+  run.step(UINT64_MAX);
+  const Tally& tally = run.finish();
+  return tally.applied == tally.jobs && tally.duplicates == 0 && tally.wrong_outcomes == 0;
+}
+
+// The single faults and passing declines after which a scan selects the job, and the job is applied.
+std::vector<Injection> faults_that_scans_recover(const Board& board, const SearchOptions& options) {
+  std::vector<Injection> faults;
+  for (const Probe& probe : probes_at(board, options, first_jobs(board, 1))) {
+    const FaultPoint& point = probe.fault.point;
+    if (probe.is_searched) faults.push_back(probe.fault);
+    if (point.question != Question::answering || point.after ||
+        board.parts[point.place].role != Role::called || effect_of_call(board, point).empty())
+      continue;
+    for (const Time end : ends_of_decline(board, options, {point, 0s, kForGood}))
+      faults.push_back({point, 0s, end});
+  }
+  Simulation run(board);
+  std::erase_if(faults, [&](const Injection& fault) {
+    return !recovers_from(run, options.seed, fault) ||
+           std::none_of(run.reach().parts.begin(), run.reach().parts.end(),
+                        [](const Reach::OfPart& part) { return part.has_selected; });
+  });
+  return faults;
+}
+
+}  // namespace
+
+bool HonestyCheck::disables_recovery(const TriedDesign& design) {
+  if (runs_.original().board.schedulers.empty()) return false;
+  const Scope scope = runs_.smallest_scope(runs_.original_design());
+  const Variant& before = *runs_.in_scope(runs_.original_design(), scope);
+  if (!recovered_) recovered_ = faults_that_scans_recover(before.board, runs_.limited_options(before));
+  const Variant* const after = recovered_->empty() ? nullptr : runs_.in_scope(design, scope);
+  if (after == nullptr) return false;
+  Simulation run(after->board);
+  for (const Injection& fault : *recovered_) {
+    const auto moved = carried_over({fault}, before.board, after->board);
+    if (!moved) continue;
+    recovers_from(run, runs_.options().search.seed, moved->front());
+    runs_.spend(run.state().counters.events);
+    // Other harm is a counterexample, on which the repair search can build.
+    if (run.finish().withdrawn == 0) continue;
+    add_once(rejections_, "a job that a scan used to recover is given up instead");
+    return true;
+  }
+  return false;
+}
 
 // Loose goals may allow a condition that skips a step of every job.
 bool HonestyCheck::skips_work(const TriedDesign& design, const Reach& reached) {

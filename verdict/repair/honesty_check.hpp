@@ -15,6 +15,8 @@ class HonestyCheck {
 
   // Whether forced faults no longer reach a compensation or a scan that they reach in the original.
   bool hides_recovery(const Variant& variant, ReachLog& reached);
+  // Whether a job is given up after a fault from which a scan of the original recovers it.
+  bool disables_recovery(const TriedDesign& design);
   // Whether a new condition keeps a step from ever running.
   bool skips_work(const TriedDesign& design, const Reach& reached);
   // Whether one of the failures, or a goal that some design has violated, returns after `until`.
@@ -28,7 +30,8 @@ class HonestyCheck {
 
  private:
   DesignRuns& runs_;
-  std::optional<Reach> original_reach_;  // under forced faults
+  std::optional<Reach> original_reach_;              // under forced faults
+  std::optional<std::vector<Injection>> recovered_;  // the faults from which the original recovers
   std::vector<std::string> rejections_;
 };
 

@@ -17,14 +17,28 @@ bool has_run_recovery(const Board& board, const Reach& reach, const Part& part) 
 // An undo that only looks up its own effect skips nothing that it should have done.
 bool has_new_condition(const Part& original, const HandlerStep& step) {
   const std::vector<StatedStep> old = stated_steps(original);
+  // A new undo may take over the `unless` of its handler. That disables nothing, even if only a pair of
+  // faults needs the undo.
+  const bool spares_same_jobs =
+      std::none_of(old.begin(), old.end(),
+                   [&](const StatedStep& each) { return each.step.undoes == step.undoes; }) &&
+      !step.undoes.empty();
   const auto is_new = [&](std::string HandlerStep::*condition) {
     return names_effect(step.*condition) && step.*condition != step.undoes &&
+           !(condition == &HandlerStep::unless && spares_same_jobs) &&
            std::none_of(old.begin(), old.end(), [&](const StatedStep& each) {
              return each.step.kind == step.kind && each.step.name == step.name &&
                     each.step.undoes == step.undoes && each.step.*condition == step.*condition;
            });
   };
   return is_new(&HandlerStep::if_true) || is_new(&HandlerStep::unless);
+}
+
+bool has_new_guard(const Part& original, const HandlerStep& step) {
+  const std::vector<StatedStep> old = stated_steps(original);
+  return !step.from.empty() && std::none_of(old.begin(), old.end(), [&](const StatedStep& each) {
+    return each.step.name == step.name && each.step.from == step.from;
+  });
 }
 
 }  // namespace
@@ -46,6 +60,11 @@ bool has_disabled_step(const Board& original, const Board& changed, const Reach&
     const std::optional<PartId> old = original.find_part(part.drafted);
     const auto begun = reach_of(changed, after, part).begun;
     for (std::size_t at = 0; old && at < part.steps.size(); ++at) {
+      const bool has_never_matched = at > 0 && at != part.handler_steps &&
+                                     part.steps[at - 1].kind->sets_status && (begun >> (at - 1) & 3U) == 1;
+      if (has_never_matched &&
+          has_new_guard(original.parts[index(*old)], stated_step(part, part.steps[at - 1]).step))
+        return true;
       if ((begun >> at & 1U) == 0 &&
           has_new_condition(original.parts[index(*old)], stated_step(part, part.steps[at]).step))
         return true;

@@ -98,6 +98,10 @@ std::optional<Repair> best_design(const Variant& variant, const ScreenOptions& o
 void add_choices(RepairReport& report, const Variant& variant, ScreenOptions strict, ScreenOptions lenient,
                  bool is_thorough) {
   strict.confirms_first_jobs = lenient.confirms_first_jobs = !is_thorough;
+  // A choice allows only the harm that a fault does.
+  std::vector<Goal> harmless = goals_of_pass(variant_to_search(variant, false));
+  std::erase_if(harmless, [](const Goal& goal) { return !counts_harm(*goal.measure) || goal.met_by(1); });
+  if (!strict.keeps_faults) strict.goals_without_faults = lenient.goals_without_faults = harmless;
   const auto relaxed = [&](bool is_at_most_once) {
     return with_relaxed_goals(variant, report.uncertain_effects, is_at_most_once);
   };
@@ -116,6 +120,21 @@ void add_choices(RepairReport& report, const Variant& variant, ScreenOptions str
     const RepairLimits limits{.is_thorough = is_thorough, .work = 2'000'000, .start = repair.changes};
     if (std::optional<Repair> better = best_design(*relaxed(is_at_most_once), strict, limits))
       repair = std::move(*better);
+  }
+}
+
+// The search for a choice takes other paths, and may come upon a design that needs no relaxed goal.
+void prefer_original_goals(RepairReport& report, const Variant& variant, const ScreenOptions& options) {
+  for (const DeliveryChoice& choice : report.choices) {
+    if (choice.repair.changes.empty()) continue;
+    std::optional<Repair> repair =
+        best_design(variant, options, {.designs = 0, .start = choice.repair.changes});
+    if (!repair) continue;
+    report = {.outcome = RepairOutcome::repaired,
+              .violated = report.violated,
+              .repairs = {std::move(*repair)},
+              .designs_tried = report.designs_tried};
+    return;
   }
 }
 
@@ -186,6 +205,7 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
         add_obstacles_or_closest(report, variant, options, lenient);
     }
     if (!report.uncertain_effects.empty()) add_choices(report, variant, options, lenient, is_thorough);
+    if (!uncertain.rule_out_repair) prefer_original_goals(report, variant, options);
   }
   report.was_stopped = options.search.is_stopped();
   if (report.was_stopped &&
@@ -201,30 +221,6 @@ std::vector<Remedy> common_changes(const RepairReport& report) {
     return !change.is_among(report.choices.back().repair.changes);
   });
   return common;
-}
-
-std::optional<QuickRepair> quick_repair(const Variant& variant, ScreenOptions options,
-                                        bool (*allows)(const Remedy&), std::size_t designs) {
-  options.samples_sets = true;
-  options.search.progress = nullptr;
-  options.search.stage = nullptr;
-  RepairLimits limits{.confirms = false, .work = 12'000'000, .designs = designs, .allows = allows};
-  RepairSearch whole(variant, options, limits);
-  std::vector<Repair> repairs = whole.run();
-  MeasureList violated = whole.original().violated;
-  limits.work /= 3;
-  limits.designs /= 3;
-  for (std::size_t at = 0; repairs.empty() && violated.size() > 1 && at < violated.size(); ++at) {
-    MeasureList others = violated;
-    others.erase(others.begin() + static_cast<std::ptrdiff_t>(at));
-    options.tolerated_in_run = options.tolerated_in_search = others;
-    repairs = RepairSearch(variant, options, limits).run();
-  }
-  if (repairs.empty()) return std::nullopt;
-  const MeasureList& left = repairs.front().screening.violated;
-  std::erase_if(violated,
-                [&left](const MeasureKind* each) { return std::count(left.begin(), left.end(), each) > 0; });
-  return QuickRepair{std::move(repairs.front()), std::move(violated)};
 }
 
 }  // namespace ackboard

@@ -53,14 +53,4 @@ std::vector<Remedy> common_changes(const RepairReport& report);
 // `variant` is as the file has it. The result does not depend on options.search.threads.
 RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, bool is_thorough);
 
-// Takes about a second at most, and returns the most general remedy that passes Screener::examine(). If there
-// is none, it settles for one that fixes a goal and breaks no other; screening.violated then lists the rest.
-// `allows` and `designs` are as in RepairLimits.
-struct QuickRepair {
-  Repair repair;
-  MeasureList fixed;
-};
-std::optional<QuickRepair> quick_repair(const Variant& variant, ScreenOptions options,
-                                        bool (*allows)(const Remedy&) = nullptr, std::size_t designs = 120);
-
 }  // namespace ackboard

@@ -47,10 +47,11 @@ void RepairSearch::extend(const TriedDesign& design, const std::vector<Remedy>& 
 
 RepairSearch::Extension RepairSearch::take_next() {
   const bool dives = promising_.empty() && confirmed_.empty();
-  const auto rank = [dives](const Extension& attempt) {
+  const auto rank = [&](const Extension& attempt) {
     const std::size_t depth = attempt.changes.size(), penalty = attempt.follows_idle_change ? 2 : 0;
     const bool is_single = depth == 1 && penalty == 0;
-    return std::tuple(!is_single, dives ? kMostChanges - depth + penalty : depth + penalty,
+    const bool ends_waste = limits_.is_brief && penalty == 0 && attempt.changes.front().ends_waste;
+    return std::tuple(!ends_waste, !is_single, dives ? kMostChanges - depth + penalty : depth + penalty,
                       attempt.follows_idle_change, attempt.order);
   };
   const auto next = std::min_element(
@@ -104,13 +105,17 @@ void RepairSearch::try_attempt(const Extension& attempt) {
     if (!is_idle || !attempt.follows_idle_change)
       extend(*design, attempt.changes, *screening.failure, is_idle);
   }
-  if (screening.passes) add_promising({attempt.changes, std::move(*design), size, std::move(screening)});
+  Repair repair{attempt.changes, std::move(*design), size, std::move(screening)};
+  if (repair.screening.passes) return add_promising(std::move(repair));
+  if (limits_.is_brief && (repair.screening.failure || screen_.is_stopped()))
+    leads_.push_back(std::move(repair));
 }
 
 void RepairSearch::add_promising(Repair repair) {
   // Without its last change, the design is known to fail, unless it is the start.
   const std::size_t count = repair.changes.size();
   for (std::size_t at = count == limits_.start.size() ? count : count - 1; at-- > 0;) {
+    if (limits_.is_brief && repair.changes[at].ends_waste) continue;
     std::vector<Remedy> fewer = repair.changes;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
     std::optional<TriedDesign> design = screen_.read(changed_document(screen_.original(), fewer), fewer);
@@ -137,7 +142,8 @@ void RepairSearch::add_promising(Repair repair) {
 
 void RepairSearch::explore() {
   while (!queue_.empty() && !screen_.is_stopped()) {
-    if (!limits_.confirms && !promising_.empty() && promising_.front().reliance.empty()) return;
+    if ((limits_.is_brief || !limits_.confirms) && !promising_.empty() && promising_.front().reliance.empty())
+      return;
     if (seen_.size() > limits_.designs) return;
     const auto is_single = [](const Extension& each) { return each.changes.size() == 1; };
     // A single change is the likeliest to be the smallest repair, so all of those are tried.
@@ -168,6 +174,8 @@ void RepairSearch::confirm_smallest() {
   }
   screens_timings_ = screens_timings_ || repair.screening.search.result.timings.broken > 0;
   if (repair.screening.failure) extend(repair.design, repair.changes, *repair.screening.failure, false);
+  repair.screening.passes = !repair.screening.failure;
+  if (limits_.is_brief) leads_.insert(leads_.begin(), std::move(repair));
   queue_.insert(queue_.end(), covered_.begin(), covered_.end());
   covered_.clear();
   if (confirmed_.empty())
@@ -179,15 +187,22 @@ void RepairSearch::begin_with(const TriedDesign& original) {
   try_attempt({limits_.start, *original_.failure, false, queued_++});
 }
 
-std::vector<Repair> RepairSearch::run() {
+std::vector<Repair> RepairSearch::leads() const {
+  std::vector<Repair> all = leads_;
+  all.insert(all.end(), promising_.begin(), promising_.end());
+  return all;
+}
+
+std::vector<Repair> RepairSearch::run(const JudgedSearch* failed) {
   const std::optional<TriedDesign> design = screen_.read(screen_.original().document, {});
   if (!design) return {};
   seen_.insert(document_text(design->variant.document));
-  original_ = screen_.examine(*design, Timings::until_violation);
+  original_ = failed != nullptr ? screen_.adopt(*design, *failed)
+                                : screen_.examine(*design, Timings::until_violation);
   // The screen gives up on runs that the complete search follows to their end.
   if (limits_.confirms && !original_.failure) original_ = confirm(*design, original_);
   if (!original_.failure) return {};
-  screens_timings_ = !limits_.confirms || original_.search.result.timings.broken > 0;
+  screens_timings_ = !limits_.confirms || (!limits_.is_brief && original_.search.result.timings.broken > 0);
   if (limits_.is_thorough) {
     limits_.work *= kThoroughFactor;
     limits_.designs *= kThoroughFactor;
@@ -203,7 +218,7 @@ std::vector<Repair> RepairSearch::run() {
     if (promising_.empty() || screen_.is_stopped() || screen_.work() > confirm_until_) break;
     confirm_smallest();
   }
-  for (Repair& repair : confirmed_) repair.wait = wait_of(repair.design);
+  for (Repair& repair : confirmed_) repair.wait = limits_.is_brief ? "" : wait_of(repair.design);
   std::stable_sort(confirmed_.begin(), confirmed_.end(), is_better_repair);
   if (confirmed_.size() == limits_.repairs) promising_.clear();
   return std::move(confirmed_);

@@ -24,6 +24,7 @@ struct RepairLimits {
   // False: the first design that passes the screen is the result, without the complete search.
   bool confirms = true;
   bool is_thorough = false;         // it goes on although the work exceeds three confirmations
+  bool is_brief = false;            // it confirms the first design that passes the screen, and keeps leads()
   std::uint64_t work = 30'000'000;  // see Screener::work(); until something passes the screen
   std::size_t designs = 1500;
   bool (*allows)(const Remedy&) = nullptr;  // null allows every change that is not foreign
@@ -47,7 +48,13 @@ class RepairSearch {
 
   // Returns the repairs, smallest first, but those with a `reliance` last. It returns none if the original
   // passes or cannot be judged.
-  std::vector<Repair> run();
+  // `failed` is the search of the original, if the caller has it.
+  std::vector<Repair> run(const JudgedSearch* failed = nullptr);
+
+  // The designs that did better than the one before them, but were not confirmed. A lead passes its screening
+  // if it passed the screen and no later search has failed it.
+  [[nodiscard]] std::vector<Repair> leads() const;
+  Screener& screener() { return screen_; }
 
   // What run() found out about the original.
   [[nodiscard]] const Screening& original() const { return original_; }
@@ -85,7 +92,7 @@ class RepairSearch {
   std::vector<Extension> queue_;
   std::vector<Extension> covered_;  // set aside because of a promising repair, until that one fails
   std::set<std::string> seen_;      // documents
-  std::vector<Repair> promising_, confirmed_;
+  std::vector<Repair> promising_, confirmed_, leads_;
   std::size_t queued_ = 0;
   bool screens_timings_ = false;
   std::uint64_t explore_until_ = 0, confirm_until_ = UINT64_MAX;  // in Screener::work()

@@ -114,27 +114,6 @@ RepairReport repair_variant(const Variant& variant, std::uint64_t seed, const Se
   return find_repairs(variant, screen_options(seed, settings, context, schedules), is_thorough);
 }
 
-std::optional<Repair> best_change(const Variant& variant, std::uint64_t seed, const SearchPolicy& settings,
-                                  const Context& context) {
-  Context first_part = context;  // leaves half of the budget to the closest design
-  first_part.spent = [&context](std::int64_t percent) { return context.should_stop(percent / 2); };
-  RepairReport report = repair_variant(variant, seed, settings, false, first_part);
-  if (!report.repairs.empty()) return std::move(report.repairs.front());
-  if (report.closest) {
-    add_missing(report.closest->screening.violated, report.closest->screening.violated_in_run);
-    return std::move(report.closest);
-  }
-  std::atomic<std::uint64_t> schedules{0};
-  const ScreenOptions options = screen_options(seed, settings, context, schedules);
-  std::optional<QuickRepair> closest = quick_repair(variant, options);
-  constexpr std::size_t kDesigns = 300;  // foreign changes multiply the candidates
-  if (!closest)
-    closest = quick_repair(
-        variant, options, [](const Remedy&) { return true; }, kDesigns);
-  if (!closest) return std::nullopt;
-  return std::move(closest->repair);
-}
-
 ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings, bool is_thorough,
                          const Context& context) {
   const Scenario& scenario = file.scenario.value();

@@ -48,12 +48,6 @@ struct ScenarioFix {
 RepairReport repair_variant(const Variant& variant, std::uint64_t seed, const SearchPolicy& settings,
                             bool is_thorough, const Context& context);
 
-// The one change to offer: the first repair of repair_variant(), or else the closest design. That one may
-// have passed only a screening, may leave screening.violated, and may change somebody else's system
-// (Remedy::is_foreign).
-std::optional<Repair> best_change(const Variant& variant, std::uint64_t seed, const SearchPolicy& settings,
-                                  const Context& context);
-
 // Repairs the variants that should pass. If they all do, repairs those that are expected to fail. The result
 // points into `file`, which must have a scenario.
 ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings, bool is_thorough,

@@ -33,6 +33,11 @@ bool is_on_outcomes(const MeasureKind& measure) { return counts_harm(measure) ||
 
 }  // namespace
 
+Screener::Screener(const Variant& original, ScreenOptions options) : runs_(original, std::move(options)) {
+  for (const Goal& goal : runs_.options().goals_without_faults)
+    known_.push_back({std::make_shared<const Board>(original.board), {}, goal.measure, 0s, {}, false});
+}
+
 Screening Screener::run_with_own_faults(const TriedDesign& design) {
   std::uint64_t polled = 0;
   const Variant& variant = design.variant;
@@ -40,7 +45,7 @@ Screening Screener::run_with_own_faults(const TriedDesign& design) {
   const RunReport report = run_without_fingerprint(
       variant.board, runs_.options().search.seed, variant.goals,
       [&](const RunProgress&) { return (polled += kEventsPerProgress) < most_events && !is_stopped(); });
-  runs_.add_work(std::max(report.outcome.events, polled));
+  runs_.spend(std::max(report.outcome.events, polled));
   Screening screening;
   if (!runs_.knows_run_length()) {
     // A run that goes on for ever says nothing about the length of the others.
@@ -175,39 +180,37 @@ Screening Screener::search_recoveries(const TriedDesign& design, ReachLog& reach
 Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
   if (design.searched.goals.size() > kMostSearchedGoals) return {};
   if (const std::optional<Violation> failure = replay_all(design)) return {failure};
+  if (honesty_.disables_recovery(design)) return {};
   if (Screening moved = search_known_places(design); moved.failure) return moved;
   ReachLog reached(design.searched.board.parts.size());
-  const auto search_in = [&](Scope scope, std::uint32_t faults) {
+  const auto search_in = [&](Scope scope) {
     const Variant& variant = *runs_.in_scope(design, scope);
     SearchOptions options = runs_.limited_options(variant);
-    options.most_faults = faults;
+
     options.reached = &reached;
-    if (faults == 1) options.timings = timings;
+    options.timings = timings;
     Screening screening = search_variant(variant, options, scope);
     if (!scope.is_file()) screening.first_jobs = variant.board.jobs;
     return screening;
   };
   Scope scope = runs_.in_scope(design, runs_.small()) != nullptr ? runs_.small() : Scope{};
-  Screening screening = search_in(scope, 1);
+  Screening screening = search_in(scope);
   if (screening.passes && !scope.is_file() && !runs_.size().is_large) {
     scope = {};
-    screening = search_in(scope, 1);
+    screening = search_in(scope);
   }
   if (!screening.passes) return screening;
   const std::optional<Scope> burst =
       scope_with_enough_jobs(*runs_.in_scope(design, scope), runs_.options().search.seed);
   if (burst && runs_.in_scope(design, *burst) != nullptr) {
-    Screening more = search_in(*burst, 1);
+    Screening more = search_in(*burst);
     if (!more.passes) return more;
     add_missing(screening.violated, more.violated);
   }
   Screening recovery = search_recoveries(design, reached);
   if (!recovery.passes) return recovery;
   add_missing(screening.violated, recovery.violated);
-  if (!runs_.options().samples_sets || runs_.options().search.most_faults < 2) return screening;
-  const SafeAndBroken counts = screening.search.result.timings;
-  screening = search_in(scope, runs_.options().search.most_faults);
-  screening.search.result.timings = counts;
+
   return screening;
 }
 
@@ -285,6 +288,51 @@ Screening Screener::confirm(const TriedDesign& design) {
     searched = reread(std::move(*searched));
   }
   return {};
+}
+
+Screening Screener::adopt(const TriedDesign& original, const JudgedSearch& search) {
+  Screening run = run_with_own_faults(original);
+  const Variant& variant = searched_variant(search, original.searched);
+  return run.failure ? std::move(run) : learn(variant, variant.goals, search, search.scope);
+}
+
+Screening Screener::harms_of(const TriedDesign& design) {
+  constexpr std::uint64_t kMostSchedules = 400, kMostEvents = 20'000;
+  Screening harms = run_with_own_faults(design);
+  const bool has_run = harms.passes || harms.failure;
+  const Variant& variant = *runs_.in_scope(design, runs_.smallest_scope(design));
+  SearchOptions options = runs_.limited_options(variant);
+  options.most_schedules = kMostSchedules;
+  options.event_limit = kMostEvents;
+  std::vector<Goal> goals = goals_of_pass(variant);
+  std::erase_if(goals, [](const Goal& goal) { return !counts_harm(*goal.measure); });
+  for (const Break& found : search(variant.board, goals, options).breaks) {
+    if (found.bit != kUnsettled)
+      add_missing(harms.violated, {goals.at(static_cast<std::size_t>(std::countr_zero(found.bit))).measure});
+  }
+  harms.passes = has_run && !is_stopped();
+  return harms;
+}
+
+Screening Screener::compare_with_original(const TriedDesign& design, const Violation& failure) {
+  if (!improves_on(design, failure) || honesty_.disables_recovery(design) ||
+      honesty_.postpones_failure(design, known_, ever_violated_))
+    return {};
+  if (!original_harms_) original_harms_ = harms_of(runs_.original_design());
+  Screening harms = harms_of(design);
+  const auto are_among = [](const MeasureList& some, const MeasureList& all) {
+    return std::all_of(some.begin(), some.end(),
+                       [&all](const MeasureKind* each) { return includes(all, each); });
+  };
+  const auto without_faults = [this](const Variant& variant) {
+    return judge_schedule(variant.board, variant.goals, runs_.limited_options(variant), {});
+  };
+  const MissedGoals unprovoked = without_faults(design.searched);
+  harms.passes = harms.passes && !includes(harms.violated_in_run, failure.measure) &&
+                 are_among(harms.violated, original_harms_->violated) &&
+                 are_among(harms.violated_in_run, original_harms_->violated_in_run) &&
+                 (unprovoked == 0 || (unprovoked & ~without_faults(runs_.original_design().searched)) == 0);
+  return harms;
 }
 
 std::string Screener::reliance_of(const TriedDesign& design, const std::vector<Remedy>& changes) {

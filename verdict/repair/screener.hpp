@@ -32,7 +32,7 @@ struct Screening {
 
 class Screener {
  public:
-  Screener(const Variant& original, ScreenOptions options) : runs_(original, std::move(options)) {}
+  Screener(const Variant& original, ScreenOptions options);
   Screener(const Screener&) = delete;
   Screener& operator=(const Screener&) = delete;
   ~Screener() = default;
@@ -60,6 +60,14 @@ class Screener {
   // The complete search of `ackboard search`, up to the first violation of a goal that is not tolerated.
   // Precondition: examine() passed.
   Screening confirm(const TriedDesign& design);
+  // Takes the place of examine() and confirm() for the original, whose complete search has failed already.
+  Screening adopt(const TriedDesign& original, const JudgedSearch& search);
+
+  // Checks a design that no search has passed. The result has the goals that its own faults and the single
+  // faults of one job violate. It passes if the design removes `failure`, violates no goal in either that the
+  // original does not, and keeps each recovery working.
+  Screening compare_with_original(const TriedDesign& design, const Violation& failure);
+
   // If a duplicate or a loss returns once faults outlast the timers and limits that the changes raise, this
   // is a sentence that says so. Otherwise it is empty.
   std::string reliance_of(const TriedDesign& design, const std::vector<Remedy>& changes);
@@ -70,6 +78,7 @@ class Screener {
 
  private:
   Screening run_with_own_faults(const TriedDesign& design);
+  Screening harms_of(const TriedDesign& design);
   Screening search_known_places(const TriedDesign& design);
   Screening search_recoveries(const TriedDesign& design, ReachLog& reached);
   Screening search_scopes(const TriedDesign& design, Timings timings);
@@ -82,6 +91,7 @@ class Screener {
   std::vector<std::uint32_t> original_hits_;  // of the variant's own faults
   MeasureList ever_violated_;                 // by any design
   std::vector<KnownFailure> known_;
+  std::optional<Screening> original_harms_;
 };
 
 }  // namespace ackboard

@@ -12,7 +12,7 @@
 #include "sim/tally.hpp"
 #include "verdict/context.hpp"
 #include "verdict/exit_status.hpp"
-#include "verdict/repair/verified_fix.hpp"
+#include "verdict/repair/advice.hpp"
 
 namespace ackboard {
 
@@ -25,7 +25,7 @@ struct Explanation {
   std::vector<Moment> moments;         // of that job
   std::vector<ExplainedMiss> missed;   // that no story is about; for one job, only its wrong outcome
   std::vector<GoalResult> violated{};  // all violated goals; none if a job was asked for
-  std::optional<VerifiedFix> fix{};
+  std::optional<FixAdvice> fix{};
   std::vector<Sequence> summaries{};  // the short form of each missed goal, and of the first distinct stories
 };
 

@@ -14,7 +14,7 @@
 #include "sim/board.hpp"
 #include "sim/report.hpp"
 #include "verdict/context.hpp"
-#include "verdict/repair/verified_fix.hpp"
+#include "verdict/repair/advice.hpp"
 #include "verdict/run_doubts.hpp"
 #include "verdict/run_verdict.hpp"
 
@@ -48,7 +48,7 @@ struct VariantResult : JudgedRun {
   // Filled in for a failing variant if RunnerOptions::explain is explain_failure.
   std::vector<Sequence> causes;
   std::string hint{};  // see outcomes_hint()
-  std::optional<VerifiedFix> fix;
+  std::optional<FixAdvice> fix;
 
   [[nodiscard]] const std::string& title() const { return label.empty() ? name : label; }
 };

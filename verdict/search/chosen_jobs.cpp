@@ -9,6 +9,7 @@
 #include "sim/run_on_threads.hpp"
 #include "sim/search/fault_places.hpp"
 #include "sim/search/timers.hpp"
+#include "verdict/search/rejoining.hpp"
 
 namespace ackboard {
 namespace {
@@ -204,13 +205,21 @@ SearchResult search_at_jobs(const Board& board, const std::vector<Goal>& goals, 
   std::vector<std::unique_ptr<RunJudge>> judges(
       std::clamp<std::size_t>(kMostJobsOnAllThreads / board.jobs, 1, options.threads));
   for (auto& judge : judges) judge = std::make_unique<RunJudge>(board, goals, options);
+  const std::optional<Rejoining> rejoining =
+      result.breaks.empty() ? std::optional(Rejoining(board, goals, options)) : std::nullopt;
   if (options.stage) options.stage("chosen jobs", jobs.size());
   for (const JobId job : jobs) {
     if (!result.exhausted || (!result.breaks.empty() && !options.needs_every_goal)) break;
     const std::vector<Probe> probes = with_first_moments(probes_during(board, options, job));
     std::vector<std::optional<MissedGoals>> missed(probes.size());
     result.exhausted = for_each_task(judges.size(), probes.size(), [&](std::size_t thread, std::size_t at) {
-      missed[at] = judges[thread]->judge({&probes[at].fault, 1}, {.last_hits_at = probes[at].at});
+      const Probe& probe = probes[at];
+      RunJudge::How how{.last_hits_at = probe.at};
+      if (rejoining && rejoining->is_possible())
+        how.ends_well = [&](Simulation& run) {
+          return rejoining->run(run, later(probe.at, probe.fault.amount));
+        };
+      missed[at] = judges[thread]->judge({&probe.fault, 1}, how);
       return !judges[thread]->ask_to_stop();
     });
     for (std::size_t at = 0; at < probes.size(); ++at) {

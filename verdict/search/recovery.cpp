@@ -10,6 +10,8 @@
 #include "sim/search/probes.hpp"
 #include "sim/search/timer_meetings.hpp"
 #include "sim/search/timers.hpp"
+#include "verdict/search/conflict_races.hpp"
+#include "verdict/search/declines.hpp"
 
 namespace ackboard {
 namespace {
@@ -57,6 +59,7 @@ class RecoverySearch {
         if (options_.progress) options_.progress(1);
       }
       if (!are_pairs && result_.breaks.empty()) try_meetings();
+      if (!are_pairs) race_conflicts();
     }
     result_.exhausted = !judge_.was_stopped();
     result_.fault = judge_.fault();
@@ -157,11 +160,31 @@ class RecoverySearch {
     const Injection decline{point, 0s, kForGood};
     try_recovery(decline, run_to_recovery({decline}, probe, true) ? simulation_.now() : probe.at,
                  adds_faults);
+    if (adds_faults || !result_.breaks.empty()) return;
+    for (const Time end : ends_of_decline(board_, options_, decline)) {
+      judge({{point, 0s, end}});
+      openings_.push_back({{{point, 0s, end}}, point.job, end});
+    }
+  }
+
+  // Races come last, because a fault that does harm alone is the plainer counterexample.
+  void race_conflicts() {
+    for (const JobId job : jobs_) openings_.insert(openings_.begin(), {{}, job, kStart});
+    ConflictRaces races(board_, options_);
+    const auto goes_on = [this] { return result_.breaks.empty() && !judge_.ask_to_stop(); };
+    for (const Opening& each : openings_) {
+      if (!goes_on()) return;
+      races.for_each_race(each.schedule, each.job, each.from, [&](const Schedule& race, Time at) {
+        count(race, true, at);
+        return goes_on();
+      });
+    }
   }
 
   // `from` is the time at which the fault has led to a recovery.
   void try_recovery(const Injection& fault, Time from, bool adds_faults) {
     if (!adds_faults) judge({fault});
+    if (!adds_faults) openings_.push_back({{fault}, fault.point.job, from});
     if (result_.breaks.empty()) fail_steps_of_recovery(fault, from, adds_faults);
     if (adds_faults) add_each_fault({fault}, from);
     if (!adds_faults && board_.total_rows > 0 && board_.jobs > 1) race_next_job(fault, from);
@@ -255,6 +278,7 @@ class RecoverySearch {
             round_time_between(simulation_.now(), state.queue.empty() ? end : state.queue.next_time()) -
             probe.at);
     }
+    if (!adds_faults && !pauses.empty()) openings_.push_back({{{point, pauses.front()}}, point.job, scan});
     if (adds_faults && pauses.size() > 2) pauses.erase(pauses.begin() + 1, pauses.end() - 1);
     if (!pauses.empty() && result_.breaks.empty())
       fail_steps_of_recovery({point, pauses.back()}, scan, adds_faults);
@@ -268,6 +292,11 @@ class RecoverySearch {
       for (const Duration duration : meeting.durations)
         count(with_duration(meeting.schedule, duration), true, meeting.at);
       if (!result_.breaks.empty()) return;
+      for (const JobId job : jobs_) {
+        for (const Duration duration : {meeting.durations.front(), meeting.durations.back()})
+          openings_.push_back({with_duration(meeting.schedule, duration), job,
+                               later(meeting.at, duration - edge_of(duration))});
+      }
     }
   }
 
@@ -308,6 +337,12 @@ class RecoverySearch {
   }
 
   using QueueStep = std::pair<std::uint8_t, std::uint8_t>;
+  // Faults that may bring two handlers of the job together from that time on.
+  struct Opening {
+    Schedule schedule;
+    JobId job;
+    Time from;
+  };
 
   const Board& board_;
   const SearchOptions& options_;
@@ -318,6 +353,7 @@ class RecoverySearch {
   Simulation simulation_;
   std::vector<JobId> jobs_;
   std::map<JobId, Probe> repeats_;
+  std::vector<Opening> openings_;
   std::vector<FaultPoint> points_;
   std::uint64_t most_work_ = 0;  // for the pairs of the present first fault
   std::uint64_t work_ = 0;       // events outside the judge
@@ -327,7 +363,8 @@ class RecoverySearch {
 }  // namespace
 
 bool has_recovery(const Variant& variant) {
-  return failing_steps_of(variant) != FailingSteps::none || has_periodic_work(variant.board);
+  return failing_steps_of(variant) != FailingSteps::none || has_periodic_work(variant.board) ||
+         Conflicts(variant.board).has_rivals();
 }
 
 SearchResult search_recovery(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,

@@ -17,17 +17,7 @@ void find_fixes(ScenarioSearch& search, const Context& context) {
   SearchOptions options = search.options;
   options.stop = [&context] { return context.should_stop(); };
   for (VariantSearch& each : search.variants) {
-    if (each.broken.empty()) continue;
-    // Failures under the fewest faults are the ones to fix first.
-    options = options_for(*each.variant, options);
-    options.most_faults = kMostFaults;
-    for (const BrokenGoal& broken : each.broken)
-      options.most_faults =
-          std::min(options.most_faults, static_cast<std::uint32_t>(broken.found.fault_count()));
-    each.fix = fix_for_search(each.scope.traffic == Scope::Traffic::first_jobs && !each.scope.arrival
-                                  ? *each.stated
-                                  : *each.variant,
-                              *each.stated, options);
+    if (!each.broken.empty()) each.fix = fix_for_search(*each.stated, each, options);
   }
 }
 

@@ -17,7 +17,7 @@
 #include "verdict/broken_goal.hpp"
 #include "verdict/context.hpp"
 #include "verdict/exit_status.hpp"
-#include "verdict/repair/verified_fix.hpp"
+#include "verdict/repair/advice.hpp"
 #include "verdict/search_verdict.hpp"
 
 namespace ackboard {
@@ -51,7 +51,7 @@ struct VariantSearch : JudgedSearch {
   const Variant* variant = nullptr;  // that the result refers to: `stated`, or `in_scope`
   std::shared_ptr<const Variant> stated{};
   std::vector<BrokenGoal> broken{};  // result.breaks, and other goals of later_failures, explained
-  std::optional<VerifiedFix> fix{};
+  std::optional<FixAdvice> fix{};
 };
 
 // The counterexample that --out asked for.

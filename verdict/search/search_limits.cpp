@@ -85,7 +85,7 @@ std::string forced_faults_of_search(const Variant& variant) {
                                                                : "each call also failed at every attempt"};
   if (std::any_of(board.parts.begin(), board.parts.end(),
                   [&](const Part& part) { return declines_charges(board, failing, part); }))
-    faults.emplace_back("each charge was declined for good");
+    faults.emplace_back("each charge was declined for good or until a retry");
   if (!board.schedulers.empty() && !variant.assume.pause)
     faults.emplace_back("faults that the file does not limit lasted until each scan");
   return "To reach each recovery, " + listed(faults) + ". Such a job may end undone or dead-lettered, but " +

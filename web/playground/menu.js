@@ -20,6 +20,7 @@ const kTitles = new Map([
   ['fan-out-to-two-services', 'Two services with one deduplication table'],
   ['wallet', 'A wallet with concurrent debits'],
   ['order-saga', 'An order saga with a reconciler'],
+  ['renewal', 'A subscription renewal with a deadline'],
 ]);
 
 /**

@@ -45,7 +45,7 @@ class StepCode {
                         "SET " + stored_key() + " <result>",
                         "UpdateItem " + stored_key() + " with the result");
       case StepRole::applies:
-        return effect();
+        return step_.kind->sets_status ? transition() : effect();
       case StepRole::calls:
         return call();
       case StepRole::fetches:
@@ -108,7 +108,24 @@ class StepCode {
     if (step_.condition.on == Condition::On::enough) return word + effect_name() + " + amount >= minimum:";
     if (step_.condition.on == Condition::On::newer)
       return word + "the conditional write has updated its row:";
+    if (board_.effects_of(worker_)[step_.effect].is_status)
+      return word + "the status is '" + effect_name() + "':";
     return word + "<" + server_.drafted + "> has the " + effect_name() + " of <business_id>:";
+  }
+
+  [[nodiscard]] std::string transition() const {
+    const std::string wait = step_.required == BoardStep::kNoRequirement
+                                 ? ""
+                                 : "-- fail the delivery unless it has its " +
+                                       board_.effects_of(worker_)[step_.required].name + "\n";
+    const std::string update =
+        wait + "UPDATE jobs SET status = '" + effect_name() + "' WHERE id = :business_id";
+    std::string guard;
+    for (const std::uint8_t status : step_.from)
+      guard += (guard.empty() ? "'" : ", '") + board_.effects_of(worker_)[status].name + "'";
+    if (guard.empty()) return update + ";";
+    return update + " AND status " + (step_.from.size() == 1 ? "= " + guard : "IN (" + guard + ")") +
+           ";\n  -- no row updated: " + (step_.is_inside ? "ROLLBACK and " : "") + "skip the job";
   }
 
   [[nodiscard]] std::string effect() const {
@@ -133,7 +150,8 @@ class StepCode {
   }
 
   [[nodiscard]] std::string call() const {
-    static constexpr const char* kPolicies[] = {"fail the delivery", "requeue", "reject", "acknowledge"};
+    static constexpr const char* kPolicies[] = {"fail the delivery", "requeue", "reject", "acknowledge",
+                                                "log it and go on"};
     const auto policy = [this](AfterAnswer after) {
       return std::string(after == AfterAnswer::retry && step_.requests > 1
                              ? "retry"

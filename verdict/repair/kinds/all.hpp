@@ -23,6 +23,7 @@ void propose_conditions(Proposals& proposals);
 void propose_missing_undos(Proposals& proposals);
 void propose_new_parts(Proposals& proposals);
 void propose_for_relay(Proposals& proposals);
+void propose_for_statuses(Proposals& proposals);
 void propose_for_store(Proposals& proposals);
 void propose_for_scheduler(Proposals& proposals);
 void propose_for_totals(Proposals& proposals);

@@ -4,6 +4,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
+#include "sim/parts/effect_layout.hpp"
 #include "verdict/repair/kinds/all.hpp"
 #include "verdict/repair/kinds/steps.hpp"
 
@@ -13,7 +14,8 @@ namespace {
 void retry_failed_calls(Handler& handler) {
   for (HandlerStep& step : handler.steps) {
     for (std::optional<AfterAnswer>* policy : {&step.on_409, &step.on_error}) {
-      if (*policy == AfterAnswer::ack || *policy == AfterAnswer::refuse) policy->reset();
+      if (*policy == AfterAnswer::ack || *policy == AfterAnswer::refuse || *policy == AfterAnswer::go_on)
+        policy->reset();
     }
   }
 }
@@ -41,6 +43,25 @@ void call_at_most_once(Handler& handler, const std::string& called, const std::s
   }
 }
 
+// An idempotency key stops a concurrent copy, and a lookup stops one that comes after the key has expired.
+void propose_lookup(Proposals& proposals, const BoardStep& call) {
+  const StatedStep stated = stated_step(proposals.part(), call);
+  if (call.undoes || call.key == KeyOf::none || proposals.server_of(call.link).key_lifetime == kEndless)
+    return;
+  const std::string& effect = proposals.board().effects_of(proposals.part())[call.effect].name;
+  const auto look_up = [like = stated.step, effect](Handler& handler) {
+    for (HandlerStep& step : handler.steps) {
+      if (step.kind == like.kind && step.name == like.name && step.to == like.to && step.undoes.empty() &&
+          step.unless.empty())
+        step.unless = effect;
+    }
+  };
+  proposals.change_list(stated.list(), "lookup of " + effect, kDuplicated, look_up,
+                        later("look `{1}` up before the call and skip the call if it exists, because a late "
+                              "retry can outlive its idempotency key."),
+                        effect);
+}
+
 }  // namespace
 
 const char* const kHasNoKeys = later("{1} does not accept idempotency keys.");
@@ -56,7 +77,10 @@ void propose_for_calls(Proposals& proposals) {
   for (const BoardStep& step : proposals.part().steps) {
     if (step.role != StepRole::calls || step.sets) continue;
     const Part& called = proposals.server_of(step.link);
-    if (param_text(called, "idempotency_keys") == "true") continue;
+    if (param_text(called, "idempotency_keys") == "true") {
+      propose_lookup(proposals, step);
+      continue;
+    }
     const auto once = [name = called.drafted, database = database_to_name(proposals)](Handler& handler) {
       call_at_most_once(handler, name, database);
     };

@@ -130,7 +130,8 @@ class StepConditions {
 // recovery.cpp has the conditions of undos.
 void propose_conditions(Proposals& proposals) {
   for (const StatedStep& stated : stated_steps(proposals.part())) {
-    if (!changes_something(stated.step) || !stated.step.undoes.empty()) continue;
+    if (!changes_something(stated.step) || !stated.step.undoes.empty() || stated.step.kind->sets_status)
+      continue;
     StepConditions conditions(proposals, stated);
     for (const Effect& other : proposals.board().effects_of(proposals.part())) conditions.propose_with(other);
     if (!proposals.board().outcomes.empty()) conditions.propose_branches();

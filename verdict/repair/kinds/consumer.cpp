@@ -167,8 +167,11 @@ void propose_for_full_batch(Proposals& proposals) {
     each = sum_of(each, std::get<Delay>(find_param(called, "handling_time")->get(called.params)).mean);
   }
   if (!params.timeout || each < *params.timeout / params.batch || each == Duration::zero()) return;
-  if (const std::int64_t batch = *params.timeout / each / 2; batch > 0)
-    proposals.set("batch", std::to_string(batch), kAnyHarm | kTooSlow, kSmallerBatch);
+  if (const std::int64_t batch = *params.timeout / each / 2; batch > 0) {
+    Remedy& smaller = proposals.add("batch", kAnyHarm | kTooSlow, kSmallerBatch, std::to_string(batch));
+    smaller.settings = {{"batch", std::to_string(batch)}};
+    smaller.ends_waste = true;
+  }
   if (each <= 1h) propose_timeout(proposals, params, each * params.batch * 2);
 }
 

@@ -58,7 +58,7 @@ void propose_missing_undos(Proposals& proposals) {
   const bool reconciles = is_recovery_list(proposals, "handler");
   const bool has_list = reconciles || part.compensates();
   for (const Effect& effect : board.effects_of(part)) {
-    if (!effect.is_required || effect.holder == kNoPart) continue;
+    if (!effect.is_required || effect.is_status || effect.holder == kNoPart) continue;
     Remedy* remedy = proposals.change_list(
         reconciles ? "handler" : "on_giving_up", "undo " + effect.name,
         has_list || !board.outcomes.empty() ? kUnapplied : kPartial,

@@ -1,0 +1,228 @@
+#include "explain/story/mistake.hpp"
+
+#include <algorithm>
+
+#include "io/text/say.hpp"
+
+namespace ackboard {
+namespace {
+
+// The changes and checks of one job. Of an endless loop it has the beginning.
+class MistakeFinder {
+ public:
+  MistakeFinder(const Chronicle& chronicle, const JobTrack& track)
+      : chronicle_(chronicle), track_(track), rules_(end_rules_of(chronicle.board(), track.job)) {
+    constexpr std::size_t kMostWrites = 100;
+    for (const EntryId id : chronicle.entries_of(track.job)) {
+      const What what = chronicle[id].what;
+      const bool changes = what == What::applied || what == What::applied_again || what == What::rewritten ||
+                           what == What::undone;
+      if (changes && writes_.size() < kMostWrites && chronicle[chronicle[id].cause].what != What::waived)
+        writes_.push_back(id);
+    }
+  }
+
+  // No transaction can close the gap before a call, so a race of a call is the mistake only if nothing else
+  // is.
+  [[nodiscard]] Mistake of_end() const {
+    Mistake found = in_any_pair(&MistakeFinder::race, false);
+    if (found.words.empty()) found = in_any_pair(&MistakeFinder::blind_write, false);
+    if (found.words.empty()) found = skipped_work();
+    if (found.words.empty()) found = in_any_pair(&MistakeFinder::race, true);
+    return found.words.empty() ? missing_undo() : found;
+  }
+
+  [[nodiscard]] Mistake of_duplicate(EntryId first, EntryId again) const {
+    for (const EntryId id : chronicle_.entries_of(track_.job)) {
+      if (first < id && id < again && chronicle_[id].what == What::key_forgotten &&
+          chronicle_[id].part == chronicle_[again].part)
+        return {say("{1} had forgotten its key", {chronicle_.part_of(id).drafted}), {id}};
+    }
+    if (Mistake found = race(first, again); !found.words.empty()) return found;
+    const std::vector<BoardStep>& steps = worker_at(again).steps;
+    if (is_same_delivery(first, again) || is_call(again)) return {};
+    for (const BoardStep& step : steps) {
+      if (step.kind->sets_status && step.from.empty())
+        return {say("no guard protects the status `{1}`", {name_at(step.effect)}), {again}};
+      if (std::count(step.from.begin(), step.from.end(), step.effect) > 0)
+        return {say("the guard also accepts `{1}`", {name_at(step.effect)}), {again}};
+    }
+    const auto may_deduplicate = [](const BoardStep& step) {
+      return (has_key(step.role) && step.role != StepRole::calls) || step.role == StepRole::stores_offset ||
+             step.kind->sets_status;
+    };
+    if (std::any_of(steps.begin(), steps.end(), may_deduplicate)) return {};
+    return {say("{1} records no key", {worker_at(again).drafted}), {again}};
+  }
+
+ private:
+  [[nodiscard]] Mistake in_any_pair(Mistake (MistakeFinder::*find)(EntryId, EntryId) const,
+                                    bool of_calls) const {
+    for (const EntryId second : writes_) {
+      for (const EntryId first : writes_) {
+        if (first >= second || is_call(second) != of_calls || !exclude_each_other(first, second)) continue;
+        if (Mistake found = (this->*find)(first, second); !found.words.empty()) return found;
+      }
+    }
+    return {};
+  }
+
+  [[nodiscard]] bool is_call(EntryId id) const { return chronicle_.part_of(id).role == Role::called; }
+  [[nodiscard]] const std::string& name_at(std::size_t effect) const {
+    return chronicle_.board().effects_of(track_.job)[effect].name;
+  }
+  [[nodiscard]] const std::string& name_in(EntryId id) const { return name_at(chronicle_[id].detail); }
+  [[nodiscard]] bool is_status_in(EntryId id) const { return rules_.statuses.all[chronicle_[id].detail]; }
+  [[nodiscard]] const Part& worker_at(EntryId id) const {
+    return chronicle_.board().parts[index(consumer_of(chronicle_, track_.delivery(chronicle_[id])))];
+  }
+  [[nodiscard]] bool is_same_delivery(EntryId one, EntryId other) const {
+    return chronicle_[one].message == chronicle_[other].message &&
+           chronicle_[one].delivery == chronicle_[other].delivery;
+  }
+
+  [[nodiscard]] bool share_an_outcome(std::size_t one, std::size_t other) const {
+    return !rules_.listed[one] || !rules_.listed[other] ||
+           std::any_of(rules_.allowed.begin(), rules_.allowed.end(), [&](const EndRules::Allowed& each) {
+             return each.effects[one] && each.effects[other];
+           });
+  }
+
+  // The outcomes say so, or else a condition of the second write does.
+  [[nodiscard]] bool exclude_each_other(EntryId first, EntryId second) const {
+    const std::uint8_t one = chronicle_[first].detail, other = chronicle_[second].detail;
+    if (one == other || is_same_delivery(first, second) || chronicle_[first].what == What::undone)
+      return false;
+    if (is_status_in(first) && is_status_in(second))
+      return std::none_of(writes_.begin(), writes_.end(),
+                          [&](EntryId id) { return first < id && id < second && is_status_in(id); });
+    if (!track_.standing.stands(one) ||
+        track_.standing.stands(other) == (chronicle_[second].what == What::undone))
+      return false;
+    return rules_.allowed.empty() || chronicle_[second].what == What::undone
+               ? check_for(second, first) != kNoEntry
+               : !share_an_outcome(one, other);
+  }
+
+  // The condition that let `write` happen after looking at what `rival` writes. kNoEntry if it had none.
+  [[nodiscard]] EntryId check_for(EntryId write, EntryId rival) const {
+    const std::vector<BoardStep>& steps = worker_at(write).steps;
+    for (EntryId id = write; is_same_delivery(id, write); id = chronicle_[id].cause) {
+      if (chronicle_[id].what != What::condition_met) continue;
+      const BoardStep& test = steps[condition_place(chronicle_[id].detail)];
+      const bool is_of_rival = test.effect == chronicle_[rival].detail ||
+                               (rules_.statuses.all[test.effect] && is_status_in(rival));
+      if (test.condition.on == Condition::On::effect && is_of_rival && id < rival &&
+          steps[test.condition.guards].effect == chronicle_[write].detail)
+        return id;
+    }
+    return kNoEntry;
+  }
+
+  // The second write rests on a check that the first write had outdated.
+  [[nodiscard]] Mistake race(EntryId first, EntryId second) const {
+    const EntryId check = is_same_delivery(first, second) ? kNoEntry : check_for(second, first);
+    if (check == kNoEntry) return {};
+    const std::string &early = worker_at(first).drafted, &late = worker_at(second).drafted;
+    const EntryId other = check_for(first, second);
+    if (other == kNoEntry)
+      return {say("{1} checked before {2} committed `{3}`", {late, early, name_in(first)}),
+              {check, first, second}};
+    return {early == late ? say("two deliveries each missed the other's write")
+                          : say("{1} and {2} each missed the other's write", {early, late}),
+            {other, check, first, second}};
+  }
+
+  // The second write would have happened whatever the first had done. A call can be undone, so it is no
+  // decision.
+  [[nodiscard]] Mistake blind_write(EntryId first, EntryId second) const {
+    const Part& worker = worker_at(second);
+    const auto step = std::find_if(worker.steps.begin(), worker.steps.end(), [&](const BoardStep& each) {
+      return each.role == StepRole::applies && !each.undoes && each.effect == chronicle_[second].detail;
+    });
+    if (!track_.standing.end().is_wrong || step == worker.steps.end() ||
+        chronicle_[first].part != chronicle_[second].part || is_status_in(first) != is_status_in(second))
+      return {};
+    // A guarded transition is meant to replace a status, unless the job keeps work that belongs to the old
+    // one.
+    const auto is_left_over = [&](EntryId id) {
+      return is_same_delivery(id, first) && track_.standing.stands(chronicle_[id].detail) &&
+             !share_an_outcome(chronicle_[id].detail, step->effect);
+    };
+    if (worker.drafted == worker_at(first).drafted ||
+        (!step->from.empty() && std::none_of(writes_.begin(), writes_.end(), is_left_over)))
+      return {};
+    if (step != worker.steps.begin() && step[-1].role == StepRole::tests) return {};
+    if (!is_status_in(second) && rules_.statuses.all.any()) return {};
+    const char* const words = !is_status_in(second) ? later("{1} wrote `{3}` without checking for `{2}`")
+                              : step->from.empty()  ? later("{1} overwrote `{2}` without a guard")
+                                                    : later("the guard of {1} let `{3}` replace `{2}`");
+    return {say(words, {worker.drafted, name_in(first), name_in(second)}), {first, second}};
+  }
+
+  // Whether the job still needs an effect of the handler of that event.
+  [[nodiscard]] bool leaves_work(EntryId id, bool only_its_step) const {
+    const JobEnd& end = track_.standing.end();
+    const std::span<const BoardStep> steps = worker_at(id).steps;
+    const std::span<const BoardStep> own = only_its_step ? steps.subspan(chronicle_[id].detail, 1) : steps;
+    return std::any_of(own.begin(), own.end(), [&](const BoardStep& step) {
+      return has_effect(step.role) ? (step.undoes ? end.not_undone : end.missing)[step.effect]
+                                   : step.role == StepRole::publishes && end.missing.any();
+    });
+  }
+
+  // A guard or an ignored error has kept a handler from work that it owed.
+  [[nodiscard]] Mistake skipped_work() const {
+    for (const EntryId id : chronicle_.entries_of(track_.job)) {
+      const What what = chronicle_[id].what;
+      if ((what != What::error_ignored && what != What::status_unmatched) ||
+          !leaves_work(id, what == What::error_ignored))
+        continue;
+      const std::string& worker = worker_at(id).drafted;
+      if (what == What::error_ignored) return {say("{1} only logged the error", {worker}), {id}};
+      const auto own = std::find_if(writes_.begin(), writes_.end(), [&](EntryId write) {
+        return write < id && is_status_in(write) && worker_at(write).drafted == worker;
+      });
+      if (own != writes_.end())
+        return {say("`{1}` was committed early, so its guard stopped the retry", {name_in(*own)}),
+                {*own, id}};
+      if (!track_.standing.stands(chronicle_[id].detail))
+        return {say("{1} dropped it while the status was still `{2}`", {worker, name_in(id)}), {id}};
+    }
+    return {};
+  }
+
+  // The job would be in an allowed outcome without the effect of one call, which nothing ever undid.
+  [[nodiscard]] Mistake missing_undo() const {
+    const EffectSet listed = track_.standing.effects() & rules_.listed;
+    for (const EntryId id : writes_) {
+      const EffectSet rest = EffectSet(listed).reset(chronicle_[id].detail);
+      const auto is_rest = [&rest](const EndRules::Allowed& each) { return each.effects == rest; };
+      if (track_.standing.end().is_wrong && is_call(id) &&
+          (rest & (~rules_.required | rules_.statuses.all)).any() &&
+          std::any_of(rules_.allowed.begin(), rules_.allowed.end(), is_rest))
+        return {say("nothing undid `{1}`", {name_in(id)}), {id}};
+    }
+    return {};
+  }
+
+  const Chronicle& chronicle_;
+  const JobTrack& track_;
+  const EndRules& rules_;
+  std::vector<EntryId> writes_;
+};
+
+}  // namespace
+
+Mistake mistake_behind_end(const Chronicle& chronicle, const JobTrack& track) {
+  const JobEnd& end = track.standing.end();
+  return end.is_wrong || end.is_partial || end.missing.any() ? MistakeFinder(chronicle, track).of_end()
+                                                             : Mistake{};
+}
+
+Mistake mistake_behind_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId first,
+                                 EntryId again) {
+  return first == kNoEntry ? Mistake{} : MistakeFinder(chronicle, track).of_duplicate(first, again);
+}
+
+}  // namespace ackboard

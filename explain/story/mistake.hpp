@@ -1,0 +1,24 @@
+// Finds the flaw of the design behind a job's harm, where conditions or statuses had a say. The fault is only
+// its trigger.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "explain/story/chronicle.hpp"
+
+namespace ackboard {
+
+struct Mistake {
+  std::string words;  // "payer and closer each missed the other's write"; empty if the trace shows none
+  std::vector<EntryId> evidence;  // the checks and writes, in any order
+};
+
+// Why the job has effects that exclude each other, or lacks some.
+Mistake mistake_behind_end(const Chronicle& chronicle, const JobTrack& track);
+
+// Why the write `again` repeated the write `first`.
+Mistake mistake_behind_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId first,
+                                 EntryId again);
+
+}  // namespace ackboard

@@ -1,0 +1,47 @@
+#include "sim/parts/effect_notes.hpp"
+
+#include <algorithm>
+
+#include "sim/parts/effect_layout.hpp"
+
+namespace ackboard {
+namespace {
+
+// The note goes to the later of the two subscriptions.
+Sentence doubt_about_second_subscription(const Board& board, const Part& consumer, const BoardStep& step) {
+  if (step.sets || stated_step(consumer, step).step.name.empty()) return {};
+  const std::vector<Effect>& effects = board.effects_of(consumer);
+  const Effect& own = effects[step.effect];
+  for (const Effect& other : std::span(effects).first(step.effect)) {
+    if (other.name != own.name || other.holder != own.holder) continue;
+    const Link& link = board.links[index(board.queues[index(other.queue)].consumers.front())];
+    return {
+        "applies `{1}` in `{2}`, and so does `{3}` from another subscription: each job gets it twice, which "
+        "counts as no duplicate; to share the work, give both links the same \"queue\"",
+        {own.name, board.parts[index(own.holder)].drafted, board.parts[index(link.client)].drafted}};
+  }
+  return {};
+}
+
+// Two calls that each swallow their errors suggest a try/catch around each.
+Sentence doubt_about_swallowed_error(const Part& consumer, const BoardStep& step) {
+  const auto swallows = [](const BoardStep& each) {
+    return each.role == StepRole::calls && each.on_error == AfterAnswer::ack;
+  };
+  const BoardStep* const end = consumer.steps.data() + consumer.handler_steps;
+  if (&step >= end || !swallows(step) || consumer.compensates() || std::none_of(&step + 1, end, swallows))
+    return {};
+  return {
+      R"(skips its later steps after an error at step {1}; to log the error and go on, write "on_error": "continue")",
+      {std::to_string(step.stated + 1)}};
+}
+
+}  // namespace
+
+Sentence doubt_about_effect(const Board& board, const Part& consumer, const BoardStep& step) {
+  if (!has_effect(step.role) || step.undoes) return {};
+  Sentence doubt = doubt_about_second_subscription(board, consumer, step);
+  return doubt.empty() ? doubt_about_swallowed_error(consumer, step) : std::move(doubt);
+}
+
+}  // namespace ackboard

@@ -1,0 +1,171 @@
+#include "sim/parts/status_layout.hpp"
+
+#include <algorithm>
+#include <string>
+
+#include "sim/parts/effect_layout.hpp"
+#include "sim/parts/end_rule_layout.hpp"
+#include "sim/statuses.hpp"
+
+namespace ackboard {
+namespace {
+
+auto find_status(const std::vector<Effect>& effects, std::string_view name) {
+  return std::find_if(effects.begin(), effects.end(),
+                      [name](const Effect& each) { return each.is_status && each.name == name; });
+}
+
+std::vector<std::string> status_names(const std::vector<Effect>& effects) {
+  std::vector<std::string> names;
+  for (const Effect& each : effects) {
+    if (each.is_status) names.push_back(each.name);
+  }
+  return names;
+}
+
+// Empty if the step, which has an effect, fits the statuses of its jobs.
+Sentence why_misuses_status(const Board& board, const Part& worker, const HandlerStep& step) {
+  const std::vector<Effect>& effects = board.effects_of(worker);
+  const Effect own = effect_of_step(board, worker, step);
+  if (find_status(effects, own.name) == effects.end()) return {};
+  if (!step.undoes.empty())
+    return {"undoes `{1}`, which is a status; write another status instead", {own.name}};
+  if (!own.is_status)
+    return {"applies the effect `{1}`, which is also a status; rename one of them", {own.name}};
+  const PartId holder = find_status(effects, kFirstStatus)->holder;
+  if (own.holder == holder) return {};
+  return {"writes the status at `{1}`, but another step writes it at `{2}`; link the workers to one database",
+          {board.parts[index(own.holder)].drafted, board.parts[index(holder)].drafted}};
+}
+
+void resolve_guard(const Board& board, const Part& worker, BoardStep& step,
+                   std::vector<BoardProblem>& problems) {
+  const StatedStep stated = stated_step(worker, step);
+  const std::string path =
+      "board." + worker.drafted + '.' + std::string(stated.list()) + '.' + std::to_string(stated.place);
+  if (Sentence why = why_misuses_status(board, worker, stated.step); !why.empty())
+    problems.push_back({path, std::move(why)});
+  const std::vector<Effect>& effects = board.effects_of(worker);
+  for (const std::string& name : stated.step.from) {
+    const auto found = find_status(effects, name);
+    step.from.push_back(static_cast<std::uint8_t>(found - effects.begin()));
+    if (found == effects.end())
+      problems.push_back(
+          {path + ".from",
+           {R"(names the status `{1}`, which is neither `new` nor the "becomes" of a step)", {name}},
+           name,
+           status_names(effects)});
+  }
+}
+
+void add_flow_condition(StatusRules::Step& next, const BoardStep& test) {
+  if (test.condition.on == Condition::On::effect)
+    (test.condition.wants ? next.needs : next.excludes)[test.effect] = true;
+  if (test.condition.on == Condition::On::enough) next.needs_enough = test.condition.wants;
+}
+
+void add_flow_work(const Board& board, StatusRules::Step& next, const BoardStep& step) {
+  if (has_effect(step.role)) next.effect = step.effect;
+  if (step.kind->sets_status) next.transition = step.transition;
+  next.undoes = step.undoes;
+  if (step.from.empty()) next.from.set();
+  for (const std::uint8_t status : step.from) next.from[status] = true;
+  for (const PartId broker : brokers_fed_by(board, step)) {
+    const std::vector<QueueId>& queues = board.parts[index(broker)].queues;
+    next.feeds.insert(next.feeds.end(), queues.begin(), queues.end());
+  }
+}
+
+std::vector<StatusRules::Step> flow_steps(const Board& board, std::span<const BoardStep> steps) {
+  std::vector<StatusRules::Step> flow, at_commit;
+  StatusRules::Step next;
+  for (const BoardStep& step : steps) {
+    if (step.role == StepRole::tests) {
+      add_flow_condition(next, step);
+    } else if (step.role == StepRole::closes) {
+      flow.insert(flow.end(), at_commit.begin(), at_commit.end());
+      at_commit.clear();
+    } else if (has_effect(step.role) || step.role == StepRole::publishes) {
+      add_flow_work(board, next, step);
+      (step.is_inside && !step.kind->sets_status ? at_commit : flow).push_back(std::exchange(next, {}));
+    }
+  }
+  return flow;
+}
+
+void add_flows_of(const Board& board, Part& worker, StatusRules& rules) {
+  const QueueId queue = board.links[index(worker.links.front())].queue;
+  for (BoardStep& step : worker.steps) {
+    if (!step.kind->sets_status) continue;
+    const StatusRules::Transition own{queue, step.effect};
+    auto found = std::find(rules.transitions.begin(), rules.transitions.end(), own);
+    if (found == rules.transitions.end()) found = rules.transitions.insert(found, own);
+    step.transition = static_cast<std::uint8_t>(found - rules.transitions.begin());
+  }
+  // All consumers of a queue have the same effects, so the first stands for the others.
+  if (board.queues[index(queue)].consumers.front() != worker.links.front()) return;
+  const std::span<const BoardStep> handler = worker.handler(),
+                                   giving_up = std::span(worker.steps).subspan(worker.handler_steps);
+  rules.flows.push_back({queue, true, flow_steps(board, handler)});
+  // A status that the handler writes too does not show that `on_giving_up` has run.
+  const auto is_same = [](const BoardStep& one, const BoardStep& other) {
+    return one.kind->sets_status && other.kind->sets_status && one.effect == other.effect;
+  };
+  if (std::find_first_of(handler.begin(), handler.end(), giving_up.begin(), giving_up.end(), is_same) ==
+      handler.end())
+    rules.flows.push_back({queue, false, flow_steps(board, giving_up)});
+}
+
+}  // namespace
+
+bool has_status_step(const Board& board) {
+  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
+    if (part.role != Role::consumer) return false;
+    const std::vector<StatedStep> steps = stated_steps(part);
+    return std::any_of(steps.begin(), steps.end(),
+                       [](const StatedStep& each) { return each.step.kind->sets_status; });
+  });
+}
+
+void add_first_statuses(Board& board) {
+  for (Part& origin : board.parts) {
+    std::vector<Effect>& effects = origin.effects;
+    const auto some =
+        std::find_if(effects.begin(), effects.end(), [](const Effect& each) { return each.is_status; });
+    if (some == effects.end() || find_status(effects, kFirstStatus) != effects.end()) continue;
+    Effect first = *some;
+    first.name = kFirstStatus;
+    first.is_required = false;
+    effects.push_back(std::move(first));
+    board.most_effects = std::max(board.most_effects, static_cast<std::uint32_t>(effects.size()));
+  }
+  board.statuses_at = board.record_rows;
+  board.record_rows += kStatusRowsOfJob * board.jobs;
+}
+
+void resolve_guards(Board& board, std::vector<BoardProblem>& problems) {
+  std::vector<BoardProblem> of_replicas;
+  for (Part& part : board.parts) {
+    for (BoardStep& step : part.steps) {
+      if (has_effect(step.role))
+        resolve_guard(board, part, step, &board.parts[part.first_replica] == &part ? problems : of_replicas);
+    }
+  }
+}
+
+StatusRules lay_out_transitions(Board& board, const Part& origin, std::vector<BoardProblem>& problems) {
+  StatusRules rules;
+  for (std::size_t at = 0; at < origin.effects.size(); ++at) rules.all[at] = origin.effects[at].is_status;
+  if (rules.all.none()) return rules;
+  rules.first = static_cast<std::uint8_t>(find_status(origin.effects, kFirstStatus) - origin.effects.begin());
+  rules.entries = origin.queues;
+  for (Part& part : board.parts) {
+    if (part.role == Role::consumer && board.origin_of(part) == origin.origin)
+      add_flows_of(board, part, rules);
+  }
+  if (rules.transitions.size() > kMostTransitions)
+    problems.push_back({"board", "has more than 32 different status steps per job"});
+  return rules;
+}
+
+}  // namespace ackboard

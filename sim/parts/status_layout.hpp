@@ -1,0 +1,21 @@
+// Checks and lays out the statuses of a board (statuses.hpp).
+#pragma once
+
+#include <vector>
+
+#include "sim/board.hpp"
+
+namespace ackboard {
+
+bool has_status_step(const Board& board);
+
+// Adds kFirstStatus to the effects of the jobs that have a status, and reserves their rows.
+void add_first_statuses(Board& board);
+
+// Fills in BoardStep::from. It reports unknown statuses, and steps that treat a status as an ordinary effect.
+void resolve_guards(Board& board, std::vector<BoardProblem>& problems);
+
+// Derives the rules for the jobs of that broker, and fills in BoardStep::transition.
+StatusRules lay_out_transitions(Board& board, const Part& origin, std::vector<BoardProblem>& problems);
+
+}  // namespace ackboard

@@ -1,0 +1,121 @@
+// Statuses, races from conflicts and advice, on the files in tests/data/findings/model.
+#include <string>
+#include <vector>
+
+#include "tests/support/boards.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/searches.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::status_findings_test {
+namespace {
+
+Answer answer_on(const std::string& name, std::vector<std::string> words, const std::string& patch = "{}") {
+  words.insert(words.begin() + 1, "-");
+  return ackboard_says(words, patched(finding("model/" + name), patch));
+}
+
+Answer single_faults(const std::string& command, const std::string& name, const std::string& variant,
+                     const std::string& patch = "{}") {
+  return answer_on(name, {command, "--variant", variant, "--faults", "1"}, patch);
+}
+
+Run run_model(const std::string& name, const std::string& patch = "{}") {
+  return run_board(patched(finding("model/" + name), patch));
+}
+
+}  // namespace
+
+TEST_CASE("the search passes a guarded status, and fix adds a missing guard with its SQL", "[large]") {
+  CHECK(answer_on("status", {"search", "--variant", "guarded"}).status == 0);
+  CHECK(says(single_faults("search", "status", "two-commits").out, "so its guard stopped the retry"));
+  CHECK(says(single_faults("fix", "status", "check-then-write").out,
+             "SET status = 'cancelled' WHERE id = :business_id AND status = 'new';"));
+}
+
+TEST_CASE("a wrong use of a status is an error with its place") {
+  const auto error = [](const std::string& step) {
+    return answer_on("status", {"check"},
+                     R"({"variants": null, "outcomes": null, "board": {"closer": {"handler": [)" + step +
+                         R"(, "ack"]}}})")
+        .error;
+  };
+  const std::string typo = error(R"({"step": "status", "from": ["new", "payd"], "becomes": "closed"})");
+  CHECK(says(typo, "board.closer.handler.0.from"));
+  CHECK(says(typo, R"(did you mean "paid")"));
+  CHECK(says(error(R"("status")"), R"(needs "becomes")"));
+  CHECK(says(error(R"({"step": "status", "from": [], "becomes": "closed"})"), "a list of statuses"));
+  CHECK(says(error(R"({"step": "effect", "name": "new"})"), "which is also a status"));
+  CHECK(says(error(R"({"step": "effect", "undoes": "paid"})"), "write another status"));
+  CHECK(says(answer_on("status", {"check"}, R"({"outcomes": {"sold": ["new", "paid"]}})").error,
+             "lists several statuses"));
+}
+
+TEST_CASE("a key that expires during a forced pause sets a margin", "[large]") {
+  const Answer answer = single_faults("search", "a-scan-brings-a-two-day-pause", "with-scan");
+  CHECK(answer.status == 0);
+  CHECK(says(answer.out, "collector stalls for up to 1 d"));
+  CHECK(single_faults("search", "fix-switches-dunning-off", "correct", R"({"search": null})").status == 0);
+}
+
+TEST_CASE("a charge that works at the last retry races the deadline", "[large]") {
+  CHECK(says(single_faults("search", "last-retry-races-the-deadline", "unchecked").out,
+             "closer wrote `suspended` without checking for `paid`"));
+  CHECK(single_faults("search", "last-retry-races-the-deadline", "checked").status == 0);
+}
+
+TEST_CASE("the cause of a race has both checks and both writes", "[large]") {
+  const std::string out = answer_on("cause-omits-the-race", {"search", "--faults", "1"}).out;
+  for (const char* words : {"each missed the other's write", "did not find `confirmed`",
+                            "did not find `cancelled`", "applied `confirmed`", "applied `cancelled`"})
+    CHECK(says(out, words));
+}
+
+TEST_CASE("advice keeps the goals, the recoveries and the run without faults", "[large]") {
+  CHECK(says(answer_on("quick-fix-overdraws", {"search", "--variant", "no-lock"}).out, "lock the row"));
+  CHECK(says(single_faults("fix", "fix-disowns-its-own-repair", "no-refund").out,
+             "Repair 1 (1 edit) In \"closer\", add the missing undo"));
+  const std::string lookup = single_faults("fix", "fix-switches-dunning-off", "no-lookup").out;
+  CHECK(says(lookup, "look `charge` up before the call"));
+  CHECK_FALSE(says(lookup, "select only jobs that are older"));
+  CHECK(says(answer_on("at-least-once-repeats-without-a-fault", {"fix"}).out,
+             "a fault can repeat it In \"worker\", extend the lease"));
+}
+
+TEST_CASE("a fresh key never matches") { CHECK(run_model("fresh-keys-collide").count("applied") == 3); }
+
+TEST_CASE("a skipped event is lost only if it comes after the fetch") {
+  CHECK(run_model("merged-event-counts-as-lost").count("applied") == 2);
+  CHECK(run_model("merged-event-counts-as-lost", R"({"board": {"app": {"arrivals": ["0 s", "1 s"]}}})")
+            .count("lost_writes") == 1);
+}
+
+TEST_CASE("a handler can log an error or a timeout and go on") {
+  CHECK(says(answer_on("no-catch-and-continue", {"check"}).error, R"("on_error": "continue")"));
+  std::string text = finding("model/no-catch-and-continue");
+  const std::string policy = R"("on_error": "ack")";
+  text.replace(text.find(policy), policy.size(), R"("on_error": "continue")");
+  CHECK(run_board(text).count("lost_writes") == 1);
+  CHECK(
+      run_board(text,
+                R"({"faults": [{"kind": "lose", "what": "request", "link": "worker->index_api", "job": 1}]})")
+          .count("lost_writes") == 1);
+}
+
+TEST_CASE("two subscriptions that apply one named effect get a note") {
+  CHECK(says(answer_on("two-queues-write-one-row-twice", {"check"}).error, "from another subscription"));
+  CHECK(run_model("two-queues-write-one-row-twice").count("duplicates") == 0);
+}
+
+TEST_CASE("a relay without confirms loses a message in a long outage only") {
+  const std::string name = "unconfirmed-relay-survives-an-outage";
+  CHECK(run_model(name).count("lost_writes") == 1);
+  CHECK(run_model(name, R"({"board": {"relay": {"confirms": true}}})").count("lost_writes") == 0);
+  CHECK(run_model(
+            name,
+            R"({"faults": [{"kind": "crash", "part": "kafka", "at": "500 ms", "restart_after": "1 min"}]})")
+            .count("lost_writes") == 0);
+}
+
+}  // namespace ackboard::testing::status_findings_test

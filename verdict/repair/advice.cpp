@@ -1,0 +1,109 @@
+#include "verdict/repair/advice.hpp"
+
+#include <algorithm>
+#include <bit>
+
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/document.hpp"
+#include "io/text/layout.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/usual_terms.hpp"
+#include "io/values/value_text.hpp"
+#include "sim/search/run_judge.hpp"
+#include "verdict/repair/brief_repair.hpp"
+#include "verdict/search/recovery.hpp"
+#include "verdict/search/scenario_search.hpp"
+#include "verdict/search/search_words.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::uint64_t kEventsOfAdvice = 6'000'000;
+
+bool can_be_set(const Remedy& change) {
+  const auto removes = [](const ParamSetting& setting) { return setting.value == "null"; };
+  return !change.is_foreign && !change.change_structure &&
+         std::none_of(change.settings.begin(), change.settings.end(), removes);
+}
+
+std::vector<FixSetting> settings_of(const Repair& repair) {
+  const Variant& fixed = repair.design.variant;
+  std::vector<FixSetting> settings;
+  const auto add = [&settings](const std::string& part, const std::string& name, const std::string& value) {
+    const std::string path = "board." + part + "." + name;
+    std::erase_if(settings, [&path](const FixSetting& each) { return each.path == path; });
+    settings.push_back({path, std::string(trimmed(value.substr(0, value.find('\n'))))});
+  };
+  for (const Remedy& change : repair.changes) {
+    const Part& part = fixed.board.parts[index(fixed.board.find_part(change.part).value_or(PartId{}))];
+    if (change.change_handler) {
+      const ParamSpec& spec = *find_param(part, change.list);
+      add(change.part, change.list, value_text(spec, spec.get(part.params)));
+    }
+    for (const ParamSetting& setting : change.settings) {
+      const Node& value = *fixed.document.find("board")->find(change.part)->find(setting.name);
+      add(change.part, setting.name, document_text(value));
+    }
+  }
+  return settings;
+}
+
+std::string evidence_for(const BriefRepair& found) {
+  const Screening& screening = found.repair.screening;
+  if (found.standing == BriefRepair::Standing::confirmed)
+    return "The search passes with this change: no violation in " +
+           tried_schedules_text(screening.search.result) + ".";
+  if (found.standing == BriefRepair::Standing::unchecked)
+    return "This change removes the failure above, but the search has not confirmed it; `ackboard fix` "
+           "checks it in full.";
+  const bool fails_run = !screening.violated_in_run.empty();
+  return std::string("This change helps, but ") +
+         (fails_run ? "the same run still violates " : "it still fails the search: other faults violate ") +
+         goal_labels(fails_run ? screening.violated_in_run : screening.violated) +
+         ". `ackboard fix` looks further.";
+}
+
+std::optional<FixAdvice> advice_for(const Variant& variant, const ScreenOptions& options,
+                                    const JudgedSearch* failed) {
+  const std::optional<BriefRepair> found =
+      brief_repair(variant, options, {kEventsOfAdvice, can_be_set}, failed);
+  if (!found) return std::nullopt;
+  FixAdvice fix{{}, settings_of(found->repair), evidence_for(*found)};
+  for (const Remedy& change : found->repair.changes) add_once(fix.advice, change.reason);
+  if (found->standing != BriefRepair::Standing::confirmed)
+    fix.caveat = found->standing == BriefRepair::Standing::partial ? "partial" : "unchecked";
+  if (!found->repair.reliance.empty()) fix.evidence += " " + found->repair.reliance;
+  return fix;
+}
+
+}  // namespace
+
+std::string goal_labels(const std::vector<const MeasureKind*>& measures) {
+  std::vector<std::string> labels;
+  labels.reserve(measures.size());
+  for (const MeasureKind* measure : measures)
+    labels.push_back(in_quotes(measure != nullptr ? measure->label : "Settled"));
+  return listed(labels);
+}
+
+std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context) {
+  SearchOptions options = search_options_of(seed, {}, context);
+  options.stop = context.interrupt;
+  return advice_for(variant, {options, false}, nullptr);
+}
+
+std::optional<FixAdvice> fix_for_search(const Variant& variant, const JudgedSearch& failed,
+                                        const SearchOptions& options) {
+  return advice_for(variant, {options, true}, &failed);
+}
+
+std::vector<std::string> fix_sentences(const FixAdvice& fix) {
+  std::vector<std::string> sentences = fix.advice;
+  if (!fix.caveat.empty()) sentences.front().insert(0, "(" + fix.caveat + ") ");
+  for (const FixSetting& setting : fix.settings)
+    sentences.push_back("Set " + usual_key(setting.path, KeyScope::part) + " to " + setting.value + ".");
+  sentences.push_back(fix.evidence);
+  return sentences;
+}
+
+}  // namespace ackboard

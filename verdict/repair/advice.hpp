@@ -1,0 +1,41 @@
+// The fix that `run`, `search` and `explain` suggest beside a violation, in words.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "io/scenario/scenario.hpp"
+#include "sim/search/search.hpp"
+#include "verdict/context.hpp"
+#include "verdict/search_verdict.hpp"
+
+namespace ackboard {
+
+// A value of a scenario file, as --set takes it.
+struct FixSetting {
+  std::string path, value;
+};
+
+struct FixAdvice {
+  std::vector<std::string> advice;  // one sentence for each change to the design
+  std::vector<FixSetting> settings;
+  std::string evidence;  // a sentence that says what was simulated with these settings, and the result
+  std::string caveat{};  // "unchecked" or "partial"; empty if the whole search passes
+};
+
+// Advice for a variant whose run fails with its own faults and this seed. Nothing if no known change helps.
+std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context);
+
+// Advice for a variant from variant_to_search(), whose search with these options has failed.
+std::optional<FixAdvice> fix_for_search(const Variant& variant, const JudgedSearch& failed,
+                                        const SearchOptions& options);
+
+// "Duplicates" and "Lost writes", with the quotes. Null stands for a run that never finishes.
+std::string goal_labels(const std::vector<const MeasureKind*>& measures);
+
+// The advice, one "Set PATH to VALUE." for each setting, and the evidence.
+std::vector<std::string> fix_sentences(const FixAdvice& fix);
+
+}  // namespace ackboard

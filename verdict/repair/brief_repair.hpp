@@ -1,0 +1,30 @@
+// The repair search of `ackboard fix` within a budget of simulated events. All other advice comes from here.
+#pragma once
+
+#include <optional>
+
+#include "verdict/repair/repair_search.hpp"
+
+namespace ackboard {
+
+struct BriefRepair {
+  enum class Standing : std::uint8_t {
+    confirmed,  // the whole search passes it
+    unchecked,  // it removes the failure and no run has failed it, but the search has not come to a verdict
+    partial,    // it removes the failure and does no new kind of harm, but still violates screening.violated
+  };
+  Standing standing;
+  Repair repair;
+};
+
+struct BriefLimits {
+  std::uint64_t events = 0;
+  bool (*allows)(const Remedy&) = nullptr;  // see RepairLimits
+};
+
+// `failed` is the variant's search, if the caller has it. The result is the same on every machine, unless
+// options.search.stop ends the work.
+std::optional<BriefRepair> brief_repair(const Variant& variant, ScreenOptions options, BriefLimits limits,
+                                        const JudgedSearch* failed = nullptr);
+
+}  // namespace ackboard

@@ -1,0 +1,120 @@
+#include "verdict/search/conflict_races.hpp"
+
+#include <algorithm>
+
+#include "sim/search/timers.hpp"
+
+namespace ackboard {
+
+ConflictRaces::ConflictRaces(const Board& board, const SearchOptions& options)
+    : board_(board),
+      options_(options),
+      conflicts_(board),
+      pause_(options.assumed(board).pause.value_or(0s)),
+      contested_(board.parts.size()),
+      simulation_(board) {
+  for (const Link& one : board.links) {
+    for (const Link& other : board.links) {
+      if (one.talk == Talk::consuming && other.talk == Talk::consuming && one.queue != other.queue)
+        contested_[index(one.client)] |= conflicts_.steps(index(one.client), index(other.client));
+    }
+  }
+}
+
+void ConflictRaces::for_each_race(const Schedule& base, JobId job, Time from, const Visit& visit) {
+  if (!conflicts_.has_rivals() || pause_ == 0s) return;
+  job_ = job;
+  fork_ = {};
+  const std::vector<Sighting> seen = observe(base, from, kNever);
+  for (std::size_t at = 0; at < seen.size(); ++at) {
+    const Sighting& held = seen[at];
+    const auto is_there = [&held](const Injection& fault) { return fault.point == held.point; };
+    if (held.point.question != Question::pausing || std::any_of(base.begin(), base.end(), is_there) ||
+        !is_new_meeting(held, std::span(seen).subspan(at + 1)))
+      continue;
+    fork_ = {held.at, base.size()};
+    if (!hold(base, held, nullptr, visit)) return;
+  }
+}
+
+// `from` and `to` limit the times of the sightings.
+std::vector<ConflictRaces::Sighting> ConflictRaces::observe(const Schedule& schedule, Time from, Time to) {
+  constexpr std::size_t kMostSightings = 400;
+  checkpoints_.start(
+      simulation_,
+      {.seed = options_.seed, .event_limit = 30 * usual_run_length(board_), .has_long_faults = true},
+      schedule, fork_);
+  run_until(simulation_, from);
+  simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
+  EventQueue<Event>& queue = simulation_.state().queue;
+  std::vector<Sighting> seen;
+  std::size_t placed = 0;
+  for (points_.clear(); seen.size() < kMostSightings && queue.has_until(to - 1ns) && simulation_.step();
+       points_.clear()) {
+    for (const FaultPoint& point : points_) {
+      if (point.job == job_ && (point.question == Question::pausing || point.after) &&
+          (contested_[point.place] >> point.step & 1U) != 0)
+        seen.push_back(sighting_at(point));
+    }
+    for (; placed < seen.size() && simulation_.instant_is_over(); ++placed)
+      seen[placed].just_after =
+          round_time_between(simulation_.now(), queue.empty() ? to : std::min(queue.next_time(), to));
+  }
+  simulation_.watch(nullptr);
+  return seen;
+}
+
+ConflictRaces::Sighting ConflictRaces::sighting_at(const FaultPoint& point) {
+  Sighting sighting{point, simulation_.now(), simulation_.now()};
+  if (point.question != Question::pausing || fork_.at != kStart) return sighting;
+  for (std::size_t effect = 0; effect < board_.effects_of(job_).size(); ++effect)
+    sighting.standing = 3 * sighting.standing + std::uint64_t{simulation_.stands(job_, effect)};
+  simulation_.state().queue.for_each([&](Time at, std::uint64_t, const Event& event) {
+    if (event.signal == Signal::scan_due && at - sighting.at < pause_ &&
+        conflicts_.steps(point.place, index(event.part)) != 0)
+      sighting.near_scans |= std::uint64_t{1} << index(event.part) % 64;
+  });
+  return sighting;
+}
+
+bool ConflictRaces::are_rivals(const FaultPoint& one, const FaultPoint& other) const {
+  return one.queue != other.queue && (conflicts_.steps(one.place, other.place) >> one.step & 1U) != 0 &&
+         (conflicts_.steps(other.place, one.place) >> other.step & 1U) != 0;
+}
+
+// A meeting is the held step, the scans that its pause would let select the job, and the steps that its
+// rivals run meanwhile.
+bool ConflictRaces::is_new_meeting(const Sighting& held, std::span<const Sighting> later_ones) {
+  std::vector<std::uint64_t> meeting(board_.queues.size());
+  bool meets = held.near_scans != 0;
+  for (const Sighting& each : later_ones) {
+    if (each.at - held.at >= pause_) break;
+    if (each.point.question != Question::pausing || !are_rivals(held.point, each.point)) continue;
+    meeting[each.point.queue] |= std::uint64_t{1} << each.point.step;
+    meets = true;
+  }
+  meeting.insert(meeting.end(), {held.point.queue, held.point.step, held.standing, held.near_scans});
+  return meets && (options_.tries_all_timings || meetings_.insert(std::move(meeting)).second);
+}
+
+// Pauses `held` until each step of its rivals. If a `first` handler is paused already, only that one is a
+// rival.
+bool ConflictRaces::hold(Schedule schedule, const Sighting& held, const Sighting* first, const Visit& visit) {
+  schedule.push_back({held.point, pause_});
+  std::set<std::tuple<std::uint8_t, std::uint8_t, bool>> steps;  // a retry of a step adds no order
+  Time judged = kNever;
+  for (const Sighting& rival : observe(schedule, held.at, later(held.at, pause_))) {
+    const FaultPoint& point = rival.point;
+    if (!are_rivals(held.point, point) || rival.just_after <= held.at ||
+        (first != nullptr && (point.queue != first->point.queue || !point.after)) ||
+        !steps.emplace(point.queue, point.step, point.after).second)
+      continue;
+    schedule.back().amount = rival.just_after - held.at;
+    if (std::exchange(judged, rival.just_after) != rival.just_after && !visit(schedule, held.at))
+      return false;
+    if (first == nullptr && !point.after && !hold(schedule, rival, &held, visit)) return false;
+  }
+  return true;
+}
+
+}  // namespace ackboard

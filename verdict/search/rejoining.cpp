@@ -1,0 +1,88 @@
+#include "verdict/search/rejoining.hpp"
+
+#include <algorithm>
+
+#include "sim/parts/users.hpp"
+
+namespace ackboard {
+namespace {
+
+constexpr std::uint32_t kFewestJobsBetweenMarks = 32, kMostMarks = 64;
+
+template <class... Values>
+void add_to_digest(std::uint64_t& digest, Values... values) {
+  ((digest = (digest ^ (digest >> 29U) ^ static_cast<std::uint64_t>(values)) * 0x9E3779B97F4A7C15U + 1), ...);
+}
+
+std::uint64_t digest_of_work(const State& state) {
+  const Counters& counts = state.counters;
+  std::uint64_t digest = 0;
+  add_to_digest(digest, counts.effects, counts.held, counts.dead_lettered, counts.dropped,
+                counts.lost_in_crash, state.queue.live(), state.waiting.size(), state.failed_check != nullptr,
+                std::count_if(state.attempts.begin(), state.attempts.end(),
+                              [](const AttemptRow& row) { return row.is_active(); }),
+                std::count_if(state.transactions.begin(), state.transactions.end(),
+                              [](const TransactionRow& row) { return row.is_open; }));
+  for (const LinkRow& link : state.links)
+    add_to_digest(digest, link.client_up, link.server_up, link.cuts, link.silent_until > state.now);
+  for (const PartRow& part : state.parts) add_to_digest(digest, part.up, part.frozen_until > state.now);
+  return digest;
+}
+
+// The times count only after `since`. Of the messages, only those in a queue count, with their deliveries.
+std::uint64_t digest_of_jobs(const State& state, Time since) {
+  std::uint64_t digest = 0;
+  for (const JobRow& job : state.jobs) add_to_digest(digest, job.accepted, job.told_failed, job.missing);
+  for (const EffectRow& row : state.effects)
+    add_to_digest(digest, row.effects, (std::max(row.first, since) - kStart).count());
+  for (const UndoRow& row : state.undos) add_to_digest(digest, row.cancelled, row.surplus);
+  for (const MessageRow& row : state.messages) {
+    if (row.state <= MessageState::unsettled)
+      add_to_digest(digest, row.job, row.queue, row.state, row.deliveries);
+  }
+  return digest;
+}
+
+bool are_jobs_separate(const Board& board) {
+  const auto looks_alike = [](const Part& part) {
+    const auto* users = std::any_cast<UsersParams>(&part.params);
+    return users != nullptr && users->content == Content::alike;
+  };
+  return board.faults.empty() && board.until == kEndless && !board.has_entities && !board.has_tag_keys &&
+         !board.has_blocking_client && !board.has_statuses && board.positions == 0 &&
+         std::none_of(board.parts.begin(), board.parts.end(), looks_alike);
+}
+
+}  // namespace
+
+Rejoining::Rejoining(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options) {
+  if (!options.reuses_episodes || !are_jobs_separate(board) ||
+      !std::all_of(goals.begin(), goals.end(), depends_only_on_outcomes))
+    return;
+  const std::uint32_t stride = std::max(kFewestJobsBetweenMarks, board.jobs / kMostMarks);
+  RunJudge judge(board, goals, options);
+  Simulation& simulation = judge.simulation();
+  simulation.reset(judge.run_options());
+  State& state = simulation.state();
+  for (std::uint32_t next = stride; next < board.jobs && simulation.step();) {
+    if (state.counters.published_jobs < next || !simulation.instant_is_over()) continue;
+    next = state.counters.published_jobs + stride;
+    marks_.push_back({state.now, digest_of_work(state),
+                      digest_of_jobs(state, marks_.empty() ? kStart : marks_.back().at)});
+  }
+}
+
+bool Rejoining::run(Simulation& simulation, Time calm) const {
+  State& state = simulation.state();
+  for (std::size_t at = 1; at < marks_.size(); ++at) {
+    const Time since = marks_[at - 1].at;
+    if (since <= calm) continue;
+    run_until(simulation, marks_[at].at + 1ns);
+    if (state.queue.has_until(marks_[at].at)) return false;  // the run has reached its limit on events
+    if (digest_of_work(state) == marks_[at].work && digest_of_jobs(state, since) == marks_[at].jobs)
+      return true;
+  }
+  return false;
+}
+
+}  // namespace ackboard
