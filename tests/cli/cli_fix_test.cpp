@@ -62,7 +62,7 @@ TEST_CASE("a duplicate database write gets a deduplication table, not an idempot
 TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment") {
   const std::string advice = working_advice(
       worker_board(R"([{"step": "call", "key": "business_id"}, "ack", "effect"])", crash_after("ack")));
-  CHECK(advice.starts_with(R"(In "worker", send the acknowledgment last)"));
+  CHECK(contains(advice, "send the acknowledgment after the commit"));
   CHECK(contains(advice, "deduplication table"));  // a crash before the late acknowledgment repeats the write
 }
 

@@ -50,9 +50,10 @@ TEST_CASE("a job's timeline gives an event the sentence of its row, unless it kn
     CAPTURE(kind.name);
     const Recording recording(variant, 1);
     const std::string words = timeline_words(recording, plant_event(recording.trace(), kind.what));
-    if (is_one_of(kind.what, {What::publish_lost, What::effect_done, What::applied, What::applied_again,
-                              What::settled_nothing, What::suppressed, What::send_failed,
-                              What::effect_missing, What::condition_met, What::step_skipped, What::undone})) {
+    if (is_one_of(kind.what,
+                  {What::publish_lost, What::effect_done, What::applied, What::applied_again,
+                   What::settled_nothing, What::suppressed, What::send_failed, What::effect_missing,
+                   What::condition_met, What::step_skipped, What::undone, What::status_unmatched})) {
       CHECK(!words.empty());
     } else {
       CHECK(words == in_terms(kind.sentence, {}));

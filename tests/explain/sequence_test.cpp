@@ -196,12 +196,12 @@ TEST_CASE("every cause on a random board has a short explanation", "[sequence]")
   CHECK(checked > 1000 / kOneIn);
 }
 
-TEST_CASE("the saga's explanation names the reconciler and its undo", "[sequence]") {
+TEST_CASE("the saga's explanation names the missing check", "[sequence]") {
   const Variant variant = variant_in("scenarios/designs/order-saga.json", "confirm-always");
   const Sequence sequence = explained(variant, "lost_writes");
   CHECK(sequence.headline ==
-        "Job 1 had its `stock` undone by reconciler, but checkout then applied `charge`, `confirmed` and "
-        "`parcel` anyway.");
+        "Job 1 has `charge`, `confirmed`, `parcel` and `cancelled` but lacks `stock`: checkout crashed, "
+        "and checkout wrote `confirmed` without checking for `cancelled`.");
   CHECK(lane_names(sequence).size() == 5);
   CHECK(sequence.has_damage_at("warehouse"));
   CHECK(tells_the_same(sequence, explained(variant, "wrong_outcomes")));
