@@ -63,13 +63,13 @@ struct Effect {
   bool is_row = false;      // its total is one row, which a write locks
   PartId holder = kNoPart;  // the part that a condition asks
   bool is_status = false;   // see statuses.hpp
-  bool is_shared = false;   // all queues that apply it at this holder apply one effect
+  bool is_shared = false;   // all writers of a status that apply it at this holder apply one effect
   // Of a card. Only these count as `jobs_charged_twice`.
   [[nodiscard]] bool is_charge() const { return name == "charge"; }
   // Whoever charges it, a payment is to be charged once; all else each subscriber has for itself.
   [[nodiscard]] bool is_same(const Effect& other) const {
-    return name == other.name &&
-           (queue == other.queue || is_charge() || is_status || (is_shared && holder == other.holder));
+    return name == other.name && (queue == other.queue || is_charge() || is_status ||
+                                  (is_shared && other.is_shared && holder == other.holder));
   }
 };
 

@@ -28,10 +28,11 @@ inline constexpr std::size_t kMostTransitions = 32;
 
 // The handlers of jobs that have a status, reduced to what decides which effects a job is owed.
 struct StatusRules {
-  // A status that the handler of one queue writes.
+  // A status that the handler or the `on_giving_up` of one queue writes.
   struct Transition {
     QueueId queue{};
     std::uint8_t status = 0;
+    bool is_giving_up = false;
     friend bool operator==(const Transition&, const Transition&) = default;
   };
   struct Step {

@@ -194,6 +194,13 @@ JobEnd end_of(const Simulation& simulation, JobId job) {
   return end_of(board, origin.end_rules, effects_in(simulation, origin, job));
 }
 
+bool can_change_course(const Board& board, JobId job, QueueId queue) {
+  const std::vector<StatusRules::Transition>& all = end_rules_of(board, job).statuses.transitions;
+  return board.queues[index(queue)].is_for_recovery ||
+         std::any_of(all.begin(), all.end(),
+                     [queue](const StatusRules::Transition& each) { return each.queue == queue; });
+}
+
 const EndRules::Allowed& nearest_outcome(const EndRules& rules, const EffectSet& standing) {
   const EffectSet listed = standing & rules.listed;
   const auto distance = [&listed](const EndRules::Allowed& each) {

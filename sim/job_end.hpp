@@ -46,6 +46,10 @@ inline const EndRules& end_rules_of(const Board& board, JobId job) {
   return board.parts[index(board.origin_of(board.users_of(job)))].end_rules;
 }
 
+// Whether a message in that queue can still change which effects the job is owed: by a recovery or a
+// transition.
+bool can_change_course(const Board& board, JobId job, QueueId queue);
+
 // The outcome that differs least from these effects. Precondition: the rules allow some outcome.
 const EndRules::Allowed& nearest_outcome(const EndRules& rules, const EffectSet& standing);
 

@@ -156,6 +156,7 @@ class Simulation {
   void remember_draws() { drawn_.resize(kRememberedDraws); }
   // Appends every point of these questions that the run comes to, until reset() or watch(nullptr).
   void watch(std::vector<FaultPoint>* points, Questions questions = kAllQuestions);
+  [[nodiscard]] std::span<const Injection> injections() const { return injections_; }
   // How many of the injections were hit since inject().
   [[nodiscard]] std::size_t injections_hit() const { return injections_hit_; }
   // How many points were watched when the last injection was hit, that one included.

@@ -268,12 +268,14 @@ struct TransactionRow {  // one for each worker, and one for each commit that a 
   std::uint32_t left_by = kNone;  // the worker, where that has gone on to its next transaction
   bool was_missed = false;  // a concurrent transaction has committed after it read a row that this one writes
   bool is_open = false;
-  bool is_committing = false;  // that has arrived, and takes time: it stands, whatever becomes of the client
-  bool has_key = false;        // it has inserted the key
-  bool awaits_result = false;  // and the result is still to come
-  bool was_there = false;      // a row of that key was, without a result
+  bool is_committing = false;   // that has arrived, and takes time: it stands, whatever becomes of the client
+  bool has_key = false;         // it has inserted the key
+  bool awaits_result = false;   // and the result is still to come
+  bool was_there = false;       // a row of that key was, without a result
+  std::uint8_t old_status = 0;  // 1 + the status in its snapshot, once another transaction has replaced that
   void hash(StateHasher& to) const {
     to.add(is_open, pending_effects, outdated, was_missed, has_key, locked);
+    if (old_status != 0) to.add(old_status);
     to.add_exact(has_key ? key : 0U, is_open ? looked_up : 0U, is_committing, awaits_result, was_there);
     if (is_open && to.is_exact()) to.add_delivery(delivery);
   }

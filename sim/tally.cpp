@@ -291,8 +291,8 @@ void Simulation::mark_recoveries() {
     const std::span<std::uint8_t> fates(&fates_[job * queues], queues);
     bool is_held = awaits_scan(*this, JobId{job});
     for (std::size_t queue = 0; queue < queues; ++queue)
-      is_held = is_held || ((board_.queues[queue].is_for_recovery || board_.has_statuses) &&
-                            (fates[queue] & kHeld) != 0);
+      is_held = is_held || ((fates[queue] & kHeld) != 0 &&
+                            can_change_course(board_, JobId{job}, QueueId{static_cast<std::uint8_t>(queue)}));
     for (std::uint8_t& fate : fates) fate |= is_held ? kHeld : 0;
   }
 }

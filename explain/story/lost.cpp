@@ -547,9 +547,8 @@ std::vector<std::uint8_t> lost_effects(const Chronicle& chronicle, const JobTrac
   std::vector<std::uint8_t> lost;
   if (!is_accepted(chronicle, track) || awaited_scheduler(chronicle, track) != kNoPart) return lost;
   for (std::size_t queue = 0; queue < chronicle.board().queues.size(); ++queue) {
-    if ((chronicle.board().queues[queue].is_for_recovery || chronicle.board().has_statuses) &&
-        is_held(chronicle, track, QueueId{static_cast<std::uint8_t>(queue)}))
-      return lost;
+    const QueueId id{static_cast<std::uint8_t>(queue)};
+    if (can_change_course(chronicle.board(), track.job, id) && is_held(chronicle, track, id)) return lost;
   }
   const auto judge = [&](std::size_t effect, QueueId queue) {
     if (!is_held(chronicle, track, queue) && !is_set_aside(chronicle, track, queue))

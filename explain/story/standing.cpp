@@ -14,6 +14,9 @@ void Standing::read(EntryId id, const Entry& entry) {
       if (!rules_->obligations.empty() || board_->has_statuses)
         queues_[entry.message] = board_->links[index(board_->parts[index(entry.part)].links.front())].queue;
       return;
+    case What::giving_up:
+      if (board_->has_statuses) giving_up_.emplace(entry.message, entry.delivery);
+      return;
     case What::waived:
       effects_.waived[entry.detail] = true;
       return;
@@ -53,7 +56,8 @@ void Standing::change_status(const Entry& entry) {
   const StatusRules& rules = rules_->statuses;
   effects_.standing = (effects_.standing & ~rules.all).set(entry.detail);
   if (entry.what == What::applied) effects_.applied[entry.detail] = true;
-  const StatusRules::Transition own{queues_[entry.message], entry.detail};
+  const StatusRules::Transition own{queues_[entry.message], entry.detail,
+                                    giving_up_.contains({entry.message, entry.delivery})};
   for (std::size_t at = 0; at < rules.transitions.size(); ++at)
     effects_.transitions |= std::uint32_t{rules.transitions[at] == own} << at;
 }

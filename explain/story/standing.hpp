@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "sim/entry.hpp"
@@ -48,7 +50,8 @@ class Standing {
   const Board* board_ = nullptr;
   const EndRules* rules_ = nullptr;
   std::vector<Row> rows_;
-  std::map<MessageId, QueueId> queues_;  // only if the rules have obligations or statuses
+  std::map<MessageId, QueueId> queues_;                      // only if the rules have obligations or statuses
+  std::set<std::pair<MessageId, std::uint32_t>> giving_up_;  // deliveries; only with statuses
   JobEffects effects_;
   JobEnd end_;
   EntryId completed_ = kNoEntry;

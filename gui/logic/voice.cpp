@@ -124,8 +124,8 @@ class Teller {
     if (entry.what == What::selected &&
         board_.links[index(board_.parts[index(entry.part)].links.front())].server != broker_of(board_))
       return Said{Weight::crash,
-                  {say("Payment {1} has missed its deadline.", {number}),
-                   say("Another handler now cancels the order.")}};
+                  {say("A scan finds payment {1} overdue.", {number}),
+                   say("The scan passes it to another handler.")}};
     if (finds_key(entry.what)) return tell_known(entry, scene, who, number);
     if (queue_.is_sender && entry.what == What::dead_lettered)
       return Said{Weight::crash,

@@ -8,6 +8,7 @@
 #include "sim/parts/consumer.hpp"
 #include "sim/parts/consumer_params.hpp"
 #include "sim/parts/effect_layout.hpp"
+#include "sim/parts/status_layout.hpp"
 
 namespace ackboard {
 namespace {
@@ -418,7 +419,7 @@ Effect effect_of_step(const Board& board, const Part& part, const HandlerStep& s
           .queue = board.links[index(part.links.front())].queue,
           .holder = PartId{holder.first_replica},
           .is_status = step.kind->sets_status,
-          .is_shared = board.has_statuses && !is_own};
+          .is_shared = board.has_statuses && !is_own && writes_status(part)};
 }
 
 void check_consumer(const Board& board, PartId id, std::vector<PartKind::Complaint>& complaints) {

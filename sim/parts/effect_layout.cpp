@@ -219,7 +219,7 @@ Sentence no_such_effect(const Board& board, const std::string& name) {
 }
 
 void lay_out_effects(Board& board) {
-  board.has_statuses = has_status_step(board);
+  board.has_statuses = std::any_of(board.parts.begin(), board.parts.end(), writes_status);
   for (const bool are_required : {true, false}) {
     for (const Part& part : board.parts) {
       if (part.role == Role::consumer) add_effects_of(board, part, are_required);

@@ -23,14 +23,15 @@ Sentence doubt_about_second_subscription(const Board& board, const Part& consume
   return {};
 }
 
-// Two calls that each swallow their errors suggest a try/catch around each.
-Sentence doubt_about_swallowed_error(const Part& consumer, const BoardStep& step) {
-  const auto swallows = [](const BoardStep& each) {
-    return each.role == StepRole::calls && each.on_error == AfterAnswer::ack;
-  };
-  const BoardStep* const end = consumer.steps.data() + consumer.handler_steps;
-  if (&step >= end || !swallows(step) || consumer.compensates() || std::none_of(&step + 1, end, swallows))
+// Outcomes, a scan or a compensation show that the handler is meant to stop at the error.
+Sentence doubt_about_swallowed_error(const Board& board, const Part& consumer, const BoardStep& step) {
+  if (step.role != StepRole::calls || step.on_error != AfterAnswer::ack || consumer.compensates() ||
+      !board.outcomes.empty() || !board.schedulers.empty())
     return {};
+  const auto does_work = [](const BoardStep& each) {
+    return has_effect(each.role) || each.role == StepRole::publishes;
+  };
+  if (std::none_of(&step + 1, consumer.steps.data() + consumer.steps.size(), does_work)) return {};
   return {
       R"(skips its later steps after an error at step {1}; to log the error and go on, write "on_error": "continue")",
       {std::to_string(step.stated + 1)}};
@@ -41,7 +42,7 @@ Sentence doubt_about_swallowed_error(const Part& consumer, const BoardStep& step
 Sentence doubt_about_effect(const Board& board, const Part& consumer, const BoardStep& step) {
   if (!has_effect(step.role) || step.undoes) return {};
   Sentence doubt = doubt_about_second_subscription(board, consumer, step);
-  return doubt.empty() ? doubt_about_swallowed_error(consumer, step) : std::move(doubt);
+  return doubt.empty() ? doubt_about_swallowed_error(board, consumer, step) : std::move(doubt);
 }
 
 }  // namespace ackboard

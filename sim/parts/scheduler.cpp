@@ -119,6 +119,9 @@ class Scheduler {
     Time calm = own_.last_change;
     for (const Fault& fault : board_.faults)
       calm = std::max(calm, later(kStart, std::max(fault.select.from, fault.select.to).value_or(0s)));
+    for (const Injection& fault : simulation_.injections()) {
+      if (fault.is_lasting() && fault.at != kForGood) calm = std::max(calm, fault.at);
+    }
     calm = later(calm, params_.older_than);
     if (!is_idle || state_.now <= calm ||
         ++own_.idle_scans <= (board_.faults.empty() ? kFutileScans : kFutileScansWithFaults))

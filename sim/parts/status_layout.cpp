@@ -97,7 +97,7 @@ void add_flows_of(const Board& board, Part& worker, StatusRules& rules) {
   const QueueId queue = board.links[index(worker.links.front())].queue;
   for (BoardStep& step : worker.steps) {
     if (!step.kind->sets_status) continue;
-    const StatusRules::Transition own{queue, step.effect};
+    const StatusRules::Transition own{queue, step.effect, stated_step(worker, step).is_giving_up};
     auto found = std::find(rules.transitions.begin(), rules.transitions.end(), own);
     if (found == rules.transitions.end()) found = rules.transitions.insert(found, own);
     step.transition = static_cast<std::uint8_t>(found - rules.transitions.begin());
@@ -107,24 +107,16 @@ void add_flows_of(const Board& board, Part& worker, StatusRules& rules) {
   const std::span<const BoardStep> handler = worker.handler(),
                                    giving_up = std::span(worker.steps).subspan(worker.handler_steps);
   rules.flows.push_back({queue, true, flow_steps(board, handler)});
-  // A status that the handler writes too does not show that `on_giving_up` has run.
-  const auto is_same = [](const BoardStep& one, const BoardStep& other) {
-    return one.kind->sets_status && other.kind->sets_status && one.effect == other.effect;
-  };
-  if (std::find_first_of(handler.begin(), handler.end(), giving_up.begin(), giving_up.end(), is_same) ==
-      handler.end())
-    rules.flows.push_back({queue, false, flow_steps(board, giving_up)});
+  rules.flows.push_back({queue, false, flow_steps(board, giving_up)});
 }
 
 }  // namespace
 
-bool has_status_step(const Board& board) {
-  return std::any_of(board.parts.begin(), board.parts.end(), [](const Part& part) {
-    if (part.role != Role::consumer) return false;
-    const std::vector<StatedStep> steps = stated_steps(part);
-    return std::any_of(steps.begin(), steps.end(),
-                       [](const StatedStep& each) { return each.step.kind->sets_status; });
-  });
+bool writes_status(const Part& part) {
+  if (part.role != Role::consumer) return false;
+  const std::vector<StatedStep> steps = stated_steps(part);
+  return std::any_of(steps.begin(), steps.end(),
+                     [](const StatedStep& each) { return each.step.kind->sets_status; });
 }
 
 void add_first_statuses(Board& board) {

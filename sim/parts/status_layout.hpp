@@ -7,7 +7,7 @@
 
 namespace ackboard {
 
-bool has_status_step(const Board& board);
+bool writes_status(const Part& part);
 
 // Adds kFirstStatus to the effects of the jobs that have a status, and reserves their rows.
 void add_first_statuses(Board& board);

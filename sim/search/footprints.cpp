@@ -13,6 +13,12 @@ std::vector<std::uint32_t> deliveries_by_queue(const Simulation& run) {
   return counts;
 }
 
+Footprint with_upstream(const Board& board, QueueId queue) {
+  Footprint queues = Footprint{1} << index(queue);
+  for (const QueueId above : board.queues[index(queue)].fed_by) queues |= with_upstream(board, above);
+  return queues;
+}
+
 }  // namespace
 
 Footprints::Footprints(const Board& board, const RunOptions& options)
@@ -28,13 +34,21 @@ Footprints::Footprints(const Board& board, const RunOptions& options)
     slack_ = std::min(slack_, board.params<SchedulerParams>(id).older_than / 2);
   const Conflicts conflicts(board);
   for (const Link& one : board.links) {
+    if (one.talk != Talk::consuming) continue;
+    rivals_[index(one.queue)] |= Footprint{1} << index(one.queue);
     for (const Link& other : board.links) {
-      if (one.talk == Talk::consuming && other.talk == Talk::consuming &&
-          (one.queue == other.queue ||
-           (usual_[index(other.queue)] > 0 && conflicts.steps(index(one.client), index(other.client)) != 0)))
-        rivals_[index(one.queue)] |= Footprint{1} << index(other.queue);
+      if (other.talk == Talk::consuming && one.queue != other.queue && usual_[index(other.queue)] > 0 &&
+          conflicts.steps(index(one.client), index(other.client)) != 0)
+        add_rival(one.queue, other.queue);
     }
   }
+}
+
+// A delay anywhere upstream of either handler shifts it against the other.
+void Footprints::add_rival(QueueId queue, QueueId rival) {
+  rivals_[index(queue)] |= with_upstream(board_, rival);
+  if (usual_[index(queue)] == 0) return;
+  for (const QueueId above : board_.queues[index(queue)].fed_by) add_rival(above, rival);
 }
 
 // A publisher or a relay touches the queues that it feeds, and a server those of its clients.

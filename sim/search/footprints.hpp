@@ -26,6 +26,7 @@ class Footprints {
   [[nodiscard]] Footprint of(const Injection& fault, Simulation& run) const;
 
  private:
+  void add_rival(QueueId queue, QueueId rival);
   [[nodiscard]] Footprint around(const Part& part) const;
   [[nodiscard]] Footprint at_place_of(const FaultPoint& point) const;
 

@@ -32,6 +32,7 @@ struct ClaimRow {
   std::uint32_t timer = kNone;   // wakes the waiting requests when the claim expires
   EntryId entry = kNoEntry;      // of the write
   bool is_completed = false;
+  Time timer_ends = kNever;
   void hash(StateHasher& to) const {
     to.add(is_completed, writer == kNone);
     // The delivery of an abandoned claim falls further behind in each round of a loop.
@@ -84,14 +85,18 @@ void serve_claim(Request& request) {
   request.note(row.is_completed ? kFoundCompleted : kClaimBusy, 0, row.entry);
   const auto on_busy = row.is_completed ? OnBusy::ack : OnBusy(options[kOnBusy]);
   if (on_busy != OnBusy::wait) return request.answer(on_busy == OnBusy::ack ? Answer::repeat : Answer::busy);
-  if (row.timer == kNone && request.time_to_live() != kEndless)
+  if (row.timer == kNone && request.time_to_live() != kEndless) {
     request.row<ClaimRow>().timer = request.start_timer(request.time_to_live());
+    request.row<ClaimRow>().timer_ends = later(request.simulation.now(), request.time_to_live());
+  }
   request.wait();
 }
 
 void on_claim_timer(Request& request) {
   auto& row = request.row<ClaimRow>();
-  if (request.time_to_live() > Duration::zero()) return;  // a crash has erased the claim that it was set for
+  // A crash may have erased the claim that the timer was set for. If a search has postponed the expiry
+  // instead, the waiting requests set a new timer.
+  if (request.time_to_live() > Duration::zero() && row.timer_ends != request.simulation.now()) return;
   row.timer = kNone;
   request.wake_waiters();
 }

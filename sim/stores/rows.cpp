@@ -67,6 +67,12 @@ std::uint8_t status_seen_by(const Simulation& simulation, const Errand& errand, 
   return status;
 }
 
+// Must be called before the job's status changes. A transaction takes its snapshot at its first statement.
+void keep_status_in_snapshot(const Simulation& simulation, TransactionRow& open) {
+  if (open.old_status == 0 && (open.pending_effects != 0 || open.has_key || open.looked_up != 0))
+    open.old_status = static_cast<std::uint8_t>(status_of(simulation, simulation.job_of(open.delivery)) + 1);
+}
+
 bool finds_effect(const Simulation& simulation, const Errand& errand, const BoardStep& condition) {
   if (simulation.board().has_statuses &&
       is_status(simulation.board(), simulation.job_of(errand.delivery), condition.effect))
@@ -123,10 +129,11 @@ bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t p
 StepResult Rows::run(std::size_t place) {
   const BoardStep& step = errand_.steps[place];
   const MessageRow& message = message_of(errand_.delivery);
-  // A guard that matches no row waits for no lock. After a concurrent commit, a serializable transaction
-  // fails in lock() instead.
-  if (!step.from.empty() && !is_outdated(place)) {
-    const std::uint8_t found = status_seen_by(simulation_, errand_, step);
+  // A guard that matches no row waits for no lock. A serializable transaction tests its snapshot, and fails
+  // in lock() if that matches but is outdated.
+  if (!step.from.empty() && (!is_outdated(place) || own().old_status != 0)) {
+    const std::uint8_t found = is_outdated(place) ? static_cast<std::uint8_t>(own().old_status - 1)
+                                                  : status_seen_by(simulation_, errand_, step);
     if (std::find(step.from.begin(), step.from.end(), found) == step.from.end())
       return note(What::status_unmatched, StepResult::repeat, found);
   }
@@ -183,6 +190,7 @@ bool Rows::commit() {
 
 void Rows::release() {
   own().outdated = 0;
+  own().old_status = 0;
   own().was_missed = false;
   for_each_bit(state_.waiting.empty() ? 0 : own().pending_effects, [this](std::size_t at) {
     if (errand_.steps[at].locks)
@@ -199,6 +207,7 @@ void Rows::outdate_others(const BoardStep& step) {
     if (space_of(row) == kEffectSpace &&
         simulation_.job_of(other.delivery) != simulation_.job_of(errand_.delivery))
       continue;
+    if (step.kind->sets_status) keep_status_in_snapshot(simulation_, other);
     const std::vector<BoardStep>& steps = steps_of(other.delivery);
     for (std::size_t at = 0; at < steps.size(); ++at) {
       const BoardStep& theirs = steps[at];

@@ -106,6 +106,13 @@ TEST_CASE("a handler can log an error or a timeout and go on") {
 TEST_CASE("two subscriptions that apply one named effect get a note") {
   CHECK(says(answer_on("two-queues-write-one-row-twice", {"check"}).error, "from another subscription"));
   CHECK(run_model("two-queues-write-one-row-twice").count("duplicates") == 0);
+  for (const std::string pod : {"pod_a", "pod_b"}) {
+    const std::string with_status = R"({"board": {")" + pod + R"(": {"handler": [
+      "begin", {"step": "status", "from": "new", "becomes": "seen"}, {"step": "effect", "name": "reading"}, "commit", "ack"]}}})";
+    CHECK(says(answer_on("two-queues-write-one-row-twice", {"check"}, with_status).error,
+               "from another subscription"));
+    CHECK(run_model("two-queues-write-one-row-twice", with_status).count("duplicates") == 0);
+  }
 }
 
 TEST_CASE("a relay without confirms loses a message in a long outage only") {
@@ -116,6 +123,18 @@ TEST_CASE("a relay without confirms loses a message in a long outage only") {
             name,
             R"({"faults": [{"kind": "crash", "part": "kafka", "at": "500 ms", "restart_after": "1 min"}]})")
             .count("lost_writes") == 0);
+}
+
+TEST_CASE("one swallowed error gets a note if it skips an effect that nothing accounts for") {
+  const std::string text =
+      patched(finding("model/no-catch-and-continue"), R"({"board": {"worker": {"handler": [
+    {"step": "call", "name": "index", "to": "index_api", "on_error": "ack"},
+    {"step": "call", "name": "audit", "to": "audit_api"}, {"step": "call", "name": "purge", "to": "purge_api"}, "ack"]}}})");
+  const auto has_note = [&text](const char* patch) {
+    return says(ackboard_says({"check", "-"}, patched(text, patch)).error, "skips its later steps");
+  };
+  CHECK(has_note("{}"));
+  CHECK_FALSE(has_note(R"({"outcomes": {"all": ["index", "audit", "purge"], "none": []}})"));
 }
 
 }  // namespace ackboard::testing::status_findings_test

@@ -151,7 +151,7 @@ TEST_CASE("the stage shows the deadline that races a payment", "[player][recover
   play_untouched(driver, "paid-or-canceled");
   CHECK(shows("checked before"));
   watch_first(driver, What::selected);
-  CHECK(shows("Payment 2 has missed its deadline."));
+  CHECK(shows("A scan finds payment 2 overdue."));
   CHECK(shows("Deadline: scans every 10 s"));
 }
 

@@ -78,4 +78,45 @@ TEST_CASE("a repeated status is no duplicate, but the effect that two handlers a
   CHECK(run_board(patched(both, R"({"outcomes": null})")).count("duplicates") == 1);
 }
 
+TEST_CASE("only a pending transition keeps a missing effect from being lost") {
+  const auto lost = [](const std::string& step) {
+    return run_board(order_with(R"({"outcomes": null, "until": "1 min", "faults": [
+      {"kind": "crash", "part": "payer", "after": "status", "job": 1},
+      {"kind": "slow", "part": "closer", "before": "begin", "by": "5 min", "job": 1}], "board": {
+      "payer": {"handler": [{"step": "status", "from": "new", "becomes": "paid"}, {"step": "effect", "name": "goods"}, "ack"]},
+      "closer": {"handler": ["begin", )" +
+                                step + R"(, "commit", "ack"]}}})"))
+        .count("lost_writes");
+  };
+  CHECK(lost(R"({"step": "effect", "name": "audit"})") == 1);
+  CHECK(lost(R"({"step": "status", "becomes": "cancelled"})") == 0);
+}
+
+TEST_CASE("on_giving_up owes its own steps after a status that the handler writes too") {
+  const std::string gives_up = order_with(R"({"outcomes": null, "board": {"events": {"max_attempts": 1},
+    "closer": {"handler": [{"step": "effect", "name": "audit"}, "ack"]},
+    "payer": {"handler": ["begin", {"step": "status", "from": "new", "becomes": "done"}, {"step": "effect", "name": "goods"}, "commit", "ack"],
+              "on_giving_up": [{"step": "status", "from": "new", "becomes": "done"}, {"step": "effect", "name": "apology"}]}}})");
+  const std::string fails = R"({"faults": [{"kind": "fail", "part": "payer", "step": "begin", "job": 1})";
+  CHECK(run_board(gives_up, fails + "]}").count("half_done") == 0);
+  CHECK(run_board(gives_up, fails + R"(, {"kind": "crash", "part": "payer", "after": "status", "job": 1}]})")
+            .count("half_done") == 1);
+}
+
+TEST_CASE("a serializable guard tests the snapshot of its transaction's first statement") {
+  const auto events = [](const std::string& from) {
+    return run_board(
+               patched(
+                   with_closer(
+                       R"({"step": "effect", "name": "restock"}, {"step": "status", "becomes": "cancelled", "from": ")" +
+                       from + "\"}"),
+                   R"({"board": {"db": {"isolation": "serializable"}}, "faults": [
+      {"kind": "slow", "part": "payer", "before": "commit", "by": "5 s", "job": 1},
+      {"kind": "slow", "part": "closer", "before": "status", "by": "7 s", "nth": 1}]})"))
+        .sequence({What::status_unmatched, What::conflict});
+  };
+  CHECK(events("paid") == "status_unmatched");
+  CHECK(events("new") == "conflict status_unmatched");
+}
+
 }  // namespace ackboard::testing::status_test

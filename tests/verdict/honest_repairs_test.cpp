@@ -9,6 +9,7 @@
 #include "tests/support/cli_session.hpp"
 #include "tests/support/searches.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/repair/brief_repair.hpp"
 #include "verdict/repair/screener.hpp"
 
 namespace ackboard::testing::honest_repairs_test {
@@ -131,6 +132,20 @@ TEST_CASE("a repair changes a value where it is written, unless another variant 
   CHECK(file_with("{}", "board.w.prefetch", "3")["variants"]["mine"]["board"]["w"]["prefetch"] == 3);
   CHECK(file_with(R"({"variants": {"other": null}})", "board.w.prefetch", "3")["board"]["w"]["prefetch"] ==
         3);
+}
+
+TEST_CASE("advice that is stopped during its confirmation is given as unchecked") {
+  const Variant variant = searched(finding("model/status"), "check-then-write");
+  std::uint64_t polls = 0;
+  const auto standing_after = [&](std::uint64_t most_polls) {
+    polls = 0;
+    SearchOptions options = usual_search(1);
+    options.stop = [&] { return ++polls > most_polls; };
+    const std::optional<BriefRepair> found = brief_repair(variant, {options}, {100'000'000});
+    return found ? std::optional(found->standing) : std::nullopt;
+  };
+  REQUIRE(standing_after(UINT64_MAX) == BriefRepair::Standing::confirmed);
+  CHECK(standing_after(polls / 2) == BriefRepair::Standing::unchecked);
 }
 
 }  // namespace ackboard::testing::honest_repairs_test

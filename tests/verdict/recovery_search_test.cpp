@@ -4,6 +4,8 @@
 #include "tests/support/cli_session.hpp"
 #include "tests/support/searches.hpp"
 #include "tests/support/texts.hpp"
+#include "verdict/search/conflict_races.hpp"
+#include "verdict/search/forced_faults.hpp"
 #include "verdict/search_verdict.hpp"
 
 namespace ackboard::testing::recovery_search_test {
@@ -11,6 +13,17 @@ namespace {
 
 std::string design(const std::string& name, const std::string& patch = "{}") {
   return testing::patched(finding("designs/" + name), patch);
+}
+
+// The first point of that kind at that part, in a run without faults.
+FaultPoint first_point(const Board& board, Question question, std::string_view part) {
+  Simulation simulation(board);
+  simulation.reset({});
+  std::vector<FaultPoint> points;
+  simulation.watch(&points, only(question));
+  simulation.step(UINT64_MAX);
+  std::erase_if(points, [&](const FaultPoint& point) { return board.parts[point.place].name != part; });
+  return points.at(0);
 }
 
 // The counterexample to that goal must have the event, and must also fail once it is written into the file.
@@ -123,6 +136,51 @@ TEST_CASE("fix repairs a lost update, and warns that a version check drops a deb
   const Answer value = ackboard_says({"fix", "-", "--variant", "bug", "--faults", "1"},
                                      finding("model/balance-gets-a-version-check"));
   CHECK(says(value.out, R"(unsafe for totals such as a balance; state those with "amount")"));
+}
+
+TEST_CASE("the search finds what goes wrong only at the end of a long decline", "[large]") {
+  const std::string scenario = finding("model/late-recoveries");
+  CHECK(judge_search(searched(scenario, "plain"), usual_search(1)).result.breaks.empty());
+  check_found(scenario, "wrong_outcomes", What::selected, "early-ack", 2);
+  check_found(scenario, "wrong_outcomes", What::selected, "hourly");
+  check_found(scenario, "duplicates", What::slowed, "two-deadlines");
+}
+
+TEST_CASE("a race during a decline does not stand for the same race after it") {
+  const Variant variant =
+      searched(patched(finding("model/late-recoveries"), R"({"board": {"dunning": {"every": "7 d"}}})"));
+  const SearchOptions options = usual_search(1);
+  const FaultPoint charge = first_point(variant.board, Question::answering, "bank");
+  const auto count = [&charge](ConflictRaces& races, Time end) {
+    std::size_t visits = 0;
+    races.for_each_race({{charge, 0s, end}}, charge.job, kStart + 1h,
+                        [&visits](const Schedule&, Time) { return ++visits > 0; });
+    return visits;
+  };
+  ConflictRaces used(variant.board, options), fresh(variant.board, options);
+  CHECK(count(used, kForGood) > 0);
+  CHECK(count(used, kStart + 1h) == count(fresh, kStart + 1h));
+}
+
+// The scans on days 2 and 4 each send the notice, under a key that lives for one day.
+TEST_CASE("a long pause excuses a key's expiry only while it lasts") {
+  const Variant variant = searched(R"({"version": 1, "name": "notices", "board": {
+    "app": {"kind": "producer", "jobs": 1}, "due": {"kind": "broker"}, "late": {"kind": "broker"}, "db": {"kind": "database"},
+    "payer": {"kind": "worker", "handler": [{"step": "status", "from": "new", "becomes": "paid"}, "ack"]},
+    "first": {"kind": "scheduler", "every": "2 d", "if": "new"}, "second": {"kind": "scheduler", "every": "2 d", "if": "warned"},
+    "mail": {"kind": "service", "idempotency_keys": true, "keys_kept_for": "1 d"},
+    "closer": {"kind": "worker", "handler": [{"step": "call", "name": "notice", "key": "business_id"},
+      {"step": "status", "if": "warned", "becomes": "closed"}, {"step": "status", "from": "new", "becomes": "warned"}, "ack"]}},
+    "links": [{"from": "app", "to": "due", "protocol": "amqp"}, {"from": "due", "to": "payer", "protocol": "amqp"},
+      {"from": "first", "to": "late", "protocol": "amqp"}, {"from": "second", "to": "late", "protocol": "amqp"},
+      {"from": "late", "to": "closer", "protocol": "amqp"}, {"from": "closer", "to": "mail", "protocol": "http1"},
+      {"from": "payer", "to": "db", "protocol": "sql"}, {"from": "closer", "to": "db", "protocol": "sql"}],
+    "outcomes": {"sold": ["paid"], "lapsed": ["closed"]}, "goals": {"duplicates": "none"}})");
+  const SearchOptions options = usual_search(1);
+  const FaultPoint write = first_point(variant.board, Question::pausing, "payer");
+  ForcedJudge judge(variant.board, variant.goals, options);
+  CHECK(judge.harm_of({{write, 49h}}) != 0);
+  CHECK(judge.harm_of({{write, 97h}}) == 0);
 }
 
 }  // namespace ackboard::testing::recovery_search_test

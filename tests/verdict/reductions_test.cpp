@@ -2,6 +2,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/search/footprints.hpp"
 #include "sim/search/timed_pairs.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/searches.hpp"
@@ -79,6 +80,32 @@ TEST_CASE("timed pairs whose footprints do not meet hide no violation", "[reduct
     });
   CHECK(saved > 0);
   CHECK(broken_pairs >= 4);
+}
+
+TEST_CASE("a delay upstream of a handler meets a fault at that handler's rival", "[reductions]") {
+  const auto meet = [](const std::string& step) {
+    std::string text = pipeline(5, 5);
+    text.insert(text.find(R"({"from")"), R"({"from": "a", "to": "three", "protocol": "sqs", "queue": "other"},
+      {"from": "three", "to": "orders", "protocol": "sql"}, {"from": "two", "to": "orders", "protocol": "sql"},)");
+    const Board board = searched(patched(text, R"({"board": {"orders": {"kind": "database"},
+      "two": {"handler": [{"step": "status", "from": "new", "becomes": "paid"}, "ack"]},
+      "three": {"kind": "worker", "handler": [)" + step +
+                                                   R"(, "ack"]}}})"))
+                            .board;
+    const Footprints footprints(board, {});
+    const auto of_freeze = [&](const char* part) {
+      const Injection fault =
+          fault_at_moment(Signal::freeze, index(board.find_part(part).value_or(PartId{})), kStart + 1ms, 1ms);
+      Simulation run(board);
+      run.reset({});
+      run.inject({&fault, 1});
+      run.step(UINT64_MAX);
+      return footprints.of(fault, run);
+    };
+    return (of_freeze("one") & of_freeze("three")) != 0;
+  };
+  CHECK(meet(R"({"step": "status", "from": "new", "becomes": "closed"})"));
+  CHECK_FALSE(meet(R"({"step": "effect", "name": "audit"})"));
 }
 
 TEST_CASE("races of handlers that do not conflict hide no violation", "[reductions][large]") {

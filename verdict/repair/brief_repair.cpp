@@ -23,11 +23,13 @@ std::optional<BriefRepair> best_lead(RepairSearch& search) {
   std::optional<BriefRepair> best;
   std::size_t fewest = SIZE_MAX;
   for (Repair& lead : std::span(leads).first(std::min(leads.size(), kMostComparedLeads))) {
-    if (fewest == 0 || search.screener().is_stopped()) break;
+    const bool is_stopped = search.screener().is_stopped();
+    if (fewest == 0 || (is_stopped && best)) break;
     std::optional<Violation> failure = lead.screening.failure;
-    if (!failure) failure = search.screener().replay_all(lead.design);
+    if (!failure && !is_stopped) failure = search.screener().replay_all(lead.design);
     if (lead.screening.passes && !failure)
       return BriefRepair{BriefRepair::Standing::unchecked, std::move(lead)};
+    if (is_stopped) continue;
     Screening harms = search.screener().compare_with_original(lead.design, *search.original().failure);
     const std::size_t left = harms.violated.size() + kMostSearchedGoals * harms.violated_in_run.size();
     if (failure) add_missing(harms.violated, {failure->measure});

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/search/timers.hpp"
+#include "verdict/search/declines.hpp"
 
 namespace ackboard {
 
@@ -15,14 +16,14 @@ ConflictRaces::ConflictRaces(const Board& board, const SearchOptions& options)
       simulation_(board) {
   for (const Link& one : board.links) {
     for (const Link& other : board.links) {
-      if (one.talk == Talk::consuming && other.talk == Talk::consuming && one.queue != other.queue)
+      if (one.talk == Talk::consuming && other.talk == Talk::consuming)
         contested_[index(one.client)] |= conflicts_.steps(index(one.client), index(other.client));
     }
   }
 }
 
 void ConflictRaces::for_each_race(const Schedule& base, JobId job, Time from, const Visit& visit) {
-  if (!conflicts_.has_rivals() || pause_ == 0s) return;
+  if (board_.workers < 2 || pause_ == 0s) return;
   job_ = job;
   fork_ = {};
   const std::vector<Sighting> seen = observe(base, from, kNever);
@@ -30,7 +31,7 @@ void ConflictRaces::for_each_race(const Schedule& base, JobId job, Time from, co
     const Sighting& held = seen[at];
     const auto is_there = [&held](const Injection& fault) { return fault.point == held.point; };
     if (held.point.question != Question::pausing || std::any_of(base.begin(), base.end(), is_there) ||
-        !is_new_meeting(held, std::span(seen).subspan(at + 1)))
+        !is_new_meeting(base, held, std::span(seen).subspan(at + 1)))
       continue;
     fork_ = {held.at, base.size()};
     if (!hold(base, held, nullptr, visit)) return;
@@ -42,9 +43,10 @@ std::vector<ConflictRaces::Sighting> ConflictRaces::observe(const Schedule& sche
   constexpr std::size_t kMostSightings = 400;
   checkpoints_.start(
       simulation_,
-      {.seed = options_.seed, .event_limit = 30 * usual_run_length(board_), .has_long_faults = true},
+      {.seed = options_.seed, .event_limit = events_until_late_scan(board_), .has_long_faults = true},
       schedule, fork_);
   run_until(simulation_, from);
+  simulation_.set_event_limit(simulation_.state().counters.events + 30 * usual_run_length(board_));
   simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
   EventQueue<Event>& queue = simulation_.state().queue;
   std::vector<Sighting> seen;
@@ -77,14 +79,17 @@ ConflictRaces::Sighting ConflictRaces::sighting_at(const FaultPoint& point) {
   return sighting;
 }
 
+// Two deliveries of one message are left to sim/search/races.hpp.
 bool ConflictRaces::are_rivals(const FaultPoint& one, const FaultPoint& other) const {
-  return one.queue != other.queue && (conflicts_.steps(one.place, other.place) >> one.step & 1U) != 0 &&
+  return (one.queue != other.queue || one.copy != other.copy) &&
+         (conflicts_.steps(one.place, other.place) >> one.step & 1U) != 0 &&
          (conflicts_.steps(other.place, one.place) >> other.step & 1U) != 0;
 }
 
-// A meeting is the held step, the scans that its pause would let select the job, and the steps that its
-// rivals run meanwhile.
-bool ConflictRaces::is_new_meeting(const Sighting& held, std::span<const Sighting> later_ones) {
+// A meeting is the held step, the faults that still last, the scans that its pause would let select the job,
+// and the steps that its rivals run meanwhile.
+bool ConflictRaces::is_new_meeting(const Schedule& base, const Sighting& held,
+                                   std::span<const Sighting> later_ones) {
   std::vector<std::uint64_t> meeting(board_.queues.size());
   bool meets = held.near_scans != 0;
   for (const Sighting& each : later_ones) {
@@ -93,7 +98,12 @@ bool ConflictRaces::is_new_meeting(const Sighting& held, std::span<const Sightin
     meeting[each.point.queue] |= std::uint64_t{1} << each.point.step;
     meets = true;
   }
-  meeting.insert(meeting.end(), {held.point.queue, held.point.step, held.standing, held.near_scans});
+  meeting.insert(meeting.end(),
+                 {index(job_), held.point.queue, held.point.step, held.standing, held.near_scans});
+  for (const Injection& fault : base) {
+    if (fault.is_lasting() && held.at < fault.at)
+      meeting.insert(meeting.end(), {fault.point.place, fault.point.step, std::uint64_t{fault.point.after}});
+  }
   return meets && (options_.tries_all_timings || meetings_.insert(std::move(meeting)).second);
 }
 

@@ -1,5 +1,5 @@
-// Races the handlers of different queues that conflict (sim/search/conflicts.hpp), wherever a fault has
-// brought them within one assumed pause of each other. The earlier handler pauses before each conflicting
+// Races the handlers of a job's different messages that conflict (sim/search/conflicts.hpp), wherever a fault
+// has brought them within one assumed pause of each other. The earlier handler pauses before each conflicting
 // step until the other has passed each of its own, and the other then pauses in the same way. That gives both
 // orders.
 #pragma once
@@ -22,11 +22,11 @@ class ConflictRaces {
   ConflictRaces(const Board& board, const SearchOptions& options);
 
   // Visits `base` with one or two pauses of that job's handlers, from that time on. Two handlers are raced
-  // once for each set of effects with which they meet, unless all timings are asked for.
+  // once for each set of effects and lasting faults with which they meet, unless all timings are asked for.
   void for_each_race(const Schedule& base, JobId job, Time from, const Visit& visit);
 
  private:
-  // A handler is about to run a step that conflicts with another queue's handler, or has just run one.
+  // A handler is about to run a step that conflicts with another message's handler, or has just run one.
   struct Sighting {
     FaultPoint point;
     Time at, just_after;
@@ -37,14 +37,14 @@ class ConflictRaces {
   std::vector<Sighting> observe(const Schedule& schedule, Time from, Time to);
   Sighting sighting_at(const FaultPoint& point);
   [[nodiscard]] bool are_rivals(const FaultPoint& one, const FaultPoint& other) const;
-  bool is_new_meeting(const Sighting& held, std::span<const Sighting> later_ones);
+  bool is_new_meeting(const Schedule& base, const Sighting& held, std::span<const Sighting> later_ones);
   bool hold(Schedule schedule, const Sighting& held, const Sighting* first, const Visit& visit);
 
   const Board& board_;
   const SearchOptions& options_;
   Conflicts conflicts_;
   Duration pause_;
-  std::vector<std::uint32_t> contested_;  // by part: its steps that conflict with another queue's
+  std::vector<std::uint32_t> contested_;  // by part: its steps that conflict with any handler's
   Simulation simulation_;
   Checkpoints checkpoints_;
   Fork fork_;

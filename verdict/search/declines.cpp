@@ -1,8 +1,9 @@
 #include "verdict/search/declines.hpp"
 
+#include <algorithm>
 #include <set>
-#include <tuple>
 
+#include "sim/parts/scheduler.hpp"
 #include "sim/search/timers.hpp"
 
 namespace ackboard {
@@ -13,6 +14,7 @@ constexpr std::size_t kRetriesAtEachEnd = 6;
 struct DeclinedRetries {
   std::vector<Time> ends;
   std::set<std::size_t> turns;  // the places in `ends` that follow a step which had never run before
+  bool is_cut_short = false;
 };
 
 // The next whole day, hour, minute or second that lies well before `before`.
@@ -24,15 +26,25 @@ Time plain_time_between(Time after, Time before) {
   return round_time_between(after, before);
 }
 
-DeclinedRetries retries_during(const Board& board, std::uint64_t seed, const Injection& decline) {
+Time after_first_scans(const Board& board, Time accepted) {
+  Time last = accepted;
+  for (const PartId id : board.schedulers) {
+    const auto& params = board.params<SchedulerParams>(id);
+    last = std::max(last, later(params.scan_from(later(accepted, params.older_than)), params.every / 2));
+  }
+  return std::min(last, kForGood);
+}
+
+DeclinedRetries retries_during(const Board& board, std::uint64_t seed, const Injection& decline,
+                               std::uint64_t most_events) {
   Simulation simulation(board);
-  simulation.reset({.seed = seed, .event_limit = 30 * usual_run_length(board), .has_long_faults = true});
+  simulation.reset({.seed = seed, .event_limit = most_events, .has_long_faults = true});
   simulation.inject({&decline, 1});
   std::vector<FaultPoint> points;
   simulation.watch(&points, only(Question::answering));
   DeclinedRetries retries;
   std::set<std::pair<std::uint8_t, std::uint8_t>> steps;
-  for (Time last = kNever; simulation.step(); points.clear()) {
+  for (Time last = kNever; simulation.now() < decline.at && simulation.step(); points.clear()) {
     for (const FaultPoint& point : points) {
       if (point.job == decline.point.job && steps.emplace(point.queue, point.step).second)
         retries.turns.insert(retries.ends.size());
@@ -42,19 +54,39 @@ DeclinedRetries retries_during(const Board& board, std::uint64_t seed, const Inj
       last = simulation.now();
     }
   }
+  retries.is_cut_short = simulation.state().counters.events >= most_events;
   return retries;
+}
+
+void add_chosen_ends(std::vector<Time>& chosen, const DeclinedRetries& retries, std::size_t at_each_end) {
+  for (std::size_t at = 0; at < retries.ends.size(); ++at) {
+    if (at < at_each_end || retries.ends.size() - at <= at_each_end || retries.turns.contains(at) ||
+        retries.turns.contains(at + 1))
+      chosen.push_back(retries.ends[at]);
+  }
+  std::sort(chosen.begin(), chosen.end());
+  chosen.erase(std::unique(chosen.begin(), chosen.end()), chosen.end());
 }
 
 }  // namespace
 
-std::vector<Time> ends_of_decline(const Board& board, const SearchOptions& options,
-                                  const Injection& decline) {
-  const auto [all, turns] = retries_during(board, options.seed, decline);
-  std::vector<Time> ends;
-  for (std::size_t at = 0; at < all.size(); ++at) {
-    if (options.tries_all_timings || at < kRetriesAtEachEnd || at + kRetriesAtEachEnd >= all.size() ||
-        turns.contains(at) || turns.contains(at + 1))
-      ends.push_back(all[at]);
+DeclineEnds ends_of_decline(const Board& board, const SearchOptions& options, const Probe& call) {
+  DeclineEnds ends;
+  const auto add = [&](const DeclinedRetries& retries) {
+    add_chosen_ends(ends.singles, retries, options.tries_all_timings ? SIZE_MAX : kRetriesAtEachEnd);
+    add_chosen_ends(ends.pairs, retries, 1);
+  };
+  add(retries_during(board, options.seed, {call.fault.point, 0s, kForGood}, 30 * usual_run_length(board)));
+  if (board.schedulers.empty()) return ends;
+  // Under a decline for good, a scheduler soon skips its scans as futile, and other retries may never end.
+  // Neither shows the retry that meets a late scan.
+  const Injection finite{call.fault.point, 0s, after_first_scans(board, call.at)};
+  const DeclinedRetries retries = retries_during(board, options.seed, finite, events_until_late_scan(board));
+  if (!retries.is_cut_short) {
+    add(retries);
+    ends.after_scans = finite.at;
+  } else if (options.reached != nullptr) {
+    options.reached->note_work_limit();
   }
   return ends;
 }

@@ -3,13 +3,24 @@
 
 #include <vector>
 
+#include "sim/search/probes.hpp"
 #include "sim/search/run_judge.hpp"
 
 namespace ackboard {
 
-// The times at which `decline`, which lasts for good, could end so that the next delivery's call succeeds. A
-// long series of retries is cut to those at its ends and those next to the work of another queue, unless all
-// timings are asked for.
-std::vector<Time> ends_of_decline(const Board& board, const SearchOptions& options, const Injection& decline);
+// The most events that a run may take on its way to a late scan, such as a deadline after a month of retries.
+inline std::uint64_t events_until_late_scan(const Board& board) { return 500 * usual_run_length(board); }
+
+// The times at which a decline could end so that the next delivery's call succeeds. Each list is sorted.
+struct DeclineEnds {
+  // Of a long series of retries, six at each end and those next to the work of another queue. If all timings
+  // are asked for, every retry.
+  std::vector<Time> singles;
+  std::vector<Time> pairs;      // the first retry, the last, and those next to the work of another queue
+  Time after_scans = kForGood;  // by then, each scheduler has had its first chance to select the job
+};
+
+// `call` is the first request that is declined.
+DeclineEnds ends_of_decline(const Board& board, const SearchOptions& options, const Probe& call);
 
 }  // namespace ackboard

@@ -5,7 +5,7 @@
 #include "sim/job_end.hpp"
 #include "sim/search/margins.hpp"
 #include "verdict/search/expiring_loops.hpp"
-#include "verdict/search/longer_memory.hpp"
+#include "verdict/search/key_aging.hpp"
 
 namespace ackboard {
 namespace {
@@ -100,27 +100,21 @@ bool is_forced(const Board& board, const SearchOptions& options, const Schedule&
 // A fault is longer than assumed only to bring about an order of steps. That a key expires meanwhile is a
 // matter for the margins.
 MissedGoals ForcedJudge::harm_of(const Schedule& schedule, Time last_hits_at) {
-  const MissedGoals missed = harm_on_this_board(schedule, last_hits_at);
-  Duration longest{};
-  for (const Injection& fault : schedule) {
-    if (missed != 0 && is_longer_than(fault, assumed_)) longest = std::max(longest, fault.amount);
-  }
-  return longest == 0s ? missed : missed & harm_without_expiry(schedule, longest, last_hits_at);
+  const MissedGoals missed = harm_of_run(schedule, {.last_hits_at = last_hits_at});
+  if (missed == 0) return 0;
+  Schedule long_faults = schedule;
+  std::erase_if(long_faults, [this](const Injection& fault) { return !is_longer_than(fault, assumed_); });
+  if (long_faults.empty()) return missed;
+  const auto stop_aging = [&](Simulation& run) {
+    run.set_event_limit(run_options().event_limit);
+    run_without_aging(run, long_faults, assumed_.pause.value_or(0s));
+    return false;
+  };
+  return missed & harm_of_run(schedule, {.ends_well = stop_aging});
 }
 
-MissedGoals ForcedJudge::harm_without_expiry(const Schedule& schedule, Duration pause, Time last_hits_at) {
-  // Rounding lets the faults that end at one scan share a board.
-  const Duration extension = std::chrono::ceil<std::chrono::minutes>(std::min(pause, kLongestDuration));
-  if (std::exchange(extension_, extension) != extension) {
-    extended_judge_.reset();
-    extended_ = with_longer_memory(board_, assumed_.pause.value_or(0s), extension);
-    if (extended_) extended_judge_ = std::make_unique<ForcedJudge>(*extended_, goals_, options_);
-  }
-  return extended_judge_ ? extended_judge_->harm_on_this_board(schedule, last_hits_at) : ~MissedGoals{0};
-}
-
-MissedGoals ForcedJudge::harm_on_this_board(const Schedule& schedule, Time last_hits_at) {
-  MissedGoals missed = judge(schedule, {.last_hits_at = last_hits_at}).value_or(0);
+MissedGoals ForcedJudge::harm_of_run(const Schedule& schedule, const How& how) {
+  MissedGoals missed = judge(schedule, how).value_or(0);
   if (missed != 0 && last_ending() == Ending::event_limit) {
     const std::uint64_t before = simulation().state().counters.events;
     if (run_until_expiry(simulation(), run_options().event_limit)) missed = judge_rest(schedule).value_or(0);

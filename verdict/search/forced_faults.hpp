@@ -2,8 +2,6 @@
 // which of them a variant gets, and which goals still count under them.
 #pragma once
 
-#include <memory>
-
 #include "io/scenario/scenario.hpp"
 #include "sim/search/run_judge.hpp"
 
@@ -47,8 +45,7 @@ class ForcedJudge : public RunJudge {
   [[nodiscard]] std::uint64_t all_work() const { return work() + work_until_expiry_; }
 
  private:
-  MissedGoals harm_on_this_board(const Schedule& schedule, Time last_hits_at);
-  MissedGoals harm_without_expiry(const Schedule& schedule, Duration pause, Time last_hits_at);
+  MissedGoals harm_of_run(const Schedule& schedule, const How& how);
   MissedGoals excused(MissedGoals missed, const Schedule& schedule);
   MissedGoals harm_without_scans(Schedule schedule);
   bool has_kept_job_from_starting(const Injection& fault);
@@ -60,10 +57,6 @@ class ForcedJudge : public RunJudge {
   const SearchOptions& options_;
   Assumptions assumed_;
   std::uint64_t work_until_expiry_ = 0;
-  // The board whose keys live longer by `extension_`, and its judge.
-  Duration extension_{};
-  std::optional<Board> extended_;
-  std::unique_ptr<ForcedJudge> extended_judge_;
 };
 
 }  // namespace ackboard

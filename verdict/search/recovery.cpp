@@ -51,11 +51,13 @@ class RecoverySearch {
         if ((are_pairs && !has_pairs) ||
             ((are_pairs || options_.ends_at_violation) && !result_.breaks.empty()))
           break;
-        most_work_ = work_ + judge_.all_work() + kEventsOfRecoveryPairs / probes.size() * 4;
+        const std::uint64_t share = kEventsOfRecoveryPairs / probes.size() * 4;
+        allow_work(share);
         try_decline(probe, are_pairs);
         try_lasting_failure({}, probe, are_pairs);
         for (const PartId scheduler : board_.schedulers) try_pauses(probe, scheduler, are_pairs);
         if (are_pairs) try_lasting_failures_after(probe);
+        if (are_pairs) add_faults_after_decline(probe, share);
         if (options_.progress) options_.progress(1);
       }
       if (!are_pairs && result_.breaks.empty()) try_meetings();
@@ -98,6 +100,9 @@ class RecoverySearch {
   }
   std::vector<Probe> faults_from(const Schedule& schedule, Time from, const std::vector<JobId>& jobs) {
     start(schedule, 100);
+    simulation_.set_event_limit(events_until_late_scan(board_));
+    run_until(simulation_, from);
+    simulation_.set_event_limit(simulation_.state().counters.events + 100 * usual_run_length(board_));
     simulation_.watch(&points_);
     std::vector<Probe> probes;
     for (points_.clear(); probes.size() < kMostFaultsInRecovery && simulation_.step(); points_.clear()) {
@@ -150,20 +155,35 @@ class RecoverySearch {
     }
   }
 
+  [[nodiscard]] bool can_decline(const FaultPoint& point) const {
+    return point.question == Question::answering && !point.after &&
+           (failing_ == FailingSteps::all_charges || has_several_outcomes(board_, point.job)) &&
+           declines_charges(board_, failing_, board_.parts[point.place]) &&
+           !effect_of_call(board_, point).empty();
+  }
+
   void try_decline(const Probe& probe, bool adds_faults) {
     const FaultPoint& point = probe.fault.point;
-    if (point.question != Question::answering || point.after ||
-        (failing_ != FailingSteps::all_charges && !has_several_outcomes(board_, point.job)) ||
-        !declines_charges(board_, failing_, board_.parts[point.place]) ||
-        effect_of_call(board_, point).empty())
-      return;
+    if (!can_decline(point)) return;
     const Injection decline{point, 0s, kForGood};
     try_recovery(decline, run_to_recovery({decline}, probe, true) ? simulation_.now() : probe.at,
                  adds_faults);
     if (adds_faults || !result_.breaks.empty()) return;
-    for (const Time end : ends_of_decline(board_, options_, decline)) {
+    const DeclineEnds ends = ends_of_decline(board_, options_, probe);
+    for (const Time end : ends.singles) {
       judge({{point, 0s, end}});
       openings_.push_back({{{point, 0s, end}}, point.job, end});
+    }
+    for (const Time end : ends.pairs) openings_.push_back({{{point, 0s, ends.after_scans}}, point.job, end});
+  }
+
+  // The call works at a retry, which then meets a fault. Each of these retries gets that many events.
+  void add_faults_after_decline(const Probe& probe, std::uint64_t events) {
+    if (!can_decline(probe.fault.point)) return;
+    const DeclineEnds ends = ends_of_decline(board_, options_, probe);
+    for (const Time end : ends.pairs) {
+      allow_work(events);
+      if (result_.breaks.empty()) add_each_fault({{probe.fault.point, 0s, end}}, end);
     }
   }
 
@@ -315,9 +335,11 @@ class RecoverySearch {
       }
     }
     for (const Probe& second : seconds) {
-      if (!is_over()) judge({first.front(), second.fault});
+      if (!is_over()) count({first.front(), second.fault}, false, second.at);
     }
   }
+
+  void allow_work(std::uint64_t events) { most_work_ = work_ + judge_.all_work() + events; }
 
   bool is_over() {
     const bool is_over = !options_.tries_all_timings && work_ + judge_.all_work() > most_work_;
