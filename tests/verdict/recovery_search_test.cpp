@@ -148,7 +148,7 @@ TEST_CASE("the search finds what goes wrong only at the end of a long decline", 
 
 TEST_CASE("a race during a decline does not stand for the same race after it") {
   const Variant variant =
-      searched(patched(finding("model/late-recoveries"), R"({"board": {"dunning": {"every": "7 d"}}})"));
+      searched(patched(finding("model/late-recoveries"), R"({"board": {"dunning": {"every": "169 h"}}})"));
   const SearchOptions options = usual_search(1);
   const FaultPoint charge = first_point(variant.board, Question::answering, "bank");
   const auto count = [&charge](ConflictRaces& races, Time end) {

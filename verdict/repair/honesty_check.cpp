@@ -31,8 +31,7 @@ std::vector<Injection> faults_that_scans_recover(const Board& board, const Searc
     if (point.question != Question::answering || point.after ||
         board.parts[point.place].role != Role::called || effect_of_call(board, point).empty())
       continue;
-    for (const Time end : ends_of_decline(board, options, {point, 0s, kForGood}))
-      faults.push_back({point, 0s, end});
+    for (const Time end : ends_of_decline(board, options, probe).singles) faults.push_back({point, 0s, end});
   }
   Simulation run(board);
   std::erase_if(faults, [&](const Injection& fault) {

@@ -44,10 +44,17 @@ DeclinedRetries retries_during(const Board& board, std::uint64_t seed, const Inj
   simulation.watch(&points, only(Question::answering));
   DeclinedRetries retries;
   std::set<std::pair<std::uint8_t, std::uint8_t>> steps;
+  std::set<std::uint8_t> queues;
   for (Time last = kNever; simulation.now() < decline.at && simulation.step(); points.clear()) {
     for (const FaultPoint& point : points) {
-      if (point.job == decline.point.job && steps.emplace(point.queue, point.step).second)
+      if (point.job == decline.point.job && steps.emplace(point.queue, point.step).second) {
         retries.turns.insert(retries.ends.size());
+        // The other queue may keep the next retry from calling at all, but only by winning a race against it.
+        if (queues.insert(point.queue).second && last < simulation.now()) {
+          retries.ends.push_back(plain_time_between(last, simulation.now()));
+          retries.turns.insert(retries.ends.size());
+        }
+      }
       if (!decline.hits(board, point, simulation.now())) continue;
       if (point.request == 1 && last < simulation.now())
         retries.ends.push_back(plain_time_between(last, simulation.now()));
