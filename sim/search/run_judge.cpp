@@ -139,6 +139,12 @@ bool RunJudge::loops_for_ever(std::uint64_t most_events) {
   for (std::uint64_t skipped = 0; may_loop_ && skipped + stretch < most_events; stretch *= 10) {
     if (!run_to(skipped + stretch)) return false;
     simulation_.set_event_limit(event_limit_);
+    // No event marks the end of a lasting fault, so the retries until then only look like a loop.
+    const std::span<const Injection> faults = simulation_.injections();
+    const auto will_end = [this](const Injection& fault) {
+      return simulation_.now() < fault.at && fault.at < kForGood && fault.is_lasting();
+    };
+    if (std::any_of(faults.begin(), faults.end(), will_end)) continue;
     const std::optional<Loop> loop = find_loop(stretch / 4);
     const std::uint64_t before = simulation_.state().counters.events;
     // A caller that sets an event limit gets the counts at that limit.

@@ -159,7 +159,7 @@ TEST_CASE("each field of the state changes the hashes, unless it is listed as ex
   // `left_by` is the attempt of the pending commit.
   FIELDS(state.transactions[0], "left_by", "key looked_up delivery is_committing awaits_result was_there",
          key, looked_up, locked, pending_effects, outdated, delivery, left_by, was_missed, is_open,
-         is_committing, has_key, awaits_result, was_there);
+         is_committing, has_key, awaits_result, was_there, old_status);
   FIELDS(state.waiting[0], "", "call", key, attempt, call);
   FIELDS(state.keys[0], "", "", key, value);
   // `next` follows from the order of the rows, and `delivery` is only for the trace.

@@ -77,7 +77,14 @@ TEST_CASE("the search reaches a compensation behind twenty attempts") {
 
 TEST_CASE("the search pauses a step until the scan, unless the file assumes shorter pauses") {
   const std::string scenario = design("scheduler-recovers-a-lost-job", kOverlappingSweeper);
-  check_found(scenario, "duplicates", What::selected, "fix");
+  check_found(patched(scenario, R"({"board": {"worker": {"handler": [
+    {"step": "claim", "key": "message_id", "ttl": "30 min"}, {"step": "effect", "name": "mail"}, "ack"]}}})"),
+              "duplicates", What::selected, "fix");
+  // A claim on the business ID stops the sweeper's copy unless it expires during the pause, which is a
+  // margin.
+  const Answer expired = ackboard_says({"search", "-", "--variant", "fix", "--faults", "1"}, scenario);
+  CHECK(expired.status == 0);
+  CHECK(says(expired.out, "then sweeper selects the job (duplicate)"));
   const Answer assumed = ackboard_says(
       {"search", "-", "--variant", "fix", "--faults", "1", "--set", "search.assume.pause=1 min"}, scenario);
   INFO(assumed.out);
@@ -160,6 +167,19 @@ TEST_CASE("a race during a decline does not stand for the same race after it") {
   ConflictRaces used(variant.board, options), fresh(variant.board, options);
   CHECK(count(used, kForGood) > 0);
   CHECK(count(used, kStart + 1h) == count(fresh, kStart + 1h));
+}
+
+TEST_CASE("the retries of a decline that will end are no endless loop") {
+  const Variant variant = searched(R"({"version": 1, "name": "retries", "board": {
+    "app": {"kind": "producer", "jobs": 1}, "due": {"kind": "broker", "max_attempts": "unlimited"},
+    "payer": {"kind": "worker", "requeue_after": "30 s", "handler": ["call", "ack"]}, "bank": {"kind": "payment_provider"}},
+    "links": [{"from": "app", "to": "due", "protocol": "amqp"}, {"from": "due", "to": "payer", "protocol": "amqp"},
+      {"from": "payer", "to": "bank", "protocol": "http1"}], "goals": {"duplicates": "none"}})");
+  const SearchOptions options = usual_search(1);
+  const FaultPoint charge = first_point(variant.board, Question::answering, "bank");
+  RunJudge judge(variant.board, variant.goals, options);
+  CHECK(judge.judge(Schedule{{charge, 0s, kStart + 24h}}) == MissedGoals{0});
+  CHECK(judge.judge(Schedule{{charge, 0s, kForGood}}) != MissedGoals{0});
 }
 
 // The scans on days 2 and 4 each send the notice, under a key that lives for one day.

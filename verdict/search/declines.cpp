@@ -66,8 +66,9 @@ DeclinedRetries retries_during(const Board& board, std::uint64_t seed, const Inj
 }
 
 void add_chosen_ends(std::vector<Time>& chosen, const DeclinedRetries& retries, std::size_t at_each_end) {
+  const std::size_t at_last = retries.is_cut_short ? 0 : at_each_end;  // an endless series has no last retry
   for (std::size_t at = 0; at < retries.ends.size(); ++at) {
-    if (at < at_each_end || retries.ends.size() - at <= at_each_end || retries.turns.contains(at) ||
+    if (at < at_each_end || retries.ends.size() - at <= at_last || retries.turns.contains(at) ||
         retries.turns.contains(at + 1))
       chosen.push_back(retries.ends[at]);
   }
