@@ -77,9 +77,11 @@ TEST_CASE("the search reaches a compensation behind twenty attempts") {
 
 TEST_CASE("the search pauses a step until the scan, unless the file assumes shorter pauses") {
   const std::string scenario = design("scheduler-recovers-a-lost-job", kOverlappingSweeper);
-  check_found(patched(scenario, R"({"board": {"worker": {"handler": [
-    {"step": "claim", "key": "message_id", "ttl": "30 min"}, {"step": "effect", "name": "mail"}, "ack"]}}})"),
-              "duplicates", What::selected, "fix");
+  const Answer paused = ackboard_says({"search", "-", "--variant", "fix", "--faults", "1", "--kinds", "slow"},
+                                      patched(scenario, R"({"board": {"worker": {"handler": [
+    {"step": "claim", "key": "message_id", "ttl": "30 min"}, {"step": "effect", "name": "mail"}, "ack"]}}})"));
+  CHECK(paused.status == 1);
+  CHECK(says(paused.out, "sweeper published it again"));
   // A claim on the business ID stops the sweeper's copy unless it expires during the pause, which is a
   // margin.
   const Answer expired = ackboard_says({"search", "-", "--variant", "fix", "--faults", "1"}, scenario);
