@@ -23,6 +23,7 @@
 #include "sim/random.hpp"
 #include "sim/reach.hpp"
 #include "sim/state.hpp"
+#include "sim/statuses.hpp"
 #include "sim/tally.hpp"
 
 namespace ackboard {
@@ -155,6 +156,7 @@ class Simulation {
   void remember_draws() { drawn_.resize(kRememberedDraws); }
   // Appends every point of these questions that the run comes to, until reset() or watch(nullptr).
   void watch(std::vector<FaultPoint>* points, Questions questions = kAllQuestions);
+  [[nodiscard]] std::span<const Injection> injections() const { return injections_; }
   // How many of the injections were hit since inject().
   [[nodiscard]] std::size_t injections_hit() const { return injections_hit_; }
   // How many points were watched when the last injection was hit, that one included.
@@ -268,8 +270,9 @@ class Simulation {
   [[nodiscard]] JobId job_of(std::uint32_t delivery) const {
     return state_.messages[index(state_.deliveries[delivery].message)].job;
   }
-  // Whether the effect was committed more often than it was undone.
+  // Whether the effect was committed more often than it was undone, or is the job's present status.
   [[nodiscard]] bool stands(JobId job, std::size_t effect) const {
+    if (board_.has_statuses && is_status(board_, job, effect)) return status_of(*this, job) == effect;
     const std::size_t at = effect_place(job, effect);
     return state_.effects[at].effects > (board_.has_undos ? state_.undos[at].cancelled : 0);
   }

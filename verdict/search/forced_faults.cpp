@@ -5,6 +5,7 @@
 #include "sim/job_end.hpp"
 #include "sim/search/margins.hpp"
 #include "verdict/search/expiring_loops.hpp"
+#include "verdict/search/key_aging.hpp"
 
 namespace ackboard {
 namespace {
@@ -96,8 +97,24 @@ bool is_forced(const Board& board, const SearchOptions& options, const Schedule&
   });
 }
 
+// A fault is longer than assumed only to bring about an order of steps. That a key expires meanwhile is a
+// matter for the margins.
 MissedGoals ForcedJudge::harm_of(const Schedule& schedule, Time last_hits_at) {
-  MissedGoals missed = judge(schedule, {.last_hits_at = last_hits_at}).value_or(0);
+  const MissedGoals missed = harm_of_run(schedule, {.last_hits_at = last_hits_at});
+  if (missed == 0) return 0;
+  Schedule long_faults = schedule;
+  std::erase_if(long_faults, [this](const Injection& fault) { return !is_longer_than(fault, assumed_); });
+  if (long_faults.empty()) return missed;
+  const auto stop_aging = [&](Simulation& run) {
+    run.set_event_limit(run_options().event_limit);
+    run_without_aging(run, long_faults, assumed_.pause.value_or(0s));
+    return false;
+  };
+  return missed & harm_of_run(schedule, {.ends_well = stop_aging});
+}
+
+MissedGoals ForcedJudge::harm_of_run(const Schedule& schedule, const How& how) {
+  MissedGoals missed = judge(schedule, how).value_or(0);
   if (missed != 0 && last_ending() == Ending::event_limit) {
     const std::uint64_t before = simulation().state().counters.events;
     if (run_until_expiry(simulation(), run_options().event_limit)) missed = judge_rest(schedule).value_or(0);
@@ -110,8 +127,10 @@ MissedGoals ForcedJudge::harm_of(const Schedule& schedule, Time last_hits_at) {
     return unsettled;
   // The fault is that long only to meet a scan. What it does to the board by itself is a matter for the
   // margins.
-  const Injection& last = schedule.back();
-  if (missed != 0 && last.point.question != Question::pausing && is_longer_than(last, assumed_))
+  const auto is_long_outage = [this](const Injection& fault) {
+    return fault.point.question != Question::pausing && is_longer_than(fault, assumed_);
+  };
+  if (missed != 0 && std::any_of(schedule.begin(), schedule.end(), is_long_outage))
     missed &= ~harm_without_scans(schedule);
   return missed;
 }

@@ -45,6 +45,7 @@ class ForcedJudge : public RunJudge {
   [[nodiscard]] std::uint64_t all_work() const { return work() + work_until_expiry_; }
 
  private:
+  MissedGoals harm_of_run(const Schedule& schedule, const How& how);
   MissedGoals excused(MissedGoals missed, const Schedule& schedule);
   MissedGoals harm_without_scans(Schedule schedule);
   bool has_kept_job_from_starting(const Injection& fault);

@@ -10,6 +10,8 @@
 #include "sim/search/probes.hpp"
 #include "sim/search/timer_meetings.hpp"
 #include "sim/search/timers.hpp"
+#include "verdict/search/conflict_races.hpp"
+#include "verdict/search/declines.hpp"
 
 namespace ackboard {
 namespace {
@@ -49,14 +51,17 @@ class RecoverySearch {
         if ((are_pairs && !has_pairs) ||
             ((are_pairs || options_.ends_at_violation) && !result_.breaks.empty()))
           break;
-        most_work_ = work_ + judge_.all_work() + kEventsOfRecoveryPairs / probes.size() * 4;
+        const std::uint64_t share = kEventsOfRecoveryPairs / probes.size() * 4;
+        allow_work(share);
         try_decline(probe, are_pairs);
         try_lasting_failure({}, probe, are_pairs);
         for (const PartId scheduler : board_.schedulers) try_pauses(probe, scheduler, are_pairs);
         if (are_pairs) try_lasting_failures_after(probe);
+        if (are_pairs) add_faults_after_decline(probe, share);
         if (options_.progress) options_.progress(1);
       }
       if (!are_pairs && result_.breaks.empty()) try_meetings();
+      if (!are_pairs) race_conflicts();
     }
     result_.exhausted = !judge_.was_stopped();
     result_.fault = judge_.fault();
@@ -95,6 +100,9 @@ class RecoverySearch {
   }
   std::vector<Probe> faults_from(const Schedule& schedule, Time from, const std::vector<JobId>& jobs) {
     start(schedule, 100);
+    simulation_.set_event_limit(events_until_late_scan(board_));
+    run_until(simulation_, from);
+    simulation_.set_event_limit(simulation_.state().counters.events + 100 * usual_run_length(board_));
     simulation_.watch(&points_);
     std::vector<Probe> probes;
     for (points_.clear(); probes.size() < kMostFaultsInRecovery && simulation_.step(); points_.clear()) {
@@ -147,21 +155,56 @@ class RecoverySearch {
     }
   }
 
+  [[nodiscard]] bool can_decline(const FaultPoint& point) const {
+    return point.question == Question::answering && !point.after &&
+           (failing_ == FailingSteps::all_charges || has_several_outcomes(board_, point.job)) &&
+           declines_charges(board_, failing_, board_.parts[point.place]) &&
+           !effect_of_call(board_, point).empty();
+  }
+
   void try_decline(const Probe& probe, bool adds_faults) {
     const FaultPoint& point = probe.fault.point;
-    if (point.question != Question::answering || point.after ||
-        (failing_ != FailingSteps::all_charges && !has_several_outcomes(board_, point.job)) ||
-        !declines_charges(board_, failing_, board_.parts[point.place]) ||
-        effect_of_call(board_, point).empty())
-      return;
+    if (!can_decline(point)) return;
     const Injection decline{point, 0s, kForGood};
     try_recovery(decline, run_to_recovery({decline}, probe, true) ? simulation_.now() : probe.at,
                  adds_faults);
+    if (adds_faults || !result_.breaks.empty()) return;
+    const DeclineEnds ends = ends_of_decline(board_, options_, probe);
+    for (const Time end : ends.singles) {
+      judge({{point, 0s, end}});
+      openings_.push_back({{{point, 0s, end}}, point.job, end});
+    }
+    for (const Time end : ends.pairs) openings_.push_back({{{point, 0s, ends.after_scans}}, point.job, end});
+  }
+
+  // The call works at a retry, which then meets a fault. Each of these retries gets that many events.
+  void add_faults_after_decline(const Probe& probe, std::uint64_t events) {
+    if (!can_decline(probe.fault.point)) return;
+    const DeclineEnds ends = ends_of_decline(board_, options_, probe);
+    for (const Time end : ends.pairs) {
+      allow_work(events);
+      if (result_.breaks.empty()) add_each_fault({{probe.fault.point, 0s, end}}, end);
+    }
+  }
+
+  // Races come last, because a fault that does harm alone is the plainer counterexample.
+  void race_conflicts() {
+    for (const JobId job : jobs_) openings_.insert(openings_.begin(), {{}, job, kStart});
+    ConflictRaces races(board_, options_);
+    const auto goes_on = [this] { return result_.breaks.empty() && !judge_.ask_to_stop(); };
+    for (const Opening& each : openings_) {
+      if (!goes_on()) return;
+      races.for_each_race(each.schedule, each.job, each.from, [&](const Schedule& race, Time at) {
+        count(race, true, at);
+        return goes_on();
+      });
+    }
   }
 
   // `from` is the time at which the fault has led to a recovery.
   void try_recovery(const Injection& fault, Time from, bool adds_faults) {
     if (!adds_faults) judge({fault});
+    if (!adds_faults) openings_.push_back({{fault}, fault.point.job, from});
     if (result_.breaks.empty()) fail_steps_of_recovery(fault, from, adds_faults);
     if (adds_faults) add_each_fault({fault}, from);
     if (!adds_faults && board_.total_rows > 0 && board_.jobs > 1) race_next_job(fault, from);
@@ -255,6 +298,7 @@ class RecoverySearch {
             round_time_between(simulation_.now(), state.queue.empty() ? end : state.queue.next_time()) -
             probe.at);
     }
+    if (!adds_faults && !pauses.empty()) openings_.push_back({{{point, pauses.front()}}, point.job, scan});
     if (adds_faults && pauses.size() > 2) pauses.erase(pauses.begin() + 1, pauses.end() - 1);
     if (!pauses.empty() && result_.breaks.empty())
       fail_steps_of_recovery({point, pauses.back()}, scan, adds_faults);
@@ -268,6 +312,11 @@ class RecoverySearch {
       for (const Duration duration : meeting.durations)
         count(with_duration(meeting.schedule, duration), true, meeting.at);
       if (!result_.breaks.empty()) return;
+      for (const JobId job : jobs_) {
+        for (const Duration duration : {meeting.durations.front(), meeting.durations.back()})
+          openings_.push_back({with_duration(meeting.schedule, duration), job,
+                               later(meeting.at, duration - edge_of(duration))});
+      }
     }
   }
 
@@ -286,9 +335,11 @@ class RecoverySearch {
       }
     }
     for (const Probe& second : seconds) {
-      if (!is_over()) judge({first.front(), second.fault});
+      if (!is_over()) count({first.front(), second.fault}, false, second.at);
     }
   }
+
+  void allow_work(std::uint64_t events) { most_work_ = work_ + judge_.all_work() + events; }
 
   bool is_over() {
     const bool is_over = !options_.tries_all_timings && work_ + judge_.all_work() > most_work_;
@@ -308,6 +359,12 @@ class RecoverySearch {
   }
 
   using QueueStep = std::pair<std::uint8_t, std::uint8_t>;
+  // Faults that may bring two handlers of the job together from that time on.
+  struct Opening {
+    Schedule schedule;
+    JobId job;
+    Time from;
+  };
 
   const Board& board_;
   const SearchOptions& options_;
@@ -318,6 +375,7 @@ class RecoverySearch {
   Simulation simulation_;
   std::vector<JobId> jobs_;
   std::map<JobId, Probe> repeats_;
+  std::vector<Opening> openings_;
   std::vector<FaultPoint> points_;
   std::uint64_t most_work_ = 0;  // for the pairs of the present first fault
   std::uint64_t work_ = 0;       // events outside the judge
@@ -327,7 +385,8 @@ class RecoverySearch {
 }  // namespace
 
 bool has_recovery(const Variant& variant) {
-  return failing_steps_of(variant) != FailingSteps::none || has_periodic_work(variant.board);
+  return failing_steps_of(variant) != FailingSteps::none || has_periodic_work(variant.board) ||
+         Conflicts(variant.board).has_rivals();
 }
 
 SearchResult search_recovery(const Board& board, const std::vector<Goal>& goals, const SearchOptions& options,
