@@ -19,13 +19,17 @@ std::optional<std::string> file_named_by(const std::string& value) {
   return std::nullopt;
 }
 
+enum class OptionContent : std::uint8_t { text, message, http_body };
+
 // Replaces `value` with the file's text, and returns an error.
-std::string read_option_file(const std::string& file, bool may_be_binary, std::string& value,
+std::string read_option_file(const std::string& file, OptionContent content, std::string& value,
                              Console& console) {
+  const bool may_be_binary = content != OptionContent::text;
   const Input input = may_be_binary ? read_bytes(file, console) : read_input(file, console);
   if (!input.text) return "cannot read " + input.name + ": " + input.fault;
   const bool is_small = input.text->size() <= trial::limits::kJsonOption.most * sizeof(char32_t);
-  value = may_be_binary && is_small ? trial::payload_of_file(*input.text) : *input.text;
+  const auto convert = content == OptionContent::http_body ? trial::payload_of_file : trial::template_of_file;
+  value = may_be_binary && is_small ? convert(*input.text) : *input.text;
   if (value.find_first_not_of(" \t\r\n") == std::string::npos) return input.name + " is empty";
   return is_small && trial::is_binary(value) ? input.name + " is not text" : "";
 }
@@ -35,8 +39,9 @@ std::string read_message_files(trial::TrialOptions& options, Console& console) {
   auto properties = options.pairs("message");
   options.settings["message"].clear();
   for (auto& [name, value] : properties) {
-    const std::string error =
-        value.starts_with('@') ? read_option_file(value.substr(1), true, value, console) : "";
+    const std::string error = value.starts_with('@')
+                                  ? read_option_file(value.substr(1), OptionContent::message, value, console)
+                                  : "";
     if (!error.empty()) return ("--message " + name + ": ").append(error);
     if (value.size() > trial::limits::kJsonOption.most) return "--message " + name + " is too large";
     options.add_pair("message", (name + "=").append(value));
@@ -57,13 +62,17 @@ std::string option_size_error(const std::string& flag, const std::string& value)
 }  // namespace
 
 std::string read_option_files(trial::TrialOptions& options, trial::TrialOptions& to_save, Console& console) {
+  const bool is_http = !options.setting("webhook").empty() || options.setting("trigger").ends_with("-api");
+  const OptionContent body = is_http ? OptionContent::http_body : OptionContent::message;
   for (const trial::OptionSpec& spec : trial::text_options()) {
     if (spec.value_name != "JSON") continue;
     const std::string name(spec.name), flag = "--" + name;
     std::string& value = options.settings[name];
     if (const std::optional<std::string> file = file_named_by(value)) {
       const bool is_body = name == "payload" || name == "older";
-      if (const std::string error = read_option_file(*file, is_body, value, console); !error.empty())
+      if (const std::string error =
+              read_option_file(*file, is_body ? body : OptionContent::text, value, console);
+          !error.empty())
         return (flag + ": ").append(error);
       std::error_code missing;
       if (file->starts_with("/dev/std") || !std::filesystem::is_regular_file(*file, missing))

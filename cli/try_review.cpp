@@ -30,8 +30,8 @@ class Interview : private Review {
       if (has_terminal) {
         ask(question);
       } else {
-        console_.out << "  Suggested answer: " << (question.is_suggested ? "accept it" : "do not accept it")
-                     << '\n';
+        console_.out << "  Suggested answer: "
+                     << (suggests_accepting(question) ? "accept it" : "do not accept it") << '\n';
       }
     }
     if (!has_terminal && !answer.questions.empty())
@@ -44,6 +44,11 @@ class Interview : private Review {
   }
 
  private:
+  // The file does not record a "no", so after an earlier review each question may have had that answer.
+  [[nodiscard]] bool suggests_accepting(const trial::Question& question) const {
+    return question.is_suggested && is_first_review_;
+  }
+
   void judge() {
     options.settings["contract"] = json_line(contract_);
     answer = trial::judge_again(options, history, answer);
@@ -76,7 +81,14 @@ class Interview : private Review {
     const char said = choice(
         differs ? "Change the contract to this? (y)es, (n)o" : "Is that right and complete? (y)es, (n)o",
         {"yes", "no"}, differs ? 'n' : 'y');
-    if (said == 'n') return false;
+    if (said == 'n') {
+      console_.out << paragraph(
+          "",
+          "Correct your consumer, the message (--payload) or its rows (--setup), and "
+          "review again. An effect in another store needs --database, --proxy or --smtp.",
+          console_.out_style.columns);
+      return false;
+    }
     Json effects = stored;
     for (const auto& wrong : answer.wrong_effects) {
       if (said == 'y' && !seen.contains(wrong.first)) effects.erase(wrong.first);
@@ -107,7 +119,7 @@ class Interview : private Review {
     const bool has_several = question.entries.size() > 1 || question.entries.begin()->second.size() > 1;
     const char said = choice(std::string("Is that harmless? (y)es, (n)o, (a)nything but lost rows") +
                                  (has_several ? ", (s)ome of it" : ""),
-                             {"yes", "no", "anything", "some"}, question.is_suggested ? 'y' : 'n');
+                             {"yes", "no", "anything", "some"}, suggests_accepting(question) ? 'y' : 'n');
     if (said == 'a') {
       for (const Allowance kind : {Allowance::extra, Allowance::different, Allowance::declined})
         accept(trial::PlacePattern{question.place, trial::kAnyRow}.text(), kind);
@@ -125,6 +137,7 @@ class Interview : private Review {
 
   Console& console_;
   Json contract_ = json_of(parse_document(options.setting("contract")).root.value());
+  bool is_first_review_ = contract_.empty();
 };
 
 }  // namespace

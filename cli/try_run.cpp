@@ -125,7 +125,8 @@ void print_input_warnings(const trial::TrialOptions& options, Console& console) 
 std::string review_command(const TryArguments& arguments, const trial::TrialOptions& as_given) {
   const bool has_file = !arguments.scenario.empty() &&
                         (as_given.command.empty() || as_given.command.front() != arguments.scenario);
-  const auto [start, command] = replay_command(has_file ? arguments.options : as_given);
+  const auto [start, command] =
+      replay_command(has_file ? arguments.options : as_given, ShownVariables::harmless);
   std::string file = has_file ? arguments.scenario : "trial.json";
   for (int number = 2; !has_file && is_there(file); ++number)
     file = "trial-" + std::to_string(number) + ".json";

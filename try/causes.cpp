@@ -34,6 +34,9 @@ MaybeDiagnosis diagnosis_of_refused_key(const Symptom& seen) {
 }
 
 MaybeDiagnosis diagnosis_of(const Symptom& seen) {
+  if (seen.row.never_started)
+    return Diagnosis{"Each new process of your consumer exits before it takes a message.",
+                     "Look for what a killed process leaves behind, such as a lock file or a socket."};
   if (seen.harm == Harm::unpaid_effect)
     return Diagnosis{
         "A declined charge is treated as a success.",

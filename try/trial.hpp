@@ -66,7 +66,7 @@ struct TrialOptions {
   std::chrono::milliseconds watch{0};   // for late work after the fault-free run; the command sets 3 s
   std::chrono::milliseconds budget{0};  // none: 0
   std::function<bool()> interrupted = [] { return false; };
-  // Before each run with faults. `all` grows when pairs follow; with many jobs at once all are done.
+  // Before each run with faults. `all` is an estimate, because results decide which runs follow.
   std::function<void(std::size_t done, std::size_t all)> progress = [](std::size_t, std::size_t) {};
 
   // Returns an empty string for an option that is not set.
@@ -157,6 +157,13 @@ struct StoryLine {
   std::optional<Moment> moment{};  // the event of a crossing
   std::string request{};           // its SQL, Redis command or path, without values
   CodeLocation location{};         // where the consumer sent it
+  bool is_read = false;            // the request changes and locks nothing
+};
+
+// The trace of a run with the preloads, whose lines have locations.
+struct LocatedRun {
+  std::vector<TrialFault> faults;
+  std::vector<StoryLine> story;
 };
 
 enum class Clue : std::uint8_t;  // see try/core/guess/evidence.hpp
@@ -186,6 +193,7 @@ struct TrialRow {
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
   Miss miss = Miss::not_testable;
+  bool never_started = false;          // the consumer kept exiting before it met a message or a fault
   bool differs_only_in_dates = false;  // the shifted clock explains each value with Harm::wrong_state
 };
 
@@ -261,6 +269,7 @@ struct TrialAnswer : Ending {
   std::optional<TrialRow> crowd;
   std::vector<std::string> notes;              // sentences about what was observed
   std::vector<std::string> not_tested;         // phrases for the list "Not tested"
+  std::set<std::string> standing_limits;       // those of them that hold for most consumers
   std::vector<std::string> compared, ignored;  // phrases about the end state
   bool compares_stores = false, is_quick = false;
   bool is_one_fault = false;                         // --fault selected a single run
@@ -283,6 +292,12 @@ struct TrialAnswer : Ending {
   bool changes_keys = false;                    // a redelivered payment got another idempotency key
   bool asks_again = false;                      // a call that was cut off is repeated without a new delivery
   std::string advice_on_loss{};                 // for the consumer's client library, if that is known
+  std::vector<LocatedRun> located_runs;         // for judge_again(); their secrets are not masked
+
+  void add_standing_limit(const std::string& phrase) {
+    not_tested.push_back(phrase);
+    standing_limits.insert(phrase);
+  }
 };
 
 // Names the concurrent run in reports, where scripts read it.

@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "io/text/quoted_text.hpp"
@@ -18,6 +19,15 @@ bool has_failed(const TrialRow& row) { return is_break(row.outcome); }
 
 bool is_crowd_run(const TrialAnswer& answer, const TrialRow& row) {
   return answer.crowd && &row == &*answer.crowd;
+}
+
+// An extra row in a log must not hide a lost payment. This only chooses the failure to show first.
+bool may_be_harmless(const TrialAnswer& answer, const TrialRow& row) {
+  const auto is_shown_by_row = [&](const Question& each) {
+    return !each.is_suggested && std::ranges::count(each.cases, row.name, &Question::Case::fault) > 0;
+  };
+  return row.is_acceptable && std::ranges::any_of(answer.questions, &Question::is_suggested) &&
+         std::ranges::none_of(answer.questions, is_shown_by_row);
 }
 
 // Whether the consumer's requests to the provider need not all be charges.
@@ -71,6 +81,7 @@ std::string failure_count(const TrialAnswer& answer, const std::vector<TrialRow>
 }
 
 std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
+  if (first.never_started) return "your consumer does not start again after it was killed";
   if (is_crowd_run(answer, first))
     return "many payments at once cause " + harm_text(answer, {first}) + ", although no single fault does";
   const bool is_pair = first.faults.size() > 1;
@@ -80,14 +91,26 @@ std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
   return failure_count(answer, answer.rows, "single fault");
 }
 
+// "7 of 23 single faults and 4 of 6 pairs".
+std::string share_with(const TrialAnswer& answer, Doubt doubt) {
+  const auto has_it = [&](const TrialRow& row) {
+    return row.outcome == Outcome::inconclusive && row.doubt == doubt;
+  };
+  std::vector<std::string> shares;
+  const auto add = [&](const std::vector<TrialRow>& rows, std::string_view noun) {
+    if (const auto count = std::ranges::count_if(rows, has_it); count > 0)
+      shares.push_back(std::to_string(count) + " of " + counted(rows.size(), noun));
+  };
+  add(answer.rows, answer.pairs.empty() ? "fault" : "single fault");
+  add(answer.pairs, "pair");
+  if (answer.crowd && has_it(*answer.crowd)) shares.emplace_back("a burst of payments");
+  return listed(shares);
+}
+
 // Why a trial without a failure is not a pass. Empty if it is one.
 std::string doubt_summary(const TrialAnswer& answer) {
   if (const TrialRow* const row = decisive_run(answer)) {
-    const std::vector<const TrialRow*> runs = runs_of(answer);
-    const auto alike = std::count_if(runs.begin(), runs.end(), [&](const TrialRow* each) {
-      return each->outcome == Outcome::inconclusive && each->doubt == row->doubt;
-    });
-    const std::string share = std::to_string(alike) + " of " + counted(runs.size(), "fault");
+    const std::string share = share_with(answer, row->doubt);
     switch (row->doubt) {
       case Doubt::put_off:
         if (row->harms.contains(Harm::never_accepted))
@@ -157,13 +180,15 @@ std::string guesses_text(const TrialAnswer& answer) {
 }  // namespace
 
 const TrialRow* first_failure(const TrialAnswer& answer) {
-  for (const TrialRow& row : answer.rows) {
-    if (has_failed(row) && !makes_copy(row.faults.front().action)) return &row;
-  }
-  for (const TrialRow* const row : runs_of(answer)) {
-    if (has_failed(*row)) return row;
-  }
-  return nullptr;
+  std::vector<const TrialRow*> failures = runs_of(answer);
+  std::erase_if(failures, [](const TrialRow* row) { return !has_failed(*row); });
+  if (failures.empty()) return nullptr;
+  return *std::ranges::min_element(failures, {}, [&](const TrialRow* row) {
+    const bool is_simple =
+        row->faults.size() == 1 && !is_crowd_run(answer, *row) && !makes_copy(row->faults.front().action);
+    return std::tuple(row->faults.size() != 1 || is_crowd_run(answer, *row), may_be_harmless(answer, *row),
+                      !is_simple);
+  });
 }
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
@@ -217,6 +242,9 @@ std::string run_name(const TrialAnswer& answer, const TrialRow& row) {
 }
 
 std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
+  if (row.never_started)
+    return "Your consumer never met this fault. Ackboard killed it after an earlier run, and it did not "
+           "start again.";
   if (row.outcome == Outcome::inconclusive &&
       (row.doubt == Doubt::not_hit || row.miss == Miss::point_not_reached))
     return "Ackboard could not inject this fault.";

@@ -133,7 +133,7 @@ std::string markdown_list(const std::string& title, const std::vector<std::strin
 
 }  // namespace
 
-std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options) {
+std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options, ShownVariables shown) {
   const trial::Secrets secrets(options);
   std::string words = "ackboard try";
   std::vector<std::pair<std::string, std::string>> given;
@@ -151,12 +151,14 @@ std::pair<std::string, std::string> replay_command(const trial::TrialOptions& op
   for (const auto& [name, value] : options.environment) {
     const bool is_placeholder = value.starts_with('{') && value.ends_with('}') &&
                                 trial::is_pair_name(value.substr(1, value.size() - 2));
-    words += " --env " + shell_word(name + "=") + (is_placeholder ? shell_word(value) : reference_to(name));
+    const bool is_shown =
+        is_placeholder || (shown == ShownVariables::harmless && secrets.is_harmless(name, value));
+    words += " --env " + shell_word(name + "=") + (is_shown ? shell_word(value) : reference_to(name));
   }
   if (options.jobs != trial::TrialOptions{}.jobs) given.emplace_back("--jobs", std::to_string(options.jobs));
   for (const std::string& host : options.allowed_hosts) given.emplace_back("--allow-host", host);
   if (options.replicas != 0) given.emplace_back("--replicas", std::to_string(options.replicas));
-  if (options.watch > trial::Timeouts::kWatch)
+  if (options.watch != trial::Timeouts::kWatch)
     given.emplace_back("--watch", std::to_string(options.watch.count()) + "ms");
   if (options.wait.count() != 0) given.emplace_back("--wait", std::to_string(options.wait.count()) + "ms");
   for (const auto& [name, value] : given) {

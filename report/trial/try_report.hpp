@@ -11,8 +11,12 @@
 
 namespace ackboard {
 
+// Which values of --env a command shows. It takes the others from variables.
+enum class ShownVariables : std::uint8_t { none, harmless };
+
 // The command that repeats the trial, before and after a further option. It takes secrets from variables.
-std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options);
+std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options,
+                                                   ShownVariables shown = ShownVariables::none);
 
 struct TrialReport {
   const trial::TrialAnswer& answer;

@@ -68,11 +68,15 @@ class Review(InFolder):
         self.assertIn("if audit_log and print_runs are bookkeeping; faults changed them. Review it:",
                       self.trial(0, *TRIAL, BUG="1"))
         command = shlex.split(next(line for line in self.lines if line.startswith("Review it: ackboard try ")))[4:]
-        self.assertIn("written to print_runs twice", self.trial(1, *command, answers="y\nwhat\ny\nn\n", BUG="1"))
+        self.assertEqual(command[command.index("--watch"):][:2], ["--watch", "0ms"])
+        del command[command.index("--watch"):command.index("--watch") + 2]
+        self.assertRegex(self.trial(1, *command, answers="y\nwhat\ny\nn\n", BUG="1"),
+                         r"written to print_runs twice.* Repeated at consumer.py:12")
         self.assertEqual(self.contract(), {
             "effects": {"audit_log": 1, "orders": 1, "orders.status": "paid", "print_runs": 1},
             "accept": {"audit_log": ["extra"]}})
         self.assertNotIn("Review it", self.trial(0, "trial.json"))
+        self.trial(1, "--review", "trial.json", answers="\n\n", BUG="1")  # Enter does not overturn the "no"
         self.file.write_text(self.file.read_text().replace('"accept": {', '"accept": { // mine\n'))
         self.trial(0, "--review", "trial.json", answers="\nany\n", BUG="1")
         self.assertIn("// mine", self.file.read_text())
@@ -92,6 +96,9 @@ class Review(InFolder):
         self.assertNotIn("accept", self.contract())
         self.assertIn("print_runs a count of 2 instead of 1", self.trial(1, "--review", "trial.json", COPIES="2"))
         self.assertEqual(self.file.read_text(), saved)
+
+    def test_the_command_for_a_review_keeps_harmless_variables(self):
+        self.assertIn('--env BUG=1 --env DB_PW="$DB_PW"', self.trial(0, "--env", "BUG=1", "--env", "DB_PW=x", *TRIAL))
 
     def test_an_unknown_key_is_an_error(self):
         self.assertIn('did you mean "accept"?', self.trial(2, "--contract", '{"acept": {}}', *TRIAL))

@@ -62,7 +62,7 @@ class Starts(Trials):
 
 class Limits(Trials):
     def test_ready_settles_a_start_that_looks_like_an_error(self):
-        self.assertIn("status 404", self.trial(2, "rejects", *CRASH, BOOT="600", STATUS="404"))
+        self.assertRegex(self.trial(2, "rejects", *CRASH, BOOT="600", STATUS="404"), "status 404.* --ready")
         for sign in ("/health", "shop is open"):
             self.trial(0, "rejects", *CRASH, "--ready", sign, BOOT="0.7", STATUS="404")
             self.assertEqual(self.steps("The sender delivers payment 1"), 2)
@@ -81,6 +81,10 @@ class Limits(Trials):
     def test_a_restart_that_keeps_exiting_fails(self):
         self.trial(1, "notes_work exits", *CRASH)
         self.assertEqual(self.report["causes"][0]["cause"], "Your consumer keeps exiting after the fault.")
+
+    def test_a_consumer_that_cannot_start_again_blames_no_fault(self):
+        answer = self.trial(1, "locks", "--fault", "second event after the answer of job 1")
+        self.assertRegex(answer, "does not start again after it was killed.* never met this fault")
 
 
 class FewerStarts(Trials):

@@ -2,6 +2,7 @@
 #include "try/core/compare/standard.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
+#include "try/locations/places.hpp"
 #include "try/secrets/secrets.hpp"
 
 namespace ackboard::trial {
@@ -13,15 +14,8 @@ TrialAnswer judge_again(const TrialOptions& options, History history, const Tria
   static_cast<Ending&>(answer) = first;
   answer.faults =
       first.faults - first.rows.size() - first.pairs.size() + answer.rows.size() + answer.pairs.size();
+  add_places(answer, first.located_runs);
   hide_secrets(options, answer);
-  // The lines of code were found for the earlier result.
-  for (const TrialRow* const earlier : runs_of(first)) {
-    for (TrialRow& row : earlier->faults.size() == 1 ? answer.rows : answer.pairs) {
-      if (row.name != earlier->name || row.found != earlier->found) continue;
-      row.places = earlier->places;
-      row.story = earlier->story;
-    }
-  }
   return answer;
 }
 

@@ -216,6 +216,9 @@ class Runner {
       last_advice_ =
           " The event was the default, Stripe's payment_intent.succeeded; --event and --payload choose "
           "another.";
+    if (!source_of(options_).has_queue && run.jobs.front().first_rejected_at && recorder_.mentions() == 0 &&
+        options_.setting("ready").empty())
+      last_advice_ += " If your consumer responds like this while it starts, add --ready.";
     return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints;
   }
 

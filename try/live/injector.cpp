@@ -33,6 +33,7 @@ void Injector::trace(Run& run, const Moment& moment, const Connection& connectio
   StoryLine& line = run.story.back();
   line.arrives = arrives;
   line.moment = moment;
+  line.is_read = request != nullptr && request->durability == Durability::read;
   line.request = shown.starts_with(": ") ? shown.substr(2) : operation;
   on_event(line, connection);
 }
@@ -87,6 +88,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   // A SQLite commit names no payment, so one that comes long after the last step may be a heartbeat.
   if (run.is_watched && point == MomentKind::written && job->sights.back().kind == MomentKind::settled)
     co_return true;
+  if (takes_over_in_race(*job, consumer)) co_await yield_to_paused(*job);
   supervisor_.trace_output(run);
   if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
     ++job->seen_of_copy[point];

@@ -53,6 +53,8 @@ class Injector : private TrialContext {
   Task<> until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver);
   [[nodiscard]] Millis race_window() const;
   Task<> race(Job& job, ConsumerPointer paused);
+  [[nodiscard]] bool takes_over_in_race(const Job& job, const Consumer& consumer) const;
+  Task<> yield_to_paused(Job& job);
   Task<> terminate(ConsumerPointer consumer);
   Task<> stall(Run& run, ConnectionPointer connection);
   Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);
@@ -66,6 +68,7 @@ class Injector : private TrialContext {
   Elapsed last_hit_at_{0};
   Elapsed database_free_at_{0};  // in a saturated run
   bool is_database_stalled_ = false;
+  bool is_race_over_ = false;
   std::size_t mentions_at_delivery_ = 0;
   std::map<std::string, std::uint32_t> effects_of_start_;  // how many of each form a start has without faults
   struct LastingError {

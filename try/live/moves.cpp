@@ -140,21 +140,39 @@ Task<> Injector::race(Job& job, ConsumerPointer paused) {
   announce(run, std::string("Ackboard pauses this payment here and delivers the next one") +
                     (run.has_two_processes ? " to a second process." : "."));
   run.is_stalled = run.is_ungated = true;
+  is_race_over_ = false;
   paused->is_paused = run.has_two_processes;
   loop.notify();
   const ConsumerPointer receiver = co_await source_->overtake(other, paused);
   const Condition is_over = [&] {
-    return (other.is_settled && !works_after_ack(history)) ||
+    return is_race_over_ || (other.is_settled && !works_after_ack(history)) ||
            other.sights.size() > 3 * history.baseline.sights.size();
   };
   if (receiver) co_await waiter_.until_blocked(receiver, race_window(), is_over);
   if (run.has_two_processes &&
       (!receiver || receiver->start.is_loading || other.seen.empty() || paused->last_job == &other))
     run.gap = "some races between two processes (the second process did not receive the payment)";
-  recorder.trace(run, other.is_settled ? "Payment 1 continues." : "Payment 2 waits, so payment 1 continues.");
+  recorder.trace(run, other.is_settled || is_race_over_ ? "Payment 1 continues."
+                                                        : "Payment 2 waits, so payment 1 continues.");
   run.is_stalled = paused->is_paused = false;
   run.last_delivered = job.number;
   loop.notify();
+}
+
+// A second worker that has done the customer's other payment goes on to the paused one if its lease is short.
+bool Injector::takes_over_in_race(const Job& job, const Consumer& consumer) const {
+  const Run& run = history.runs[job.run];
+  return run.account && run.has_race() && run.is_stalled && run.has_two_processes && !consumer.is_paused &&
+         job.number == 1 && !run.jobs.at(1).seen.empty() && !options.setting("enqueue").empty();
+}
+
+// The paused worker finishes first. Otherwise its stale write would be dropped as a duplicate.
+Task<> Injector::yield_to_paused(Job& job) {
+  const ConsumerPointer paused = last_hit();
+  is_race_over_ = true;
+  loop.notify();
+  const Condition is_done = [&job] { return job.is_settled; };
+  if (paused) co_await waiter_.until_idle(paused, waiter_.blocked_window(), Timeouts::kIdleLimit, is_done);
 }
 
 Task<> Injector::stall(Run& run, ConnectionPointer connection) {

@@ -26,16 +26,32 @@ std::string subject_of_step(MomentKind kind, const std::string& request) {
   return name.find(' ') == name.npos ? "" : name.substr(name.rfind(' ') + 1);
 }
 
+// Whether the code has the word, in the singular or the plural, as a whole part of an identifier.
+bool has_word_of_table(const std::string& code, const std::string& word) {
+  const std::string lower = lower_case(code), stem = word.substr(0, word.find_last_not_of("iesy") + 1);
+  const auto is_border = [&](std::size_t at) {
+    const auto is_letter = [&](std::size_t each) {
+      return each < code.size() && lower[each] >= 'a' && lower[each] <= 'z';
+    };
+    return !is_letter(at) || !is_letter(at - 1) || (code[at] != lower[at] && code[at - 1] == lower[at - 1]);
+  };
+  for (std::size_t start = lower.find(stem); start < code.size(); start = lower.find(stem, start + 1)) {
+    const std::size_t last = std::min(code.size(), lower.find_first_not_of("iesy", start + stem.size()));
+    for (std::size_t end = start + stem.size(); end <= last; ++end) {
+      if (end > start && is_border(start) && is_border(end)) return true;
+    }
+  }
+  return word.empty();
+}
+
 // "MemberPaymentEvent.add(" names members_payment_events. A prefix such as Django's application may be
 // missing.
 bool names_table(const std::string& code, const std::string& table) {
   std::vector<std::string> words;
   boost::split(words, table, boost::is_any_of("_"));
-  const std::string lower = lower_case(code);
   return !table.empty() &&
-         std::all_of(words.begin() + (words.size() > 1 ? 1 : 0), words.end(), [&](const std::string& word) {
-           return boost::contains(lower, word.substr(0, word.find_last_not_of("ies") + 1));
-         });
+         std::all_of(words.begin() + (words.size() > 1 ? 1 : 0), words.end(),
+                     [&](const std::string& word) { return has_word_of_table(code, word); });
 }
 
 class FrameChooser {

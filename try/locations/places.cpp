@@ -204,6 +204,7 @@ void add_places(TrialAnswer& answer, std::vector<LocatedRun> runs) {
         answer.notes.push_back(line.text);
     }
   }
+  answer.located_runs = runs;
   const PlaceFinder finder(std::move(runs));
   for (TrialRow& row : answer.rows) finder.add_to(row);
   for (TrialRow& row : answer.pairs) finder.add_to(row);

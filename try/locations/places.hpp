@@ -5,12 +5,6 @@
 
 namespace ackboard::trial {
 
-// The trace of a run with the preloads, whose lines have locations.
-struct LocatedRun {
-  std::vector<TrialFault> faults;
-  std::vector<StoryLine> story;
-};
-
 // The request of a line that is no event. Its text says what would give a failure its lines of code.
 inline constexpr const char* kAdviceOnLines = " advice";
 

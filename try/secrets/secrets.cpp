@@ -101,6 +101,11 @@ bool is_plain_setting(const std::string& name, const std::string& value) {
          (is_short_name && boost::contains(kChoices, " " + upper.substr(upper.rfind('_') + 1) + " "));
 }
 
+bool may_name_secret(const std::string& name) {
+  return std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
+                             [&](const char* word) { return boost::icontains(name, word); });
+}
+
 Secrets::Text widest_for_variable(const std::string& name, const std::string& value) {
   if (names_file(value)) return Secrets::Text::quoted;
   if (is_secret_name(name)) return Secrets::Text::option;
@@ -171,10 +176,12 @@ void Secrets::add_arguments(const std::vector<std::string>& words) {
   add_credentials(credentials_in(command));
 }
 
+bool Secrets::is_harmless(const std::string& name, const std::string& value) const {
+  return !may_name_secret(name) && !is_secret_name(name) && mask(value, Text::evidence) == value;
+}
+
 void Secrets::add_variable(const std::string& name, const std::string& value) {
-  const bool is_named_so =
-      std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
-                          [&](const char* word) { return boost::icontains(name, word); });
+  const bool is_named_so = may_name_secret(name);
   if (!is_named_so && !is_secret_name(name) && is_plain_setting(name, value)) return;
   const Text widest = widest_for_variable(name, value);
   const std::vector<std::string> parts = literal_parts(value);

@@ -26,6 +26,8 @@ class Secrets {
 
   // Replaces each secret with $NAME, and the password of a URL with ***.
   [[nodiscard]] std::string mask(std::string_view text, Text kind) const;
+  // Whether a value of --env may be printed.
+  [[nodiscard]] bool is_harmless(const std::string& name, const std::string& value) const;
   // One word of a shell command, which takes each secret from the variable "$NAME".
   [[nodiscard]] std::string shell_word(const std::string& word) const;
 

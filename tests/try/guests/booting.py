@@ -31,6 +31,8 @@ def write(sql, *values):
 
 def boot():
     time.sleep(float(os.getenv("BOOT", 0)))
+    if "locks" in HABITS:
+        Path("lock").touch(exist_ok=Path("starts").stat().st_size <= 2)
     if interrupted.exists():
         time.sleep(float(os.getenv("RECOVERY", 0)))
         if "exits" in HABITS:

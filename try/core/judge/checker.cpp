@@ -33,6 +33,8 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.name = row.exhausts_pool ? std::string(kPoolFault) : fault_name(run.faults, source);
   row.request = request_at_fault(run);
   row.story = run.story;
+  row.never_started = run.end == RunEnd::exit_limit && run.is_serial() && !run.is_reused &&
+                      run.moments.empty() && options.setting("enqueue").empty();
   row.was_refused = run.reused_key;
   row.was_overtaken = run.pace == Pace::overtaken;
   const Differences differences = judge_end_state(history, run, row);

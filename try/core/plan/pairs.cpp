@@ -2,6 +2,7 @@
 // default trial, which takes those that reach code where no single fault could hit.
 #include <tuple>
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/order.hpp"
 
@@ -43,6 +44,19 @@ bool has_common_cause(const Run& run, const TrialFault& second) {
   if (run.makes(Move::redeliver)) return relies_on_first_copy(run);
   // The rival takes over a payment that was charged for another message.
   return run.makes(Move::send_rival) && !kind_of(action).reference && moment.kind == MomentKind::charged;
+}
+
+// Whether this is the first attempt at a request in a delivery that follows the run's fault.
+bool opens_redelivery(const Run& run, const Moment& moment) {
+  bool is_first = false;
+  for (const Moment& each : std::span(run.moments).subspan(run.moments_at_hit)) {
+    if (each == moment) return is_first;
+    if (each.job != moment.job) continue;
+    if (each.kind == MomentKind::delivered) is_first = true;
+    if (each.kind == moment.kind && sight_at(run, each).operation == sight_at(run, moment).operation)
+      is_first = false;
+  }
+  return false;
 }
 
 class Pairs {
@@ -104,6 +118,10 @@ class Pairs {
     if (kind.error == ErrorKind::in_progress)
       return is_plain && choices_.options.provider.knows_keys && first.moment.kind == MomentKind::charged &&
              !makes_copy(first.action) && retry_with_same_key(run) == point.moment;
+    // A consumer that retries by itself shows only in a second outage what it does with a failed redelivery.
+    if (kind.spread == Spread::retries)
+      return first.action == kind.action && first.moment.job == point.moment.job &&
+             run.jobs.at(first.moment.job - 1).seeks == 0 && opens_redelivery(run, point.moment);
     // A second process must start before the first fault, and a redelivery needs one message in flight.
     return kind.stage == Stage::singles && kind.processes == Processes::one &&
            (is_plain || !kind.makes(Move::redeliver));
@@ -133,8 +151,8 @@ class Pairs {
             index, std::string(kind.words.name).append(point_of(point.moment.kind, choices_.source).name) +
                        point.operation);
       if (fails_redelivery(run, second) && point.identity == points.at(run.moments_at_hit - 1).identity &&
-          !std::exchange(has_second_error_, true))
-        revealed_.request(index, "");
+          repeated_errors_.insert(second.action).second)
+        revealed_.request(index, std::string(kind.words.name));
     }
   }
 
@@ -149,6 +167,7 @@ class Pairs {
 
   // What a consumer does with an error can depend on whether the message was redelivered.
   [[nodiscard]] bool fails_redelivery(const Run& run, const TrialFault& second) const {
+    if (kind_of(second.action).spread == Spread::retries) return true;
     return run.starts_with(FaultAction::fail) && second.action == FaultAction::fail &&
            is_telling(second, false) && run.jobs.at(second.moment.job - 1).attempts > 1;
   }
@@ -161,7 +180,7 @@ class Pairs {
   std::set<std::string> usual_;  // the points of the fault-free run
   std::set<std::tuple<WorkloadKind, std::string, FaultAction>> taken_;
   std::set<std::size_t> slowed_;  // the runs that a move which takes seconds already follows
-  bool has_second_error_ = false;
+  std::set<FaultAction> repeated_errors_;
   PairQuota revealed_, workloads_;
   std::vector<Candidate> found_;
 };

@@ -130,12 +130,21 @@ class EnqueueSource : public Source, private SourceContext {
     Run& run = recorder.run_of(job);
     if (job.attempts > 0) co_return paused;
     job.is_sent_early = true;
+    // If the paused job's lease ends during a start, the other job must be due before it.
+    const bool adds_first = run.has_two_processes && run.account && is_job_taken_at_start_;
+    if (adds_first) {
+      supervisor.send_signal(*paused, SIGSTOP);
+      co_await enqueue(job, Form::usual);
+    }
+    const std::size_t steps = run.jobs.front().sights.size();
     const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
     if (!receiver) co_return nullptr;
+    const Condition has_job = [&job] { return !job.seen.empty(); };
     co_await until_restarted(waiter, receiver);
-    co_await waiter.until_idle_after_start(receiver);
+    co_await waiter.until_idle_after_start(receiver, has_job);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
-    co_await enqueue(job, Form::usual);
+    if (!adds_first) co_await enqueue(job, Form::usual);
+    is_job_taken_at_start_ = is_job_taken_at_start_ || run.jobs.front().sights.size() > steps;
     const Elapsed end = loop.now() + Timeouts::kGrace;  // outlasts the usual polling intervals
     while (job.seen.empty() && !receiver->is_dead && !receiver->is_reaped && loop.now() < end)
       co_await loop.changed();
@@ -232,6 +241,7 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
   StoredQueue queue_;
+  bool is_job_taken_at_start_ = false;  // a second worker took the paused job before the other one was added
   bool shows_start_ = options.setting("ready").empty();
   const std::string command_ = options.setting("enqueue");
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
