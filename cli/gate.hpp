@@ -27,6 +27,7 @@ struct GateArguments {
   std::optional<std::string> baseline;  // an earlier JSON report of the same command
   bool fails_on_regression = false;     // and on nothing that the baseline has too
   bool quiet = false;
+  bool is_verbose = false;
 
   [[nodiscard]] bool is_text() const { return format == Format::text; }
 };

@@ -140,11 +140,22 @@ std::string progress_text(std::size_t finished, std::size_t thousandths, std::si
   return bar + " run " + std::to_string(std::min(finished + 1, runs)) + " of " + std::to_string(runs) + time;
 }
 
-std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed) {
-  const std::string what = all == 0     ? "baseline run without faults"
-                           : done < all ? "fault " + std::to_string(done + 1) + " of " + std::to_string(all)
-                                        : "many payments at once";
-  return bar_text(done, all) + " " + what + ", " + std::to_string(passed / std::chrono::seconds(1)) + " s";
+std::string TrialProgress::text(std::size_t done, std::size_t all, std::chrono::milliseconds passed) {
+  constexpr std::size_t kFewestForEstimate = 3;
+  const std::string time = ", " + std::to_string(passed / 1s) + " s";
+  if (all == 0) {
+    baseline_ = passed;
+    return bar_text(0, kWhole) + " baseline run without faults" + time;
+  }
+  all = std::max(all, done + 1);
+  thousandths_ = std::max(thousandths_, done * kWhole / all);
+  std::string text = bar_text(thousandths_, kWhole) + " fault " + std::to_string(done + 1) + " of about " +
+                     std::to_string(all) + time;
+  if (done < kFewestForEstimate) return text;
+  const std::chrono::milliseconds left = (passed - baseline_) * (all - done) / done;
+  return text + ", about " +
+         (left < 90s ? std::to_string(left / 1s + 1) + " s" : std::to_string((left + 30s) / 1min) + " min") +
+         " left";
 }
 
 std::string bar_text(std::size_t done, std::size_t all) {

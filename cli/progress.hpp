@@ -86,8 +86,16 @@ ScenarioResult run_with_progress(const Scenario& scenario, const RunnerOptions& 
 std::string progress_text(std::size_t finished, std::size_t thousandths, std::size_t runs,
                           std::size_t seconds);
 
-// "[#####...............] fault 10 of 36, 3 s", for a trial.
-std::string trial_progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
+// "[#####...............] fault 10 of about 36, 3 s, about 9 s left". The bar keeps its length when `all`
+// grows.
+class TrialProgress {
+ public:
+  std::string text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
+
+ private:
+  std::size_t thousandths_ = 0;
+  std::chrono::milliseconds baseline_{0};  // the time before the first fault
+};
 
 // "[#####...............]": `done` of `all`.
 std::string bar_text(std::size_t done, std::size_t all);

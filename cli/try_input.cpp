@@ -107,7 +107,7 @@ std::string output_conflict(const TryArguments& arguments) {
 }  // namespace
 
 std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<std::string>& empty,
-                                        TrialBoard& board, bool is_file, Console& console) {
+                                        TrialBoard& board, bool is_file, Format format, Console& console) {
   if (options.command.empty()) return std::nullopt;
   const std::string path = options.command.front();
   // A source on the command line overrides the one in the file.
@@ -118,7 +118,7 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<s
   options.command.erase(options.command.begin());
   ScenarioFile file = read_scenario_file(path, {}, console);
   if (!file.scenario && !is_settings_file(file.text)) {
-    const ExitStatus status = report_problems(file, file.problems, Format::text, console);
+    const ExitStatus status = report_problems(file, file.problems, format, console);
     if (file.text.empty())
       console.error << "Specify how your consumer receives payments: " << source_choices()
                     << " or a scenario.\n";
@@ -137,7 +137,7 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<s
     problems.push_back(
         {root.find("try")->place, "try",
          "specify how your consumer receives payments: set exactly one of " + source_choices(true), ""});
-  if (!problems.empty()) return report_problems(file, problems, Format::text, console);
+  if (!problems.empty()) return report_problems(file, problems, format, console);
   if (const Node* const section = root.find("try")) add_empty_options(*section, empty);
   if (!file.scenario) return std::nullopt;
   options.provider = trial::provider_rules_of(file.scenario->variants.front().board);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/console.hpp"
+#include "cli/input.hpp"
 #include "cli/report_files.hpp"
 #include "try/model/trial_board.hpp"
 #include "verdict/exit_status.hpp"
@@ -15,18 +16,26 @@ struct TryArguments {
   std::uint32_t shard = 0, shards = 0;  // from 1; 0 for a whole trial
   std::optional<std::chrono::milliseconds> watch;
   bool writes_diagram = false;  // of the one fault that is tried
+  bool is_verbose = false;
+  Format format = Format::text;
   std::vector<ReportTarget> reports;
   std::string board_file;               // --write-board
   std::string settings_file;            // --save
   std::string review_file;              // --review
   std::vector<std::string> all;         // --all
   std::set<std::string> empty_options;  // the names of the flags whose text is empty
+
+  // --format json is the JSON report on standard output.
+  void add_report_of_format() {
+    if (format == Format::json)
+      reports.push_back({&*std::ranges::find(report_formats(), ReportKind::json, &ReportFormat::id), "-"});
+  }
 };
 
 // `ackboard try payments.json -- python3 worker.py`: the first word is a scenario, unless it is a program and
 // not `is_file`. Returns a status after it has reported an error. Adds the file's empty options to `empty`.
 std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<std::string>& empty,
-                                        TrialBoard& board, bool is_file, Console& console);
+                                        TrialBoard& board, bool is_file, Format format, Console& console);
 
 // An empty option mostly comes from a variable that is not set. Prints a warning for each, or returns an
 // error if the trial would then use a database that nobody chose.

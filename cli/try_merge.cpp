@@ -78,12 +78,12 @@ std::optional<ExitStatus> merge_trial(const GateArguments& arguments, bool has_o
     return report_bad_input(why, "", arguments.format, plain);
   };
   if (has_out || arguments.baseline || arguments.fails_on_regression || arguments.quiet)
-    return refuse("the shards of a trial take only --format and --report");
+    return refuse("the shards of a trial take only --format, --report and --verbose");
   TryArguments output;
   output.reports = arguments.reports;
-  if (!arguments.is_text())
-    output.reports.push_back(
-        {&*std::ranges::find(report_formats(), ReportKind::json, &ReportFormat::id), "-"});
+  output.format = arguments.format;
+  output.is_verbose = arguments.is_verbose;
+  output.add_report_of_format();
   if (const std::string conflict = report_file_conflict(output.reports, arguments.files); !conflict.empty())
     return refuse(conflict);
   if (const std::vector<std::string> errors = why_reports_are_unwritable(output.reports); !errors.empty())

@@ -22,8 +22,11 @@ void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answe
     console.out << trial_diagram(told_row(answer), *answer.source);
     return;
   }
-  std::string text = trial_text(answer, console.out_style);
-  const std::string sentence = answer.rows.empty() ? "" : board_sentence(answer, board, written);
+  std::string text =
+      trial_text(answer, console.out_style, arguments.is_verbose ? TrialDetail::verbose : TrialDetail::brief);
+  const bool shows_board = arguments.is_verbose || board.file || !written.empty();
+  const std::string sentence =
+      answer.rows.empty() || !shows_board ? "" : board_sentence(answer, board, written);
   if (!sentence.empty()) text += "\n" + paragraph("", printable(sentence), console.out_style.columns);
   console.out << text;
 }
@@ -44,7 +47,7 @@ std::string trial_report_text(const TrialReport& report, ReportKind kind) {
     case ReportKind::html:
       break;
   }
-  return html_of_trial(report.answer);
+  return html_of_trial(report);
 }
 
 // A scenario is meant to be shared, so its "try" member gets no credentials. Returns an error.

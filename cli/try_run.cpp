@@ -36,7 +36,8 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   const bool is_json =
       arguments.reports.size() == 1 && arguments.reports.front().format->id == ReportKind::json;
   if (!arguments.reports.empty() && !is_json)
-    return report_bad_input("--all supports only one report, in the format json", "", Format::text, console);
+    return report_bad_input("--all supports only one report, in the format json", "", arguments.format,
+                            console);
   const std::string record = is_json ? arguments.reports.front().file : "";
   trial::TrialOptions options = arguments.options;
   options.jobs = arguments.jobs.value_or(options.jobs);
@@ -45,7 +46,7 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
   MaskedConsole masked(console, options);
   if (const std::string error = check_empty_options(arguments.empty_options, options, console);
       !error.empty())
-    return report_bad_input(error, "", Format::text, console);
+    return report_bad_input(error, "", arguments.format, console);
   return try_boards(arguments.all, options, record, masked.console());
 }
 
@@ -56,8 +57,9 @@ auto with_trial_progress(trial::TrialOptions options, const Console& console, co
     all = faults;
     done = tried;
   };
+  TrialProgress progress;
   ProgressLine line(console,
-                    [&](std::chrono::milliseconds passed) { return trial_progress_text(done, all, passed); });
+                    [&](std::chrono::milliseconds passed) { return progress.text(done, all, passed); });
   options.on_failure = [&](const std::string& failure) { line.announce("Found: " + printable(failure)); };
   return run(options, line);
 }
@@ -68,7 +70,7 @@ bool save_options(const TryArguments& arguments, const trial::TrialOptions& opti
   if (file.empty()) return true;
   const bool is_input = !arguments.scenario.empty() && name_one_regular_file(arguments.scenario, file);
   if (const std::string error = trial::save_settings(file, options, is_input); !error.empty()) {
-    report_bad_input(error, "", Format::text, console);
+    report_bad_input(error, "", arguments.format, console);
     return false;
   }
   console.error << "Saved the options in " << printable(file)
@@ -113,6 +115,12 @@ ExitStatus run_trial_shard(const TryArguments& arguments, const trial::TrialOpti
   return ExitStatus::all_met;
 }
 
+// Standard output gets one JSON document.
+void report_errors(std::vector<std::string> errors, Format format, Console& console) {
+  if (format == Format::json && errors.size() > 1) errors = {joined(errors, "; ")};
+  for (const std::string& error : errors) report_bad_input(error, "", format, console);
+}
+
 void print_input_warnings(const trial::TrialOptions& options, Console& console) {
   for (const auto check : {trial::live_key_warnings, trial::other_database_warnings,
                            trial::down_pattern_warnings, trial::payload_warnings}) {
@@ -144,11 +152,11 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
   if (const std::string error =
           why_unwritable(file, is_scenario ? FileKind::scenario : FileKind::trial_settings);
       !error.empty())
-    return report_bad_input(error, "", Format::text, console);
+    return report_bad_input(error, "", arguments.format, console);
   const Node stored = parse_document(as_utf8(read_whole_file(file).value_or(""))).root.value_or(Node{});
   if (!arguments.options.setting("contract").empty() && node_at(stored, "try").find("contract") != nullptr)
     return report_bad_input("--contract would replace the answers in " + file + ", so leave it out", "",
-                            Format::text, console);
+                            arguments.format, console);
   if (options.setting("contract").empty()) options.settings["contract"] = to_save.settings["contract"] = "{}";
   options.reviews = true;
   options.fails_fast = false;
@@ -193,10 +201,11 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
       (arguments.scenario.empty() || !name_one_regular_file(arguments.scenario, arguments.review_file))) {
     if (arguments.scenario.ends_with(".json"))
       return report_bad_input("--review reads its own file, so leave out " + arguments.scenario, "",
-                              Format::text, plain);
+                              arguments.format, plain);
     options.command.insert(options.command.begin(), arguments.review_file);
   }
-  if (const auto status = read_try_file(options, empty_options, board, reads_review, plain)) return *status;
+  if (const auto status = read_try_file(options, empty_options, board, reads_review, arguments.format, plain))
+    return *status;
   options.jobs = arguments.jobs.value_or(options.jobs);
   options.watch = arguments.watch.value_or(options.watch);
   options.most_faults = arguments.most_faults.value_or(options.most_faults);
@@ -206,14 +215,14 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   const std::string unread = read_option_files(options, as_given, plain);
   MaskedConsole masked(plain, options);
   Console& console = masked.console();
-  if (!unread.empty()) return report_bad_input(unread, "", Format::text, console);
+  if (!unread.empty()) return report_bad_input(unread, "", arguments.format, console);
   if (const std::string error = check_empty_options(empty_options, options, console); !error.empty())
-    return report_bad_input(error, "", Format::text, console);
+    return report_bad_input(error, "", arguments.format, console);
   print_input_warnings(options, console);
   if (const std::string error = trial::expand_shorthands(options); !error.empty())
-    return report_bad_input(error, "", Format::text, console);
+    return report_bad_input(error, "", arguments.format, console);
   const std::vector<std::string> errors = errors_of(arguments, options, board);
-  for (const std::string& error : errors) report_bad_input(error, "", Format::text, console);
+  report_errors(errors, arguments.format, console);
   if (!errors.empty()) return worse(ExitStatus::bad_input, status_of_unwritable(arguments.reports));
   if (!save_options(arguments, as_given, console)) return ExitStatus::bad_input;
   if (options.settings["secret"].empty()) {

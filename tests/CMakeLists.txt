@@ -90,6 +90,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
     ackboard_script_test("starts: ${part}" extended-try try/starts.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   ackboard_script_test("starts: LongStarts" long try/starts.py $<TARGET_FILE:ackboard> LongStarts)
+  ackboard_script_test("a trial fits one screen" extended-try try/screen.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
   # A broken handler for each source, and two correct ones.
   ackboard_script_test("try judges a sample of generated consumers" extended-try try/generated_trials.py

@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "cli/commands/command.hpp"
+#include "cli/commands/help_layout.hpp"
 #include "cli/input.hpp"
 #include "io/files/backup.hpp"
 #include "io/json/json.hpp"
@@ -43,114 +44,6 @@ extern const Command catalog_command;
 
 namespace {
 
-// ---- The layout of --help ----
-// CLI11's own layout changes between its releases, and the man page, the shell completions and the docs all
-// depend on it.
-
-constexpr std::size_t kHelpColumn = 30;  // where descriptions start
-
-struct HelpSection {
-  std::string title;
-  std::string rows;
-};
-
-// Appends a row to the section with this title. An empty title is how CLI11 marks a hidden option.
-void add_help_row(std::vector<HelpSection>& sections, const std::string& title, const std::string& name,
-                  const std::string& description) {
-  if (title.empty()) return;
-  const std::string indent(kHelpColumn, ' ');
-  std::string row = "  " + name;
-  if (!description.empty()) row += row.size() < kHelpColumn ? indent.substr(row.size()) : "\n" + indent;
-  for (const char character : description) {
-    row += character;
-    if (character == '\n') row += indent;
-  }
-  auto section = std::find_if(sections.begin(), sections.end(),
-                              [&title](const HelpSection& each) { return each.title == title; });
-  if (section == sections.end()) section = sections.insert(section, {title, ""});
-  section->rows += row + "\n";
-}
-
-// CLI11 2.5 and later spell the default groups in capitals.
-std::string help_title(const std::string& group) {
-  if (group == "OPTIONS") return "Options";
-  if (group == "SUBCOMMANDS") return "Subcommands";
-  return group;
-}
-
-// Returns "" or, for example, " Needs: --fault". The names are sorted, because CLI11 orders them by address.
-template <typename Options>
-std::string related_options(const std::string& label, const Options& options) {
-  std::vector<std::string> names;
-  names.reserve(options.size());
-  for (const CLI::Option* option : options) names.push_back(option->get_name());
-  std::sort(names.begin(), names.end());
-  std::string text = names.empty() ? "" : " " + label + ":";
-  for (const std::string& name : names) text += " " + name;
-  return text;
-}
-
-bool takes_many_values(const CLI::Option& option) { return option.get_expected_max() > 1; }
-
-// Returns what follows the name of an option: its value and its constraints.
-std::string option_details(const CLI::Option& option) {
-  if (!option.get_option_text().empty()) return " " + option.get_option_text();
-  std::string text;
-  if (option.get_type_size() != 0) {
-    if (!option.get_type_name().empty()) text += " " + option.get_type_name();
-    if (!option.get_default_str().empty()) text += "=" + option.get_default_str();
-    if (takes_many_values(option)) text += " ...";
-    if (option.get_required()) text += " REQUIRED";
-  }
-  if (!option.get_envname().empty()) text += " (Env:" + option.get_envname() + ")";
-  return text + related_options("Needs", option.get_needs()) +
-         related_options("Excludes", option.get_excludes());
-}
-
-std::string usage_line(const CLI::App& app, const std::string& name) {
-  std::string line = "Usage: " + name + " [OPTIONS]";
-  for (const CLI::Option* option : app.get_options()) {
-    if (!option->get_positional() || option->get_group().empty()) continue;
-    const std::string word = option->get_name(true, false) + (takes_many_values(*option) ? "..." : "");
-    line += option->get_required() ? " " + word : " [" + word + "]";
-  }
-  if (!app.get_subcommands({}).empty())
-    line += app.get_require_subcommand_min() == 0 ? " [SUBCOMMAND]" : " SUBCOMMAND";
-  return line + "\n";
-}
-
-std::vector<HelpSection> help_sections(const CLI::App& app) {
-  std::vector<HelpSection> sections;
-  for (const CLI::Option* option : app.get_options()) {
-    if (!option->get_positional() || option->get_group().empty()) continue;
-    add_help_row(sections, "Positionals", option->get_name(true, false) + option_details(*option),
-                 option->get_description());
-  }
-  for (const CLI::Option* option : app.get_options()) {
-    if (!option->nonpositional()) continue;
-    add_help_row(sections, help_title(option->get_group()),
-                 option->get_name(false, true) + option_details(*option), option->get_description());
-  }
-  for (const CLI::App* command : app.get_subcommands({})) {
-    add_help_row(sections, help_title(command->get_group()), command->get_name(), command->get_description());
-  }
-  return sections;
-}
-
-// Gives `app` the same help with every supported CLI11. Call it before adding subcommands, which inherit it.
-void use_help_layout(CLI::App& app) {
-  app.formatter_fn([](const CLI::App* command, const std::string& name, CLI::AppFormatMode) {
-    std::string text = command->get_description().empty() ? "" : command->get_description() + "\n";
-    text += usage_line(*command, name);
-    for (const HelpSection& section : help_sections(*command))
-      text += "\n" + section.title + ":\n" + section.rows;
-    if (!command->get_footer().empty()) text += "\n" + command->get_footer() + "\n";
-    return text;
-  });
-}
-
-// ---- The commands ----
-
 std::string numeral(ExitStatus status) { return std::to_string(static_cast<int>(status)); }
 
 std::string exit_status_help() {
@@ -173,9 +66,9 @@ std::string exit_status_help() {
 // In the order of the help.
 std::span<const Command* const> commands() {
   static constexpr std::array list{
-      &new_command,   &import_command, &run_command,   &check_command,   &search_command,
-      &fix_command,   &sweep_command,  &merge_command, &explain_command, &compare_command,
-      &trace_command, &try_command,    &page_command,  &levels_command,  &catalog_command,
+      &try_command,     &new_command,   &import_command, &run_command,    &check_command,
+      &search_command,  &fix_command,   &sweep_command,  &merge_command,  &explain_command,
+      &compare_command, &trace_command, &page_command,   &levels_command, &catalog_command,
   };
   return list;
 }
@@ -332,6 +225,7 @@ constexpr const char* kMainFooter =
     "  job       one unit of work, such as a payment\n"
     "  effect    the change that a job must make once, such as a charge\n\n"
     "Examples:\n"
+    "  ackboard try --webhook /webhook -- python3 app.py\n"
     "  ackboard new design.json\n"
     "  ackboard run design.json\n"
     "  ackboard search design.json\n\n";

@@ -3,9 +3,10 @@
 #include <memory>
 
 #include "cli/commands/command.hpp"
+#include "cli/commands/help_layout.hpp"
 #include "cli/try_run.hpp"
 #include "io/text/unit_text.hpp"
-#include "report/trial/try_text.hpp"
+#include "report/trial/try_table.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
@@ -15,18 +16,36 @@
 namespace ackboard {
 namespace {
 
-std::string try_footer() {
-  constexpr std::size_t kColumns = 80;
-  return paragraph("",
-                   "Ackboard starts your consumer, sends it payments and injects one fault per run. Your "
-                   "consumer must send its charges to $PAYMENTS_URL, a mock payment provider. An endpoint "
-                   "listens on $PORT; a worker connects to $AMQP_URL.",
-                   kColumns) +
-         "\nEach JSON option can also name a file: --payload @event.json\n"
-         "\nWords in fault names such as \"kill after the charge of job 1\":\n" +
-         fault_legend(kColumns) +
-         "\nExample:\n"
-         "  ackboard try --webhook /webhook -- python3 examples/webhook_naive.py";
+constexpr const char* kTryOpening = R"(
+Examples:
+  ackboard try --webhook /webhook -- python3 examples/webhook_naive.py
+  ackboard try --queue orders --database temporary --migrate schema.sql -- node worker.js
+  ackboard try --review trial.json --webhook /webhook --provider stripe -- npm start
+  ackboard try trial.json --quick
+
+Ackboard starts your consumer, sends it messages, injects faults, and compares what it stored and
+sent with a run without faults. A "payment" is any message. An endpoint listens on $PORT, and a mock
+payment provider is at $PAYMENTS_URL. Each JSON option can name a file: --payload @event.json
+)";
+
+void set_try_help(CLI::App& app) {
+  use_help_layout(
+      app, kTryOpening,
+      {{"Common options",
+        "--webhook --queue --payload --database --migrate --provider --env --review --quick --fault "
+        "--verbose"},
+       {"Send messages",
+        "--event --github --shopify --kafka --sqs --lambda --enqueue --id --secret --headers --signed "
+        "--older --account --message --broker --task --topics --trigger --function --unfinished"},
+       {"Start your consumer",
+        "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
+       {"Connect stores and APIs", "--setup --proxy --emulator --mock --smtp --objects --key --allow-host"},
+       {"Say what is right", "--contract --compare --effects --effect --state --strict"},
+       {"Choose faults", "--fail-fast --skip --faults --exhaustive --jobs --wait --watch --fresh"},
+       {"Report and run in CI",
+        "--format --report --budget --parallel --shard --save --mermaid --write-board --all"}});
+  app.footer("Words in fault names such as \"kill after the charge of job 1\":\n" +
+             fault_legend(Style{}.columns));
 }
 
 // "junit=faults.xml".
@@ -99,8 +118,7 @@ CommandAction declare_try(CLI::App& app) {
           flag, [options, name] { options->settings[name] = "true"; }, help);
   };
   // Two of them, for CLI11 goes on after `--` only where another word may come.
-  add("SCENARIO", arguments->scenario, "",
-      "Optional settings file, or scenario to compare with; its \"try\" member supplies the options");
+  add("SCENARIO", arguments->scenario, "", "Optional settings file, or scenario to compare with");
   add("COMMAND", options->command, "", "The command that starts your consumer, after --");
   for (const trial::OptionSpec& spec : trial::text_options({})) add_text(spec);
   add("--allow-host", options->allowed_hosts, "NAME",
@@ -165,8 +183,13 @@ CommandAction declare_try(CLI::App& app) {
       ->excludes("--shard")
       ->excludes("--save");
   app.get_option("--contract")->check(not_empty("the contract is empty; {} accepts no difference"));
-  app.footer(try_footer());
-  return [arguments](Console& console) { return run_try(*arguments, console); };
+  app.add_flag("--verbose", arguments->is_verbose, "Print every failure, the table of faults and all limits");
+  add_format(app, arguments->format, {Format::text, Format::json});
+  set_try_help(app);
+  return [arguments](Console& console) {
+    arguments->add_report_of_format();
+    return run_try(*arguments, console);
+  };
 }
 
 }  // namespace

@@ -1,7 +1,8 @@
 #include "report/trial/try_page.hpp"
 
 #include <algorithm>
-#include <sstream>
+#include <filesystem>
+#include <fstream>
 
 #include "io/files/embedded.hpp"
 #include "io/text/quoted_text.hpp"
@@ -10,6 +11,8 @@
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_text.hpp"
+#include "try/core/faults.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -26,7 +29,10 @@ table{width:100%;border-collapse:collapse}
 th,td{padding:.35rem .6rem;border:1px solid var(--line);text-align:left;vertical-align:top}
 th{width:36%;background:var(--panel);font-weight:500}
 td,pre{font:.875rem/1.5 ui-monospace,monospace}
-pre{overflow-x:auto}
+pre{padding:.6rem;overflow-x:auto;background:var(--panel)}
+pre code{white-space:pre-wrap}
+mark{background:#d3303033;color:inherit;font-weight:600}
+summary{margin:1rem 0 .5rem;cursor:pointer}
 )";
 
 // Everything that the consumer sent or stored passes through here.
@@ -41,11 +47,55 @@ std::string list_html(const std::string& title, const std::vector<std::string>& 
   return html + "</ul>\n";
 }
 
-std::string preformatted(const std::string& text) {
-  std::string html = "<pre>";
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);) (html += html_text(line)) += '\n';
-  return html + "</pre>\n";
+// Shows only files below the working directory. A value that looks like a key is masked.
+std::string source_excerpt(const trial::CodeLine* main, const trial::TrialOptions& options) {
+  constexpr std::uint32_t kContext = 3;
+  constexpr std::size_t kLongestLine = 300;
+  std::error_code missing;
+  if (main == nullptr || main->file.starts_with('/') || main->file.find("../") != std::string::npos ||
+      !std::filesystem::is_regular_file(main->file, missing))
+    return "";
+  std::ifstream file(main->file);
+  std::string html, line;
+  for (std::uint32_t number = 1; number <= main->line + kContext && std::getline(file, line); ++number) {
+    if (number + kContext < main->line) continue;
+    if (line.size() > kLongestLine) return "";  // minified
+    std::erase(line, '\r');
+    std::ranges::replace(line, '\t', ' ');
+    trial::TrialOptions with_line = options;
+    with_line.command.push_back(line);
+    const std::string text = padded(std::to_string(number), 5) + trial::without_secrets(with_line, line);
+    html += element(number == main->line ? "mark" : "span", text);
+  }
+  return html.empty() ? "" : element("h3", line_text(*main)) + "<pre>" + html + "</pre>\n";
+}
+
+std::string table_row(const std::string& head, const std::string& value) {
+  return "<tr>" + element("th", head) + element("td", value) + "</tr>\n";
+}
+
+std::string tested_html(const TrialReport& report) {
+  const std::string command = report.replay.first + report.replay.second.substr(1);
+  std::map<trial::FaultAction, std::pair<std::size_t, std::size_t>> counts;  // passed, and all
+  for (const trial::TrialRow& row : report.answer.rows) {
+    auto& [passed, all] = counts[row.faults.front().action];
+    if (row.outcome == trial::Outcome::holds) ++passed;
+    ++all;
+  }
+  std::string html = element("h2", "What was tested") + "<pre>" + element("code", command) + "</pre>\n";
+  if (trial::sends_default_event(report.options))
+    html += element("p", "The event was the default, Stripe's payment_intent.succeeded.");
+  html += "<table>\n";
+  for (const auto& [action, count] : counts) {
+    const trial::ActionWords words = trial::action_words(action);
+    html += table_row(std::string(words.name).append(": ").append(words.meaning),
+                      std::to_string(count.first) + " of " + std::to_string(count.second) + " passed");
+  }
+  html += "</table>\n<details><summary>The result of each run</summary><table>\n";
+  for (const trial::TrialRow* const row : trial::runs_of(report.answer))
+    html += table_row(trial::run_name(report.answer, *row),
+                      row->outcome == trial::Outcome::holds ? "passed" : row->found);
+  return html + "</table></details>\n";
 }
 
 // The start of each line, up to its colon, heads a row.
@@ -54,8 +104,7 @@ std::string lines_table(const std::string& title, const std::vector<std::string>
   std::string html = element("h3", title) + "<table>\n";
   for (const std::string& line : lines) {
     const std::size_t colon = std::min(line.size(), line.find(": "));
-    html += "<tr>" + element("th", line.substr(0, colon)) +
-            element("td", line.substr(std::min(line.size(), colon + 2))) + "</tr>\n";
+    html += table_row(line.substr(0, colon), line.substr(std::min(line.size(), colon + 2)));
   }
   return html + "</table>\n";
 }
@@ -106,6 +155,12 @@ std::vector<trial::StoryLine> lines_to_draw(const trial::TrialRow& row) {
            std::ranges::none_of(row.faults,
                                 [&](const trial::TrialFault& each) { return each.moment.job == job; });
   });
+  // The damage in a store shows only in the end state.
+  constexpr auto kTrouble = trial::StoryLine::Kind::trouble;
+  if (trial::is_break(row.outcome) && !lines.empty() &&
+      std::ranges::count(lines, kTrouble, &trial::StoryLine::kind) == 0)
+    lines.push_back(
+        {lines.back().at, row.found, kTrouble, {trial::Party::consumer, trial::Party::consumer, ""}});
   return lines;
 }
 
@@ -130,31 +185,33 @@ std::string trace_figure(const trial::TrialRow& row, const trial::SourceKind& so
   return element("h3", "What happened") + sequence_html(sequence);
 }
 
-std::string run_html(const trial::TrialAnswer& answer, const trial::TrialRow& row,
-                     const std::string& advice) {
+std::string run_html(const TrialReport& report, const trial::TrialRow& row, const std::string& advice) {
+  const trial::TrialAnswer& answer = report.answer;
   return element("h2", trial::run_name(answer, row)) + element("p", run_explanation(answer, row)) + advice +
-         lines_table("Where", place_lines(row)) +
+         lines_table("Where", place_lines(row)) + source_excerpt(main_line(row), report.options) +
          lines_table("What differs", trial::is_break(row.outcome)
                                          ? trial::cause_of_failure(answer, row).evidence
                                          : row.evidence) +
          trace_figure(row, *answer.source);
 }
 
-std::string runs_html(const trial::TrialAnswer& answer) {
+std::string runs_html(const TrialReport& report) {
+  const trial::TrialAnswer& answer = report.answer;
   std::string html;
   for (const trial::Cause& cause : trial::causes_of(answer))
-    html += run_html(answer, *cause.runs.front(),
+    html += run_html(report, *cause.runs.front(),
                      element("p", "Cause: " + cause.text) + list_html(element("h3", "Fix"), cause.fixes));
   if (!html.empty()) return html;
   std::string advice = list_html(element("h3", "Fix"), trial::advice_for(answer));
-  if (const trial::TrialRow* const row = trial::decisive_run(answer)) return run_html(answer, *row, advice);
+  if (const trial::TrialRow* const row = trial::decisive_run(answer)) return run_html(report, *row, advice);
   if (!answer.is_one_fault) return advice;
   return advice + element("h2", told_row(answer).name) + trace_figure(told_row(answer), *answer.source);
 }
 
 }  // namespace
 
-std::string html_of_trial(const trial::TrialAnswer& answer) {
+std::string html_of_trial(const TrialReport& report) {
+  const trial::TrialAnswer& answer = report.answer;
   const bool has_run = answer.trouble.empty() || !answer.rows.empty();
   const std::string title = has_run ? trial::verdict_line(answer) : "Ackboard could not test your consumer.";
   const std::span<const EmbeddedFile> files = page_files();
@@ -167,9 +224,8 @@ std::string html_of_trial(const trial::TrialAnswer& answer) {
   if (!answer.trouble.empty()) html += element("p", "Error: " + answer.trouble);
   const std::string effects = list_html(element("h2", kEffectsTitle), effect_phrases(answer));
   if (answer.rows.empty()) return html + effects;
-  html += runs_html(answer) + list_html(element("h2", kEntriesTitle), entry_lines(answer));
-  if (const std::string details = trial_details(answer, {}); !details.empty())
-    html += element("h2", "All faults") + preformatted(details);
+  html += runs_html(report) + list_html(element("h2", kEntriesTitle), entry_lines(answer));
+  html += tested_html(report);
   return html + list_html(element("h2", "Notes"), answer.notes) + effects +
          list_html(element("h2", "Compared"), answer.compared) +
          list_html(element("h2", "Ignored"), answer.ignored) +

@@ -10,6 +10,7 @@
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
+#include "report/trial/try_table.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"

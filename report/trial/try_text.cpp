@@ -3,14 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
-#include <map>
-#include <set>
-#include <utility>
 
 #include "io/text/unit_text.hpp"
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
-#include "try/core/faults.hpp"
+#include "report/trial/try_table.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -19,297 +16,186 @@ namespace {
 using trial::TrialAnswer;
 using trial::TrialRow;
 
-struct Term {
-  std::string_view word, meaning;
-};
-
-// Indexed by Outcome, and by Doubt.
-constexpr std::array kOutcomeTerms{Term{"holds", "processed exactly once"},
-                                   Term{"twice", "processed more than once"}, Term{"lost", "not completed"},
-                                   Term{"not hit", "the fault could not be injected"}};
-constexpr std::array kDoubtTerms{kOutcomeTerms.back(),
-                                 Term{"refused", "your consumer still rejects or delays the payment"},
-                                 Term{"waits", "the retry is still pending"},
-                                 Term{"other call", "an unexpected provider request"},
-                                 Term{"ignored", "the second payment changed nothing"},
-                                 Term{"unclear", "a difference that may be harmless"},
-                                 Term{"missing", "a change that may have expired"},
-                                 Term{"not ready", "a start took too long"}};
-constexpr Term kAnswerTerm{"answer", "your HTTP response"}, kJobTerm{"job", "one payment"},
-    kSimulatedTerm{"simulated", "the same fault in a model of your consumer"};
-
-Term term_of(trial::Outcome outcome) { return kOutcomeTerms.at(static_cast<std::size_t>(outcome)); }
-
-Term term_of(const TrialRow& row) {
-  using trial::Harm;
-  const auto is_wrong = [](Harm harm) {
-    return harm == Harm::wrong_charge || harm == Harm::wrong_state || harm == Harm::unpaid_effect;
-  };
-  if (row.outcome == trial::Outcome::lost && !row.harms.empty() && std::ranges::all_of(row.harms, is_wrong))
-    return {"wrong", "completed with another result"};
-  if (row.outcome == trial::Outcome::lost && row.harms == std::set{Harm::never_accepted})
-    return {"stuck", "redelivered without end"};
-  if (row.outcome != trial::Outcome::inconclusive) return term_of(row.outcome);
-  return kDoubtTerms.at(static_cast<std::size_t>(row.doubt));
-}
-
-Term term_of(trial::FaultAction action) {
-  const trial::ActionWords words = trial::action_words(action);
-  return {words.name, words.meaning};
-}
-
-// Each term appears once, and a line breaks only between terms.
-std::string legend_text(const std::vector<Term>& terms, std::size_t columns) {
-  std::set<std::string_view> seen;
-  std::string text, line;
-  for (const Term& term : terms) {
-    if (!seen.insert(term.word).second) continue;
-    const std::string entry = std::string(term.word) + ": " + std::string(term.meaning);
-    if (!line.empty() && line.size() + 3 + entry.size() > columns) text += std::exchange(line, "") + "\n";
-    line += (line.empty() ? "" : "   ") + entry;
-  }
-  return line.empty() ? text : text + line + "\n";
-}
-
-Ink outcome_ink(trial::Outcome outcome) {
-  if (outcome == trial::Outcome::holds) return Ink::green;
-  return outcome == trial::Outcome::inconclusive ? Ink::yellow : Ink::red;
-}
-
-bool is_broken(const TrialRow& row) { return trial::is_break(row.outcome); }
-
-bool differs(const TrialRow& row) {
-  return row.simulated && row.outcome != trial::Outcome::inconclusive && *row.simulated != row.outcome;
-}
-
-// "twice", or "twice: payment 2" if the fault hit another payment.
-std::string cell_text(const TrialRow& row) {
-  std::string text(term_of(row).word);
-  if (!is_broken(row) ||
-      (row.broken_jobs.size() == 1 && row.broken_jobs.front() == row.faults.front().moment.job))
-    return text;
-  for (std::size_t i = 0; i < row.broken_jobs.size(); ++i) {
-    text += (i == 0 ? ": payment " : ", ") + std::to_string(row.broken_jobs[i]);
-  }
-  return text;
-}
-
-// One fault at one injection point, with its run for each payment.
-struct TableLine {
-  std::string name;
-  std::map<std::uint32_t, const TrialRow*> runs;
-};
-
-// Only lines with a run that did not pass, or that differs from the simulation.
-std::vector<TableLine> notable_lines(const TrialAnswer& answer) {
-  std::vector<TableLine> lines;
-  if (answer.rows.size() < 2) return lines;
-  for (const TrialRow& row : answer.rows) {
-    const std::string& request =
-        row.request.empty() && !row.places.empty() ? row.places.back().name : row.request;
-    const std::string name = row.name.substr(0, row.name.rfind(" of job ")) +
-                             (request.empty() ? "" : " (" + printable(request) + ")");
-    auto line =
-        std::find_if(lines.begin(), lines.end(), [&](const TableLine& each) { return each.name == name; });
-    if (line == lines.end()) line = lines.insert(line, {name, {}});
-    line->runs[row.faults.front().moment.job] = &row;
-  }
-  std::erase_if(lines, [](const TableLine& line) {
-    return std::all_of(line.runs.begin(), line.runs.end(), [](const auto& run) {
-      return run.second->outcome == trial::Outcome::holds && !differs(*run.second);
-    });
-  });
-  return lines;
-}
-
-bool is_simulated(const TrialAnswer& answer) {
-  return std::any_of(answer.rows.begin(), answer.rows.end(),
-                     [](const TrialRow& row) { return row.simulated.has_value(); });
-}
-
-std::string simulated_cell(const TableLine& line, const Style& style) {
-  std::vector<std::string> words;
-  bool is_other = false;
-  for (const auto& [job, row] : line.runs) {
-    words.emplace_back(row->simulated ? term_of(*row->simulated).word : "not modeled");
-    is_other = is_other || differs(*row);
-  }
-  if (std::adjacent_find(words.begin(), words.end(), std::not_equal_to<>()) == words.end()) words.resize(1);
-  std::string text;
-  for (const std::string& word : words) text += (text.empty() ? "" : ", ") + word;
-  return inked(style, is_other ? Ink::yellow : Ink::faint, text);
-}
-
-std::string table_text(const std::vector<TableLine>& lines, bool has_board, const Style& style) {
-  const std::string gap(kColumnGap, ' ');
-  const auto title = [](std::uint32_t job) { return "payment " + std::to_string(job); };
-  std::map<std::uint32_t, std::size_t> widths;
-  std::size_t name_width = 0;
-  for (const TableLine& line : lines) {
-    name_width = std::max(name_width, line.name.size());
-    for (const auto& [job, row] : line.runs)
-      widths[job] = std::max({widths[job], title(job).size(), cell_text(*row).size()});
-  }
-  std::string text = padded("fault", name_width);
-  for (const auto& [job, width] : widths) text += gap + padded(title(job), width);
-  text = without_end_spaces(has_board ? text + gap + "simulated" : text) + "\n";
-  for (const TableLine& line : lines) {
-    std::string cells = padded(line.name, name_width);
-    for (const auto& [job, width] : widths) {
-      const auto found = line.runs.find(job);
-      const bool is_there = found != line.runs.end();
-      const std::string cell = is_there ? cell_text(*found->second) : "-";
-      const Ink ink = is_there ? outcome_ink(found->second->outcome) : Ink::faint;
-      cells += gap + inked(style, ink, cell) + std::string(width - cell.size(), ' ');
-    }
-    text += without_end_spaces(has_board ? cells + gap + simulated_cell(line, style) : cells) + "\n";
-  }
-  return text;
-}
-
-// Sums up the single faults that the table omits. Without a table it says what was injected, and where.
-std::string safe_faults_text(const TrialAnswer& answer, const std::vector<TableLine>& lines,
-                             const Style& style) {
-  std::size_t safe = answer.rows.size();
-  for (const TableLine& line : lines) safe -= line.runs.size();
-  if (safe == 0 || answer.rows.size() < 2) return "";
-  if (!lines.empty())
-    return "The other " + counted(safe, "fault") + " caused no " +
-           (answer.repeats_mails ? "failure" : "duplicate or loss") + ".\n";
-  std::map<trial::FaultAction, std::size_t> counts;
-  std::vector<std::string> actions, points;
-  for (const TrialRow& row : answer.rows) {
-    const trial::FaultAction action = row.faults.front().action;
-    ++counts[action];
-    const std::size_t start = term_of(action).word.size() + 1;
-    const std::string point = row.name.substr(start, row.name.rfind(" of job ") - start);
-    if (trial::is_extra(action)) continue;
-    if (std::find(points.begin(), points.end(), point) == points.end()) points.push_back(point);
-  }
-  for (const auto& [action, count] : counts)
-    actions.push_back(std::string(term_of(action).word) + " (" + std::to_string(count) + ")");
-  return paragraph("Single faults that passed: ", listed(actions), style.columns) +
-         paragraph("Injection points: ", listed(points), style.columns);
-}
-
-// The failing pairs to list. A single one is already described as the first failure.
-std::vector<const TrialRow*> listed_pairs(const TrialAnswer& answer) {
-  std::vector<const TrialRow*> pairs;
-  for (const TrialRow& row : answer.pairs) {
-    if (is_broken(row)) pairs.push_back(&row);
-  }
-  if (pairs.size() == 1 && pairs.front() == trial::first_failure(answer)) pairs.clear();
-  return pairs;
-}
-
-std::string pairs_text(const TrialAnswer& answer) {
-  constexpr std::size_t kMost = 10;
-  const std::vector<const TrialRow*> pairs = listed_pairs(answer);
-  if (pairs.empty()) return "";
-  std::string text = "Failing pairs:\n";
-  for (std::size_t at = 0; at < std::min(kMost, pairs.size()); ++at)
-    text += "  " + pairs[at]->name + ": " + printable(pairs[at]->found) + "\n";
-  if (pairs.size() > kMost)
-    text += "  and " + std::to_string(pairs.size() - kMost) + " more (--report json=FILE lists them all)\n";
-  return text;
-}
-
-// The terms that the output of this trial uses.
-std::vector<Term> terms_used(const TrialAnswer& answer, const std::vector<TableLine>& lines) {
-  std::vector<const TrialRow*> named = listed_pairs(answer);
-  const TrialRow* const decisive = trial::decisive_run(answer);
-  if (decisive != nullptr && !decisive->name.empty()) named.push_back(decisive);
-  const bool names_job = !named.empty();
-  std::vector<Term> terms, outcomes;
-  for (const TableLine& line : lines) {
-    for (const auto& [job, row] : line.runs) {
-      named.push_back(row);
-      outcomes.push_back(term_of(*row));
-      if (row->simulated) outcomes.push_back(term_of(*row->simulated));
-    }
-  }
-  if (lines.empty() && answer.rows.size() > 1) {
-    for (const TrialRow& row : answer.rows) named.push_back(&row);
-  }
-  std::set<trial::FaultAction> actions;
-  bool names_answer = false;
-  for (const TrialRow* const row : named) {
-    for (const trial::TrialFault& fault : row->faults) actions.insert(fault.action);
-    names_answer = names_answer || row->name.find(kAnswerTerm.word) != std::string::npos;
-  }
-  for (const trial::FaultAction action : actions) terms.push_back(term_of(action));
-  if (names_answer) terms.push_back(kAnswerTerm);
-  if (names_job) terms.push_back(kJobTerm);
-  terms.insert(terms.end(), outcomes.begin(), outcomes.end());
-  if (!lines.empty() && is_simulated(answer)) terms.push_back(kSimulatedTerm);
-  return terms;
-}
-
-// Joins the blocks that are not empty, with a blank line between them.
-std::string joined_blocks(const std::vector<std::string>& blocks) {
-  std::string text;
-  for (const std::string& block : blocks) text += (text.empty() || block.empty() ? "" : "\n") + block;
-  return text;
-}
-
-std::string paragraphs(std::string_view label, const std::vector<std::string>& items, const Style& style) {
-  std::string text;
-  for (const std::string& item : items) text += paragraph(label, printable(item), style.columns);
-  return text;
-}
-
-std::string list_text(const std::string& title, const std::vector<std::string>& items, const Style& style) {
-  return items.empty() ? "" : title + ":\n" + paragraphs("  - ", items, style);
-}
-
-std::string run_text(const TrialAnswer& answer, const TrialRow& row, const std::string& label,
-                     const std::vector<std::string>& evidence, const Style& style) {
-  const std::string name = trial::run_name(answer, row);
-  std::string text = label + ": " + name + "\n" + paragraphs("  ", {run_explanation(answer, row)}, style) +
-                     paragraphs("    - ", evidence, style) + paragraphs("  ", place_lines(row), style);
-  if (!answer.is_one_fault && name == row.name) text += "  Trace it: add --fault \"" + name + "\"\n";
-  return text;
-}
-
-std::string causes_text(const TrialAnswer& answer, const Style& style) {
-  std::vector<std::string> blocks;
-  for (const trial::Cause& cause : trial::causes_of(answer)) {
-    const char* const label = answer.is_one_fault ? "Fault"
-                              : blocks.empty()    ? "First failure"
-                                                  : "Another failure";
-    const std::string count = cause.runs.size() > 1
-                                  ? (cause.fixes.empty() ? " This applies to " : " This explains ") +
-                                        counted(cause.runs.size(), "failure") + "."
-                                  : "";
-    blocks.push_back(run_text(answer, *cause.runs.front(), label, cause.evidence, style) +
-                     paragraphs("Cause: ", {cause.text + count}, style) +
-                     paragraphs("Fix: ", cause.fixes, style));
-  }
-  if (!blocks.empty()) return joined_blocks(blocks);
-  if (const TrialRow* const row = trial::decisive_run(answer))
-    blocks.push_back(run_text(answer, *row, answer.is_one_fault ? "Fault" : "First inconclusive run",
-                              row->evidence, style));
-  blocks.push_back(paragraphs("Fix: ", trial::advice_for(answer), style));
-  return joined_blocks(blocks);
-}
-
 std::string seconds_text(std::chrono::microseconds time) {
   std::array<char, 32> text{};
   std::snprintf(text.data(), text.size(), "%7.3f s  ", static_cast<double>(time.count()) / 1e6);
   return text.data();
 }
 
+// Keeps the first and the last of many reads in a row, so the one that a fault hit stays.
+std::vector<trial::StoryLine> with_folded_reads(const std::vector<trial::StoryLine>& story) {
+  constexpr std::ptrdiff_t kFewestFolded = 4;
+  const auto job_of = [](const trial::StoryLine& line) { return line.moment.value_or(trial::Moment{}).job; };
+  std::vector<trial::StoryLine> folded;
+  for (auto line = story.begin(); line != story.end(); ++line) {
+    folded.push_back(*line);
+    const auto end = std::find_if(line, story.end(), [&](const trial::StoryLine& each) {
+      return !each.is_read || job_of(each) != job_of(*line);
+    });
+    if (end - line < kFewestFolded) continue;
+    folded.push_back({line[1].at, "Your consumer sends " + std::to_string(end - line - 2) + " more reads."});
+    line = end - 2;
+  }
+  return folded;
+}
+
+class TrialText {
+ public:
+  TrialText(const TrialAnswer& answer, const Style& style, TrialDetail detail)
+      : answer_(answer), style_(style), is_verbose_(detail == TrialDetail::verbose) {}
+
+  // Only evidence is left out to fit the screen.
+  std::string text() {
+    constexpr std::ptrdiff_t kScreenLines = 24;
+    constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6;
+    if (is_verbose_) return joined_blocks({result(), trace(), full_coverage()});
+    const std::string coverage = brief_coverage();
+    most_evidence_ = kMostEvidence;
+    while (most_evidence_ > kLeastEvidence &&
+           std::ranges::count(joined_blocks({result(), coverage}), '\n') > kScreenLines)
+      --most_evidence_;
+    return joined_blocks({result(), trace(), coverage});
+  }
+
+ private:
+  [[nodiscard]] std::string paragraphs(std::string_view label, const std::vector<std::string>& items) const {
+    std::string text;
+    for (const std::string& item : items) text += paragraph(label, printable(item), style_.columns);
+    return text;
+  }
+
+  [[nodiscard]] std::string list(const std::string& title, const std::vector<std::string>& items) const {
+    return items.empty() ? "" : title + ":\n" + paragraphs("  - ", items);
+  }
+
+  [[nodiscard]] std::string run_on_list(const std::string& title,
+                                        const std::vector<std::string>& items) const {
+    return items.empty() ? "" : paragraphs(title + ": ", {joined(items, "; ")});
+  }
+
+  [[nodiscard]] std::string one_line(const std::string& label, const std::string& text) const {
+    constexpr std::size_t kNarrowest = 20, kEllipsis = 3;
+    const std::size_t width = std::max(style_.columns, label.size() + kNarrowest) - label.size();
+    const std::string whole = printable(text);
+    return label +
+           (display_width(whole) <= width ? whole : wrapped(whole, width - kEllipsis).front() + "...") + "\n";
+  }
+
+  [[nodiscard]] std::string verdict() const {
+    const std::string text = paragraphs("", {trial::verdict_line(answer_)}),
+                      word = text.substr(0, text.find(':'));
+    return inked(style_,
+                 word == "PASS"   ? Ink::green
+                 : word == "FAIL" ? Ink::red
+                                  : Ink::yellow,
+                 word) +
+           text.substr(word.size());
+  }
+
+  [[nodiscard]] std::string run(const TrialRow& row, const std::string& label,
+                                std::vector<std::string> evidence) const {
+    const std::string name = trial::run_name(answer_, row);
+    evidence.resize(std::min(evidence.size(), most_evidence_));
+    std::string text = (answer_.is_one_fault ? "Fault" : label) + ": " + name + "\n" +
+                       paragraphs("  ", {run_explanation(answer_, row)}) + paragraphs("    - ", evidence) +
+                       paragraphs("  ", place_lines(row));
+    if (!answer_.is_one_fault && name == row.name) text += "  Trace it: add --fault \"" + name + "\"\n";
+    return text;
+  }
+
+  [[nodiscard]] std::string failure(const trial::Cause& cause, const std::string& label) const {
+    const std::string count = cause.runs.size() > 1
+                                  ? (cause.fixes.empty() ? " This applies to " : " This explains ") +
+                                        counted(cause.runs.size(), "failure") + "."
+                                  : "";
+    return run(*cause.runs.front(), label, cause.evidence) + paragraphs("Cause: ", {cause.text + count}) +
+           paragraphs("Fix: ", cause.fixes);
+  }
+
+  [[nodiscard]] std::string causes() const {
+    if (causes_.empty()) {
+      const TrialRow* const row = trial::decisive_run(answer_);
+      return joined_blocks({row == nullptr ? "" : run(*row, "First inconclusive run", row->evidence),
+                            paragraphs("Fix: ", trial::advice_for(answer_))});
+    }
+    std::string text = failure(causes_.front(), "First failure");
+    for (auto cause = causes_.begin() + 1; cause != causes_.end(); ++cause) {
+      const TrialRow& row = *cause->runs.front();
+      text += is_verbose_ ? "\n" + failure(*cause, "Another failure")
+                          : one_line("Also: ", trial::run_name(answer_, row) + ": " + row.found);
+    }
+    return text;
+  }
+
+  // These lines are not wrapped, so that they can be copied.
+  [[nodiscard]] std::string review() const {
+    std::string text;
+    for (const std::string& line : entry_lines(answer_)) {
+      if (is_verbose_ || causes_.empty())
+        text += (text.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
+    }
+    if (!answer_.review_command.empty() && !(answer_.questions.empty() && answer_.wrong_effects.empty()))
+      text += "Review it: " + printable(answer_.review_command) + "\n";
+    return text;
+  }
+
+  [[nodiscard]] std::string result() const {
+    return answer_.has_contract ? joined_blocks({verdict(), causes(), review()})
+                                : joined_blocks({verdict() + review(), causes()});
+  }
+
+  [[nodiscard]] std::string trace() const {
+    using Kind = trial::StoryLine::Kind;
+    constexpr std::size_t kMostOutput = 5;  // lines of the consumer in a row
+    if (!answer_.is_one_fault || answer_.rows.empty()) return "";
+    const std::vector<trial::StoryLine> story = with_short_output(told_row(answer_).story, kMostOutput);
+    std::string text = "Trace:\n";
+    for (const trial::StoryLine& line : is_verbose_ ? story : with_folded_reads(story)) {
+      const Ink ink = line.kind == Kind::trouble  ? Ink::red
+                      : line.kind == Kind::fault  ? Ink::yellow
+                      : line.kind == Kind::output ? Ink::faint
+                                                  : Ink::plain;
+      const std::string where = line.location.empty() ? "" : " [" + line_text(line.location.front()) + "]";
+      text += inked(style_, ink, paragraphs(seconds_text(line.at), {line.text + where}));
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::string full_coverage() const {
+    std::string effects = list(kEffectsTitle, effect_phrases(answer_));
+    if (answer_.rows.empty()) return effects;
+    const char* const ignored =
+        answer_.has_contract ? "Ignored" : "Ignored (correct either list with --compare)";
+    return joined_blocks({trial_details(answer_, style_), paragraphs("Note: ", answer_.notes),
+                          effects + list("Compared", answer_.compared) + list(ignored, answer_.ignored),
+                          list("Not tested", untested(answer_))});
+  }
+
+  [[nodiscard]] std::string brief_coverage() const {
+    std::string effects = run_on_list("One message", effect_phrases(answer_));
+    if (answer_.rows.empty()) return effects;
+    const std::string notes = paragraphs("Note: ", answer_.notes);
+    if (trial::is_failure(answer_))
+      return effects + notes +
+             inked(style_, Ink::faint, "--verbose shows every failure, with all its evidence.") + "\n";
+    std::vector<std::string> gaps = untested(answer_);
+    std::erase_if(gaps, [this](const std::string& each) { return answer_.standing_limits.contains(each); });
+    return effects + run_on_list("Compared", answer_.compared) + run_on_list("Ignored", answer_.ignored) +
+           notes + run_on_list("Not tested", gaps) +
+           inked(style_, Ink::faint, "--verbose lists the faults, and the limits of every trial.") + "\n";
+  }
+
+  const TrialAnswer& answer_;
+  Style style_;
+  bool is_verbose_;
+  std::vector<trial::Cause> causes_ = trial::causes_of(answer_);
+  std::size_t most_evidence_ = SIZE_MAX;
+};
+
 }  // namespace
 
 std::string run_explanation(const TrialAnswer& answer, const TrialRow& row) {
   return trial::cause_of(answer, row) + " Result: " + row.found + ".";
-}
-
-std::string trial_details(const TrialAnswer& answer, const Style& style) {
-  const std::vector<TableLine> lines = notable_lines(answer);
-  const std::string table = lines.empty() ? "" : table_text(lines, is_simulated(answer), style);
-  return joined_blocks({table + safe_faults_text(answer, lines, style), pairs_text(answer),
-                        legend_text(terms_used(answer, lines), style.columns)});
 }
 
 std::vector<std::string> untested(const TrialAnswer& answer) {
@@ -319,32 +205,8 @@ std::vector<std::string> untested(const TrialAnswer& answer) {
   return gaps;
 }
 
-std::string trial_text(const TrialAnswer& answer, const Style& style) {
-  const std::string verdict = paragraph("", printable(trial::verdict_line(answer)), style.columns);
-  const std::string effects = list_text(kEffectsTitle, effect_phrases(answer), style);
-  // These lines are not wrapped, so that they can be copied.
-  std::string review;
-  for (const std::string& line : entry_lines(answer))
-    review += (review.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
-  if (!answer.review_command.empty() && !(answer.questions.empty() && answer.wrong_effects.empty()))
-    review += "Review it: " + printable(answer.review_command) + "\n";
-  if (answer.rows.empty()) return joined_blocks({verdict, causes_text(answer, style), effects, review});
-  const std::string trace = answer.is_one_fault ? "Trace:\n" + trial_story(told_row(answer), style) : "";
-  return joined_blocks(
-      {verdict + (answer.has_contract ? "" : review), causes_text(answer, style),
-       answer.has_contract ? review : "", trace, trial_details(answer, style),
-       paragraphs("Note: ", answer.notes, style),
-       effects + list_text("Compared", answer.compared, style) +
-           list_text(answer.has_contract ? "Ignored" : "Ignored (correct either list with --compare)",
-                     answer.ignored, style),
-       "Not tested:\n" + paragraphs("  - ", untested(answer), style)});
-}
-
-std::string fault_legend(std::size_t columns) {
-  std::vector<Term> terms;
-  for (const trial::FaultKind& kind : trial::fault_kinds()) terms.push_back(term_of(kind.action));
-  terms.insert(terms.end(), {kAnswerTerm, kJobTerm});
-  return legend_text(terms, columns);
+std::string trial_text(const TrialAnswer& answer, const Style& style, TrialDetail detail) {
+  return TrialText(answer, style, detail).text();
 }
 
 std::string quoted_output(std::string_view output) {
@@ -371,21 +233,6 @@ std::vector<trial::StoryLine> with_short_output(const std::vector<trial::StoryLi
     if (end - i <= most) shorter.push_back(story[i]);
   }
   return shorter;
-}
-
-std::string trial_story(const trial::TrialRow& row, const Style& style) {
-  using Kind = trial::StoryLine::Kind;
-  constexpr std::size_t kMostOutput = 5;  // lines of the guest in one go
-  std::string text;
-  for (const trial::StoryLine& line : with_short_output(row.story, kMostOutput)) {
-    const Ink ink = line.kind == Kind::trouble  ? Ink::red
-                    : line.kind == Kind::fault  ? Ink::yellow
-                    : line.kind == Kind::output ? Ink::faint
-                                                : Ink::plain;
-    const std::string where = line.location.empty() ? "" : " [" + line_text(line.location.front()) + "]";
-    text += inked(style, ink, paragraph(seconds_text(line.at), printable(line.text + where), style.columns));
-  }
-  return text;
 }
 
 }  // namespace ackboard

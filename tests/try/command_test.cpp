@@ -82,7 +82,7 @@ TEST_CASE("a trial that takes long says how far it is", "[real]") {
       "--webhook /webhook --jobs 1 --budget 25s -- node tests/try/guests/endpoint.js lease 500 60000",
       "ACKBOARD_NO_PROGRESS= LEASES=" + leases.file(""));
   INFO(said.out);
-  CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of 11, [0-9]+ s\n)")));
+  CHECK(std::regex_search(said.out, std::regex(R"(\[[#.]{20}\] fault [123] of about [0-9]+, [0-9]+ s\n)")));
 }
 
 TEST_CASE("one fault is told moment by moment, and as a diagram", "[real][quick]") {

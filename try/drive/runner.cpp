@@ -209,10 +209,7 @@ class Runner {
         last_advice_ += " If it reads its port or an address from another variable, set that with --env.";
       return response_sentence(run);
     }
-    if (has_job && !source_of(options_).has_queue &&
-        (options_.setting("payload") + options_.setting("event") + options_.setting("github") +
-         options_.setting("shopify"))
-            .empty())
+    if (has_job && sends_default_event(options_))
       last_advice_ =
           " The event was the default, Stripe's payment_intent.succeeded; --event and --payload choose "
           "another.";

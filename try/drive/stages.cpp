@@ -26,6 +26,17 @@ bool went_as_usual(const History& history, const Run& run) {
           path_to(moment, run) == path_to(moment, history.runs[run.reference]));
 }
 
+// An estimate for the progress line. The pairs are known only after the single faults.
+std::size_t runs_from(Stage stage, const TrialOptions& options, const History& history) {
+  if (!options.fault.empty() || stage >= Stage::pairs) return 0;
+  const Choices choices(options, history);
+  const auto singles = std::ranges::count_if(all_single_faults(choices), [&](const Candidate& each) {
+    return each.is_default && (each.is_quick || !options.is_quick) &&
+           choices.run_of(each.schedule.faults.front()) == nullptr;
+  });
+  return static_cast<std::size_t>(singles) + (options.is_quick ? 1 : 2) * history.baseline.sights.size();
+}
+
 }  // namespace
 
 Task<> Stages::run_all() {
@@ -37,6 +48,7 @@ Task<> Stages::run_all() {
     if (!plan.error.empty()) co_return loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
     // On the next day, the consumer may rightly expire the rows of earlier runs.
     if (stage == Stage::next_day && !plan.schedules.empty()) supervisor.closed_runs = history.runs.size();
+    if (!plan.schedules.empty()) expected_ = done_ + runs_from(stage, options, history);
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
   }
@@ -65,7 +77,7 @@ Task<> Stages::run_plan(const Plan& plan) {
   if (is_serial) planned_ += order.size();
   std::vector<std::size_t> taken;
   for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {
-    options.progress(done_, planned_);
+    options.progress(done_, std::max(planned_, expected_));
     if (is_serial && options.interrupted()) loop.fail(TrialEnd::interrupted);
     if (is_serial && waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
     const FaultSchedule& schedule = plan.schedules[*next];

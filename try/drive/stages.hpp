@@ -41,7 +41,7 @@ class Stages : private SourceContext {
 
   LateWork& late_work_;
   Execute execute_;
-  std::size_t planned_ = 0, done_ = 0, counted_runs_ = 0;
+  std::size_t planned_ = 0, expected_ = 0, done_ = 0, counted_runs_ = 0;
   Millis longer_start_limit_ = 3 * std::max(supervisor.start_limit, Timeouts::kStart);
   int useless_repeats_ = 0;
   Elapsed next_count_at_{0};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/live/source.hpp"
 #include "try/process/process_state.hpp"
@@ -19,9 +20,11 @@ bool lets_event_arrive(FaultAction action) {
 void Injector::trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
                      std::string_view detail, bool arrives) {
   if (moment.kind == MomentKind::settled) return;  // the trace already shows the acknowledgment
-  std::string text = moment_sentence(moment, kind_);
-  Crossing crossing = crossing_of(moment, kind_);
   const std::string operation = request == nullptr ? "" : request->operation;
+  SourceKind words = kind_;
+  words.calls_api = words.calls_api || (moment.kind == MomentKind::requested && !is_charge(operation));
+  std::string text = moment_sentence(moment, words);
+  Crossing crossing = crossing_of(moment, words);
   const std::string shown = detail.empty() && !operation.empty() ? ": " + operation : std::string(detail);
   text.insert(text.size() - 1, shown);
   crossing.what += shown;

@@ -169,9 +169,13 @@ bool is_payment_operation(const std::string& operation) {
                   "transaction subscription bill billing ");
 }
 
+bool is_charge(const std::string& operation) {
+  return is_payment_operation(operation) && !is_api_operation(operation) &&
+         !has_word(operation, " transfer payout ");
+}
+
 std::string charge_verb(const History& history, const std::string& operation) {
-  const bool is_only = history.baseline.operations.size() == 1 && is_payment_operation(operation) &&
-                       !is_api_operation(operation) && !has_word(operation, " transfer payout ");
+  const bool is_only = history.baseline.operations.size() == 1 && is_charge(operation);
   return is_only ? "charged" : "sent to " + operation;
 }
 

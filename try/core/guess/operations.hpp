@@ -26,6 +26,8 @@ std::optional<OperationDifference> compare_operation(const History& history, con
 bool reverses_charge(const std::string& operation);
 // False for a request to another kind of API, such as a comment on an issue.
 bool is_payment_operation(const std::string& operation);
+// Whether a sentence may call the operation a charge.
+bool is_charge(const std::string& operation);
 // "charged", or "sent to /v1/transfers".
 std::string charge_verb(const History& history, const std::string& operation);
 // "amount 999, currency usd".

@@ -133,6 +133,9 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   const auto gap = [&](bool applies, std::string_view text) {
     if (applies) answer.not_tested.emplace_back(text);
   };
+  const auto limit = [&](bool applies, std::string_view text) {
+    if (applies) answer.add_standing_limit(std::string(text));
+  };
   // If the provider receives both copies and nothing else is counted, a second process changes nothing.
   const bool replica_matters =
       answer.counts_rows || std::ranges::any_of(finished_runs(history), stopped_duplicate);
@@ -150,17 +153,18 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
       "crashes around SQLite commits, which this system does not let Ackboard observe");
   gap(!answer.other_servers.empty(),
       "crashes around requests to " + listed(answer.other_servers) + " (add --proxy)");
-  gap(true, "crashes around file writes or calls to services without --proxy");
+  limit(true, "crashes around file writes or calls to services without --proxy");
   gap(!options.setting("skip").empty(), "the faults in --skip: " + options.setting("skip"));
-  gap(options.wait == Millis(0), "your timeouts and delayed retries (add --wait 10s)");
-  gap(true,
+  limit(options.wait == Millis(0), "your timeouts and delayed retries (add --wait 10s)");
+  limit(
+      true,
       "records that expire after more than a day or by a server's own timer, retry limits and long outages");
-  gap(!answer.source->not_tested.empty(), answer.source->not_tested);
+  limit(!answer.source->not_tested.empty(), answer.source->not_tested);
   std::set<std::string> gaps = traits.gaps;
   for (const Run& run : finished_runs(history)) gaps.insert(gap_of(options, history, run));
   for (const std::string& each : gaps) gap(!each.empty(), each);
-  gap(commits, "dates that come from column defaults, triggers or database functions");
-  gap(commits, "refused database connections of a background task or a prefilled pool");
+  limit(commits, "dates that come from column defaults, triggers or database functions");
+  limit(commits, "refused database connections of a background task or a prefilled pool");
   gap(options.jobs == 1 && passes && !answer.is_one_fault, "faults on later payments (use --jobs 2 or more)");
   gap(!traits.charges_name_jobs && passes,
       "different payments at once (include the payment ID in each provider request and mail)");

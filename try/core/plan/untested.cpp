@@ -59,27 +59,28 @@ Omissions omissions_of(const Choices& choices) {
   return omitted;
 }
 
-std::vector<std::string> omitted_runs(const Choices& choices) {
+void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   const Omissions omitted = omissions_of(choices);
   const auto has_made = [&](Move move) {
     return std::ranges::any_of(finished_runs(choices.history),
                                [&](const Run& run) { return run.makes(move); });
   };
-  std::vector<std::string> gaps;
+  std::vector<std::string>& gaps = answer.not_tested;
   if (choices.options.is_quick)
     gaps.emplace_back("crashes at other points and among many payments, and SIGTERM (remove --quick)");
   if (omitted.on_later_payments > 0)
-    gaps.push_back(counted(omitted.on_later_payments, "fault") +
-                   " on payments that repeat the steps of an earlier one (add --exhaustive)");
+    answer.add_standing_limit(counted(omitted.on_later_payments, "fault") +
+                              " on payments that repeat the steps of an earlier one (add --exhaustive)");
   if (std::ranges::any_of(choices.history.fault_free().moments,
                           [&](const Moment& each) { return is_one_time_point(choices.history, each); }))
     gaps.emplace_back("steps that only the very first payment took, such as creating a shared row");
   if (omitted.pairs > 0)
-    gaps.push_back(std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") +
-                   " of faults" + (choices.options.most_faults > 1 ? "" : " (add --faults 2)"));
+    answer.add_standing_limit(std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") +
+                              " of faults" + (choices.options.most_faults > 1 ? "" : " (add --faults 2)"));
   if (choices.options.most_faults > 1)
-    gaps.emplace_back(std::string("more than two faults in one run, and a second fault after a declined ") +
-                      (choices.source.calls_api ? "payment" : "charge") + ", an unreadable message or a day");
+    answer.add_standing_limit(
+        std::string("more than two faults in one run, and a second fault after a declined ") +
+        (choices.source.calls_api ? "payment" : "charge") + ", an unreadable message or a day");
   const bool has_failed = has_counted_failure(choices.options, choices.history);
   if (!omitted.kinds.empty())
     gaps.push_back(std::string("further kinds of fault") +
@@ -88,10 +89,12 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
   if (has_failed && choices.options.fails_fast)
     gaps.push_back(std::string("the faults after the first failure (remove ") +
                    (choices.options.is_quick ? "--quick)" : "--fail-fast)"));
-  if (has_failed) return gaps;
-  gaps.emplace_back(has_made(Move::overtake)
-                        ? "races that need three payments, or a pause where Ackboard sees no request"
-                        : "races between payments, except by chance");
+  if (has_failed) return;
+  if (has_made(Move::overtake)) {
+    answer.add_standing_limit("races that need three payments, or a pause where Ackboard sees no request");
+  } else {
+    gaps.emplace_back("races between payments, except by chance");
+  }
   if (!has_made(Move::send_rival))
     gaps.emplace_back("two different messages for one payment at the same time");
   if (choices.history.traits.further.shifts_clock && !has_made(Move::shift_clock))
@@ -103,10 +106,9 @@ std::vector<std::string> omitted_runs(const Choices& choices) {
     gaps.emplace_back(
         "a declined card (that needs a request to a path such as /charges, /payments or /capture)");
   if (std::ranges::any_of(runs, [](const Run& run) { return run.account && run.has_race(); }))
-    gaps.emplace_back(
+    answer.add_standing_limit(
         "races in steps that only a returning customer takes, unless --setup creates the customer");
   if (!has_concurrent_run(choices.history)) gaps.emplace_back("many payments at once");
-  return gaps;
 }
 
 void arrange_rows(const Choices& choices, TrialAnswer& answer) {
@@ -137,12 +139,14 @@ void add_untested(const TrialOptions& options, const History& history, TrialAnsw
   }
   arrange_rows(choices, answer);
   if (!answer.equivalents.empty())
-    gaps.push_back(counted(answer.equivalents.size(), "fault") +
-                   " for which an equivalent one ran (add --exhaustive)");
-  std::ranges::move(omitted_runs(choices), std::back_inserter(gaps));
+    answer.add_standing_limit(counted(answer.equivalents.size(), "fault") +
+                              " for which an equivalent one ran (add --exhaustive)");
+  add_omitted_runs(choices, answer);
   for (const auto& [workload, of_endpoint, of_queue] : kMissingWorkloads) {
     const std::string_view text = choices.source.has_queue ? of_queue : of_endpoint;
     if (!text.empty() && !choices.can_send(workload)) gaps.emplace_back(text);
+    if (workload == WorkloadKind::unreadable && !choices.source.has_queue)
+      answer.standing_limits.emplace(text);
   }
 }
 
