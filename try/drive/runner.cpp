@@ -209,13 +209,13 @@ class Runner {
         last_advice_ += " If it reads its port or an address from another variable, set that with --env.";
       return response_sentence(run);
     }
-    if (has_job && !source_of(options_).has_queue &&
-        (options_.setting("payload") + options_.setting("event") + options_.setting("github") +
-         options_.setting("shopify"))
-            .empty())
+    if (has_job && sends_default_event(options_))
       last_advice_ =
           " The event was the default, Stripe's payment_intent.succeeded; --event and --payload choose "
           "another.";
+    if (!source_of(options_).has_queue && run.jobs.front().first_rejected_at && recorder_.mentions() == 0 &&
+        options_.setting("ready").empty())
+      last_advice_ += " If your consumer responds like this while it starts, add --ready.";
     return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints;
   }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/live/source.hpp"
 #include "try/process/process_state.hpp"
@@ -19,9 +20,11 @@ bool lets_event_arrive(FaultAction action) {
 void Injector::trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
                      std::string_view detail, bool arrives) {
   if (moment.kind == MomentKind::settled) return;  // the trace already shows the acknowledgment
-  std::string text = moment_sentence(moment, kind_);
-  Crossing crossing = crossing_of(moment, kind_);
   const std::string operation = request == nullptr ? "" : request->operation;
+  SourceKind words = kind_;
+  words.calls_api = words.calls_api || (moment.kind == MomentKind::requested && !is_charge(operation));
+  std::string text = moment_sentence(moment, words);
+  Crossing crossing = crossing_of(moment, words);
   const std::string shown = detail.empty() && !operation.empty() ? ": " + operation : std::string(detail);
   text.insert(text.size() - 1, shown);
   crossing.what += shown;
@@ -33,6 +36,7 @@ void Injector::trace(Run& run, const Moment& moment, const Connection& connectio
   StoryLine& line = run.story.back();
   line.arrives = arrives;
   line.moment = moment;
+  line.is_read = request != nullptr && request->durability == Durability::read;
   line.request = shown.starts_with(": ") ? shown.substr(2) : operation;
   on_event(line, connection);
 }
@@ -87,6 +91,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   // A SQLite commit names no payment, so one that comes long after the last step may be a heartbeat.
   if (run.is_watched && point == MomentKind::written && job->sights.back().kind == MomentKind::settled)
     co_return true;
+  if (takes_over_in_race(*job, consumer)) co_await yield_to_paused(*job);
   supervisor_.trace_output(run);
   if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
     ++job->seen_of_copy[point];
