@@ -10,6 +10,7 @@
 #include "io/files/whole_file.hpp"
 #include "io/json/json.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/trial/try_table.hpp"
 #include "report/trial/try_text.hpp"
 #include "try/model/own_worker.hpp"
 #include "try/model/simulated.hpp"

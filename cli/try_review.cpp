@@ -44,7 +44,7 @@ class Interview : private Review {
   }
 
  private:
-  // The file does not record a "no", so after an earlier review each question may have had that answer.
+  // Any answer creates "accept". After that, each open question may have been answered with "no".
   [[nodiscard]] bool suggests_accepting(const trial::Question& question) const {
     return question.is_suggested && is_first_review_;
   }
@@ -120,6 +120,7 @@ class Interview : private Review {
     const char said = choice(std::string("Is that harmless? (y)es, (n)o, (a)nything but lost rows") +
                                  (has_several ? ", (s)ome of it" : ""),
                              {"yes", "no", "anything", "some"}, suggests_accepting(question) ? 'y' : 'n');
+    if (said != 0) contract_.emplace("accept", Json::object());
     if (said == 'a') {
       for (const Allowance kind : {Allowance::extra, Allowance::different, Allowance::declined})
         accept(trial::PlacePattern{question.place, trial::kAnyRow}.text(), kind);
@@ -137,7 +138,7 @@ class Interview : private Review {
 
   Console& console_;
   Json contract_ = json_of(parse_document(options.setting("contract")).root.value());
-  bool is_first_review_ = contract_.empty();
+  bool is_first_review_ = !contract_.contains("accept");
 };
 
 }  // namespace

@@ -98,6 +98,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   # A correct handler with foreign names, and mutants that repeat and lose its mail.
   ackboard_script_test("try judges generated mutants with their original's contract" long try/generated_trials.py
                        $<TARGET_FILE:ackboard> 120 121 122)
+  ackboard_script_test("try finds a lost update under a short lease" long try/generated_trials.py
+                       $<TARGET_FILE:ackboard> --seed 8231 153)
   ackboard_script_test("try judges 200 generated consumers" long try/generated_trials.py $<TARGET_FILE:ackboard>
                        --seed today --parallel 8)
   # A lock that a 402 leaks, an ignored SQLite error, and a lease that two events outlast.

@@ -62,9 +62,8 @@ std::string source_excerpt(const trial::CodeLine* main, const trial::TrialOption
     if (line.size() > kLongestLine) return "";  // minified
     std::erase(line, '\r');
     std::ranges::replace(line, '\t', ' ');
-    trial::TrialOptions with_line = options;
-    with_line.command.push_back(line);
-    const std::string text = padded(std::to_string(number), 5) + trial::without_secrets(with_line, line);
+    const std::string text = padded(std::to_string(number), 5) +
+                             trial::without_secrets(options, trial::without_secret_literals(line));
     html += element(number == main->line ? "mark" : "span", text);
   }
   return html.empty() ? "" : element("h3", line_text(*main)) + "<pre>" + html + "</pre>\n";

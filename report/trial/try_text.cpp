@@ -122,7 +122,7 @@ class TrialText {
     for (auto cause = causes_.begin() + 1; cause != causes_.end(); ++cause) {
       const TrialRow& row = *cause->runs.front();
       text += is_verbose_ ? "\n" + failure(*cause, "Another failure")
-                          : one_line("Also: ", trial::run_name(answer_, row) + ": " + row.found);
+                          : one_line("Also: ", row.found + " (" + trial::run_name(answer_, row) + ")");
     }
     return text;
   }

@@ -138,7 +138,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
   "goals": {"duplicates": "none"},
   "try": {"part": "worker", "webhook": "/webhook"}
 })";
-  const Said said = ackboard_try("--jobs 1 --write-board " + mended + " --report json=" + report +
+  const Said said = ackboard_try("--verbose --jobs 1 --write-board " + mended + " --report json=" + report +
                                  ".json --report junit=" + report + ".xml --report markdown=" + report +
                                  ".md --report csv=" + report + ".csv --report github=" + report + ".txt " +
                                  scenario + " -- python3 examples/webhook_naive.py");

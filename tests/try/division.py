@@ -24,11 +24,11 @@ FORMATS = ("json", "junit", "markdown", "github", "csv", "html")
 SERIALLY = "the trial runs serially, because "
 
 
-def start(site, *words):
+def start(site, command, *words):
     (site.folder / "tmp").mkdir(exist_ok=True)
-    return subprocess.Popen([ACKBOARD, *words], cwd=site.folder, text=True, stdin=subprocess.DEVNULL,
+    return subprocess.Popen([ACKBOARD, command, "--verbose", *words], cwd=site.folder, text=True,
                             env={**os.environ, "PATH": PATH, "TMPDIR": str(site.folder / "tmp")},
-                            stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+                            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
 
 
 def run(site, status, *words):

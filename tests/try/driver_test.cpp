@@ -36,6 +36,12 @@ Task<bool> gives_up_after_one_retry(ScriptedTrial& trial, Job& job, Form form) {
   co_return true;
 }
 
+Task<bool> requeues_only_once(ScriptedTrial& trial, Job& job, Form form) {
+  bool is_done = co_await requeues_after_one_retry(trial, job, form);
+  if (!is_done) is_done = co_await correct(trial, job, form);
+  co_return is_done || job.attempts > 1;
+}
+
 Task<bool> drops_all_after_unreadable(ScriptedTrial& trial, Job& job, Form form) {
   trial.memory = trial.memory || form == Form::unreadable;
   if (trial.memory) co_return true;
@@ -162,6 +168,27 @@ TEST_CASE(
   const std::multiset<std::string> dependent = faults_in(gives_up_after_one_retry, true);
   CHECK(dependent.contains("outage before the charge of job 1"));
   CHECK_FALSE(dependent.contains("kill at the delivery of job 1"));
+}
+
+TEST_CASE("driver: an outage also hits the redelivery of a consumer that retries by itself") {
+  CHECK(result_of(requeues_only_once) ==
+        "fails outage before the charge of job 1, then outage before the 4th charge of job 1: payment 1 "
+        "never charged");
+}
+
+TEST_CASE("driver: a default trial runs the single faults of a quick one before the other crashes") {
+  ScriptedTrial whole(correct);
+  whole.run();
+  const auto index_of = [&](FaultAction action, MomentKind point) {
+    const auto run =
+        std::ranges::find(whole.history.runs, std::vector{TrialFault{action, {point}}}, &Run::faults);
+    REQUIRE(run != whole.history.runs.end());
+    return run->index;
+  };
+  const std::size_t other_crash = index_of(FaultAction::kill, MomentKind::requested);
+  CHECK(index_of(FaultAction::kill, MomentKind::charged) < other_crash);
+  CHECK(index_of(FaultAction::republish, MomentKind::settled) < other_crash);
+  CHECK(index_of(FaultAction::rate_limit, MomentKind::requested) < other_crash);
 }
 
 TEST_CASE("driver: --fault repeats each run of a whole trial") {

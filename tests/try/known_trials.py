@@ -45,7 +45,7 @@ def mistakes_in(case, verdict, output):
 def run_case(series, name, site):
     words, mistakes = deploy(name, site), []
     for _ in range(CASES[name].trials):
-        result = series.trial(site, words)
+        result = series.trial(site, ["--verbose", *words])
         mistakes += mistakes_in(CASES[name], result["verdict"], (site.folder / "output.txt").read_text())
     return {**result, "is_right": not mistakes, "note": " ".join(mistakes)}
 

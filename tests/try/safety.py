@@ -44,7 +44,7 @@ class InFolder(unittest.TestCase):
         return done.stdout + done.stderr
 
     def trial(self, status, *words, **variables):
-        return self.ackboard(status, "try", "--jobs", "1", *words, **variables)
+        return self.ackboard(status, "try", "--verbose", "--jobs", "1", *words, **variables)
 
     def read(self, name):
         return (self.folder / name).read_text()

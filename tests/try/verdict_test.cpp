@@ -9,6 +9,7 @@
 #include "tests/support/catch.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/kinds.hpp"
+#include "try/secrets/secrets.hpp"
 
 namespace ackboard::trial::verdict_test {
 
@@ -30,6 +31,31 @@ TrialAnswer passing_trial() {
                  run_of(FaultAction::kill, MomentKind::charged)};
   answer.faults = 2;
   return answer;
+}
+
+TEST_CASE("an inconclusive verdict counts single faults and pairs apart") {
+  TrialAnswer answer = passing_trial();
+  answer.rows[0].outcome = Outcome::inconclusive;
+  answer.pairs = {answer.rows[0], answer.rows[0], answer.rows[1]};
+  CHECK(verdict_line(answer) == "INCONCLUSIVE: 1 of 2 single faults and 2 of 3 pairs could not be injected.");
+}
+
+TEST_CASE("a failure that may be harmless is not the first one") {
+  TrialAnswer answer = passing_trial();
+  for (TrialRow& row : answer.rows) {
+    row.outcome = Outcome::twice;
+    row.is_acceptable = true;
+  }
+  CHECK(first_failure(answer) == &answer.rows.back());
+  answer.questions = {{"audit_log", {{answer.rows[1].name, {}}}},
+                      {"ledger", {{answer.rows[0].name, {}}}, {}, false}};
+  CHECK(first_failure(answer) == &answer.rows.front());
+}
+
+TEST_CASE("an excerpt of source code loses its passwords, and nothing else") {
+  CHECK(without_secret_literals("getenv('DB_PASSWORD', 'hunter2')") == "getenv('DB_PASSWORD', '*******')");
+  CHECK(without_secret_literals("post('/v1/charges', key=event['id'])") ==
+        "post('/v1/charges', key=event['id'])");
 }
 
 TEST_CASE("only a complete trial in which every fault was judged is a PASS") {

@@ -25,6 +25,10 @@ inline std::uint32_t count_of(const std::map<std::string, std::vector<Values>>& 
 // Stands for a rejection without requeue in Job::put_aside.
 inline constexpr const char* kRejected = " rejected";
 
+// The gap of a race that a repetition can avoid, because the source has learned from it.
+inline constexpr const char* kPausedJobTaken =
+    "some races of one customer (the second worker took over the paused job; lengthen its lease)";
+
 struct AcceptedMail {
   std::uint32_t form = 0;          // equal for the same mail of another delivery or payment
   std::size_t moments_before = 0;  // in Run::moments

@@ -3,6 +3,12 @@
 //
 // Schedules are divided by family: a fault, the pairs that begin with it and, for a reference run, all faults
 // that are compared with it.
+//
+// Each shard repeats the crashes and errors of the first payment, which reveal leases and background tasks.
+// Copies share these discoveries, and a run that lacked one is repeated on the original stores. A pair that
+// the undivided trial leaves out is reported only if it fails.
+// In a shard file, numbered labels replace secret and unchanged values. Times, statuses, flags and evenly
+// changing numbers stay, because the verdict depends on them. Statements lose their values unless quoted.
 #pragma once
 
 #include "try/drive/share.hpp"

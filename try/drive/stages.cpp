@@ -97,6 +97,7 @@ Task<> Stages::run_plan(const Plan& plan) {
       doubt_replaced_run(reused, history.runs[run]);
     }
     co_await repeat_if_missed(run);
+    co_await repeat_if_taken_over(run);
     if (!loop.is_ok()) co_return;
     const auto later = std::ranges::count_if(taken, [&](std::size_t each) { return each > *next; });
     history.finished.insert(history.finished.end() - later, run);
@@ -143,6 +144,13 @@ Task<> Stages::repeat_if_missed(std::size_t& run) {
     co_return;  // a repeat must not hide a wrong result
   co_await repeat(run);
   if (history.runs[run].hits == 0) ++useless_repeats_;
+}
+
+Task<> Stages::repeat_if_taken_over(std::size_t& run) {
+  if (history.runs[run].gap != kPausedJobTaken) co_return;
+  co_await count();
+  // A run with a wrong result has no gap, and stands.
+  if (!gap_of(options, history, history.runs[run]).empty()) co_await repeat(run);
 }
 
 Task<> Stages::repeat(std::size_t& run, bool awaits_rows) {

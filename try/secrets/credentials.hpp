@@ -1,4 +1,4 @@
-// Finds passwords and tokens in the options of a trial. docs/pipelines.md lists the rules.
+// Finds passwords and tokens in the options of a trial. docs/try-ci.md lists the rules.
 #pragma once
 
 #include <string>

@@ -177,7 +177,8 @@ void Secrets::add_arguments(const std::vector<std::string>& words) {
 }
 
 bool Secrets::is_harmless(const std::string& name, const std::string& value) const {
-  return !may_name_secret(name) && !is_secret_name(name) && mask(value, Text::evidence) == value;
+  return !may_name_secret(name) && !is_secret_name(name) &&
+         (names_file(value) || mask(value, Text::quoted) == value);
 }
 
 void Secrets::add_variable(const std::string& name, const std::string& value) {
@@ -282,6 +283,19 @@ std::string Secrets::shell_word(const std::string& word) const {
 
 std::string without_secrets(const TrialOptions& options, const std::string& text) {
   return Secrets(options).mask(text, Secrets::Text::quoted);
+}
+
+std::string without_secret_literals(std::string code) {
+  constexpr std::size_t kShortestLiteral = 6;
+  for (std::size_t open = code.find_first_of("\"'`"); open != code.npos;) {
+    const std::size_t close = std::min(code.size(), code.find(code[open], open + 1));
+    const std::string literal = code.substr(open + 1, close - open - 1);
+    const bool is_secret = !random_words_in(literal).empty() ||
+                           (literal.size() >= kShortestLiteral && may_name_secret(code.substr(0, open)));
+    if (is_secret) code.replace(open + 1, literal.size(), literal.size(), '*');
+    open = code.find_first_of("\"'`", close + 1);
+  }
+  return code;
 }
 
 void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {

@@ -52,6 +52,8 @@ class Secrets {
 };
 
 std::string without_secrets(const TrialOptions& options, const std::string& text);
+// Masks the strings in a line of source code that look random, or follow a name such as "password".
+std::string without_secret_literals(std::string code);
 // Masks the texts that quote the consumer or a command, before they are laid out.
 void hide_secrets(const TrialOptions& options, TrialAnswer& answer);
 

@@ -180,8 +180,11 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
     std::optional<TrialRow> judged = row_of(options, history, run);
     if (!judged && !answer.is_one_fault) doubt_unjudged_run(run, answer);
     if (answer.is_one_fault) doubt_fault_at_start(history, run, answer);
-    if (judged || (!history.has_contract && !run.is_serial() && history.traits.charges_name_jobs))
-      questioned.push_back(&run);
+    // Without a contract, the differences of an omitted run are stated as guesses.
+    const bool is_comparable =
+        run.is_serial() ? run.account && run.is_reference() && !run.is_stuck && !answer.is_one_fault
+                        : history.traits.charges_name_jobs;
+    if (judged || (!history.has_contract && is_comparable)) questioned.push_back(&run);
     if (!judged) continue;
     TrialRow& row = *judged;
     if (run.is_serial() || answer.is_one_fault) {

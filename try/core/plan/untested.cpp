@@ -74,9 +74,11 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   if (std::ranges::any_of(choices.history.fault_free().moments,
                           [&](const Moment& each) { return is_one_time_point(choices.history, each); }))
     gaps.emplace_back("steps that only the very first payment took, such as creating a shared row");
-  if (omitted.pairs > 0)
-    answer.add_standing_limit(std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") +
-                              " of faults" + (choices.options.most_faults > 1 ? "" : " (add --faults 2)"));
+  const std::string pairs =
+      std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") + " of faults";
+  if (omitted.pairs > 0 && choices.options.most_faults > 1) gaps.push_back(pairs);
+  if (omitted.pairs > 0 && choices.options.most_faults == 1)
+    answer.add_standing_limit(pairs + " (add --faults 2)");
   if (choices.options.most_faults > 1)
     answer.add_standing_limit(
         std::string("more than two faults in one run, and a second fault after a declined ") +

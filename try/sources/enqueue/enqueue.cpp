@@ -19,6 +19,16 @@ constexpr std::array kEnqueuePoints{
     InjectionPoint{MomentKind::settled, PointFaults::none, "after the acknowledgment",
                    "after the queue finished {}"}};
 
+// Whether the second worker of a race began with the paused job, which the first one had already claimed.
+bool has_taken_paused_job(const Run& run) {
+  const auto is_named = [](const Moment& each) {
+    return !is_unnamed_step(each.kind) && !is_sqlite_write(each.kind) && each.kind != MomentKind::written;
+  };
+  const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
+  const auto next = std::find_if(pause, run.moments.end(), is_named);
+  return std::any_of(run.moments.begin(), pause - 1, is_named) && next != run.moments.end() && next->job == 1;
+}
+
 class EnqueueSource : public Source, private SourceContext {
  public:
   explicit EnqueueSource(const SourceContext& context) : SourceContext(context), queue_(context) {
@@ -136,7 +146,6 @@ class EnqueueSource : public Source, private SourceContext {
       supervisor.send_signal(*paused, SIGSTOP);
       co_await enqueue(job, Form::usual);
     }
-    const std::size_t steps = run.jobs.front().sights.size();
     const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
     if (!receiver) co_return nullptr;
     const Condition has_job = [&job] { return !job.seen.empty(); };
@@ -144,11 +153,15 @@ class EnqueueSource : public Source, private SourceContext {
     co_await waiter.until_idle_after_start(receiver, has_job);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
     if (!adds_first) co_await enqueue(job, Form::usual);
-    is_job_taken_at_start_ = is_job_taken_at_start_ || run.jobs.front().sights.size() > steps;
     const Elapsed end = loop.now() + Timeouts::kGrace;  // outlasts the usual polling intervals
     while (job.seen.empty() && !receiver->is_dead && !receiver->is_reaped && loop.now() < end)
       co_await loop.changed();
     if (receiver != paused) supervisor.send_signal(*paused, SIGCONT);
+    if (receiver != paused && has_taken_paused_job(run)) {
+      if (adds_first) traits.gaps.emplace(kPausedJobTaken);
+      if (!adds_first && run.account) run.gap = kPausedJobTaken;
+      is_job_taken_at_start_ = true;
+    }
     co_return receiver;
   }
 
