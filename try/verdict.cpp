@@ -15,6 +15,8 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr const char* kNoRestart = "your consumer does not start again after it was killed";
+
 bool has_failed(const TrialRow& row) { return is_break(row.outcome); }
 
 bool is_crowd_run(const TrialAnswer& answer, const TrialRow& row) {
@@ -81,7 +83,7 @@ std::string failure_count(const TrialAnswer& answer, const std::vector<TrialRow>
 }
 
 std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
-  if (first.never_started) return "your consumer does not start again after it was killed";
+  if (first.never_started) return kNoRestart;
   if (is_crowd_run(answer, first))
     return "many payments at once cause " + harm_text(answer, {first}) + ", although no single fault does";
   const bool is_pair = first.faults.size() > 1;
@@ -110,6 +112,7 @@ std::string share_with(const TrialAnswer& answer, Doubt doubt) {
 // Why a trial without a failure is not a pass. Empty if it is one.
 std::string doubt_summary(const TrialAnswer& answer) {
   if (const TrialRow* const row = decisive_run(answer)) {
+    if (row->never_started) return kNoRestart;
     const std::string share = share_with(answer, row->doubt);
     switch (row->doubt) {
       case Doubt::put_off:

@@ -83,8 +83,9 @@ class Limits(Trials):
         self.assertEqual(self.report["causes"][0]["cause"], "Your consumer keeps exiting after the fault.")
 
     def test_a_consumer_that_cannot_start_again_blames_no_fault(self):
-        answer = self.trial(1, "locks", "--fault", "second event after the answer of job 1")
-        self.assertRegex(answer, "does not start again after it was killed.* never met this fault")
+        for status, fault in ((1, "early event at the delivery of job 1"), (3, CRASH[1])):
+            self.assertRegex(self.trial(status, "locks", "--fault", fault),
+                             "does not start again after it was killed.* never met this fault")
 
 
 class FewerStarts(Trials):
