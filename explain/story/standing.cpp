@@ -9,13 +9,11 @@ Standing::Standing(const Board& board, JobId job)
 }
 
 void Standing::read(EntryId id, const Entry& entry) {
+  if (board_ != nullptr && board_->has_statuses) follow_handler(entry);
   switch (entry.what) {
     case What::attempt_started:
-      if (!rules_->obligations.empty() || board_->has_statuses)
+      if (!rules_->obligations.empty())
         queues_[entry.message] = board_->links[index(board_->parts[index(entry.part)].links.front())].queue;
-      return;
-    case What::giving_up:
-      if (board_->has_statuses) giving_up_.emplace(entry.message, entry.delivery);
       return;
     case What::waived:
       effects_.waived[entry.detail] = true;
@@ -42,6 +40,14 @@ void Standing::read(EntryId id, const Entry& entry) {
   judge(id);
 }
 
+void Standing::follow_handler(const Entry& entry) {
+  const std::pair delivery{entry.message, entry.delivery};
+  if (entry.what == What::attempt_started) progress_[delivery] = {entry.part};
+  if (entry.what == What::giving_up) progress_[delivery].passed = (std::uint64_t{1} << entry.detail) - 1;
+  if (entry.what == What::step_skipped)
+    progress_[delivery].passed |= std::uint64_t{1} << guarded_place(entry.detail);
+}
+
 void Standing::change(const Entry& entry, bool is_undo) {
   Row& row = rows_[entry.detail];
   is_undo ? --row.count : ++row.count;
@@ -56,10 +62,18 @@ void Standing::change_status(const Entry& entry) {
   const StatusRules& rules = rules_->statuses;
   effects_.standing = (effects_.standing & ~rules.all).set(entry.detail);
   if (entry.what == What::applied) effects_.applied[entry.detail] = true;
-  const StatusRules::Transition own{queues_[entry.message], entry.detail,
-                                    giving_up_.contains({entry.message, entry.delivery})};
-  for (std::size_t at = 0; at < rules.transitions.size(); ++at)
-    effects_.transitions |= std::uint32_t{rules.transitions[at] == own} << at;
+  Progress& own = progress_[{entry.message, entry.delivery}];
+  if (own.worker == kNoPart) return;
+  const std::vector<BoardStep>& steps = board_->parts[index(own.worker)].steps;
+  // A write that arrives after its handler has given up finds only passed steps, and takes the last.
+  std::size_t writer = 0;
+  for (std::size_t at = 0; at < steps.size(); ++at) {
+    if (!steps[at].kind->sets_status || steps[at].effect != entry.detail) continue;
+    writer = at;
+    if ((own.passed >> at & 1U) == 0) break;
+  }
+  own.passed |= std::uint64_t{1} << writer;
+  effects_.transitions |= 1U << steps[writer].transition;
 }
 
 void Standing::judge(EntryId id) {

@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -43,6 +42,12 @@ class Standing {
     std::uint32_t count = 0;
     std::optional<QueueId> changed_by;  // as in UndoRow
   };
+  // A trace names the status that a delivery wrote, but not the step. It is the first that is still to come.
+  struct Progress {
+    PartId worker = kNoPart;
+    std::uint64_t passed = 0;  // bit i: step i was skipped or given up, or has written its status
+  };
+  void follow_handler(const Entry& entry);
   void change(const Entry& entry, bool is_undo);
   void change_status(const Entry& entry);
   void judge(EntryId id);
@@ -50,8 +55,8 @@ class Standing {
   const Board* board_ = nullptr;
   const EndRules* rules_ = nullptr;
   std::vector<Row> rows_;
-  std::map<MessageId, QueueId> queues_;                      // only if the rules have obligations or statuses
-  std::set<std::pair<MessageId, std::uint32_t>> giving_up_;  // deliveries; only with statuses
+  std::map<MessageId, QueueId> queues_;                               // only if the rules have obligations
+  std::map<std::pair<MessageId, std::uint32_t>, Progress> progress_;  // by delivery; only with statuses
   JobEffects effects_;
   JobEnd end_;
   EntryId completed_ = kNoEntry;

@@ -1,6 +1,7 @@
 #include "sim/parts/status_layout.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 
 #include "sim/parts/effect_layout.hpp"
@@ -93,15 +94,23 @@ std::vector<StatusRules::Step> flow_steps(const Board& board, std::span<const Bo
   return flow;
 }
 
-void add_flows_of(const Board& board, Part& worker, StatusRules& rules) {
-  const QueueId queue = board.links[index(worker.links.front())].queue;
+// The consumers of a queue share their transitions, but two steps of one worker never do.
+void number_transitions(Part& worker, QueueId queue, std::vector<StatusRules::Transition>& all) {
+  std::set<std::size_t> taken;
   for (BoardStep& step : worker.steps) {
     if (!step.kind->sets_status) continue;
     const StatusRules::Transition own{queue, step.effect, stated_step(worker, step).is_giving_up};
-    auto found = std::find(rules.transitions.begin(), rules.transitions.end(), own);
-    if (found == rules.transitions.end()) found = rules.transitions.insert(found, own);
-    step.transition = static_cast<std::uint8_t>(found - rules.transitions.begin());
+    std::size_t at = 0;
+    while (at < all.size() && (all[at] != own || taken.contains(at))) ++at;
+    if (at == all.size()) all.push_back(own);
+    taken.insert(at);
+    step.transition = static_cast<std::uint8_t>(at);
   }
+}
+
+void add_flows_of(const Board& board, Part& worker, StatusRules& rules) {
+  const QueueId queue = board.links[index(worker.links.front())].queue;
+  number_transitions(worker, queue, rules.transitions);
   // All consumers of a queue have the same effects, so the first stands for the others.
   if (board.queues[index(queue)].consumers.front() != worker.links.front()) return;
   const std::span<const BoardStep> handler = worker.handler(),

@@ -103,4 +103,24 @@ TEST_CASE("every measure of random boards has its cause told, and every moment o
   }
 }
 
+// Whichever of the two steps writes `done`, the guard of the other ends the handler.
+TEST_CASE("two steps that write one status each owe only their own effects") {
+  const auto lost = [](const std::string& faults) {
+    const Run run = run_board(R"({"version": 1, "name": "branches", "board": {
+      "app": {"kind": "producer", "jobs": 1}, "due": {"kind": "broker"}, "db": {"kind": "database"},
+      "worker": {"kind": "worker", "handler": [{"step": "effect", "name": "seen", "does": "set"},
+        {"step": "status", "from": "new", "becomes": "done", "unless": "redelivered"}, {"step": "effect", "name": "receipt", "if": "done"},
+        {"step": "status", "from": "new", "becomes": "done"}, {"step": "effect", "name": "apology"}, "ack"]}},
+      "links": [{"from": "app", "to": "due", "protocol": "amqp"}, {"from": "due", "to": "worker", "protocol": "amqp"},
+        {"from": "worker", "to": "db", "protocol": "sql"}], "faults": [)" +
+                              faults + "]}");
+    check_stories(run.board(), 1);
+    return run.count("lost_writes");
+  };
+  const std::string redelivery = R"({"kind": "crash", "part": "worker", "before": "effect", "nth": 1})";
+  CHECK(lost("") == 0);
+  CHECK(lost(redelivery) == 0);
+  CHECK(lost(redelivery + R"(, {"kind": "crash", "part": "worker", "after": "status", "nth": 1})") == 1);
+}
+
 }  // namespace ackboard::story_counts_test
