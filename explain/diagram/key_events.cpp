@@ -211,6 +211,21 @@ class KeyEventChooser {
     return what == What::failed || !event_kind(what).trouble.empty() ? 3 : 0;
   }
 
+  // The later of the scans that published the two messages of a duplicate. kNoEntry if no scan did.
+  [[nodiscard]] EntryId scan_behind_duplicate() const {
+    EntryId scan = kNoEntry;
+    for (const EntryId write : {rival_, decided_}) {
+      const DeliveryTrack* const delivery = tracks_.delivery_of(write);
+      if (delivery == nullptr || harm_.kind != StoryHarm::Kind::duplicate) continue;
+      const JobTrack& track = tracks_.of(delivery->job);
+      const EntryId id =
+          chronicle_[track.publishes[track.message(delivery->message).publish].published].cause;
+      if (chronicle_[id].what == What::selected && ranks_.contains(id) && (scan == kNoEntry || id > scan))
+        scan = id;
+    }
+    return scan;
+  }
+
   // For a redelivery it is the last of the strongest events before it, and otherwise the first.
   [[nodiscard]] EntryId find_trigger() const {
     const DeliveryTrack* const before = delivery_before_repeat();
@@ -220,7 +235,9 @@ class KeyEventChooser {
       end = before->given_back();
     }
     std::pair<int, EntryId> best{0, kNoEntry};
+    const EntryId scan = scan_behind_duplicate();
     for (const auto& [id, rank] : ranks_) {
+      if (chronicle_[id].what == What::selected && scan != kNoEntry && id != scan) continue;
       int force = id <= end ? force_of(chronicle_[id]) : 0;
       if (force > 0 && id > from) force += 10;
       if (force > best.first || (force > 0 && force == best.first && before != nullptr)) best = {force, id};

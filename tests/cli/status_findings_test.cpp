@@ -137,4 +137,9 @@ TEST_CASE("one swallowed error gets a note if it skips an effect that nothing ac
   CHECK_FALSE(has_note(R"({"outcomes": {"all": ["index", "audit", "purge"], "none": []}})"));
 }
 
+TEST_CASE("a duplicate is blamed on the scan that published its copy", "[large]") {
+  CHECK_FALSE(
+      says(single_faults("search", "late-recoveries", "two-deadlines").out, "dunning published it again"));
+}
+
 }  // namespace ackboard::testing::status_findings_test
