@@ -71,7 +71,7 @@ TEST_CASE("the answer of level 2 wins no star in the chapter on recovery") {
 }
 
 TEST_CASE("codes tell apart locks, conditions and compensations") {
-  for (const char* name : {"28", "29", "30"}) {
+  for (const char* name : {"28", "29", "30", "31"}) {
     const Level level = level_named(name);
     for (std::size_t at = 0; at < level.lesson.may_change.size(); ++at) {
       const ChangeRule& rule = level.lesson.may_change[at];

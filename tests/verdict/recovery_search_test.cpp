@@ -6,6 +6,7 @@
 #include "tests/support/texts.hpp"
 #include "verdict/search/conflict_races.hpp"
 #include "verdict/search/forced_faults.hpp"
+#include "verdict/search/key_aging.hpp"
 #include "verdict/search_verdict.hpp"
 
 namespace ackboard::testing::recovery_search_test {
@@ -15,14 +16,16 @@ std::string design(const std::string& name, const std::string& patch = "{}") {
   return testing::patched(finding("designs/" + name), patch);
 }
 
-// The first point of that kind at that part, in a run without faults.
-FaultPoint first_point(const Board& board, Question question, std::string_view part) {
+// The first point of that kind at that part and from that step on, in a run without faults.
+FaultPoint first_point(const Board& board, Question question, std::string_view part, int step = 0) {
   Simulation simulation(board);
   simulation.reset({});
   std::vector<FaultPoint> points;
   simulation.watch(&points, only(question));
   simulation.step(UINT64_MAX);
-  std::erase_if(points, [&](const FaultPoint& point) { return board.parts[point.place].name != part; });
+  std::erase_if(points, [&](const FaultPoint& point) {
+    return board.parts[point.place].name != part || point.step < step;
+  });
   return points.at(0);
 }
 
@@ -203,6 +206,37 @@ TEST_CASE("a long pause excuses a key's expiry only while it lasts") {
   ForcedJudge judge(variant.board, variant.goals, options);
   CHECK(judge.harm_of({{write, 49h}}) != 0);
   CHECK(judge.harm_of({{write, 97h}}) == 0);
+}
+
+TEST_CASE("a rival that comes after hundreds of retries is still raced") {
+  const Variant variant =
+      searched(patched(finding("model/late-recoveries"), R"({"board": {"dunning": {"every": "30 min"}}})"));
+  const SearchOptions options = usual_search(1);
+  const FaultPoint charge = first_point(variant.board, Question::answering, "bank");
+  Time last = kStart;
+  ConflictRaces(variant.board, options)
+      .for_each_race({{charge, 0s, kStart + 170h}}, charge.job, kStart, [&last](const Schedule&, Time at) {
+        last = std::max(last, at);
+        return true;
+      });
+  CHECK((last - kStart) / 1h == 169);
+}
+
+TEST_CASE("a request that waits for a claim wakes when the postponed claim expires") {
+  const Variant variant = searched(patched(design("scheduler-recovers-a-lost-job", kOverlappingSweeper),
+                                           R"({"board": {"worker": {"handler": [
+    {"step": "claim", "ttl": "100 min", "on_busy": "wait"}, {"step": "effect", "name": "mail"}, "ack"]}}})"),
+                                   "fix");
+  const Schedule pause{{first_point(variant.board, Question::pausing, "worker", 1), 95min}};
+  Simulation simulation(variant.board);
+  simulation.reset({.keep = Keep::trace, .has_long_faults = true});
+  simulation.inject(pause);
+  run_without_aging(simulation, pause, 1min);
+  simulation.step(UINT64_MAX);
+  const auto again = std::find_if(simulation.trace().begin(), simulation.trace().end(),
+                                  [](const Entry& entry) { return entry.what == What::applied_again; });
+  REQUIRE(again != simulation.trace().end());
+  CHECK((again->at - kStart) / 1min == 95 + 100);
 }
 
 }  // namespace ackboard::testing::recovery_search_test

@@ -38,9 +38,10 @@ void ConflictRaces::for_each_race(const Schedule& base, JobId job, Time from, co
   }
 }
 
-// `from` and `to` limit the times of the sightings.
+// `from` and `to` limit the times of the sightings. Of a long series of retries, only those remain that are
+// near the first sighting of some step.
 std::vector<ConflictRaces::Sighting> ConflictRaces::observe(const Schedule& schedule, Time from, Time to) {
-  constexpr std::size_t kMostSightings = 400;
+  constexpr std::size_t kNearSightings = 400;
   checkpoints_.start(
       simulation_,
       {.seed = options_.seed, .event_limit = events_until_late_scan(board_), .has_long_faults = true},
@@ -50,20 +51,31 @@ std::vector<ConflictRaces::Sighting> ConflictRaces::observe(const Schedule& sche
   simulation_.watch(&points_, only(Question::pausing) | only(Question::step_boundary));
   EventQueue<Event>& queue = simulation_.state().queue;
   std::vector<Sighting> seen;
-  std::size_t placed = 0;
-  for (points_.clear(); seen.size() < kMostSightings && queue.has_until(to - 1ns) && simulation_.step();
-       points_.clear()) {
+  std::vector<std::uint32_t> steps(board_.queues.size());
+  std::size_t placed = 0, kept = 0;
+  for (points_.clear(); queue.has_until(to - 1ns) && simulation_.step(); points_.clear()) {
     for (const FaultPoint& point : points_) {
-      if (point.job == job_ && (point.question == Question::pausing || point.after) &&
-          (contested_[point.place] >> point.step & 1U) != 0)
-        seen.push_back(sighting_at(point));
+      if (!is_contested(point)) continue;
+      if ((steps[point.queue] >> point.step & 1U) == 0) kept = seen.size() + kNearSightings;
+      steps[point.queue] |= 1U << point.step;
+      seen.push_back(sighting_at(point));
     }
     for (; placed < seen.size() && simulation_.instant_is_over(); ++placed)
       seen[placed].just_after =
           round_time_between(simulation_.now(), queue.empty() ? to : std::min(queue.next_time(), to));
+    if (placed < kept + 2 * kNearSightings) continue;
+    const auto repeats = seen.begin() + static_cast<std::ptrdiff_t>(kept);
+    seen.erase(repeats, repeats + kNearSightings);
+    placed -= kNearSightings;
   }
   simulation_.watch(nullptr);
+  seen.resize(std::min(seen.size(), kept));
   return seen;
+}
+
+bool ConflictRaces::is_contested(const FaultPoint& point) const {
+  return point.job == job_ && (point.question == Question::pausing || point.after) &&
+         (contested_[point.place] >> point.step & 1U) != 0;
 }
 
 ConflictRaces::Sighting ConflictRaces::sighting_at(const FaultPoint& point) {

@@ -35,6 +35,7 @@ class ConflictRaces {
   };
 
   std::vector<Sighting> observe(const Schedule& schedule, Time from, Time to);
+  [[nodiscard]] bool is_contested(const FaultPoint& point) const;
   Sighting sighting_at(const FaultPoint& point);
   [[nodiscard]] bool are_rivals(const FaultPoint& one, const FaultPoint& other) const;
   bool is_new_meeting(const Schedule& base, const Sighting& held, std::span<const Sighting> later_ones);
