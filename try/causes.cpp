@@ -37,7 +37,11 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
   if (seen.harm == Harm::unpaid_effect)
     return Diagnosis{
         "A declined charge is treated as a success.",
-        "After a 402, record the failure or retry, and skip the steps that follow a successful charge."};
+        (seen.text_of(Clue::last_error).starts_with('2')
+             ? "This API reports a decline in the body of a " + seen.text_of(Clue::last_error) +
+                   ". After a decline"
+             : "After a " + seen.text_of(Clue::last_error, "402")) +
+            ", record the failure or retry, and skip the steps that follow a successful charge."};
   if (seen.shows(Clue::other_message) && seen.harm == Harm::wrong_state && !seen.has_two_payments())
     return Diagnosis{
         "The payment's message has other values than it has without the fault.",

@@ -250,6 +250,7 @@ struct TrialAnswer : Ending {
   std::vector<ObservedEffect> effects;
   std::map<std::string, std::string> wrong_effects;  // of the contract, each with what happened instead
   std::vector<Question> questions;                   // without a contract, the guesses behind a pass
+  std::vector<std::string> assumptions;              // the other guesses, each a clause that follows "if"
   std::string review_command;                        // the front end knows it
   const SourceKind* source = nullptr;
   std::vector<TrialRow> rows;   // in the order in which people think of them

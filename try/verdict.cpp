@@ -146,6 +146,8 @@ std::string guesses_text(const TrialAnswer& answer) {
           .append(listed({group.begin(), group.end()}))
           .append(group.size() == 1 ? end_for_one : end_for_more);
   };
+  for (const std::string& each : answer.assumptions)
+    text.append(text.empty() ? ", if " : ", and if ") += each;
   add(Allowance::unread, "", ", which Ackboard could not check, is right",
       ", which Ackboard could not check, are right");
   add(Allowance::once, "a customer's second payment may skip ", "", "");

@@ -228,10 +228,13 @@ struct Traits {
   std::string privileged_program;               // such as sudo, which cannot work while SQLite is watched
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
-  std::set<std::string> aged_columns;           // a query selects the rows in which one is long past
-  std::set<std::string> deadline_columns;       // a query compares one with the present time
-  bool replica_fails = false;                   // a second process cannot run beside the first
-  bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
+  std::set<std::string> declinable_operations;  // a response file gives their route the form of a decline
+  // What a pass takes for granted about an API, each with the way to confirm it.
+  std::map<std::string, std::string> assumptions;
+  std::set<std::string> aged_columns;      // a query selects the rows in which one is long past
+  std::set<std::string> deadline_columns;  // a query compares one with the present time
+  bool replica_fails = false;              // a second process cannot run beside the first
+  bool charges_name_jobs = true;           // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
   bool looks_up_work = false;        // a query that named no job returned one, as the poll of a relay does
   bool has_dead_letters = false;     // its queue keeps rejected messages

@@ -83,8 +83,11 @@ struct SourceKind {
   std::string_view before_duplicate{};  // follows "Ackboard pauses the first copy here"
   std::string_view retry_window =
       "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
+  int retry_hours = 14 * 24;  // that window; a queue counts with the longest retention of SQS
   bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
 };
+
+inline constexpr int kShopifyRetryHours = 4;
 
 struct ServiceKind : Participant {
   std::unique_ptr<Service> (*make)(const ServiceContext&);  // returns nullptr if no option enables it

@@ -11,10 +11,8 @@ namespace ackboard::trial {
 
 enum class Product : std::uint8_t { any, stripe, paypal, checkout_com };
 
-// Both are indexed by Product. The names are also those of a board's `product`.
+// The names are indexed by Product. They are also those of a board's `product`.
 inline constexpr std::array<std::string_view, 4> kProductNames{"", "stripe", "paypal", "checkout_com"};
-inline constexpr std::array<std::string_view, 4> kKeyHeaders{"Idempotency-Key", "Idempotency-Key",
-                                                             "PayPal-Request-Id", "Cko-Idempotency-Key"};
 
 // How the provider treats idempotency keys, as on a board.
 struct ProviderRules {

@@ -78,7 +78,14 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
     return {"The payment is dropped after its last retry.",
             "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you shortened "
             "the retry delay for the trial, allow more attempts too."};
-  if (seen.text_of(Clue::last_error) == "429" && seen.passes_with(FaultAction::fail))
+  const std::string status = seen.text_of(Clue::last_error);
+  if (status.starts_with('2'))
+    return {"An error in the body of a " + status + " is taken for a success.",
+            "Check the body of each response for errors. " + retry};
+  if (seen.row.faults.back().action == FaultAction::rate_limit && !status.empty() && status != "429")
+    return {"A " + status + " is taken for a final result, although this API also uses it for a rate limit.",
+            "Tell a rate limit by the headers or the body of the response, and retry after it."};
+  if (status == "429" && seen.passes_with(FaultAction::fail))
     return {"A 429 is taken for a final result, although a 503 is retried.",
             "Retry after a 429 too. The provider has done nothing."};
   if (seen.text_of(Clue::last_error) == "409")

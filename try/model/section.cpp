@@ -152,7 +152,7 @@ class SectionReader {
       if (value.kind == Node::Kind::boolean) {
         if (value.boolean) add_host(place, host);
       } else if (value.kind == Node::Kind::object) {
-        MockedHost unused;
+        ApiFile unused;
         for (Problem& problem : read_responses(value, unused))
           add(problem.place, path, std::move(problem.message), std::move(problem.nearest));
         const std::string exact = document_text(value), compact = json_of(value).dump();

@@ -1,8 +1,9 @@
-// Sends the same requests to the mock provider and to two hosts of --mock. Each request has three lines: its
-// method and target, one header, and its body.
+// Sends the same requests to the mock provider and to three hosts of --mock. Each request has three lines:
+// its method and target, one header, and its body.
 #include "tests/fuzz/wire/wire_harness.hpp"
 #include "try/core/limits.hpp"
 #include "try/services/mock/api_objects.hpp"
+#include "try/services/mock/response_file.hpp"
 #include "try/services/provider/provider_book.hpp"
 
 namespace ackboard::trial {
@@ -23,11 +24,13 @@ HttpRequest take_request(std::string_view& bytes) {
 }
 
 MockedHost host_with_response_file() {
-  MockRoute route{"", "/orders**"};
-  route.body = R"({"id": "{new}", "all": "{created}", "text": "{path.2} of {request.user.name}"})";
-  route.is_json = true;
-  route.headers.emplace_back("Location", "/orders/{request.order}");
-  return {.name = "shop.example", .key_field = "metadata.order", .routes = {route}};
+  MockedHost host{"shop.example"};
+  const std::string error = read_responses(R"({"key_field": "metadata.order", "/orders**": {
+      "body": {"id": "{new}", "all": "{created}", "text": "{path.2} of {request.user.name}"},
+      "unique": "{request.order}", "headers": {"Location": "/orders/{request.order}"}}})",
+                                           host.file);
+  require_property(error.empty(), "the response file is valid");
+  return host;
 }
 
 void check_host(const MockedHost& host, std::string_view bytes) {
@@ -39,11 +42,14 @@ void check_host(const MockedHost& host, std::string_view bytes) {
   while (!bytes.empty()) {
     const HttpRequest http = take_request(bytes);
     const bool names_job = (http.target + http.body).find(std::to_string(kFuzzedJob)) != std::string::npos;
-    const ApiCall call(host, http, Product::any, "", names_job);
+    ApiCall call(host, http, Product::any, "", names_job);
+    call.request.job = kFuzzedJob;
     require_property(call.writes() || call.request.key.empty(), "only a write has an idempotency key");
     static_cast<void>(call.terms(context));
     const ProviderAnswer answer =
-        host.is_provider() ? book.answer(call.request) : objects.execute(call, kFuzzedJob, "1001");
+        host.is_provider()
+            ? book.answer(call.request)
+            : book.answer(call.request, call.rules, [&] { return objects.execute(call, "1001"); });
     require_property(Fields::accept(answer.body), "a response is valid JSON");
     for (const auto& header : answer.headers)
       require_property(header.second.find_first_of("\r\n") == std::string::npos, "a header has one line");
@@ -55,6 +61,7 @@ void check_host(const MockedHost& host, std::string_view bytes) {
 void fuzz_wire(std::string_view bytes) {
   check_host({}, bytes);
   check_host({"api.example"}, bytes);
+  check_host({"shop.myshopify.com"}, bytes);
   check_host(host_with_response_file(), bytes);
 }
 

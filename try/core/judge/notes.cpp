@@ -31,6 +31,18 @@ void add_margins(const History& history, TrialAnswer& answer) {
   }
 }
 
+// A contract allows no guess.
+void add_assumptions(const History& history, TrialAnswer& answer) {
+  for (const auto& [assumption, advice] : history.traits.assumptions) {
+    if (history.has_contract) {
+      answer.doubts["Ackboard does not know whether " + assumption] = advice;
+    } else {
+      answer.assumptions.push_back(assumption);
+      answer.notes.push_back(("Ackboard assumed that " + assumption + ". ").append(advice));
+    }
+  }
+}
+
 bool repeats_message(const History& history, const Run& run) {
   const Job& usual = history.fault_free().jobs.back();
   return std::ranges::any_of(run.jobs, [&](const Job& job) {
@@ -125,6 +137,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
         "failure.");
   add_observations(history, answer.notes);
   add_margins(history, answer);
+  add_assumptions(history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =
       std::ranges::any_of(finished_runs(history), [&](const Run& run) { return repeats_mail(history, run); });

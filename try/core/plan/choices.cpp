@@ -89,7 +89,9 @@ bool Choices::can_repeat() const { return can_.republishes || !source.has_queue;
 bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
   const ServiceError* const error = point_of(point.moment.kind, source).error_of(kind.error);
   return error != nullptr && (kind.spread == Spread::none || error->can_last) &&
-         (error->fits == nullptr || error->fits(point.operation, history.baseline.operations)) &&
+         (error->fits == nullptr || error->fits(point.operation, history.baseline.operations) ||
+          (kind.error == ErrorKind::declined &&
+           history.traits.declinable_operations.contains(point.operation))) &&
          (point.moment.kind != MomentKind::committing || can_.commits_fail);
 }
 

@@ -1,5 +1,6 @@
 #include "try/services/mock/api_call.hpp"
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/classification.hpp>
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
@@ -12,6 +13,8 @@
 #include "try/core/guess/names.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/credentials.hpp"
+#include "try/services/mock/graphql.hpp"
+#include "try/services/mock/known_apis.hpp"
 #include "try/services/provider/terms.hpp"
 
 namespace ackboard::trial {
@@ -33,19 +36,17 @@ bool is_login_request(const ProviderRequest& request, bool names_job) {
           !request_fields(request.body).contains("amount"));
 }
 
-// In a GraphQL document, the keyword of an operation stands outside all braces.
 bool is_graphql_query(const ProviderRequest& request) {
   if (!boost::icontains(request.path, "graphql")) return false;
-  const std::string query = text_at(request_fields(request.body), "query");
-  std::string outside;
-  int depth = 0;
-  for (const char each : query) {
-    if (each == '{' || each == '(') ++depth;
-    outside +=
-        depth <= 0 && (std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '_') ? each : ' ';
-    if (each == '}' || each == ')') --depth;
-  }
-  return !query.empty() && !boost::contains(" " + outside + " ", " mutation ");
+  const Fields body = request_fields(request.body);
+  return !text_at(body, "query").empty() && mutations_in(body).empty();
+}
+
+// A pattern of --mock can cover several APIs.
+const ApiFile* known_api_of(const MockedHost& host, const HttpRequest& http, Product product) {
+  if (host.is_provider()) return &api_of(product);
+  return api_at(host.name.starts_with('*') ? boost::to_lower_copy(Url("://" + http.field("Host")).host)
+                                           : host.name);
 }
 
 // The procedure that an RPC request names apart from its path: AWS's target or action, or that of JSON-RPC.
@@ -75,14 +76,16 @@ std::optional<ApiEffect> effect_by_name(const std::string& path, const std::stri
   return reads ? std::optional(ApiEffect::none) : std::nullopt;
 }
 
-ApiEffect effect_of(const ApiCall& call, const std::string& procedure) {
+// `known` is what the built-in file says about the route.
+ApiEffect effect_of(const ApiCall& call, const std::string& procedure, std::optional<ApiEffect> known) {
   const std::string& method = call.request.method;
-  const ApiEffect of_writes = call.host.effect.value_or(ApiEffect::once);
-  if (call.route != nullptr && call.route->effect) return *call.route->effect;
-  if (call.logs_in) return ApiEffect::none;
+  const std::optional<ApiEffect> of_host = call.host.file.rules.effect;
+  const ApiEffect of_writes = of_host.value_or(ApiEffect::once);
+  if (call.has_declared_effect()) return *call.route->rules.effect;
+  if (call.logs_in || known == ApiEffect::none) return ApiEffect::none;
   if (call.host.is_provider()) return call.request.is_lookup() ? ApiEffect::none : of_writes;
-  if (method == "PUT" || method == "PATCH" || method == "DELETE")
-    return !call.host.effect || of_writes == ApiEffect::at_least_once ? ApiEffect::idempotent : of_writes;
+  if (known ? known == ApiEffect::idempotent : method == "PUT" || method == "PATCH" || method == "DELETE")
+    return !of_host || of_writes == ApiEffect::at_least_once ? ApiEffect::idempotent : of_writes;
   if (method == "OPTIONS" || method == "HEAD" || is_graphql_query(call.request)) return ApiEffect::none;
   const ApiEffect usual = method == "GET" ? ApiEffect::none : ApiEffect::once;
   return effect_by_name(call.request.path, procedure).value_or(usual) == ApiEffect::none ? ApiEffect::none
@@ -217,53 +220,42 @@ ApiCall::ApiCall(const MockedHost& to, const HttpRequest& http, Product product,
   request.product = !host.name.empty()        ? host.product
                     : product == Product::any ? product_expected_by(http)
                                               : product;
-  if (!host.routes.empty())
-    route =
-        host.route_for(request.method, request.path, percent_decoded(request.query) + "\n" + request.body);
+  const ApiFile* const known = known_api_of(host, http, request.product);
+  route = route_for(host.file, request);
+  rules = rules_for(request, {&default_api(), known, &host.file});
+  if (rules.account_header) request.account = http.field(*rules.account_header);
   logs_in = is_login_request(request, names_job);
   const std::string procedure = host.is_provider() ? "" : procedure_of(http);
-  effect = effect_of(*this, procedure);
+  const std::optional<ApiEffect> known_effect = rules_for(request, {known}).effect;
+  effect = effect_of(*this, procedure, known_effect);
+  request.sets = known_effect == ApiEffect::idempotent;
+  appends = (has_declared_effect() ? effect : known_effect) == ApiEffect::once;
   operation = path_form_ =
       operation_of(host.is_provider() ? request.path : without_long_segments(request.path));
   const std::string verb = request.method == "POST" ? procedure : request.method;
-  if (!host.is_provider()) operation = host.name + path_form_ + (verb.empty() ? "" : " (" + verb + ")");
-  if (writes() && (host.has_keys || !(host.key_header + host.key_field).empty()))
-    find_key(http, host.key_field.empty() && host.is_provider() ? key_field : host.key_field);
+  if (!host.is_provider())
+    request.operation = operation = host.name + path_form_ + (verb.empty() ? "" : " (" + verb + ")");
+  if (writes()) find_key(http, known, key_field);
 }
 
-void ApiCall::find_key(const HttpRequest& http, const std::string& key_field) {
-  if (!key_field.empty()) {
-    const std::string value = plain_text(field_along(request_fields(request.body), key_field));
-    // A charge and its capture can have the same reference.
-    if (!value.empty()) request.key = host.is_provider() ? value + " at " + operation : value;
-  } else if (!host.key_header.empty()) {
-    request.key = http.field(host.key_header);
-  } else if (request.product != Product::any) {
-    request.key = http.field(kKeyHeaders.at(static_cast<std::size_t>(request.product)));
-  } else if (host.is_provider()) {
-    for (const std::string_view header : kKeyHeaders) {
-      if (request.key.empty()) request.key = http.field(header);
-    }
-  } else {
-    const auto consider = [this](const char* place, const std::string& name, const std::string& value) {
-      if (!request.key.empty() || value.empty() || !boost::icontains(name, "idempoten")) return;
-      request.key = value;
-      guessed_key = place + name;
-    };
-    for (const auto& [name, value] : http.fields) consider("the header ", name, value);
-    const Fields fields = request_fields(request.body);
-    for (const auto& field : fields.items()) consider("the field ", field.key(), plain_text(field.value()));
-    if (!fields.contains("query")) return;
-    for (const char* const parent : {"variables", "variables.input"}) {  // of GraphQL
-      const Fields& members = field_along(fields, parent);
-      for (const auto& field : members.items())
-        consider("the field ", parent + ("." + field.key()), plain_text(field.value()));
-    }
+void ApiCall::find_key(const HttpRequest& http, const ApiFile* known, const std::string& key_field) {
+  if (host.is_provider() && !key_field.empty() && !rules_for(request, {&host.file}).key_places) {
+    rules.key_places = {{KeyPlace::Kind::field, key_field}};
+    rules.shares_keys = false;  // a charge and its capture can have the same reference
+  }
+  const RequestKey key = key_in(http, rules);
+  request.key = key.value;
+  if (!key.value.empty()) {
+    if (!rules_for(request, {known, &host.file}).has_keys) guessed_key = key_place_text(key.place);
+  } else if (const RequestKey unread = key_in(http, default_api().rules); !unread.value.empty()) {
+    ignored_key = key_place_text(unread.place);
   }
 }
 
 Values ApiCall::terms(const TermContext& context) const {
   Values all = terms_of(request);
+  constexpr std::size_t kLongestAccount = 200;
+  if (!request.account.empty()) all[*rules.account_header] = request.account.substr(0, kLongestAccount);
   for (auto& term : all) term.second = context.normalized(term.second);
   if (host.is_provider()) return all;
   if (all.contains(kPathTerm)) all[kPathTerm] = without_long_segments(all[kPathTerm]);

@@ -4,6 +4,7 @@
 #include "try/core/facts.hpp"
 #include "try/core/net/http_request.hpp"
 #include "try/services/mock/mocked_host.hpp"
+#include "try/services/mock/request_key.hpp"
 #include "try/services/provider/provider_request.hpp"
 
 namespace ackboard::trial {
@@ -21,21 +22,26 @@ struct ApiCall {
           bool names_job);
 
   [[nodiscard]] bool writes() const { return effect != ApiEffect::none; }
+  [[nodiscard]] bool has_response() const { return route != nullptr && route->response.is_given(); }
+  [[nodiscard]] bool has_declared_effect() const { return route != nullptr && route->rules.effect; }
   // "GET /users/*", as a response file would name it.
   [[nodiscard]] std::string route_name() const { return request.method + " " + path_form_; }
   [[nodiscard]] Values terms(const TermContext& context) const;
 
   const MockedHost& host;
   ProviderRequest request;
-  const MockRoute* route = nullptr;
+  const MockRoute* route = nullptr;  // in the user's file
+  ApiRules rules;
+  bool appends = false;  // each execution is an effect, also if no stored object changes
   bool logs_in = false;
   ApiEffect effect = ApiEffect::none;
   // "/v1/charges" at the provider. Elsewhere "slack.com/api/chat.postMessage" or "example.com/users/* (PUT)".
   std::string operation;
-  std::string guessed_key;  // "the header Idempotency-Key", if no setting names the place of the key
+  std::string guessed_key;  // "the header Idempotency-Key", if no file says whether the API has keys
+  std::string ignored_key;  // the place of something that looks like a key, which the API does not read
 
  private:
-  void find_key(const HttpRequest& http, const std::string& key_field);
+  void find_key(const HttpRequest& http, const ApiFile* known, const std::string& key_field);
 
   std::string path_form_;  // without IDs and secrets
 };

@@ -8,8 +8,8 @@ namespace ackboard::trial {
 
 class ApiObjects {
  public:
-  // `job` fills the placeholders, and `new_id` becomes the ID of what the call creates.
-  ProviderAnswer execute(const ApiCall& call, JobId job, const std::string& new_id);
+  // `new_id` becomes the ID of what the call creates.
+  ProviderAnswer execute(const ApiCall& call, const std::string& new_id);
 
  private:
   struct Written {

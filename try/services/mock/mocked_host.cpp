@@ -1,42 +1,20 @@
 #include "try/services/mock/mocked_host.hpp"
 
-#include <fnmatch.h>
-
 #include <boost/algorithm/string/case_conv.hpp>
 
 #include "try/core/url.hpp"
+#include "try/services/mock/known_apis.hpp"
 #include "try/services/mock/response_file.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-struct ProviderHost {
-  std::string_view name;
-  Product product;
-};
-
-constexpr std::array kProviderHosts{ProviderHost{"api.stripe.com", Product::stripe},
-                                    ProviderHost{"connect.stripe.com", Product::stripe},
-                                    ProviderHost{"files.stripe.com", Product::stripe},
-                                    ProviderHost{"meter-events.stripe.com", Product::stripe},
-                                    ProviderHost{"api-m.paypal.com", Product::paypal},
-                                    ProviderHost{"api-m.sandbox.paypal.com", Product::paypal},
-                                    ProviderHost{"api.paypal.com", Product::paypal},
-                                    ProviderHost{"api.sandbox.paypal.com", Product::paypal},
-                                    ProviderHost{"api.checkout.com", Product::checkout_com},
-                                    ProviderHost{"api.sandbox.checkout.com", Product::checkout_com}};
-
-// These APIs ignore an Idempotency-Key, so a consumer that sends one is not safe.
-constexpr std::array<std::string_view, 7> kHostsWithoutKeys{
-    "api.github.com",   "slack.com",        "hooks.slack.com",    "discord.com",
-    "api.telegram.org", "api.sendgrid.com", "api.postmarkapp.com"};
-
 MockedHost host_named(const std::string& text) {
   const Url url("://" + text);
   MockedHost host{boost::to_lower_copy(url.host), static_cast<std::uint16_t>(url.port.value_or(443))};
-  const auto* const known = std::ranges::find(kProviderHosts, host.name, &ProviderHost::name);
-  if (known != kProviderHosts.end()) host.product = known->product;
-  host.has_keys = std::ranges::count(kHostsWithoutKeys, host.name) == 0;
+  for (const Product product : {Product::stripe, Product::paypal, Product::checkout_com}) {
+    if (std::ranges::count(api_of(product).hosts, host.name) > 0) host.product = product;
+  }
   return host;
 }
 
@@ -44,16 +22,6 @@ MockedHost host_named(const std::string& text) {
 
 bool MockedHost::matches(const std::string& host) const {
   return name.starts_with('*') ? is_host_name(host) && host.ends_with(name.substr(1)) : host == name;
-}
-
-const MockRoute* MockedHost::route_for(const std::string& method, const std::string& path,
-                                       const std::string& text) const {
-  const auto found = std::ranges::find_if(routes, [&](const MockRoute& route) {
-    const int flags = FNM_NOESCAPE | (route.path.find("**") == std::string::npos ? FNM_PATHNAME : 0);
-    return (route.method.empty() || route.method == method) && text.find(route.contains) != text.npos &&
-           (route.path == path || fnmatch(route.path.c_str(), path.c_str(), flags) == 0);
-  });
-  return found == routes.end() ? nullptr : &*found;
 }
 
 const MockedHost* MockedHosts::find(const std::string& host) const {
@@ -67,14 +35,13 @@ MockedHosts mocked_hosts_of(const TrialOptions& options, Product product) {
     MockedHost host = host_named(name);
     if (std::ranges::count(hosts.all, host.name, &MockedHost::name) > 0)
       return {{}, "--mock names " + host.name + " twice"};
-    if (const std::string error = responses.empty() ? "" : read_responses(responses, host); !error.empty())
+    if (const std::string error = responses.empty() ? "" : read_responses(responses, host.file);
+        !error.empty())
       return {{}, ("--mock " + name + ": ").append(error)};
     hosts.all.push_back(std::move(host));
   }
-  for (const ProviderHost& known : kProviderHosts) {
-    if (product == Product::stripe && known.product == product)
-      hosts.all.push_back(host_named(std::string(known.name)));
-  }
+  if (product == Product::stripe)
+    std::ranges::transform(api_of(product).hosts, std::back_inserter(hosts.all), host_named);
   std::stable_partition(hosts.all.begin(), hosts.all.end(),
                         [](const MockedHost& each) { return !each.name.starts_with('*'); });
   return hosts;

@@ -1,45 +1,19 @@
 // The hosts of --mock, and what their response files say.
 #pragma once
 
-#include <optional>
-
+#include "try/services/mock/api_rules.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
 
-enum class ApiEffect : std::uint8_t {
-  none,
-  once,
-  at_least_once,  // like a mail
-  idempotent,     // the same request again changes nothing
-};
-
-struct MockRoute {
-  std::string method, path;  // an empty method matches any; the path may have * and **
-  std::string contains{};    // in the query or the body
-  std::optional<ApiEffect> effect{};
-  std::optional<int> status{};
-  std::optional<std::string> body{};
-  bool is_json = false;  // `body` was a JSON value other than a string
-  std::vector<std::pair<std::string, std::string>> headers{};
-
-  [[nodiscard]] bool has_response() const { return status || body; }
-};
-
 struct MockedHost {
   std::string name;  // in lower case, and may start with "*."; empty for $PAYMENTS_URL
   std::uint16_t port = 443;
-  Product product = Product::any;     // of a provider whose objects Ackboard knows
-  std::optional<ApiEffect> effect{};  // of its writes
-  bool has_keys = true;
-  std::string key_header{}, key_field{};
-  std::vector<MockRoute> routes{};
+  Product product = Product::any;  // of a provider whose objects Ackboard knows
+  ApiFile file{};                  // the user's
 
   [[nodiscard]] bool is_provider() const { return name.empty() || product != Product::any; }
   [[nodiscard]] bool matches(const std::string& host) const;
-  // The first route that fits, or nullptr. `text` is the query and the body.
-  [[nodiscard]] const MockRoute* route_for(const std::string& method, const std::string& path,
-                                           const std::string& text) const;
 };
 
 struct MockedHosts {

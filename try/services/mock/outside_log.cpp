@@ -71,23 +71,20 @@ void OutsideLog::add_call(const ApiCall& call, const ProviderAnswer& answer) {
   const std::string& host = call.host.name;
   called_.insert(host);
   if (call.host.is_provider()) return;
-  if (!call.guessed_key.empty())
-    traits.notes.insert("Ackboard assumed that " + host + " deduplicates requests by " + call.guessed_key +
-                        R"(. If it does not, set "idempotency_keys": false in its response file.)");
   if (call.request.method == "DELETE" && call.writes() && answer.status < 400)
     traits.gaps.insert("a 404 from " + host + " for a repeated DELETE (the mock accepts each one)");
   if (answer.is_key_reused && history.runs.back().is_baseline())
-    last_error_ = " Its request " + call.route_name() + " to " + host +
-                  " got status 422, because its idempotency key was used for a different request.";
-  const bool is_declared =
-      call.host.effect == ApiEffect::none || (call.route != nullptr && call.route->effect);
+    last_error_ = " Its request " + call.route_name() + " to " + host + " was refused with status " +
+                  std::to_string(answer.status) +
+                  ", because its idempotency key was used for a different request.";
+  const bool is_declared = call.rules.effect == ApiEffect::none;
   if (!call.writes() && !call.request.is_lookup() && !is_declared && history.runs.back().is_baseline())
     traits.notes.insert(
         "Ackboard took \"" + call.route_name() + "\" at " + host + " for a " +
         (call.logs_in ? "login" : "read") +
         R"(, and did not count it. If it is an effect, set "effect": "once" for it in the response file.)");
-  const bool is_configured = call.route != nullptr && (call.route->has_response() || call.route->effect);
-  if (is_configured || call.host.effect == ApiEffect::none || answer.is_key_reused) return;
+  const bool is_configured = call.has_response() || call.has_declared_effect();
+  if (is_configured || call.host.file.rules.effect == ApiEffect::none || answer.is_refusal) return;
   std::map<std::string, int>& routes = unconfigured_[host];
   if (routes.size() < kMostLogged) routes.emplace(call.route_name(), answer.status);
   traits.notes.erase(notes_[host]);

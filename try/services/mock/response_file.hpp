@@ -7,7 +7,7 @@
 namespace ackboard::trial {
 
 // `given` is a file's name, or a JSON object. Returns the errors with their places, or an empty string.
-std::string read_responses(const std::string& given, MockedHost& host);
-std::vector<Problem> read_responses(const Node& document, MockedHost& host);
+std::string read_responses(const std::string& given, ApiFile& api);
+std::vector<Problem> read_responses(const Node& document, ApiFile& api);
 
 }  // namespace ackboard::trial

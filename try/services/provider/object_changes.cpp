@@ -134,15 +134,34 @@ ProviderAnswer ObjectStore::create_untyped(const std::string& collection, const 
   return changed(add(collection, std::move(fields), prefix_for(name)), call);
 }
 
+// Another object can hold a copy in a list, as a subscription does of its items.
+ProviderAnswer ObjectStore::update_untyped(const std::string& path, const Call& call) {
+  const std::string collection = path.substr(0, path.rfind('/')), id = path.substr(collection.size() + 1);
+  std::vector<Fields*> copies;
+  const bool is_known = find(id, collection) != nullptr;
+  for (Stored& holder : objects_) {
+    for (Fields& member : holder.fields) {
+      if (!field_at(member, "data").is_array()) continue;
+      for (Fields& each : member["data"]) {
+        if (text_at(each, "id") == id) copies.push_back(&each);
+      }
+    }
+  }
+  Stored& object = find_or_assume({"", collection, "", Fields::object()}, id);
+  if (!is_known && !copies.empty()) object.fields = *copies.front();
+  Fields parameters = call.parameters;
+  if (field_at(parameters, "price").is_string())
+    parameters["price"] = find_or_assume(*stripe_type_named("price"), text_at(parameters, "price")).fields;
+  ProviderAnswer answer = update(object, {call.route, parameters, Product::any});
+  for (Fields* const copy : copies) *copy = object.fields;
+  return answer;
+}
+
 ProviderAnswer ObjectStore::capture_paypal_order(const Call& call) {
   const std::string order = call.route.collection.substr(0, call.route.collection.rfind('/'));
   const std::string orders = order.substr(0, order.rfind('/')), id = order.substr(orders.size() + 1);
   Stored& stored = find_or_assume({"order", orders, "", Fields::object()}, id);
-  if (!stored.actions.insert("capture").second) {
-    ProviderAnswer error = provider_error(422, "The order is already captured.");
-    error.body = R"({"name":"UNPROCESSABLE_ENTITY","details":[{"issue":"ORDER_ALREADY_CAPTURED"}]})";
-    return error;
-  }
+  stored.actions.insert("capture");
   stored.fields["status"] = "COMPLETED";
   return changed(stored, call);
 }

@@ -27,6 +27,7 @@ ObjectStore::Route ObjectStore::route_of(const ProviderRequest& request) {
 ProviderAnswer ObjectStore::execute(const ProviderRequest& request, const Fields& parameters) {
   const Call call{route_of(request), parameters, request.product};
   try {
+    if (request.sets && call.route.type == nullptr) return update_untyped(request.path, call);
     return request.is_lookup() ? look_up(call) : change(request.method, call);
   } catch (const Fields::exception&) {
     return provider_error(400, "A parameter of this request, or a field of its object, has the wrong type.");
@@ -76,14 +77,15 @@ void ObjectStore::expand(Fields& value, std::string_view path) {
 
 // `within` is "data." for an element of a list.
 Fields ObjectStore::shown(Fields object, const Fields& parameters, const std::string& within) {
-  bool has_line_items = text_at(object, "object") != "checkout.session";
+  const StripeType* const type = stripe_type_named(text_at(object, "object"));
+  std::string hidden = type != nullptr ? type->on_request : "";
   for (const Fields& each : field_at(parameters, "expand")) {
     const std::string path = plain_text(each);
     if (!path.starts_with(within)) continue;
-    has_line_items = has_line_items || path.starts_with(within + "line_items");
+    if (path.starts_with(within + hidden)) hidden.clear();
     expand(object, path.substr(within.size()));
   }
-  if (!has_line_items) object.erase("line_items");
+  if (!hidden.empty()) object.erase(hidden);
   return object;
 }
 

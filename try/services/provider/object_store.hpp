@@ -57,6 +57,7 @@ class ObjectStore {
   ProviderAnswer changed(const Stored& object, const Call& call);
   ProviderAnswer change(const std::string& method, const Call& call);
   ProviderAnswer create_untyped(const std::string& collection, const Call& call);
+  ProviderAnswer update_untyped(const std::string& path, const Call& call);
   ProviderAnswer create(const Call& call);
   ProviderAnswer update(Stored& object, const Call& call);
   ProviderAnswer remove(Stored& object, const Call& call);

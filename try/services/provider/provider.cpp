@@ -11,6 +11,8 @@
 #include "try/process/preloads.hpp"
 #include "try/services/mock/api_objects.hpp"
 #include "try/services/mock/gateway.hpp"
+#include "try/services/mock/key_notes.hpp"
+#include "try/services/mock/response_template.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/provider/provider_book.hpp"
@@ -48,14 +50,6 @@ constexpr std::array kApiPoints{
                    "The API sends its response for {}", "response for {}", true, kApiGatewayErrors,
                    "after the API executed the call for {}"}};
 
-ProviderAnswer response_for(const ServiceError& error) {
-  Fields details = Fields::object();
-  if (!error.type.empty()) details["type"] = error.type;
-  if (!error.code.empty()) details["code"] = error.code;
-  return provider_error(error.status, error.message.empty() ? "Try again later." : std::string(error.message),
-                        details);
-}
-
 std::string charge_detail(const Sight& request) {
   return (request.operation.ends_with("/charges") && !is_api_operation(request.operation)
               ? ""
@@ -65,8 +59,7 @@ std::string charge_detail(const Sight& request) {
 
 ProviderRules rules_of(const TrialOptions& options) {
   ProviderRules rules = options.provider;
-  if (options.setting("provider") == "checkout_com" || !options.setting("key").empty())
-    rules.compares_requests = false;
+  if (!options.setting("key").empty()) rules.compares_requests = false;
   return rules;
 }
 
@@ -167,8 +160,8 @@ class MockProvider : public Service, private ServiceContext {
 
   // Another API's lookups seldom name a payment. One that the consumer also sends while it is idle is a poll.
   Job* job_of_lookup(const ApiCall& call, Run& run) {
-    if (call.host.is_provider() || call.host.effect == ApiEffect::none) return nullptr;
-    if (!call.request.is_lookup() && call.route != nullptr && call.route->effect) return nullptr;
+    if (call.host.is_provider() || call.host.file.rules.effect == ApiEffect::none) return nullptr;
+    if (!call.request.is_lookup() && call.has_declared_effect()) return nullptr;
     Job* const job = run.current();
     const bool is_working = job != nullptr && job->is_in_progress();
     if (!is_working && run.is_baseline() && !run.jobs.front().seen.empty()) polls_.insert(call.operation);
@@ -233,8 +226,8 @@ class MockProvider : public Service, private ServiceContext {
     const Party provider = party_at(MomentKind::charged);
     std::string note = answer.note;
     if (!call.host.is_provider())
-      note = answer.status >= 400 ? "The API responds to " + call.route_name() + " with status " +
-                                        std::to_string(answer.status) + "."
+      note = answer.has_failed() ? "The API responds to " + call.route_name() + " with status " +
+                                       std::to_string(answer.status) + "."
              : answer.is_replay ? "The API recognizes the idempotency key and does nothing."
                                 : "";
     if (!note.empty()) recorder.trace(run, note, StoryLine::Kind::note, {provider, provider, ""});
@@ -268,27 +261,49 @@ class MockProvider : public Service, private ServiceContext {
 
   ProviderBook& book_for(const Run& run, const ApiCall& call) {
     if (call.host.is_provider()) return books_.try_emplace({run.index, ""}, empty_book_).first->second;
-    const ProviderRules rules{.compares_requests = call.host.key_field.empty()};
-    return books_.try_emplace({run.index, call.operation}, rules).first->second;
+    return books_.try_emplace({run.index, call.host.name}).first->second;
+  }
+
+  // A consumer may fetch a price before it has any job.
+  static const Job& subject_of(Run& run, const Job* job) {
+    return job != nullptr ? *job : run.current() != nullptr ? *run.current() : run.jobs.front();
+  }
+
+  ProviderAnswer response_for(const ServiceError& error, Run& run, const ApiCall& call) {
+    constexpr std::size_t kMostShown = 200;
+    if (!call.rules.errors.contains(error.kind))
+      return provider_error(error.status,
+                            error.message.empty() ? "Try again later." : std::string(error.message));
+    const MockResponse& form = call.rules.errors.at(error.kind);
+    ProviderAnswer answer = refusal_from(form, call.request, std::to_string(++last_api_id_));
+    const Party provider = party_at(MomentKind::charged);
+    const std::string body =
+        answer.status < 400 && answer.body.size() < kMostShown ? ": " + answer.body : ".";
+    recorder.trace(run, "That response has the status " + std::to_string(answer.status) + body,
+                   StoryLine::Kind::note, {provider, provider, ""});
+    return answer;
   }
 
   ProviderAnswer execute(Run& run, Job* job, const ApiCall& call) {
     ProviderBook& book = book_for(run, call);
-    // A consumer may fetch a price before it has any job.
-    const Job& subject = job != nullptr ? *job : run.current() != nullptr ? *run.current() : run.jobs.front();
-    const bool is_made_up =
-        !call.host.is_provider() || call.logs_in || (call.route != nullptr && call.route->has_response());
-    const auto make_up = [&] {
-      return api_objects_[{run.index, call.host.name}].execute(call, subject.id,
-                                                               std::to_string(++last_api_id_));
+    const bool is_made_up = !call.host.is_provider() || call.logs_in || call.has_response();
+    const auto run_request = [&] {
+      ProviderAnswer result =
+          is_made_up ? api_objects_[{run.index, call.host.name}].execute(call, std::to_string(++last_api_id_))
+                     : book.objects.execute(call.request, call.request.parameters());
+      if (call.rules.adds && (call.route == nullptr || !call.route->response.body))
+        add_to_body(*call.rules.adds, call.request, result);
+      if (call.appends && !result.has_failed() && !result.id.empty() && !std::exchange(result.is_new, true))
+        result.note.clear();
+      return result;
     };
-    if (!is_made_up) introduce(subject, book);
-    ProviderAnswer answer = !is_made_up     ? book.answer(call.request)
-                            : call.writes() ? book.answer(call.request, make_up)
-                                            : make_up();
+    if (!is_made_up) introduce(subject_of(run, job), book);
+    ProviderAnswer answer =
+        call.writes() ? book.answer(call.request, call.rules, run_request) : run_request();
     trace_answer(run, call, answer);
     outside_.add_call(call, answer);
     run.reused_key = run.reused_key || answer.is_key_reused;
+    if (job != nullptr && call.writes()) add_key_notes(*this, *job, call, answer);
     if (job != nullptr && answer.is_new) record_effect(*job, call, answer);
     const ProviderRequest& request = call.request;
     if (request.product == Product::paypal && request.method == "POST" && answer.is_new && !is_made_up)
@@ -311,30 +326,34 @@ class MockProvider : public Service, private ServiceContext {
     if (!may_arrive) co_return std::nullopt;
     // A relay may send a payment of an earlier run, whose book knows its key.
     Run& run = job != nullptr ? recorder.run_of(*job) : *connection->consumer->run;
-    if (job != nullptr && writes && connection->error != nullptr)
-      job->requests.at(logged).error = std::to_string(connection->error->status);
     if (const ServiceError* const error = std::exchange(connection->error, {})) {
       const bool may_be_stored = error->kind == ErrorKind::unavailable && call.host.is_provider();
-      co_return may_be_stored ? book_for(run, call).fail(call.request) : response_for(*error);
+      const ProviderAnswer refusal = may_be_stored ? book_for(run, call).fail(call.request, call.rules)
+                                                   : response_for(*error, run, call);
+      if (job != nullptr && writes) job->requests.at(logged).error = std::to_string(refusal.status);
+      co_return refusal;
     }
     const ProviderAnswer answer = execute(run, job, call);
     if (job == nullptr || !writes) co_return answer;
     job->requests.at(logged).took_effect = answer.is_new;
-    if (answer.status >= 400) job->requests.at(logged).error = std::to_string(answer.status);
+    if (answer.has_failed()) job->requests.at(logged).error = std::to_string(answer.status);
     const bool may_return = co_await injector.at(MomentKind::charged, job, connection);
     if (!may_return) co_return std::nullopt;
     const ServiceError* const error = std::exchange(connection->error, {});
     if (error != nullptr) job->requests.at(logged).error = std::to_string(error->status);
-    co_return error != nullptr ? response_for(*error) : answer;
+    co_return error != nullptr ? response_for(*error, run, call) : answer;
   }
 
   Task<std::optional<HttpAnswer>> respond(const MockedHost& host, const HttpRequest& http,
                                           ConnectionPointer connection) {
     has_requests_ = true;
-    const ApiCall call(host, http, product_, options.setting("key"),
-                       recorder.job_named_in(http.target + "\n" + http.body) != nullptr);
+    ApiCall call(host, http, product_, options.setting("key"),
+                 recorder.job_named_in(http.target + "\n" + http.body) != nullptr);
     const bool is_cached = call.logs_in && !call.writes();  // a login is no injection point
     Job* const job = is_cached ? nullptr : job_of(http, call, *connection->consumer);
+    call.request.job = subject_of(*connection->consumer->run, job).id;
+    if (call.route != nullptr && call.route->rules.errors.contains(ErrorKind::declined))
+      traits.declinable_operations.insert(call.operation);
     const std::optional<ProviderAnswer> answer = co_await answer_with_faults(call, job, connection);
     if (!answer) co_return std::nullopt;
     const bool has_body = http.method != "HEAD" && answer->status != 204 && answer->status != 304;
@@ -352,7 +371,7 @@ class MockProvider : public Service, private ServiceContext {
   // Object IDs start at random, and have one digit fewer than job IDs.
   ProviderBook empty_book_{rules_of(options), 10'000'000 + JobIds().take() % 80'000'000};
   std::uint32_t last_api_id_ = 10'000'000 + JobIds().take() % 80'000'000;
-  // By run, so that no run sees the keys of another. Each operation of another API has keys of its own.
+  // By run, so that no run sees the keys of another. Each host of another API has keys of its own.
   std::map<std::pair<std::size_t, std::string>, ProviderBook> books_;
   std::map<std::pair<std::size_t, std::string>, ApiObjects> api_objects_;  // by run and host
   std::map<std::size_t, std::map<std::string, Job*>> owners_;              // by run and object ID

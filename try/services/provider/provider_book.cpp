@@ -2,17 +2,34 @@
 
 #include <algorithm>
 
+#include "try/services/mock/known_apis.hpp"
+#include "try/services/mock/response_template.hpp"
+
 namespace ackboard::trial {
 namespace {
 
-Fields parameters_of(const ProviderRequest& request) {
-  Fields parameters = request_fields(request.body);
-  if (!request.query.empty()) merge_fields(parameters, request_fields(request.query));
-  return parameters;
+std::string route_name_of(const ProviderRequest& request) {
+  return request.operation.empty() ? operation_of(request.path) : request.operation;
+}
+
+// Returns an empty string if the request lacks a part of the value.
+std::string unique_value_of(const ProviderRequest& request, const ApiRules& api) {
+  bool is_whole = true;
+  const std::string value = filled_text(api.unique.value_or(""), [&](const std::string& name) {
+    std::optional<Fields> part = placeholders_of(request, "")(name);
+    is_whole = is_whole && part && !part->is_null();
+    return part;
+  });
+  return is_whole ? value : "";
+}
+
+std::string refusal_note(const ProviderAnswer& answer, const char* reason) {
+  return "The provider responds with status " + std::to_string(answer.status) + ": " + reason;
 }
 
 // The same text for the same parameters in any order. A body that has none, such as XML, counts as it is.
-std::string fingerprint_of(const ProviderRequest& request, const Fields& parameters) {
+std::string fingerprint_of(const ProviderRequest& request) {
+  const Fields parameters = request.parameters();
   const bool is_opaque = request.body.starts_with('<') || request.body.starts_with('[') ||
                          (parameters.empty() && !request.body.starts_with('{'));
   return request.method + " " + request.path + "\n" + (is_opaque ? request.body : json_text(parameters));
@@ -37,44 +54,75 @@ std::string operation_of(std::string_view path) {
   return operation;
 }
 
-ProviderAnswer ProviderBook::answer(const ProviderRequest& request, std::function<ProviderAnswer()> execute) {
-  const Fields parameters = parameters_of(request);
-  if (!execute) execute = [&] { return objects.execute(request, parameters); };
-  if (request.is_lookup()) return execute();
-  if (rules_.requires_key && request.key.empty())
-    return provider_error(400, "An idempotency key is required.");
-  if (!rules_.knows_keys || request.key.empty()) return execute();
-  const bool is_stripe = request.product == Product::stripe;
-  if (is_stripe && request.method == "DELETE") return execute();
-  const std::size_t longest_key = request.product == Product::paypal ? 108 : 255;
-  if (request.key.size() > longest_key)
-    return provider_error(
-        400, "An idempotency key can have at most " + std::to_string(longest_key) + " characters.");
-  const std::string fingerprint = fingerprint_of(request, parameters);
-  if (const auto first = by_key_.find(request.key); first != by_key_.end()) {
-    ProviderAnswer answer = first->second.answer;
-    answer.is_new = false;
-    answer.is_replay = true;
-    answer.note = std::string("The provider recognizes the idempotency key and ") +
-                  (answer.status < 400 ? "does not charge again." : "replays its error.");
-    if (first->second.request == fingerprint || !rules_.compares_requests) return answer;
-    answer = provider_error(is_stripe ? 400 : 422, "This idempotency key was used for a different request.",
-                            {{"type", "idempotency_error"}});
+ProviderBook::Scoped ProviderBook::scoped_key(const ProviderRequest& request, const ApiRules& api) {
+  return {request.account, api.shares_keys == false ? route_name_of(request) : "", request.key};
+}
+
+ProviderAnswer ProviderBook::repeat(const First& first, const ProviderRequest& request,
+                                    const ApiRules& api) const {
+  // A scenario that names a product also says whether it compares requests.
+  const bool compares =
+      rules_.compares_requests && (api.compares_requests != false || rules_.product != Product::any);
+  if (compares && first.request != fingerprint_of(request)) {
+    ProviderAnswer answer = refusal_from(api.on_changed_request.value(), request, first.answer.id);
+    answer.note = refusal_note(answer, "This idempotency key was used for a different request.");
     answer.is_key_reused = true;
     return answer;
   }
-  ProviderAnswer answer = execute();
-  // Stripe stores every result, unless a parameter was invalid.
-  const bool is_invalid =
-      answer.status != 200 && answer.body.find(R"("code":"parameter_)") != std::string::npos;
-  if (answer.status < 400 || (is_stripe && !is_invalid)) by_key_[request.key] = {fingerprint, answer};
+  ProviderAnswer answer = first.answer;
+  answer.is_new = false;
+  answer.is_replay = true;
+  answer.is_for_other_route = first.route != route_name_of(request);
+  answer.note = std::string("The provider recognizes the idempotency key and ") +
+                (answer.has_failed() ? "replays its error." : "does not charge again.");
   return answer;
 }
 
-ProviderAnswer ProviderBook::fail(const ProviderRequest& request) {
+ProviderAnswer ProviderBook::unless_duplicate(const ProviderRequest& request, const ApiRules& api,
+                                              const std::function<ProviderAnswer()>& execute) {
+  const Scoped value{request.account, route_name_of(request), unique_value_of(request, api)};
+  if (const auto first = unique_values_.find(value); first != unique_values_.end()) {
+    ProviderAnswer answer = refusal_from(api.on_duplicate.value(), request, first->second);
+    answer.note = refusal_note(answer, "This was done before.");
+    answer.is_duplicate = true;
+    return answer;
+  }
+  ProviderAnswer answer = execute();
+  if (!value.back().empty() && !answer.has_failed()) unique_values_[value] = answer.id;
+  return answer;
+}
+
+ProviderAnswer ProviderBook::answer(const ProviderRequest& request) {
+  return answer(request, rules_for(request, {&default_api(), &api_of(request.product)}),
+                [&] { return objects.execute(request, request.parameters()); });
+}
+
+ProviderAnswer ProviderBook::answer(const ProviderRequest& request, const ApiRules& api,
+                                    const std::function<ProviderAnswer()>& execute) {
+  if (request.is_lookup()) return execute();
+  const bool reads_key = api.has_keys != false;
+  if (rules_.requires_key && reads_key && request.key.empty())
+    return provider_error(400, "An idempotency key is required.");
+  if (!rules_.knows_keys || !reads_key || request.key.empty()) return unless_duplicate(request, api, execute);
+  if (api.key_length && request.key.size() > *api.key_length)
+    return provider_error(
+        400, "An idempotency key can have at most " + std::to_string(*api.key_length) + " characters.");
+  const Scoped key = scoped_key(request, api);
+  if (const auto first = by_key_.find(key); first != by_key_.end())
+    return repeat(first->second, request, api);
+  ProviderAnswer answer = unless_duplicate(request, api, execute);
+  // A request with an invalid parameter has not begun, so no API stores its result.
+  const bool is_invalid = answer.body.find(R"("code":"parameter_)") != std::string::npos;
+  if (!answer.has_failed() || (api.key_stores_errors == true && !is_invalid))
+    by_key_[key] = {route_name_of(request), fingerprint_of(request), answer};
+  return answer;
+}
+
+ProviderAnswer ProviderBook::fail(const ProviderRequest& request, const ApiRules& api) {
   ProviderAnswer error = provider_error(503, "The provider cannot do this now. Nothing was charged.");
   if (rules_.replays_errors && !request.key.empty() && !request.is_lookup())
-    by_key_.try_emplace(request.key, First{fingerprint_of(request, parameters_of(request)), error});
+    by_key_.try_emplace(scoped_key(request, api),
+                        First{route_name_of(request), fingerprint_of(request), error});
   return error;
 }
 

@@ -1,4 +1,5 @@
-// The errors that the mock provider can be made to return, in Stripe's format.
+// The errors that the mock provider can be made to return. A response file has the form of each error without
+// a status.
 #pragma once
 
 #include "try/core/kind.hpp"
@@ -15,12 +16,8 @@ inline bool can_be_declined(const std::string& operation, const std::vector<std:
 }
 
 inline constexpr ServiceError kRateLimit{
-    .trace = "The provider responds that it gets too many requests (429), and does nothing.",
-    .kind = ErrorKind::rate_limited,
-    .status = 429,
-    .type = "invalid_request_error",
-    .code = "rate_limit",
-    .message = "Too many requests. Try again later."};
+    .trace = "The provider responds that it gets too many requests, and does nothing.",
+    .kind = ErrorKind::rate_limited};
 
 inline constexpr std::array kLookupErrors{
     ServiceError{.trace = "The provider returns an error (503).", .can_last = true, .status = 503},
@@ -29,26 +26,17 @@ inline constexpr std::array kLookupErrors{
 inline constexpr std::array kChargeErrors{
     ServiceError{
         .trace = "The provider returns an error (503) and charges nothing.", .can_last = true, .status = 503},
-    ServiceError{.trace = "The provider responds that the first request is still in progress (409).",
-                 .kind = ErrorKind::in_progress,
-                 .status = 409,
-                 .type = "invalid_request_error",
-                 .code = "idempotency_key_in_use",
-                 .message = "Another request with this key is in progress. Try again later."},
+    ServiceError{.trace = "The provider responds that the first request is still in progress.",
+                 .kind = ErrorKind::in_progress},
     kRateLimit,
-    ServiceError{.trace = "The provider declines the card (402).",
+    ServiceError{.trace = "The provider declines the card.",
                  .kind = ErrorKind::declined,
                  .can_last = true,
-                 .status = 402,
-                 .type = "card_error",
-                 .code = "card_declined",
-                 .message = "Your card was declined.",
                  .fits = can_be_declined}};
 
 inline constexpr std::array kGatewayErrors{
     ServiceError{.trace = "A gateway replaces the provider's response with an error (504).",
                  .status = 504,
-                 .type = "api_error",
                  .message = "No response came in time."}};
 
 // The same errors for a host of --mock, which may have nothing to do with cards.
@@ -60,11 +48,11 @@ constexpr std::array<ServiceError, size> with_traces(std::array<ServiceError, si
 }
 
 inline constexpr std::string_view kApiUnavailable = "The API returns an error (503) and does nothing.",
-                                  kApiRateLimit = "The API responds that it gets too many requests (429).";
+                                  kApiRateLimit = "The API responds that it gets too many requests.";
 inline constexpr std::array kApiLookupErrors = with_traces(kLookupErrors, {kApiUnavailable, kApiRateLimit});
 inline constexpr std::array kApiCallErrors = with_traces(
-    kChargeErrors, {kApiUnavailable, "The API responds that the first request is still in progress (409).",
-                    kApiRateLimit, "The API declines the payment (402)."});
+    kChargeErrors, {kApiUnavailable, "The API responds that the first request is still in progress.",
+                    kApiRateLimit, "The API declines the payment."});
 inline constexpr std::array kApiGatewayErrors =
     with_traces(kGatewayErrors, {"A gateway replaces the API's response with an error (504)."});
 

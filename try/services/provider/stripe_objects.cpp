@@ -35,7 +35,8 @@ const std::vector<StripeType>& stripe_types() {
       blank["metadata"] = Fields::object();
       std::istringstream names(text_at(type, "null"));
       for (std::string each; names >> each;) blank[each] = nullptr;
-      all.push_back({name, "/v1/" + text_at(type, "path"), text_at(type, "prefix"), std::move(blank)});
+      all.push_back({name, "/v1/" + text_at(type, "path"), text_at(type, "prefix"), std::move(blank),
+                     text_at(type, "on_request")});
     }
     return all;
   }();
@@ -97,7 +98,11 @@ Fields payment_objects(const std::string& event_type, const Fields& changes, Job
     *object = std::move(whole);
   }
   replace_values(objects, new_ids);
+  merge_fields(objects["invoice_payment"], {{"amount_requested", objects["invoice"]["amount_due"]},
+                                            {"amount_paid", objects["invoice"]["amount_paid"]},
+                                            {"currency", objects["invoice"]["currency"]}});
   replace_values(objects, {{"{price}", objects["price"]},
+                           {"{invoice_payment}", objects["invoice_payment"]},
                            {"{plan}", plan_of(objects["price"])},
                            {"{subscription_metadata}", objects["subscription"]["metadata"]}});
   return objects;
@@ -138,7 +143,7 @@ Fields stripe_event(const std::string& type, const Fields& changes, JobId id) {
   Fields event = Fields::parse(fill_template(json_text(stripe_data().at("event")), id));
   event["type"] = type;
   event["data"]["object"] = payment_objects(type, changes, id)[text_at(kind, "about")];
-  event["data"]["object"].erase("line_items");  // Stripe sends them only on request
+  event["data"]["object"].erase(stripe_type_named(text_at(kind, "about"))->on_request);
   if (kind.contains("previous")) event["data"]["previous_attributes"] = kind.at("previous");
   if (field_at(changes, "event").is_object()) merge_fields(event, changes.at("event"));
   return event;

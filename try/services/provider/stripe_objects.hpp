@@ -11,6 +11,7 @@ namespace ackboard::trial {
 struct StripeType {
   std::string name, path, prefix;  // "charge", "/v1/charges", "ch_"
   Fields blank;                    // a new object, without its ID
+  std::string on_request{};        // a field that only `expand` includes
 };
 
 // Each returns nullptr if there is no such type.

@@ -337,6 +337,7 @@ const SourceKind Kafka::kKind{
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<KafkaSource>,
     .before_duplicate = ", revokes its partitions in a rebalance",
-    .retry_window = "Kafka keeps a record for 7 days by default."};
+    .retry_window = "Kafka keeps a record for 7 days by default.",
+    .retry_hours = 7 * 24};
 
 }  // namespace ackboard::trial

@@ -281,10 +281,12 @@ SourceKind kind_with(Retrier retrier) {
     kind.not_tested = "throttling, the maximum event age, and your on-failure destination";
     kind.advice_on_error = "Throw after an error. Lambda ignores the result of an asynchronous invocation.";
     kind.retry_window = "Lambda keeps an asynchronous event for up to 6 hours.";
+    kind.retry_hours = 6;
   } else {
     kind.not_tested = "a caller that does not retry, and API Gateway's own timeout";
     kind.advice_on_error = "Throw after an error, or return a 5xx, so that the caller retries.";
     kind.retry_window = Webhook::kKind.retry_window;
+    kind.retry_hours = Webhook::kKind.retry_hours;
   }
   return kind;
 }

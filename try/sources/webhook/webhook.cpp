@@ -470,6 +470,7 @@ const SourceKind Webhook::kKind{
     .advice_on_error = "Let the error reach your response, so that the sender gets a 5xx and retries.",
     .payload = "",  // see events_of()
     .make = make_source<WebhookSender>,
-    .retry_window = "Stripe retries an event for 3 days, and Shopify for 4 hours."};
+    .retry_window = "Stripe retries an event for 3 days, and Shopify for 4 hours.",
+    .retry_hours = 3 * 24};
 
 }  // namespace ackboard::trial
