@@ -15,7 +15,7 @@ std::string advice_on_untestable(const TrialRow& row) {
          "\" run. If that fault does not apply to your consumer, add --skip \"" + action + "\".";
 }
 
-std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
+std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
   switch (row.doubt) {
     case Doubt::put_off:
       if (!row.harms.contains(Harm::never_accepted))
@@ -31,10 +31,14 @@ std::string advice_on_doubt(const TrialRow& row, const SourceKind& source) {
       if (row.exhausts_pool)
         return "Look for a handler that takes a second connection from the pool while it holds the first.";
       if (row.faults.empty()) return "";  // a burst, in which the consumer may only be slow
-      if (source.selector.name != "enqueue")
+      if (answer.source->selector.name != "enqueue")
         return "Shorten the retry delay to less than 30 s for the trial.";
       return "Shorten the queue's retry delay and locks for the trial, or outlast them, such as with --wait "
-             "3min. For BullMQ and pg-boss, leave out --unfinished, so that Ackboard ends the locks itself.";
+             "3min." +
+             std::string(answer.sees_commits || answer.store == TrialAnswer::Store::redis
+                             ? " For BullMQ and pg-boss, leave out --unfinished, so that Ackboard ends the "
+                               "locks itself."
+                             : "");
     case Doubt::other_call:
       return "Check whether that request moves money. Your consumer sends it only after a fault, so Ackboard "
              "has nothing to compare it with. To allow it, add --compare \"not PATH\".";
@@ -91,7 +95,7 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     add("Give each handler its own connection from BEGIN to COMMIT. A BEGIN arrived on a connection with an "
         "open transaction, so one handler can commit or roll back another's work.");
   for (const TrialRow* const row : runs_of(answer)) {
-    if (row->outcome == Outcome::inconclusive) add(advice_on_doubt(*row, *answer.source));
+    if (row->outcome == Outcome::inconclusive) add(advice_on_doubt(*row, answer));
   }
   for (const auto& doubt : answer.doubts) add(doubt.second);
   if (!answer.unseen_effects.empty()) add(advice_on_unseen_effects(answer));

@@ -34,6 +34,8 @@ MaybeDiagnosis diagnosis_of_refused_key(const Symptom& seen) {
 }
 
 MaybeDiagnosis diagnosis_of(const Symptom& seen) {
+  if (seen.has(FaultAction::sibling_events)) return diagnosis_of_duplicate(seen);
+  if (MaybeDiagnosis known = diagnosis_of_deadlock(seen)) return known;
   if (seen.harm == Harm::unpaid_effect)
     return Diagnosis{
         "A declined charge is treated as a success.",

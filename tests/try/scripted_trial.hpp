@@ -8,6 +8,7 @@
 #include "try/drive/driver.hpp"
 #include "try/drive/share.hpp"
 #include "try/live/referee.hpp"
+#include "try/services/mock/known_apis.hpp"
 
 namespace ackboard::trial {
 
@@ -43,7 +44,9 @@ class ScriptedTrial : public Source {
       job.charges[path].resize(1);
       may_pass = co_await injector_.at(MomentKind::charged, &job, connection);
     }
-    co_return !may_pass ? 0 : connection->error != nullptr ? connection->error->status : 200;
+    const ServiceError* const error = connection->error;
+    if (!may_pass || error == nullptr) co_return may_pass ? 200 : 0;
+    co_return error->status != 0 ? error->status : default_api().rules.errors.at(error->kind).status.value();
   }
 
   Task<bool> reach(MomentKind point, Job& job) {

@@ -63,7 +63,7 @@ struct Job {
   std::vector<std::string> put_aside;  // the destinations from which it may still return
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
-  [[nodiscard]] bool can_succeed() const { return role != JobRole::declined && role != JobRole::unreadable; }
+  [[nodiscard]] bool can_succeed() const { return role == JobRole::usual || role == JobRole::fresh; }
   [[nodiscard]] bool is_in_progress() const { return seen.contains(MomentKind::delivered) && !is_settled; }
   [[nodiscard]] Millis work_after_ack() const {
     return std::chrono::duration_cast<Millis>(last_seen_at - settled_at);
@@ -93,7 +93,9 @@ struct FaultSchedule : Workload {
   }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
-  [[nodiscard]] bool has_hopeless_job() const { return target_role != JobRole::usual; }
+  [[nodiscard]] bool has_hopeless_job() const {
+    return target_role == JobRole::declined || target_role == JobRole::unreadable;
+  }
   // Whether the other runs of its workload are compared with this one.
   [[nodiscard]] bool is_reference() const {
     return faults.size() == 1 && kind_of(faults[0].action).reference == faults[0].action;
@@ -241,6 +243,7 @@ struct Traits {
   bool splits_transactions = false;  // a BEGIN or COMMIT went to another connection than the writes
   bool has_unwatched_state = false;  // a payment may change a file, or reach a server through a Unix socket
   bool may_handle_sigterm = false;
+  bool has_abandoned_login = false;  // it hung up on the database, and never used a session
   bool names_payment_first = false;  // the first request of a delivery contains the payment's ID
   Millis longest_start{0};
   bool uses_redis = false, is_watch_refused = false;

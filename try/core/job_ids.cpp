@@ -5,6 +5,8 @@
 #include <charconv>
 #include <random>
 
+#include "try/core/base64.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -40,6 +42,13 @@ std::string fill_template(std::string_view text, JobId id) {
   boost::replace_all(filled, "{number}", digits);
   boost::replace_all(filled, "{uuid}", "ac4b0a2d-0000-4000-8000-000" + digits);
   boost::replace_all(filled, "{objectid}", "ac4b0a2d0000000" + digits);
+  for (std::size_t start = filled.find(kBase64Start); start != filled.npos;
+       start = filled.find(kBase64Start, start)) {
+    const std::size_t inner = start + kBase64Start.size(), end = filled.find(kBase64End, inner);
+    if (end == filled.npos) break;
+    filled.replace(start, end + kBase64End.size() - start,
+                   base64_of(with_bytes_filled(filled.substr(inner, end - inner))));
+  }
   return with_bytes_filled(filled);
 }
 

@@ -31,7 +31,7 @@ struct OptionSpec {
 // The faults of an injection point, besides an error. Each level includes the ones before it.
 enum class PointFaults : std::uint8_t { none, kill, cut, duplicate, kill_child };
 
-enum class ErrorKind : std::uint8_t { unavailable, in_progress, rate_limited, declined };
+enum class ErrorKind : std::uint8_t { unavailable, in_progress, rate_limited, declined, deadlock };
 
 // An error with which a service can respond at an injection point.
 struct ServiceError {

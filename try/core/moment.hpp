@@ -97,6 +97,9 @@ enum class FaultAction : std::uint8_t {
   early_event_race,
   related_duplicate,
   batch_twin,
+  unrelated_event,
+  sibling_events,
+  deadlock,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -162,6 +165,9 @@ struct FurtherFaults {
   bool races_within = true;       // another job can reach a paused process
   bool gets_sigterm = true;
   bool relates = false, shifts_clock = false;
+  bool sends_siblings = false;                                  // the event has others of the same purchase
+  bool may_reject_related = false, may_ignore_related = false;  // a customer's second event of this type
+  bool deadlocks = false;                                       // an SQL proxy has seen a statement
 };
 
 }  // namespace ackboard::trial

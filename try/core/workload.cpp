@@ -60,6 +60,10 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments) {
               .job_count = 3,
               .target = 2,
               .target_role = JobRole::unreadable};
+    case WorkloadKind::unrelated:
+      return {.waves = {first_payment_as(Form::unrelated)}, .target_role = JobRole::unrelated};
+    case WorkloadKind::siblings:
+      return {.waves = {in_turn(1), first_payment_as(Form::siblings)}, .unusual_wave = 1};
     case WorkloadKind::declined:
       return {.waves = {in_turn(1)}, .target_role = JobRole::declined};
   }

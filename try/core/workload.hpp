@@ -1,6 +1,7 @@
 // What a run sends. A workload says nothing about what breaks, and any source can send any workload.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -12,7 +13,12 @@ enum class Form : std::uint8_t {
   second_event,  // the same news about the same payment, with another event ID
   older,         // the same payment in an earlier state
   unreadable,
+  siblings,   // the events of other types for the same purchase, one after the other
+  unrelated,  // the usual object under a type that has nothing to do with it
 };
+
+// Such an event is sent once, and the consumer may reject it.
+inline bool is_of_other_type(Form form) { return form == Form::siblings || form == Form::unrelated; }
 
 struct Message {
   std::uint32_t payment = 1;  // the number of its job
@@ -35,6 +41,7 @@ enum class JobRole : std::uint8_t {
   fresh,       // it follows the last fault, and shows whether the consumer still works
   declined,    // the provider declines its charge every time
   unreadable,  // its message is malformed
+  unrelated,   // its event has an unrelated type, and should have no effect
 };
 
 // All but `serial` are bursts, whose events have no fixed order. In a concurrent run, a fault's `job` counts
@@ -52,6 +59,11 @@ struct Workload {
   bool has_fresh_payment = false;
   Pace pace = Pace::serial;
 
+  [[nodiscard]] bool has_other_types() const {
+    return std::any_of(waves.begin(), waves.end(), [](const Wave& each) {
+      return !each.messages.empty() && is_of_other_type(each.messages.front().form);
+    });
+  }
   [[nodiscard]] JobRole role_of(std::uint32_t payment) const {
     if (has_fresh_payment && payment == job_count) return JobRole::fresh;
     return payment == target ? target_role : JobRole::usual;
@@ -76,6 +88,8 @@ enum class WorkloadKind : std::uint8_t {
   unreadable,
   declined,
   twice_in_batch,
+  unrelated,
+  siblings,
 };
 
 // `payments` is the number of payments in the fault-free run.

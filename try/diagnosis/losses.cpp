@@ -1,4 +1,7 @@
 // The causes of a payment that was interrupted and never finished.
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "try/core/popped_jobs.hpp"
 #include "try/diagnosis/symptom.hpp"
 
 namespace ackboard::trial {
@@ -179,11 +182,54 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
   return std::nullopt;
 }
 
+// Whether a crash or a reset hit a job that Redis had already removed from its list.
+bool loses_popped_job(const Symptom& seen) {
+  if (seen.makes(Move::cut)) return seen.ends_at(MomentKind::called) && is_destructive_pop(seen.row.request);
+  if (!seen.makes(Move::kill) && !seen.makes(Move::kill_child) && !seen.makes(Move::terminate)) return false;
+  const auto pops_job = [&](const StoryLine& line) {
+    return line.moment && line.moment->kind == MomentKind::called && is_destructive_pop(line.request) &&
+           std::ranges::count(seen.row.broken_jobs, line.moment->job) > 0;
+  };
+  // A job that was popped again has been recovered.
+  const auto fault = std::ranges::find(seen.row.story, StoryLine::Kind::fault, &StoryLine::kind);
+  return std::ranges::any_of(seen.answer.sights, is_destructive_pop, &Sight::operation) &&
+         std::none_of(fault, seen.row.story.end(), pops_job) &&
+         (std::any_of(seen.row.story.begin(), fault, pops_job) || seen.shows(Clue::fault_after_ack));
+}
+
 }  // namespace
+
+// The evidence is a commit in the same delivery, without the statements that came before the deadlock.
+MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen) {
+  if (!seen.has(FaultAction::deadlock) || !seen.is_in_store()) return std::nullopt;
+  std::vector<std::string> undone;
+  bool is_after = false;
+  for (const StoryLine& line : seen.row.story) {
+    if (line.kind == StoryLine::Kind::fault && !std::exchange(is_after, true) && !undone.empty())
+      undone.pop_back();
+    if (!line.moment) continue;
+    const MomentKind kind = line.moment->kind;
+    if (kind == MomentKind::queried && is_after) std::erase(undone, line.request);
+    if (kind == MomentKind::queried && !is_after) undone.push_back(line.request);
+    if (kind == MomentKind::committed && is_after && !std::ranges::all_of(undone, [](const std::string& sql) {
+          return boost::istarts_with(sql, "select");
+        }))
+      return Diagnosis{
+          "Your consumer goes on after a deadlock, which has rolled back its earlier statements too.",
+          "After a deadlock, repeat the whole transaction from its start, or have the payment redelivered."};
+    if (kind == MomentKind::committed || kind == MomentKind::delivered) undone.clear();
+  }
+  return std::nullopt;
+}
 
 MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
     return diagnosis_of_stuck_payment(seen);
+  if (loses_popped_job(seen))
+    return Diagnosis{
+        "A pop removes the job from Redis before its work is done.",
+        "Keep the job in Redis until it is done: take it with BLMOVE, and requeue the jobs of a dead worker. "
+        "If you accept this loss, as Sidekiq's default fetch does, add --skip pop."};
   if (MaybeDiagnosis known = diagnosis_of_leftover(seen)) return known;
   if (!seen.was_interrupted()) {
     if (MaybeDiagnosis known = diagnosis_of_conflict(seen)) return known;

@@ -79,6 +79,7 @@ using MaybeDiagnosis = std::optional<Diagnosis>;
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen);
 // For an effect that is missing or wrong although no delivery was interrupted.
 MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen);
+MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen);
 MaybeDiagnosis diagnosis_of_loss(const Symptom& seen);
 // How to store a deduplication record and the effect in one step.
 std::string atomic_record_fix(const Symptom& seen);

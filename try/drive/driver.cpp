@@ -9,8 +9,9 @@ namespace ackboard::trial {
 namespace {
 
 std::size_t latest_reference(const History& history, const Run& run) {
-  const std::optional<FaultAction> wanted =
-      run.faults.empty() ? std::nullopt : kind_of(run.faults.front().action).reference;
+  const std::optional<FaultAction> wanted = run.faults.empty() || run.has_other_types()
+                                                ? std::nullopt
+                                                : kind_of(run.faults.front().action).reference;
   for (std::size_t index = run.index; wanted && index > 0; --index) {
     if (history.runs[index].is_reference() && history.runs[index].starts_with(*wanted)) return index;
   }

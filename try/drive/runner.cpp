@@ -54,6 +54,8 @@ class Runner {
                                                 : given;
     if (const std::string error = account_error(payload, account); !error.empty()) loop_.refuse(error);
     further.relates = can_relate(payload, !has_queue && !events.second.empty(), account);
+    further.may_reject_related = events.may_reject_related;
+    further.may_ignore_related = events.may_ignore_related && account.empty();
     // Without a known format, no message is surely unreadable.
     further.sends_unreadable =
         further.sends_unreadable && Fields::parse(fill_template(payload, 1), nullptr, false).is_structured();
@@ -209,7 +211,7 @@ class Runner {
         last_advice_ += " If it reads its port or an address from another variable, set that with --env.";
       return response_sentence(run);
     }
-    if (has_job && !source_of(options_).has_queue &&
+    if (has_job && !source_of(options_).has_queue && !history_.traits.has_abandoned_login &&
         (options_.setting("payload") + options_.setting("event") + options_.setting("github") +
          options_.setting("shopify"))
             .empty())

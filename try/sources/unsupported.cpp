@@ -40,10 +40,12 @@ std::string unsupported_address_error(const TrialOptions& options) {
   const auto error = [](std::string_view name) -> std::string {
     if (name == "Kafka")
       return "Kafka is not supported by this option: use --kafka TOPIC --broker kafka://HOST:PORT";
+    if (name == "Google Pub/Sub")
+      return "Google Pub/Sub is not supported by this option. For a push subscription, use --webhook with "
+             "--payload";
     return std::string(name) +
-           " is not supported. Ackboard can deliver payments by --webhook (HTTP), --queue (RabbitMQ), --sqs, "
-           "--kafka, --lambda or "
-           "--enqueue (a queue in Redis or a database)";
+           " is not supported by this option. Put its server behind --proxy NAME=HOST:PORT, add each payment "
+           "with --enqueue COMMAND, and list the open ones with --unfinished COMMAND";
   };
   for (const char* const option : {"broker", "queue", "webhook", "sqs", "emulator"}) {
     if (!options.setting("kafka").empty()) break;  // that source checks its broker

@@ -320,6 +320,17 @@ class UpdateComparison {
 
 }  // namespace
 
+void name_changed_row(Deviation& each, const PlaceMeasures& measures) {
+  if (const PlacePattern named = pattern_of(each.column); named.selects_value()) {
+    if (each.row.contains(each.column)) each.row[named.name] = each.row.at(each.column);
+    each.column = named.name;
+    each.row_key = named.column();
+    each.row[each.row_key] = named.selector.substr(each.row_key.size() + 1);
+  } else if (!measures.only_row.empty()) {
+    each.row.emplace(measures.row_key, measures.only_row);
+  }
+}
+
 Deviations compare_tallies(const TallyBounds& bounds, const PlaceTally& actual) {
   Deviations found = RowComparison(bounds, actual).deviations();
   std::ranges::move(UpdateComparison(bounds, actual).deviations(), std::back_inserter(found));

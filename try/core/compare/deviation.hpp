@@ -39,5 +39,7 @@ struct TallyBounds {
 };
 
 Deviations compare_tallies(const TallyBounds& bounds, const PlaceTally& actual);
+// Moves the key in a column's name, as in "value[name=revenue]", to the row, where a contract selects it.
+void name_changed_row(Deviation& each, const PlaceMeasures& measures);
 
 }  // namespace ackboard::trial

@@ -61,6 +61,8 @@ std::uint32_t times_of_line(const Effect& effect, const Baseline& baseline, cons
   return count;
 }
 
+}  // namespace
+
 bool has_named_effect(const History& history, const Effect& effect, const Run& run, const Job& job) {
   if (effect.kind != Effect::Kind::total) return times_of(effect, history.baseline, run, job) > 0;
   const auto others =
@@ -68,8 +70,6 @@ bool has_named_effect(const History& history, const Effect& effect, const Run& r
   return run.totals.contains(effect.name) &&
          run.totals.at(effect.name) / effect.step > static_cast<double>(others) + 0.5;
 }
-
-}  // namespace
 
 std::vector<EffectCommand> effect_commands(const TrialOptions& options) {
   std::vector<EffectCommand> commands;

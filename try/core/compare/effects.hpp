@@ -26,6 +26,8 @@ std::map<std::string, std::string> reading_of(const EffectCommand& command, cons
 std::vector<Effect> effects_of(const TrialOptions& options, const Run& fault_free);
 // 1 if the job has the effect as it does without faults, 0 if it lacks it, and more for a duplicate.
 std::uint32_t times_of(const Effect& effect, const Baseline& baseline, const Run& run, const Job& job);
+// Whether a job that should not have the effect has it.
+bool has_named_effect(const History& history, const Effect& effect, const Run& run, const Job& job);
 // How much a total should have changed in this run.
 double expected_total(const Effect& effect, const Run& run);
 

@@ -97,14 +97,7 @@ class RunComparison {
         each.owners = owners;
         const bool is_of_rows =
             each.column.empty() || (each.is_new_value && !habit.measures.of_changed.contains(each.column));
-        if (const PlacePattern named = pattern_of(each.column); named.selects_value()) {
-          if (each.row.contains(each.column)) each.row[named.name] = each.row.at(each.column);
-          each.column = named.name;
-          each.row_key = named.column();
-          each.row[each.row_key] = named.selector.substr(each.row_key.size() + 1);
-        } else if (!measures.only_row.empty()) {
-          each.row.emplace(measures.row_key, measures.only_row);
-        }
+        name_changed_row(each, measures);
         if (!(is_of_rows && habit.unread.contains("")) && !is_allowed_by_protocol(each, is_known))
           found_.push_back(std::move(each));
       }

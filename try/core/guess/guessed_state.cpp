@@ -142,7 +142,7 @@ bool fits_deliveries(const Run& run, const Job& job, const Difference& column) {
   for (const RowChange& row : run.stores.rows) {
     if (row.owner == job.id && row.place == column.place) count += number(row.after) - number(row.before);
   }
-  const bool may_ignore_event = run.reference != 0 && !run.account;
+  const bool may_ignore_event = (run.reference != 0 && !run.account) || run.has_other_types();
   return count >= (may_ignore_event ? 1 : std::max(1U, events(MomentKind::acknowledged))) &&
          count <= std::max(job.attempts, events(MomentKind::delivered));
 }
@@ -191,6 +191,21 @@ std::set<StorePlace> suspected_places(const History& history, const Run& run) {
     if (!counts_deliveries(history, each)) places.insert(each.place);
   }
   return places;
+}
+
+bool is_clear_repeat(const History& history, const Run& run, const Difference& repeat) {
+  if (!history.baseline.stores) return false;
+  const ExpectedState& state = *history.baseline.stores;
+  const auto& places = repeat.owners.contains(0) ? state.shared : state.own;
+  const auto found = places.find(repeat.place);
+  if (repeat.column.empty() && found != places.end() && found->second.counts_rows &&
+      (found->second.role == PlaceRole::business
+           ? !found->second.is_marker || state.has_one_effect()
+           : found->second.role == PlaceRole::unnamed && state.has_one_effect()))
+    return true;
+  return std::ranges::any_of(store_differences(history, run), [&](const Difference& each) {
+    return each.is_clear && each.place == repeat.place && each.column == repeat.column;
+  });
 }
 
 std::vector<std::string> unclear_names(const History& history, const Differences& differences) {

@@ -11,6 +11,8 @@ std::unique_ptr<EndState> guessed_state(const History& history, const Run& run);
 
 // The tables whose differences do not look like bookkeeping.
 std::set<StorePlace> suspected_places(const History& history, const Run& run);
+// Whether a row or a change that two types of event made is business data.
+bool is_clear_repeat(const History& history, const Run& run, const Difference& repeat);
 // The tables and columns whose differences may or may not be bookkeeping.
 std::vector<std::string> unclear_names(const History& history, const Differences& differences);
 // "payment 1 also sent to /v1/notes", or an empty string.

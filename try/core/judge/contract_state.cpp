@@ -4,6 +4,7 @@
 
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/run_comparison.hpp"
+#include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/acceptance.hpp"
@@ -130,14 +131,14 @@ std::unique_ptr<EndState> contract_state(const History& history, const Run& run)
 }
 
 Deviations unaccepted_deviations(const History& history, const Run& run) {
-  Deviations all = deviations_of(history, run);
+  Deviations all = run.has_other_types() ? sibling_repeats(history, run) : deviations_of(history, run);
   std::set<std::string> known;
   for (const Deviation& each : all) {
     if (each.lacks_usual) known.insert(each.name());
   }
   for (const Job& job : run.jobs) {
     for (const std::string& key : job.missed) {
-      if (!key.starts_with(kOverdue)) continue;
+      if (!key.starts_with(kOverdue) || run.has_other_types()) continue;
       Deviation overdue = overdue_deviation(key, job);
       if (!known.contains(overdue.name())) all.push_back(std::move(overdue));
     }

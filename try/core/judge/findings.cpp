@@ -5,10 +5,12 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/guessed_state.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/dates.hpp"
+#include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -55,6 +57,7 @@ Damage damage_of(const Effect& effect, std::uint32_t count, const Run& run, cons
 // Returns whether the effect of --effect or --state is wrong.
 bool judge_named_effect(const History& history, const Effect& effect, const Job& job, Damages& damages) {
   const Run& run = history.runs[job.run];
+  if (run.has_other_types() && !is_repeated_by_siblings(history, effect, job)) return false;
   const std::uint32_t count = job.missed.contains(effect.key()) ? 0 : judged_times(history, effect, run, job);
   const bool is_total = effect.kind == Effect::Kind::total;
   if (effect.kind == Effect::Kind::mail || count == 1 || (count == 0 && !is_total && !run.owes(job)))
@@ -79,8 +82,9 @@ Damage unpaid_damage(const Effect& effect) {
 }
 
 std::unique_ptr<EndState> end_state_of(const History& history, const Run& run) {
-  return history.has_contract && history.baseline.standard ? contract_state(history, run)
-                                                           : guessed_state(history, run);
+  auto state = history.has_contract && history.baseline.standard ? contract_state(history, run)
+                                                                 : guessed_state(history, run);
+  return run.has_other_types() ? sibling_state(history, run, std::move(state)) : std::move(state);
 }
 
 std::string damage_text(const Damage& damage) {
@@ -158,6 +162,7 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
 void judge_open_questions(const TrialOptions& options, const History& history, const Run& run,
                           const Differences& differences, TrialRow& row) {
   if (row.outcome != Outcome::holds) return;
+  if (!run.faults.empty() && kind_of(run.faults.front().action).needs_clear_harm) return;
   if (const std::string request = history.has_contract ? "" : unclear_request(history, run); !request.empty())
     return mark_inconclusive(row, Doubt::other_call, request);
   if (run.account && run.is_reference() && ignores_second_payment(history, run))
@@ -173,6 +178,8 @@ std::set<std::string> missing_effects(const History& history, const Job& job) {
   const bool knows_rows = has_late_rows(history, run);
   std::set<std::string> missing = end_state_of(history, run)->awaited(job, knows_rows);
   for (const Effect& effect : history.baseline.effects) {
+    if (run.has_other_types() && run.has_hit() && job.number == 1 && effect.kind != Effect::Kind::total)
+      continue;
     if (knows_rows && effect.kind != Effect::Kind::mail && judged_times(history, effect, run, job) == 0)
       missing.insert(effect.key());
   }

@@ -3,6 +3,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/progress.hpp"
 
@@ -54,7 +55,8 @@ bool repeats_message(const History& history, const Run& run) {
 
 bool repeats_mail(const History& history, const Run& run) {
   const std::uint32_t usual = history.fault_free().jobs.back().mails;
-  return std::ranges::any_of(run.jobs, [&](const Job& job) { return usual > 0 && job.mails > usual; });
+  return !run.has_other_types() &&
+         std::ranges::any_of(run.jobs, [&](const Job& job) { return usual > 0 && job.mails > usual; });
 }
 
 bool stopped_duplicate(const Run& run) {
@@ -70,6 +72,10 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
     if (repeats_mail(history, run)) ++mails;
     if (run.had_ack_timeout) ++timeouts;
   }
+  if (ignores_event_types(history))
+    notes.emplace_back(
+        "An event of an unrelated type had the effects of a payment, so Ackboard skipped \"second event "
+        "type\". Subscribe this endpoint to only one type, or check the type.");
   if (repeats > 0)
     notes.push_back("Under " + counted(repeats, "fault") +
                     ", your consumer published a message more than once. The consumers of that message must "

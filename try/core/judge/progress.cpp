@@ -5,6 +5,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
+#include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -151,23 +152,16 @@ std::string delay_of_loss(const Run& run, const RunFinding& loss) {
              : delayed->delay;
 }
 
-std::string gap_in_reference(const TrialOptions& options, const History& history, const Run& run,
-                             const TrialRow& row) {
+std::string gap_in_reference(const History& history, const Run& run, const TrialRow& row) {
   if (!run.account)
     return row.outcome == Outcome::inconclusive && row.doubt == Doubt::other_call
                ? "races with an older event (it has provider requests of its own when it comes first)"
                : "";
-  // A checkout also names a user of yours, and two users may be unable to share a customer.
-  const bool may_be_invalid =
-      run.is_stuck && !run.reused_key && run.jobs.at(1).is_answered &&
-      (options.setting("event") + options.setting("payload")).find("checkout") != std::string::npos;
-  // An application may allow a customer only one subscription.
-  const bool may_allow_one =
-      !run.reused_key && row.outcome != Outcome::holds && !is_irreversible(finding_in(row)) &&
-      options.setting("account").empty() &&
-      (options.setting("event") + options.setting("payload")).find("customer.subscription.") !=
-          std::string::npos;
-  return may_be_invalid || may_allow_one || !accepts_account(history, run)
+  const FurtherFaults& event = history.traits.further;
+  const bool is_rejected = event.may_reject_related && run.is_stuck && run.jobs.at(1).is_answered;
+  const bool is_ignored =
+      event.may_ignore_related && row.outcome != Outcome::holds && !is_irreversible(finding_in(row));
+  return ((is_rejected || is_ignored) && !run.reused_key) || !accepts_account(history, run)
              ? "two payments of one customer (your consumer rejected them, or no counted effect showed them)"
              : "";
 }
@@ -373,7 +367,8 @@ const Job* blocked_job(const Run& run) {
 
 std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row) {
   if (run.end == RunEnd::start_deadline && !run.is_next_day) return "";
-  if (run.is_reference()) return gap_in_reference(options, history, run, row);
+  if (run.has_other_types()) return gap_in_other_types(history, run, row);
+  if (run.is_reference()) return gap_in_reference(history, run, row);
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";
   if (row.outcome != Outcome::holds) return run.is_next_day ? gap_on_next_day(history, run, row) : "";
@@ -382,9 +377,11 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
 
 std::optional<TrialRow> reported_row(const TrialOptions& options, const History& history, const Run& run,
                                      TrialRow row) {
+  if (run.target_role == JobRole::unrelated && options.fault.empty() && row.outcome == Outcome::holds)
+    return std::nullopt;
   RunFinding result = finding_in(row);
   if (const std::string gap = gap_in(options, history, run, row); !gap.empty()) {
-    const bool has_failed = outweighs_gap(history, run, row);
+    const bool has_failed = !run.has_other_types() && outweighs_gap(history, run, row);
     if (!has_failed && options.fault.empty()) return std::nullopt;
     result =
         doubted(result, Excuse{Doubt::not_hit, (has_failed ? row.found + "; " : "") + "not tested: " + gap});

@@ -4,6 +4,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/guessed_state.hpp"
 #include "try/core/judge/acceptance.hpp"
@@ -83,7 +84,8 @@ class QuestionList {
 
 void note_unmatched_entries(const History& history, Deviations all, bool is_complete, TrialAnswer& answer) {
   for (const Run& run : finished_runs(history))
-    std::ranges::move(deviations_of(history, run), std::back_inserter(all));
+    std::ranges::move(run.has_other_types() ? sibling_repeats(history, run) : deviations_of(history, run),
+                      std::back_inserter(all));
   std::vector<std::string> names;
   for (const Acceptance& entry : history.baseline.standard->contract.accepted) {
     const std::string& name = entry.place.name;

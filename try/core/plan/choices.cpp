@@ -4,6 +4,7 @@
 
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/equivalents.hpp"
+#include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -64,6 +65,9 @@ bool Choices::can_send(WorkloadKind workload) const {
       return can_.relates && can_repeat();
     case WorkloadKind::second_event:
       return can_.sends_second_event;
+    case WorkloadKind::unrelated:
+    case WorkloadKind::siblings:
+      return can_.sends_siblings;
     case WorkloadKind::republished:
       return can_.republishes;
     case WorkloadKind::older_alone:
@@ -87,6 +91,8 @@ bool Choices::can_send(WorkloadKind workload) const {
 bool Choices::can_repeat() const { return can_.republishes || !source.has_queue; }
 
 bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
+  if (kind.error == ErrorKind::deadlock && (!can_.deadlocks || point.durability == Durability::read))
+    return false;
   const ServiceError* const error = point_of(point.moment.kind, source).error_of(kind.error);
   return error != nullptr && (kind.spread == Spread::none || error->can_last) &&
          (error->fits == nullptr || error->fits(point.operation, history.baseline.operations) ||
@@ -170,6 +176,8 @@ std::string Choices::name_of(const FaultSchedule& schedule) const {
 bool Choices::is_skipped(const FaultSchedule& schedule) const {
   if (options.setting("skip").empty()) return false;
   if (is_in_skip_list(options, name_of(schedule))) return true;
+  const auto loses_job = [this](const TrialFault& each) { return may_lose_popped_job(history, each); };
+  if (is_in_skip_list(options, "pop") && std::ranges::any_of(schedule.faults, loses_job)) return true;
   return schedule.pace != Pace::saturated &&
          std::ranges::any_of(schedule.faults,
                              [&](const TrialFault& fault) { return skips_fault(options, source, fault); });

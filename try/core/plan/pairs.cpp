@@ -78,7 +78,7 @@ class Pairs {
   }
 
   [[nodiscard]] bool can_extend(const Run& run) const {
-    return run.is_serial() && run.faults.size() == 1 &&
+    return run.is_serial() && run.faults.size() == 1 && !run.has_other_types() &&
            kind_of(run.faults.front().action).stage < Stage::pairs &&
            (choices_.options.fault.empty() ? choices_.has_passed(run) : run.has_hit());
   }

@@ -50,10 +50,15 @@ Omissions omissions_of(const Choices& choices) {
       if (substitute || (choices.options.is_quick && !is_quick && stage != Stage::pairs)) continue;
       const FaultKind& kind = kind_of(schedule.faults.front().action);
       if (stage == Stage::pairs) ++omitted.pairs;
-      if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited) && stage != Stage::pairs &&
-          !is_default)
+      if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited ||
+           kind.error == ErrorKind::deadlock) &&
+          stage != Stage::pairs && !is_default)
         ++omitted.on_later_payments;
-      if (is_default && actions.insert(kind.action).second) omitted.kinds.emplace_back(kind.words.name);
+      if (is_default && actions.insert(kind.action).second)
+        omitted.kinds.emplace_back(action_words(kind.action == FaultAction::unrelated_event
+                                                    ? FaultAction::sibling_events
+                                                    : kind.action)
+                                       .name);
     }
   }
   return omitted;

@@ -174,12 +174,16 @@ class Proxy : public SqlProxy {
     co_return co_await send_command(link, payload);
   }
 
-  Task<bool> fail_commit(LinkPointer link) {
+  // InnoDB rolls back the whole transaction of a deadlock's victim. The statements in `before` still run.
+  Task<bool> raise_deadlock(LinkPointer link, std::string before) {
+    const std::string sql = before + " " + signal_for(kDeadlock);
+    co_await send_query(link, sql);
+    bool is_open = co_await until_answered(link);
+    if (!is_open) co_return false;
     link->is_hidden = true;
     co_await send_query(link, "rollback");
-    const bool is_open = co_await until_answered(link);
+    is_open = co_await until_answered(link);
     link->is_hidden = false;
-    if (is_open) co_await send_query(link, signal_for(kDeadlock));
     co_return is_open;
   }
 
@@ -208,14 +212,16 @@ class Proxy : public SqlProxy {
     const SqlPassage statement = co_await pass_statement(link, command.first, command.second);
     if (!statement.is_open) co_return false;
     if (statement.fails_at) {
-      const std::string sql = payload.substr(start, *statement.fails_at) + " " + signal_for(kLockWaitTimeout);
+      const std::string before = payload.substr(start, *statement.fails_at);
+      if (statement.is_deadlock) co_return co_await raise_deadlock(link, before);
+      const std::string sql = before + " " + signal_for(kLockWaitTimeout);
       co_return co_await send_query(link, sql);
     }
     note_command(*link, command.first);
     if (link->session.asks_for_commit(command.first)) {
       const SqlPassage commit = co_await pass_commit(MomentKind::committing, link);
       if (!commit.is_open) co_return false;
-      if (commit.fails_at) co_return co_await fail_commit(link);
+      if (commit.fails_at) co_return co_await raise_deadlock(link, "");
     }
     if (link->run().is_next_day && (payload.front() == kQuery || payload.front() == kPrepare))
       payload = payload.substr(0, start) + on_next_day(payload.substr(start));

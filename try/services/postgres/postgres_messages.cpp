@@ -90,6 +90,7 @@ std::string ErrorRewriter::rewrite(const PostgresMessage& response) {
   if (advances(Awaited::last_error, is_ours, Awaited::nothing) ||
       advances(Awaited::rollback, response.type == 'C' || response.type == 'E', Awaited::nothing))
     return error("C40001", "Mcould not serialize access due to read/write dependencies among transactions");
+  if (is_ours && reports_deadlock) return error("C40P01", "Mdeadlock detected");
   return is_ours ? error("C57014", "Mcanceling statement due to statement timeout") : response.bytes;
 }
 

@@ -39,6 +39,8 @@ class ErrorRewriter {
 
   std::string rewrite(const PostgresMessage& response);
 
+  bool reports_deadlock = false;  // for the next failing query, instead of a timeout
+
  private:
   enum class Awaited : std::uint8_t { nothing, last_error, error, readiness, rollback };
   Awaited awaited_ = Awaited::nothing;  // the server's next message about a commit that must fail

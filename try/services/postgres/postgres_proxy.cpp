@@ -71,6 +71,7 @@ struct PostgresLink : SqlLink {
 
   std::optional<asio::ssl::stream<tcp::socket&>> tls;  // it ends at the proxy
   int awaited_readiness = 0;                           // the messages ReadyForQuery that the server owes
+  bool is_refused = false;                             // the server has sent an error
   DatabaseSession session;
   ErrorRewriter errors;
 };
@@ -83,9 +84,13 @@ class PostgresProxy : public SqlProxy {
   void attach(const ConsumerPointer& consumer) override {
     SqlProxy::attach(consumer);
     consumer->variables["PGSSLROOTCERT"] = consumer->variables["NODE_EXTRA_CA_CERTS"] = certificate_;
+    consumer->variables["PGCHANNELBINDING"] = "prefer";
   }
 
   [[nodiscard]] std::string hint() const override {
+    if (traits.has_abandoned_login)
+      return " It hung up during its login to the database. Check that it has the password, and does not set "
+             "channel_binding=require, which cannot work through a proxy.";
     if (!distrusts_certificate_) return "";
     return " It rejected the TLS certificate of Ackboard's database proxy. Make it trust the file "
            "$PGSSLROOTCERT, or turn off verification for the trial.";
@@ -124,6 +129,11 @@ class PostgresProxy : public SqlProxy {
     bool is_open = co_await start_session(link);
     while (is_open) {
       std::optional<PostgresMessage> message = co_await link->read(true);
+      has_requests_ = has_requests_ || message.has_value();
+      traits.has_abandoned_login =
+          !has_requests_ &&
+          (traits.has_abandoned_login ||
+           (link->tls && !link->has_ended && !link->is_refused && !link->client->consumer->is_dead));
       if (!message || link->client->consumer->is_dead) co_return;
       is_open = co_await forward_request(link, std::move(*message));
     }
@@ -138,6 +148,7 @@ class PostgresProxy : public SqlProxy {
       const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
       if (!message) break;
       if (message->type == 'Z' && std::exchange(is_new, false)) co_await inspect_server(link);
+      link->is_refused = link->is_refused || message->type == 'E';
       follow_login(*message, *link->client);
       const std::string response = link->errors.rewrite(*message);
       if (response.starts_with('E')) note_error(*link, error_message(response.substr(5, 4'000)));
@@ -235,6 +246,7 @@ class PostgresProxy : public SqlProxy {
     const std::string values = message.bytes + (message.type == 'B' ? binary_ids_in(message.bytes) : "");
     const SqlPassage statement = co_await pass_statement(link, sql, values);
     if (!statement.is_open) co_return false;
+    if (statement.fails_at) link->errors.reports_deadlock = statement.is_deadlock;
     if (statement.fails_at)
       message = *statement.fails_at == 0 ? ErrorRewriter::failing_query(message)
                                          : ErrorRewriter::failing_after(sql.substr(0, *statement.fails_at));
@@ -276,7 +288,7 @@ class PostgresProxy : public SqlProxy {
   std::string certificate_ = folder + "/localhost.pem";
   asio::ssl::context tls_ = make_local_tls(certificate_);
   std::weak_ptr<Consumer> refused_over_tls_;
-  bool distrusts_certificate_ = false;
+  bool distrusts_certificate_ = false, has_requests_ = false;
 };
 
 }  // namespace

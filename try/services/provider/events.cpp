@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/replace.hpp>
 
+#include "try/core/base64.hpp"
 #include "try/services/provider/stripe_objects.hpp"
 
 namespace ackboard::trial {
@@ -52,7 +53,35 @@ Fields with_other_id(Fields event, char mark) {
   return event;
 }
 
+// Lambda has its built-in event in --payload, so only the text shows that an event is built in.
+void add_other_types(Events& events, Fields event, const Fields& changes) {
+  const std::string type = text_at(event, "type");
+  if (events.second.empty() || std::ranges::count(stripe_event_types(), type) == 0 ||
+      event != stripe_event(type, changes, kSampleJob))
+    return;
+  for (const Fields& sibling : sibling_stripe_events(type, changes, kSampleJob))
+    events.siblings.push_back(
+        as_template(with_other_id(sibling, event_mark(Form::siblings, events.siblings.size()))));
+  std::erase(events.siblings, "");
+  event["type"] = stripe_fact("unrelated_type");
+  events.unrelated = as_template(event);
+}
+
 }  // namespace
+
+const std::string& Events::text_of(Form form, std::size_t index) const {
+  if (is_of_other_type(form)) return form == Form::siblings ? siblings.at(index) : unrelated;
+  return form == Form::usual ? usual : form == Form::older ? older : second;
+}
+
+char event_mark(Form form, std::size_t index) {
+  if (form == Form::siblings) return static_cast<char>('3' + index);
+  return form == Form::older ? '0' : form == Form::second_event ? '2' : '1';
+}
+
+std::string type_sentence(const std::string& body) {
+  return "The next event is " + text_at(Fields::parse(body, nullptr, false), "type") + ".";
+}
 
 Fields object_changes(const TrialOptions& options, JobId id) {
   const std::string text = options.setting("objects");
@@ -77,8 +106,16 @@ Events events_of(const TrialOptions& options) {
     events.usual = as_template(stripe_event(type.empty() ? "payment_intent.succeeded" : type,
                                             object_changes(options, kSampleJob), kSampleJob));
   const Fields event = Fields::parse(fill_template(events.usual, kSampleJob), nullptr, false);
-  events.second = as_template(with_other_id(event, '2'));
-  events.older = older.empty() ? as_template(with_other_id(older_stripe_event(event), '0')) : older;
+  // An ID inside Base64 cannot be turned back into its placeholder.
+  if (events.usual.find(kBase64Start) == std::string::npos)
+    events.second = as_template(with_other_id(event, event_mark(Form::second_event, 0)));
+  events.older = older.empty()
+                     ? as_template(with_other_id(older_stripe_event(event), event_mark(Form::older, 0)))
+                     : older;
+  add_other_types(events, event, object_changes(options, kSampleJob));
+  const std::string given = type + options.setting("payload");
+  events.may_reject_related = given.find(stripe_fact("second_of_customer.may_be_rejected")) != given.npos;
+  events.may_ignore_related = given.find(stripe_fact("second_of_customer.may_be_ignored")) != given.npos;
   return events;
 }
 

@@ -9,10 +9,22 @@ namespace ackboard::trial {
 // Templates for fill_template(). An extra event is empty if it cannot be derived from the options.
 struct Events {
   std::string usual;
-  std::string second;  // the same content under another event ID
-  std::string older;   // about the same object in an earlier state
-  std::string error;   // in the options
+  std::string second;                 // the same content under another event ID
+  std::string older;                  // about the same object in an earlier state
+  std::string error;                  // in the options
+  std::vector<std::string> siblings;  // of a built-in event
+  std::string unrelated;
+  bool may_reject_related = false, may_ignore_related = false;  // as in FurtherFaults
+
+  [[nodiscard]] std::size_t count_of(Form form) const { return form == Form::siblings ? siblings.size() : 1; }
+  // `index` tells the siblings apart.
+  [[nodiscard]] const std::string& text_of(Form form, std::size_t index) const;
 };
+
+// The digit that tells the IDs of a payment's events apart.
+char event_mark(Form form, std::size_t index);
+// The line of a trace for an event of another type.
+std::string type_sentence(const std::string& body);
 
 Events events_of(const TrialOptions& options);
 

@@ -78,6 +78,17 @@ std::string objects_error(const TrialOptions& options) {
   return "";
 }
 
+// The event's own object replaces an earlier description of it.
+void add_sibling_objects(std::vector<GivenObject>& objects, const Fields& event, const Fields& changes,
+                         JobId job) {
+  const auto id_of = [](const GivenObject& each) { return text_at(each.fields, "id"); };
+  for (GivenObject& each : objects_behind(event, changes, job)) {
+    if (field_along(event, "data.object.id") == id_of(each) ||
+        std::ranges::count(objects, id_of(each), id_of) == 0)
+      objects.push_back(std::move(each));
+  }
+}
+
 class MockProvider : public Service, private ServiceContext {
  public:
   explicit MockProvider(const ServiceContext& context) : ServiceContext(context) {
@@ -113,6 +124,7 @@ class MockProvider : public Service, private ServiceContext {
 
   [[nodiscard]] std::string hint() const override {
     if (!last_error_.empty()) return last_error_;
+    if (traits.has_abandoned_login) return "";
     if (has_requests_ || gateway_ || product_ == Product::stripe || source_of(options).has_queue) return "";
     return " If your consumer uses Stripe's SDK, add --provider stripe. For another HTTPS API, add --mock "
            "HOST.";
@@ -176,7 +188,8 @@ class MockProvider : public Service, private ServiceContext {
         return Fields::parse(with_account(fill_template(text, id), job, options.setting("account")), nullptr,
                              false);
       };
-      if (source_of(options).has_queue)
+      const bool has_siblings = recorder.run_of(job).has_other_types() && job.role == JobRole::usual;
+      if (source_of(options).has_queue && !has_siblings)
         return objects_behind(parse(payload_of(options, id)), object_changes(options, id), id);
       if (!events_) events_ = events_of(options);
       std::vector<GivenObject> objects =
@@ -185,8 +198,12 @@ class MockProvider : public Service, private ServiceContext {
         if (job.account != 0 && text_at(object.fields, "id").ends_with(std::to_string(job.account)))
           object.fields = parse(json_text(object.fields));
       }
+      if (job.role == JobRole::unrelated) objects.push_back({parse(events_->unrelated)});
       for (const Fields& extra : {parse(events_->second), parse(events_->older)}) {
         if (text_at(extra, "object") == "event") objects.push_back({extra});
+      }
+      for (const std::string& sibling : events_->siblings) {
+        if (has_siblings) add_sibling_objects(objects, parse(sibling), object_changes(options, id), id);
       }
       return objects;
     });

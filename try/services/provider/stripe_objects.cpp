@@ -149,6 +149,30 @@ Fields stripe_event(const std::string& type, const Fields& changes, JobId id) {
   return event;
 }
 
+std::vector<Fields> sibling_stripe_events(const std::string& type, const Fields& changes, JobId id) {
+  const bool subscribes = text_at(field_at(changes, "checkout.session"), "mode") == "subscription";
+  const auto has_type = [&](const Fields& types) {
+    return std::count(types.begin(), types.end(), Fields(type)) > 0;
+  };
+  std::vector<Fields> events;
+  for (const Fields& purchase : stripe_data().at("purchases")) {
+    if (!has_type(purchase.at("of")) && !(subscribes && has_type(field_at(purchase, "of_subscription_mode"))))
+      continue;
+    Fields state = Fields::parse(fill_template(json_text(purchase.at("state")), id));
+    merge_fields(state, changes);
+    for (const Fields& other : purchase.at("events")) {
+      if (other == type) continue;
+      Fields& metadata =
+          events.emplace_back(stripe_event(plain_text(other), state, id))["data"]["object"]["metadata"];
+      if (metadata.is_null()) metadata = Fields::object();
+    }
+    break;
+  }
+  return events;
+}
+
+std::string stripe_fact(const std::string& path) { return plain_text(field_along(stripe_data(), path)); }
+
 Fields older_stripe_event(const Fields& event) {
   constexpr int kSecondsEarlier = 60;
   const Fields& kind = field_at(stripe_data().at("events"), text_at(event, "type"));

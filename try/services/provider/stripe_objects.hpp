@@ -24,6 +24,10 @@ std::vector<std::string> stripe_event_types();
 Fields stripe_event(const std::string& type, const Fields& changes, JobId id);
 // The event that Stripe sent earlier about the same object, without a new ID. Null if there is none.
 Fields older_stripe_event(const Fields& event);
+// The other events of the same purchase, without new IDs.
+std::vector<Fields> sibling_stripe_events(const std::string& type, const Fields& changes, JobId id);
+// A text of stripe_objects.json, such as "unrelated_type".
+std::string stripe_fact(const std::string& path);
 // A subscription item's plan, which older API versions have instead of its price.
 Fields plan_of(const Fields& price);
 

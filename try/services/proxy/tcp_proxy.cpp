@@ -471,6 +471,7 @@ class AnyProxy : public Service, private ServiceContext {
     Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;
     if (named == nullptr || named->run != link.client->consumer->run->index) return request;
     request.job = named;
+    if (request.shown.empty()) request.shown = request.sight.operation;
     if (unnamed_.has_stored_queue()) ++named->attempts;  // this is the queue's delivery
     return request;
   }

@@ -19,7 +19,9 @@ constexpr std::array kDatabases{&kPostgres, &kMysql};
 constexpr std::array kConnectionErrors{
     ServiceError{.trace = "The database refuses the connection: too many clients."}};
 constexpr std::array kQueryErrors{
-    ServiceError{.trace = "The database returns an error: the statement timed out.", .can_last = true}};
+    ServiceError{.trace = "The database returns an error: the statement timed out.", .can_last = true},
+    ServiceError{.trace = "The database reports a deadlock, and aborts the transaction.",
+                 .kind = ErrorKind::deadlock}};
 constexpr std::array kCommitErrors{ServiceError{.trace = "The database rolls back: serialization failure."}};
 
 constexpr std::array kDatabasePoints{

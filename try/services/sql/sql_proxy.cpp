@@ -11,6 +11,13 @@ namespace {
 
 bool is_table_of_queue_library(const TableName& name) { return is_among(name.schema, " pgboss bullmq "); }
 
+void take_injected_error(Connection& client, std::size_t offset, SqlPassage& passage) {
+  const ServiceError* const error = std::exchange(client.error, {});
+  if (error == nullptr) return;
+  passage.fails_at = offset;
+  passage.is_deadlock = error->kind == ErrorKind::deadlock;
+}
+
 }  // namespace
 
 SqlProxy::SqlProxy(const ServiceContext& context)
@@ -25,6 +32,11 @@ void SqlProxy::attach(const ConsumerPointer& consumer) {
   proxied.host = "127.0.0.1";
   const int port = ports.listen("database", consumer, [this](const auto& each) { return serve(each); });
   proxied.port = port;
+  // Channel binding exists to detect a proxy that ends TLS.
+  for (const std::string name : {"channel_binding", "channelBinding"}) {
+    boost::replace_all(proxied.query, name + "=require", name + "=prefer");
+    if (proxied.parameters.contains(name)) boost::replace_all(proxied.parameters[name], "require", "prefer");
+  }
   if (options.copy) proxied.name = options.copy->database;
   for (const auto& [name, value] : database_variables(proxied, options)) consumer->variables[name] = value;
   consumer->placeholders["{database}"] = proxied.text_as_given();
@@ -125,6 +137,7 @@ Job* SqlProxy::job_of_commit(const SqlLink& link) {
 // Records what the trial cannot test about a query, and transactions that miss their writes.
 void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& query) {
   const bool uses_rows = query.reads || query.writes || query.writes_unseen;
+  traits.further.deadlocks = true;
   if (uses_rows) traits.last_query_at = loop.now();
   constexpr std::size_t kMostAgedColumns = 100, kLongestColumn = 64;
   const std::chrono::duration<double> patience = std::max(Timeouts::kLease, options.wait);
@@ -220,7 +233,7 @@ Task<SqlPassage> SqlProxy::pass_unnamed_write(SqlLinkPointer link, std::string s
   const std::string detail = ": " + statement_summary(sql);
   SqlPassage passage;
   passage.is_open = co_await injector.at(sight.kind, job, link->client, &sight, detail);
-  if (std::exchange(link->client->error, {}) != nullptr) passage.fails_at = 0;
+  take_injected_error(*link->client, 0, passage);
   co_return passage;
 }
 
@@ -274,7 +287,7 @@ Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
   SqlPassage passage;
   for (const std::size_t start : starts) {
     passage.is_open = co_await injector.at(MomentKind::queried, job, link->client, &sight, detail);
-    if (passage.is_open && std::exchange(link->client->error, {}) != nullptr) passage.fails_at = start;
+    if (passage.is_open) take_injected_error(*link->client, start, passage);
     if (!passage.is_open || passage.fails_at) break;
   }
   co_return passage;
@@ -288,7 +301,7 @@ Task<SqlPassage> SqlProxy::pass_commit(MomentKind point, SqlLinkPointer link) {
   if (job == nullptr && !asks) record_unreached_commit(*link);
   SqlPassage passage;
   passage.is_open = co_await injector.at(point, job, link->client, nullptr, detail);
-  if (asks && std::exchange(link->client->error, {}) != nullptr) passage.fails_at = 0;
+  if (asks) take_injected_error(*link->client, 0, passage);
   co_return passage;
 }
 
@@ -316,7 +329,8 @@ void SqlProxy::note_error(const SqlLink& link, const std::string& message) {
   constexpr std::size_t kLongestHint = 300;
   const auto [job, index] = link.last_query;
   if (job != nullptr) job->requests.at(index).error = message;
-  if (link.run().is_baseline())
+  // After the client has left, the server may object to our own goodbye.
+  if (link.run().is_baseline() && link.client->socket.is_open())
     missing_.add_error(message.size() > kLongestHint ? message.substr(0, kLongestHint) + "..." : message);
 }
 

@@ -36,7 +36,8 @@ using SqlLinkPointer = std::shared_ptr<SqlLink>;
 struct SqlPassage {
   bool is_open = true;  // otherwise it must forward nothing more
   std::optional<std::size_t>
-      fails_at{};  // it must return an error, after running the text before this offset
+      fails_at{};            // it must return an error, after running the text before this offset
+  bool is_deadlock = false;  // that error is a deadlock instead of a timeout
 };
 
 class SqlProxy : public Service, protected ServiceContext {

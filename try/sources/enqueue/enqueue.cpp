@@ -252,7 +252,7 @@ const SourceKind Enqueue::kKind{
     .not_tested = "",
     .advice_on_loss =
         "Finish a job only after all its work has succeeded, and let the queue retry a job that stalls.",
-    .advice_on_error = "Let the error fail the job, and let the queue retry it (in BullMQ, set `attempts`).",
+    .advice_on_error = "Let the error fail the job, and let the queue retry it.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<EnqueueSource>,

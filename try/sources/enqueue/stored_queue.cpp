@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "try/core/guess/change_sum.hpp"
+#include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -36,7 +37,9 @@ Task<> StoredQueue::find(const Job& first) {
   const std::string id = std::to_string(first.id);
   if (!command_.empty()) {
     const std::optional<std::string> output = co_await supervisor.run_command("unfinished", command_);
-    if (output && output->find(id) == output->npos)
+    // A blocking pop takes the job even while its worker is frozen, and no second worker can get it.
+    if (was_popped(first)) traits.further.redelivers = false;
+    if (output && output->find(id) == output->npos && !was_popped(first))
       loop.refuse(
           "the --unfinished command does not print " + id_text(first.id) +
           " after --enqueue has added it. Check both commands, and stop any other worker of the queue");

@@ -41,8 +41,9 @@ class LambdaSource : public Source, private SourceContext {
     traits.further.sends_rivals = true;
     traits.further.renames_duplicates = api_.trigger.retrier != Retrier::caller;
     traits.further.sends_unreadable = api_.trigger.retrier == Retrier::queue;
-    if (api_.trigger.retrier == Retrier::caller) second_event_ = events_of(options).second;
-    traits.further.sends_second_event = !second_event_.empty();
+    if (api_.trigger.retrier == Retrier::caller) events_ = events_of(options);
+    traits.further.sends_second_event = !events_.second.empty();
+    traits.further.sends_siblings = !events_.siblings.empty();
     add_sender_notes(options, traits.notes);
     traits.further.batches = traits.further.repeats_in_batch = api_.function.batch_size > 1;
     // An environment has one invocation at a time, and a deployment lets it finish.
@@ -88,7 +89,10 @@ class LambdaSource : public Source, private SourceContext {
   }
 
   Task<> send(Run& run, const Wave& wave) override {
-    for (const Message& message : wave.messages) enqueue(run, message);
+    for (const Message& message : wave.messages) {
+      for (std::size_t index = 0; index < events_.count_of(message.form); ++index)
+        enqueue(run, message, index);
+    }
     co_await drain(run, wave.is_batch);
   }
 
@@ -139,7 +143,8 @@ class LambdaSource : public Source, private SourceContext {
     if (api_.last_status / 100 == 4)
       return "This status often means a wrong signature: set --secret to the one that your code expects.";
     if (api_.last_status == 502)
-      return "A REST API needs a response with a statusCode and a string as its body. For an HTTP API or a "
+      return "A REST API needs a response with a string as its body, and no other members than statusCode, "
+             "headers, multiValueHeaders and isBase64Encoded. For an HTTP API or a "
              "function URL, use --trigger http-api.";
     return api_.has_timed_out ? "Allow more time with --function Timeout=SECONDS." : "";
   }
@@ -183,18 +188,19 @@ class LambdaSource : public Source, private SourceContext {
 
   // A publisher's duplicate has a new message ID. Each ID ends with the job's, so a key that holds it names
   // the job.
-  void enqueue(Run& run, const Message& message) {
+  void enqueue(Run& run, const Message& message, std::size_t index = 0) {
     Job& job = run.job_of(message);
     constexpr std::size_t kRandomPart = 24;
     job.is_settled = false;
-    const std::string body =
-        message.form == Form::second_event
-            ? with_account(fill_template(second_event_, job.id), job, options.setting("account"))
-            : payload_of(options, job, message.form);
+    const std::string body = message.form == Form::second_event || is_of_other_type(message.form)
+                                 ? with_account(fill_template(events_.text_of(message.form, index), job.id),
+                                                job, options.setting("account"))
+                                 : payload_of(options, job, message.form);
     const Millis now = std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch());
     messages_.push_back({&job, message.form,
                          random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id), body,
                          random_uuid(), now});
+    messages_.back().index = index;
     queue_.push_back(&messages_.back());
   }
 
@@ -252,7 +258,9 @@ class LambdaSource : public Source, private SourceContext {
       batch.resize(
           is_batch || fills_batch(run) ? std::min<std::size_t>(batch.size(), api_.function.batch_size) : 1);
       const std::size_t hits = run.hits;
+      if (is_of_other_type(first.form)) recorder.trace(run, type_sentence(first.body));
       co_await api_.invoke(environment, batch);
+      if (is_of_other_type(first.form)) first.is_deleted = first.job->is_settled = true;
       while (run.is_duplicating || api_.is_busy(spare_)) co_await loop.changed(Timeouts::kFastPoll);
       if (api_.trigger.retrier == Retrier::lambda && !first.is_deleted && !run.is_baseline())
         count_failure(run, first, run.hits > hits);
@@ -271,7 +279,7 @@ class LambdaSource : public Source, private SourceContext {
   std::deque<LambdaMessage> messages_;  // of all runs
   LambdaBatch queue_;
   ConsumerPointer spare_;
-  std::string second_event_;  // a template, if the caller of API Gateway has one
+  Events events_;  // those of the caller of API Gateway
 };
 
 SourceKind kind_with(Retrier retrier) {

@@ -76,8 +76,8 @@ void fill_request(Fields& record, const LambdaMessage& message, const EventConte
   };
   for (const auto& [name, value] : signer.defaults()) set(name, value);
   for (const auto& header : captured.items()) set(header.key(), header.value());
-  const EventHeaders::Event event{message.job->id, message.body, context.unix_seconds, sent_seconds(message),
-                                  message.form};
+  const EventHeaders::Event event{message.job->id,       message.body, context.unix_seconds,
+                                  sent_seconds(message), message.form, message.index};
   for (const auto& [name, value] : signer.signed_for(event)) set(name, value);
   set("Content-Length", message.body.size());
   record["headers"] = headers;
@@ -163,6 +163,17 @@ Fields record_with(const EventField& field, const std::string& value) {
   return record;
 }
 
+// Source: LocalStack's test_aws_proxy_response_payload_format_validation, which is validated against AWS.
+bool is_proxy_response(const Fields& response) {
+  const std::set<std::string> members{"statusCode", "headers", "multiValueHeaders", "body",
+                                      "isBase64Encoded"};
+  if (!response.is_object() || field_at(response, "body").is_structured()) return false;
+  for (const auto& member : response.items()) {
+    if (!members.contains(member.key())) return false;
+  }
+  return std::ranges::all_of(field_at(response, "multiValueHeaders"), &Fields::is_array);
+}
+
 }  // namespace
 
 std::span<const Trigger> triggers() { return kTriggers; }
@@ -222,8 +233,8 @@ int gateway_status(const Trigger& trigger, const std::optional<std::string>& res
   const int failure = is_rest ? 502 : 500;
   const Fields response = Fields::parse(result.value_or(""), nullptr, false);
   if (response.is_discarded()) return failure;
-  if (!response.contains("statusCode")) return is_rest ? failure : 200;
-  if (is_rest && field_at(response, "body").is_structured()) return failure;
+  if (is_rest && (response.empty() || !is_proxy_response(response))) return failure;
+  if (!response.contains("statusCode")) return 200;
   const std::string text = text_at(response, "statusCode");
   int status = 0;
   std::from_chars(text.data(), text.data() + text.size(), status);

@@ -18,6 +18,7 @@ struct LambdaMessage {
   std::uint32_t failures = 0;  // those that count toward MaximumRetryAttempts
   Elapsed failed_at{0};        // the last of them
   bool is_deleted = false;
+  std::size_t index = 0;  // among the siblings
 };
 using LambdaBatch = std::vector<LambdaMessage*>;
 

@@ -1,6 +1,7 @@
 // The bytes of a message as a template for fill_template(), which is always text.
 #pragma once
 
+#include "try/core/base64.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -15,8 +16,5 @@ bool has_id_placeholder(std::string_view text);
 bool has_binary_payload(const TrialOptions& options);
 // The Content-Type of --payload, unless an option gives one.
 std::string default_content_type(const TrialOptions& options);
-std::string base64_of(std::string_view bytes);
-// Returns an empty string if the text is no Base64. The padding is optional.
-std::string bytes_of_base64(std::string_view text);
 
 }  // namespace ackboard::trial

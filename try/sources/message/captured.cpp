@@ -186,11 +186,49 @@ std::string make_json_template(std::string& json, const std::vector<std::string>
   return "";
 }
 
+// The JSON texts that a message carries in Base64, as a push of Pub/Sub does, by their paths.
+PathValues encoded_documents(const std::string& json) {
+  PathValues documents;
+  for (const auto& [path, value] : values_by_path(json)) {
+    const std::string text = bytes_of_base64(value);
+    if (base64_of(text) == value && !values_by_path(text).empty()) documents[path] = text;
+  }
+  return documents;
+}
+
+PathValues values_with_encoded(const std::string& json) {
+  PathValues values = values_by_path(json);
+  for (const auto& [path, text] : encoded_documents(json)) {
+    for (const auto& [inner, value] : values_by_path(text)) values[(path + ".").append(inner)] = value;
+  }
+  return values;
+}
+
+// Returns an error.
+std::string make_message_template(std::string& json, const std::vector<std::string>& named, CapturedIds& ids,
+                                  bool is_older) {
+  PathValues documents = encoded_documents(json);
+  std::string error = make_json_template(json, named, ids, is_older);
+  for (auto& [path, text] : documents) {
+    std::vector<std::string> inner;
+    for (const std::string& each : named) {
+      if (each.starts_with(path + ".")) inner.push_back(each.substr(path.size() + 1));
+    }
+    const std::string encoded = base64_of(text);
+    if (error.empty()) error = make_json_template(text, inner, ids, is_older);
+    if (!has_id_placeholder(text)) continue;
+    for (const std::string& form : {encoded, boost::replace_all_copy(encoded, "/", "\\/"),
+                                    boost::replace_all_copy(encoded, "=", "\\u003d")})
+      boost::replace_all(json, form, std::string(kBase64Start).append(text).append(kBase64End));
+  }
+  return error;
+}
+
 // Sets `first` to the template of the first ID, and returns an error.
 std::string expand_json_ids(TrialOptions& options, const std::vector<std::string>& names, CapturedIds& ids,
                             std::string& first) {
   std::string &payload = options.settings["payload"], &older = options.settings["older"];
-  const PathValues values = values_by_path(payload), older_values = values_by_path(older);
+  const PathValues values = values_with_encoded(payload), older_values = values_with_encoded(older);
   std::vector<std::string> paths;
   for (const std::string& name : names) {
     const std::vector<std::string> found = paths_named(name, values);
@@ -201,7 +239,7 @@ std::string expand_json_ids(TrialOptions& options, const std::vector<std::string
     paths.insert(paths.end(), found.begin(), found.end());
   }
   first = ids.add(values.at(paths.front()));
-  if (std::string error = make_json_template(payload, paths, ids, false); !error.empty()) return error;
+  if (std::string error = make_message_template(payload, paths, ids, false); !error.empty()) return error;
   if (older.empty() || (older_values.empty() && has_id_placeholder(older))) return "";
   // The older message may have been captured for another payment.
   for (const std::string& path : paths) {
@@ -209,7 +247,7 @@ std::string expand_json_ids(TrialOptions& options, const std::vector<std::string
     if (has_id_placeholder(older_values.at(path))) return "";
     ids.add_alias(older_values.at(path), ids.add(values.at(path)));
   }
-  return make_json_template(older, paths, ids, true);
+  return make_message_template(older, paths, ids, true);
 }
 
 // Of the XML elements with one name, the outermost belongs to the document's own object.
@@ -297,7 +335,7 @@ std::string expand_text_ids(TrialOptions& options, const std::vector<std::string
 }  // namespace
 
 std::string with_literal_braces(std::string text) {
-  for (const std::string name : {"id}", "number}", "uuid}", "objectid}"})
+  for (const std::string name : {"id}", "number}", "uuid}", "objectid}", "base64}", "/base64}"})
     boost::replace_all(text, "{" + name, "{0x7b}" + name);
   return text;
 }
@@ -331,7 +369,7 @@ std::string missing_id_error(const TrialOptions& options) {
     if (const std::string error = json_syntax_error(text); !error.empty() && !has_id_placeholder(text))
       return subject + error;
   }
-  PathValues values = values_by_path(payload);
+  PathValues values = values_with_encoded(payload);
   values.merge(text_values_of(payload));
   if (!payload.empty() && !has_id_placeholder(payload))
     return "the payload has no payment ID. Put {id}, {number} or {uuid} where the ID belongs, or " +

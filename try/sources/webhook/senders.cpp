@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 
+#include "try/services/provider/fields.hpp"
 #include "try/sources/message/body.hpp"
 
 namespace ackboard::trial {
@@ -59,6 +60,47 @@ constexpr std::array kShopifyEvents{
  "line_items": [{"id": {number}, "product_id": 1, "variant_id": 1, "sku": "SKU-1", "title": "Shirt",
  "quantity": 1, "price": "9.99"}]})"},
     SenderEvent{"", "id", ""}};
+
+// What an event changes in its built-in body. The sources are npm @octokit/webhooks-types and Shopify's
+// Order resource.
+constexpr std::string_view kEventStates = R"({
+ "pull_request.closed": {"pull_request": {"state": "closed", "closed_at": "{time}", "merged": true,
+   "merged_at": "{time}", "merged_by": {user}, "merge_commit_sha": "ac4b0a2d10000000000000000000000{number}"}},
+ "pull_request.converted_to_draft": {"pull_request": {"draft": true}},
+ "pull_request.synchronize": {"before": "ac4b0a2d0000000000000000000000000000000a",
+   "after": "ac4b0a2d00000000000000000000000{number}"},
+ "pull_request.review_requested": {"requested_reviewer": {user},
+   "pull_request": {"requested_reviewers": [{user}]}},
+ "pull_request.review_request_removed": {"requested_reviewer": {user}},
+ "issues.closed": {"issue": {"state": "closed", "closed_at": "{time}", "state_reason": "completed"}},
+ "labeled": {"label": {"id": 1, "name": "bug"}, "{subject}": {"labels": [{"id": 1, "name": "bug"}]}},
+ "unlabeled": {"label": {"id": 1, "name": "bug"}},
+ "assigned": {"assignee": {user}, "{subject}": {"assignee": {user}, "assignees": [{user}]}},
+ "unassigned": {"assignee": {user}, "{subject}": {"assignee": null, "assignees": []}},
+ "milestoned": {"milestone": {"id": 1, "title": "1.0"}, "{subject}": {"milestone": {"id": 1, "title": "1.0"}}},
+ "demilestoned": {"milestone": {"id": 1, "title": "1.0"}, "{subject}": {"milestone": null}},
+ "locked": {"{subject}": {"locked": true}},
+ "unlocked": {"{subject}": {"locked": false}},
+ "edited": {"changes": {"body": {"from": "An earlier text"}}},
+ "orders/cancelled": {"cancelled_at": "{time}", "cancel_reason": "customer"},
+ "orders/fulfilled": {"fulfillment_status": "fulfilled",
+   "fulfillments": [{"id": {number}, "order_id": {number}, "status": "success"}]},
+ "orders/partially_fulfilled": {"fulfillment_status": "partial",
+   "fulfillments": [{"id": {number}, "order_id": {number}, "status": "success"}]}})";
+
+std::string in_state_of_event(const std::string& body, const std::string& name) {
+  constexpr JobId kSample = 987'654'321;
+  std::string text = fill_template(kEventStates, kSample);
+  boost::replace_all(text, "{time}", "2025-01-01T00:00:00Z");
+  boost::replace_all(text, "{user}", R"({"id": 2, "login": "octocat"})");
+  boost::replace_all(text, "{subject}", name.starts_with("pull_request") ? "pull_request" : "issue");
+  const Fields states = Fields::parse(text);
+  const Fields& state = field_at(states, states.contains(name) ? name : name.substr(name.find('.') + 1));
+  if (state.is_null()) return body;
+  Fields event = Fields::parse(fill_template(body, kSample));
+  merge_fields(event, state);
+  return with_ids_named(json_text(event), kSample);
+}
 
 constexpr std::array kGitHubVariables{"GITHUB_WEBHOOK_SECRET"};
 constexpr std::array kShopifyVariables{"SHOPIFY_API_SECRET", "SHOPIFY_WEBHOOK_SECRET"};
@@ -141,6 +183,7 @@ std::string expand_sender(TrialOptions& options) {
   boost::replace_all(payload, "{commit}", kGitHubCommit);
   boost::replace_all(payload, "{action}", name.substr(name.find('.') + 1));
   std::erase(payload, '\n');
+  payload = in_state_of_event(payload, name);
   return "";
 }
 

@@ -10,6 +10,7 @@
 #include <ctime>
 #include <stdexcept>
 
+#include "try/services/provider/events.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/sources/message/body.hpp"
 #include "try/sources/message/payload_format.hpp"
@@ -41,10 +42,8 @@ std::string placeholder_in(const std::string& text) {
 }
 
 std::string message_id_of(const EventHeaders::Event& event) {
-  return (event.form == Form::usual   ? "msg_"
-          : event.form == Form::older ? "msg_0_"
-                                      : "msg_2_") +
-         id_text(event.job);
+  const char mark = event_mark(event.form, event.index);
+  return "msg_" + (mark == event_mark(Form::usual, 0) ? "" : std::string{mark, '_'}) + id_text(event.job);
 }
 
 EventHeaders::List usual_signatures(const std::string& secret, const EventHeaders::Event& event) {
@@ -128,7 +127,7 @@ void EventHeaders::add_templates(const std::string& json) {
 
 std::string EventHeaders::filled(const std::string& text, const Event& event) const {
   std::string result = fill_template(text, event.job), uuid = fill_template("{uuid}", event.job);
-  uuid.replace(0, 2, event.form == Form::usual ? "e1" : event.form == Form::older ? "e0" : "e2");
+  uuid.replace(0, 2, std::string{'e', event_mark(event.form, event.index)});
   boost::replace_all(result, "{message_uuid}", uuid);
   boost::replace_all(result, "{created_at}", iso_time(event.created_at));
   boost::replace_all(result, "{message_id}", message_id_of(event));

@@ -34,6 +34,7 @@ class EventHeaders {
     std::int64_t unix_seconds = 0;
     std::int64_t created_at = 0;  // the time of the first attempt
     Form form = Form::usual;
+    std::size_t index = 0;  // among the siblings
   };
 
   explicit EventHeaders(const TrialOptions& options);

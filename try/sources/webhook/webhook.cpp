@@ -55,6 +55,7 @@ struct SentEvent {
   std::time_t created_at = 0;
   std::uint32_t attempts = 0;
   bool is_answered = false, is_done = false;
+  std::size_t index = 0;  // among the siblings
 };
 
 class WebhookSender : public Source, private SourceContext {
@@ -70,6 +71,7 @@ class WebhookSender : public Source, private SourceContext {
       if (!error.empty()) loop.refuse(error);
     }
     traits.further.sends_second_event = !events_.second.empty();
+    traits.further.sends_siblings = !events_.siblings.empty();
     traits.further.sends_older_event = !events_.older.empty();
     traits.further.overtakes = traits.further.sends_rivals = true;
     add_sender_notes(options, traits.notes);
@@ -110,7 +112,10 @@ class WebhookSender : public Source, private SourceContext {
   Task<> send(Run& run, const Wave& wave) override {
     wave_.clear();
     rival_ = nullptr;
-    for (const Message& message : wave.messages) wave_.push_back(&add_event(run, message));
+    for (const Message& message : wave.messages) {
+      for (std::size_t index = 0; index < events_.count_of(message.form); ++index)
+        wave_.emplace_back(&add_event(run, message))->index = index;
+    }
     if (run.pace == Pace::concurrent && wave.is_batch) {
       co_await send_bursts(run);
     } else {
@@ -257,12 +262,11 @@ class WebhookSender : public Source, private SourceContext {
   // Each attempt is signed again, because endpoints reject old signatures.
   [[nodiscard]] HttpRequest request_for(const SentEvent& event) const {
     const Job& job = *event.job;
-    const bool is_usual = event.form == Form::usual, is_older = event.form == Form::older;
-    const std::string& text = is_usual ? events_.usual : is_older ? events_.older : events_.second;
+    const std::string& text = events_.text_of(event.form, event.index);
     const std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
     const std::time_t now = std::time(nullptr) + (history.runs[job.run].is_next_day ? kClockShift : 0);
     return {"POST", fill_template(path_, job.id), body,
-            headers_.of({job.id, body, now, event.created_at, event.form}), false};
+            headers_.of({job.id, body, now, event.created_at, event.form, event.index}), false};
   }
 
   Task<std::optional<HttpAnswer>> post(const SentEvent& event, ConnectionPointer connection) {
@@ -274,8 +278,10 @@ class WebhookSender : public Source, private SourceContext {
     const int status = last_status_ = response.status;
     run.response = response.body;
     run.trouble = "the endpoint responded to " + job.name() + " with status " + std::to_string(status);
-    recorder.trace(run, "Your consumer responds with status " + std::to_string(status) +
-                            (job.is_settled ? "." : ", so the sender will redeliver the event."));
+    recorder.trace(
+        run,
+        "Your consumer responds with status " + std::to_string(status) +
+            (job.is_settled || run.has_other_types() ? "." : ", so the sender will redeliver the event."));
     job.is_wanted_later = job.is_wanted_later || std::ranges::count(kRetryLaterStatuses, status) > 0;
     // Any status can hide a lease, but a key that the provider has rejected stays rejected.
     if (!job.first_rejected_at && !run.reused_key) job.first_rejected_at = loop.now();
@@ -339,8 +345,15 @@ class WebhookSender : public Source, private SourceContext {
     run.last_delivered = job.number;
     Elapsed end = loop.now() + Timeouts::kAllAttempts + options.wait;
     RunEnd why = RunEnd::delivery_limit;
+    if (is_of_other_type(event.form)) {
+      recorder.trace(run, type_sentence(request_for(event).body));
+      event.is_answered = true;  // a handler that throws at this type may not respond
+    }
     const auto has_attempts = [&] {
-      return event.attempts < (is_optional ? kExtraAttempts : kQuickAttempts) && loop.now() < end;
+      return event.attempts < (is_of_other_type(event.form) ? 1
+                               : is_optional                ? kExtraAttempts
+                                                            : kQuickAttempts) &&
+             loop.now() < end;
     };
     while (!event.is_done && loop.is_ok() &&
            (has_attempts() || may_be_starting() || (!is_optional && waiter.may_wait_for_lease(job)))) {

@@ -1,0 +1,248 @@
+#!/usr/bin/python3 -B
+"""Tests what try knows about APIs, senders and servers through the command: known_apis.py ACKBOARD [CLASS[.TEST]...]
+
+Each trial whose consumer names an outside host runs with --isolate.
+"""
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from base64 import b64encode
+from pathlib import Path
+
+import servers
+from suite import NO_NAMESPACES, main, needs
+
+ACKBOARD = Path(sys.argv.pop(1)).resolve()
+GUEST = Path(__file__).resolve().parent / "guests/known_apis.py"
+SERVERS = servers.Servers()
+PASS, FAIL, ERROR, INCONCLUSIVE = range(4)
+REDELIVERY, SIBLINGS = "cut before the answer", "second event type after the answer"
+KEY, CONTRACT = {"Idempotency-Key": "ORDER"}, ("--contract", "{}")
+SHOPIFY = "shop.myshopify.com/admin/api/2026-04/graphql.json"
+REFUND = 'refundCreate(input: {orderId: "ORDER"}) %s { userErrors { code } }'
+INLINE_KEY = {"query": "mutation { %s }" % (REFUND % '@idempotent(key: "ORDER")')}
+TABLES = "create table ledger (id varchar(40), amount int); create table credits (id varchar(40), amount int)"
+ISOLATED = unittest.skipIf(subprocess.run("unshare -rn true", shell=True, capture_output=True).returncode, NO_NAMESPACES)
+
+
+def handler(*words):
+    return "--", sys.executable, GUEST, *words
+
+
+def post(url, body, headers=None, **more):
+    return {"url": "https://" + url, "body": body, "headers": headers, **more}
+
+
+def stripe(path, body, headers=None, **more):
+    return post("api.stripe.com/v1/" + path, body, headers, form=True, **more)
+
+
+class Trials(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+        self.site = servers.Site(SERVERS, self.folder / "site")
+        self.addCleanup(self.site.close)
+
+    def trial(self, status, fault, *words, says=(), source=("--webhook", "/")):
+        """Runs one fault on job 1, or a whole trial. The output must contain each text in `says`."""
+        selection = ["--fault", fault + " of job 1"] if fault else []
+        done = subprocess.run([ACKBOARD, "try", *source, "--jobs", "1", "--watch", "0s", *selection, *words],
+                              cwd=self.folder, capture_output=True, text=True, timeout=900)
+        output = " ".join((done.stdout + done.stderr).split())
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        for text in says:
+            self.assertIn(text, output)
+        return output
+
+    def sends(self, status, *requests, fault=REDELIVERY, file=None, options=(), says=(), design="sends"):
+        mock = requests[0]["url"].split("/")[2] + "=" + json.dumps(file or {})
+        return self.trial(status, fault, "--isolate", "--mock", mock, *options,
+                          *handler(design, *map(json.dumps, requests)), says=says)
+
+
+@ISOLATED
+class Keys(Trials):
+    def test_a_key_counts_only_where_the_api_reads_it(self):
+        self.sends(FAIL, post("api.twilio.com/2010-04-01/Accounts/AC1/Messages.json", {"Body": "ORDER"}, KEY),
+                   says=["the header Idempotency-Key, which that API ignores"])
+        self.sends(PASS, post(SHOPIFY, INLINE_KEY))
+
+    def test_keys_in_fields(self):
+        self.sends(FAIL, post("api.eu.sendgrid.com/v3/mail/send", {"subject": "ORDER"}, KEY))
+        self.sends(FAIL, post("connect.squareup.com/v2/customers", {"note": "ORDER"}, KEY), says=["idempotency_key"])
+        self.sends(PASS, post("connect.squareup.com/v2/customers", {"idempotency_key": "ORDER"}), options=CONTRACT)
+        for status, enforces in (PASS, True), (FAIL, False):
+            self.sends(status, post("discord.com/api/v10/channels/1/messages",
+                                    {"nonce": "ORDER", "enforce_nonce": enforces}))
+
+    def test_each_mutation_needs_a_key(self):
+        keyed, plain = REFUND % "@idempotent(key: $k)", REFUND % '# @idempotent(key: "ORDER")\n'
+        for status, fields in (PASS, "a: " + keyed), (FAIL, plain), (FAIL, f"a: {keyed} b: {plain}"):
+            self.sends(status, post(SHOPIFY, {"query": "mutation R($k: String!) { %s }" % fields,
+                                              "variables": {"k": "ORDER", "idempotencyKey": "ORDER"}}))
+
+    def test_a_key_at_an_unknown_host_is_a_guess(self):
+        request = post("api.example.test/notes", {"text": "ORDER"}, KEY)
+        self.sends(PASS, request, says=[", if api.example.test deduplicates requests by the header Idempotency-Key."])
+        self.sends(INCONCLUSIVE, request, options=CONTRACT, says=['"idempotency_keys": true'])
+        self.sends(PASS, request, options=CONTRACT, file={"idempotency_keys": True})
+
+    def test_the_users_file_wins(self):
+        self.sends(PASS, post("api.sendgrid.com/v3/mail/send", {}, KEY), file={"key_header": "Idempotency-Key"})
+        self.sends(FAIL, post(SHOPIFY, INLINE_KEY), file={"idempotency_keys": False})
+        self.sends(ERROR, post(SHOPIFY, {}), file={"key_lifetim": 1, "unique": "id", "/a": {"on_decline": {}}},
+                   says=['"key_lifetime"?', "{request.order}", 'a "status" or a "body"'])
+
+    def test_the_scope_of_a_key(self):
+        adyen = "checkout-test.adyen.com/v71/payments"
+        self.sends(INCONCLUSIVE, post(adyen, {}, KEY), post(adyen + "/ORDER/captures", {}, KEY), says=["not executed"])
+        first, second = (stripe("payouts", {"amount": n}, {**KEY, "Stripe-Account": f"acct_{n}"}) for n in (4, 5))
+        self.sends(PASS, first, second)
+        self.sends(FAIL, first, stripe("payouts", {"amount": 4}, KEY), design="falls_back",
+                   fault="fail before the charge", says=["Stripe-Account none instead of acct_4"])
+
+    def test_a_key_that_is_the_only_guard_may_expire(self):
+        transfer = stripe("transfers", {"amount": 900}, KEY)
+        self.sends(PASS, transfer, says=["may expire after"])
+        self.assertNotIn("may expire", self.sends(PASS, transfer, design="sends_once"))
+        self.assertNotIn("may expire", self.sends(PASS, transfer, file={"key_lifetime": "4 d"}))
+
+
+@ISOLATED
+class Routes(Trials):
+    def test_a_repeat_gets_the_error_of_the_api(self):
+        paypal = "api-m.sandbox.paypal.com"
+        refund = paypal + "/v2/payments/captures/ORDER/refund"
+        self.sends(PASS, post(paypal + "/v1/payments/payouts", {"sender_batch_header": {"sender_batch_id": "ORDER"}},
+                              ignores="SENDER_BATCH_ID"), post(refund, {}, ignores="CAPTURE_FULLY_REFUNDED"))
+        self.sends(FAIL, post(refund, {"amount": {"value": "1.00"}}))
+        self.sends(PASS, post("api.resend.com/emails", {"text": "NOW"}, KEY, ignores="invalid_idempotent_request"))
+        self.sends(PASS, stripe("billing/meter_events", {"identifier": "ORDER"}, ignores="already exists"))
+        self.sends(FAIL, stripe("billing/meter_events", {"payload[order]": "ORDER"}))
+
+    def test_a_route_sets_or_appends(self):
+        self.sends(PASS, post("api.github.com/repos/a/b/issues/ORDER/labels", {"labels": ["paid"]}))
+        self.sends(PASS, stripe("subscription_items/si_ORDER", {"quantity": 5}))
+        self.trial(FAIL, REDELIVERY, "--isolate", "--provider", "stripe", "--event", "invoice.paid",
+                   *handler("adds_seat"))
+        self.sends(FAIL, stripe("subscriptions/sub_ORDER", {"add_invoice_items[0][price]": "price_1"}))
+        self.sends(FAIL, stripe("customers/cus_ORDER", {"name": "A"}), file={"POST /v1/customers/*": {"effect": "once"}})
+
+    def test_an_invoice_has_its_payments(self):
+        self.sends(PASS, stripe("invoices/in_ORDER?expand[]=payments", None, needs="inpay_ORDER"),
+                   stripe("invoice_payments?invoice=in_ORDER", None, needs="pi_ORDER"),
+                   design="sends_once", options=["--event", "invoice.paid"])
+
+    def test_a_rate_limit_has_the_form_of_the_api(self):
+        fault = "rate limit before the API call"
+        self.sends(FAIL, post(SHOPIFY, INLINE_KEY), fault=fault, says=["in the body of a 200"])
+        self.sends(PASS, post(SHOPIFY, INLINE_KEY, needs='"refundCreate": {"userErrors": []}'), fault=fault)
+        self.sends(FAIL, post("api.github.com/a/ORDER", {}, method="PUT", ignores="403"), fault=fault, says=["A 403"])
+        self.sends(FAIL, post("slack.com/api/chat.postMessage", {"text": "ORDER"}, ignores="Retry-After: 1"), fault=fault)
+
+    def test_a_decline_has_the_form_of_the_api(self):
+        declined = {"fault": "decline before the API call", "design": "sends_once"}
+        self.sends(FAIL, post("checkout-test.adyen.com/v71/payments", {}, KEY), **declined, says=["body of a 200"])
+        self.sends(PASS, post("checkout-test.adyen.com/v71/payments", {}, KEY, needs="Authorised"), **declined)
+        self.sends(FAIL, post("bank.test/debit", {}, KEY), **declined, file={"/debit": {"on_decline": {"body": {}}}})
+
+
+class Siblings(Trials):
+    def test_two_types_must_not_repeat_a_credit(self):
+        self.trial(FAIL, SIBLINGS, *handler("credits", "object", "row"), says=["credits twice", "Two types"])
+        self.trial(PASS, SIBLINGS, *CONTRACT, *handler("credits", "purchase", "row"))
+
+    def test_each_kind_of_effect(self):
+        for effect in "wallet", "total", "charge":
+            for contract in (), ("--contract", '{"accept": {"seen": ["extra"]}}'):
+                with self.subTest(effect=effect, contract=contract):
+                    self.trial(FAIL, SIBLINGS, *contract, *handler("credits", "object", effect))
+                    self.trial(PASS, SIBLINGS, *contract, *handler("credits", "purchase", effect))
+
+    def test_an_invoice_has_siblings_too(self):
+        self.trial(FAIL, SIBLINGS, "--event", "invoice.paid", *handler("credits", "object", "row"))
+        self.trial(FAIL, SIBLINGS, "--event", "checkout.session.completed", "--objects",
+                   '{"checkout.session": {"mode": "subscription"}}', *handler("credits", "object", "wallet"),
+                   says=["2997 instead of 999"])
+
+    def test_other_work_and_a_rejection_are_no_failure(self):
+        self.trial(PASS, SIBLINGS, *CONTRACT, *handler("credits", "object", "status"))
+        for others in "rejects", "exits":
+            self.trial(PASS, SIBLINGS, *handler("credits", "object", "row", others))
+
+    def test_whole_trials(self):
+        self.trial(FAIL, "", "--quick", *handler("credits", "object", "row"), says=[SIBLINGS])
+        self.trial(PASS, "", "--quick", "--skip", "second event", *handler("credits", "object", "row"))
+        self.trial(PASS, "", "--quick", *handler("credits", "object", "row", "accepts"), says=["an unrelated type"])
+
+
+class Databases(Trials):
+    DEADLOCK = "deadlock at the 2nd query"
+
+    @needs(f"which mariadb-install-db && {sys.executable} -c 'import pymysql'")
+    def test_a_deadlock_in_mysql_rolls_back(self):
+        database = "--database", self.site.mysql(TABLES)
+        self.trial(FAIL, self.DEADLOCK, *database, *handler("transaction", "repeats"),
+                   says=["never written to ledger", "repeat the whole transaction"])
+        self.trial(PASS, self.DEADLOCK, *database, *handler("transaction", "restarts"))
+
+    def test_a_deadlock_in_postgres_aborts(self):
+        database = "--database", self.site.database(TABLES)
+        self.trial(FAIL, self.DEADLOCK, *database, *handler("transaction", "commits"), says=["never written to ledger"])
+        self.trial(PASS, self.DEADLOCK, *database, *handler("transaction", "restarts"))
+
+    def test_channel_binding(self):
+        url, consumer = self.site.database(TABLES), handler("transaction", "restarts")
+        self.trial(PASS, self.DEADLOCK, "--database", url + "?sslmode=require&channel_binding=require", *consumer)
+        output = self.trial(ERROR, "", "--database", url, "--env", 'LOGIN={"channel_binding": "require"}', *consumer,
+                            says=["channel_binding=require"])
+        self.assertNotIn("Stripe", output)
+
+
+class Senders(Trials):
+    def test_a_rest_api_checks_the_members_of_a_result(self):
+        shutil.copy(GUEST, self.folder)
+        gateway = "--lambda", "known_apis.gateway", "--trigger", "rest-api"
+        self.trial(FAIL, "fail before the charge", source=gateway, says=["never charged"])
+        self.trial(ERROR, "", "--env", 'MEMBERS={"message": "ok"}', source=gateway, says=["502", "no other members"])
+        self.trial(FAIL, "second event type after the acknowledgment", source=gateway, says=["charged twice"])
+
+    def test_a_body_has_the_state_of_its_event(self):
+        self.trial(ERROR, "", "--shopify", "orders/cancelled", *handler("shows", "cancelled_at"), says=["2025-01-01"])
+        self.trial(ERROR, "", "--github", "pull_request.closed", *handler("shows", "pull_request", "state"),
+                   says=["value: closed"])
+
+    def test_an_id_inside_base64_is_renewed(self):
+        push = {"message": {"data": b64encode(b'{"order_id": "order-1234"}').decode(), "messageId": "2070443601311540"}}
+        for name in "order-1234", "message.data.order_id":
+            self.trial(PASS, REDELIVERY, "--payload", json.dumps(push), "--id", name, *handler("reads_push"))
+
+
+@needs(f"which redis-server && {sys.executable} -c 'import redis'")
+class BlockingPop(Trials):
+    def setUp(self):
+        super().setUp()
+        port = self.site.redis()
+        self.proxy = "--proxy", f"redis=127.0.0.1:{port}"
+        self.queue = ("--enqueue", f"redis-cli -p {port} lpush jobs {{id}}",
+                      "--unfinished", f"redis-cli -p {port} lrange jobs 0 -1")
+
+    def test_a_crash_loses_the_job(self):
+        self.trial(FAIL, "kill before the charge", *self.proxy, *handler("pop_jobs"), source=self.queue, says=["BLMOVE"])
+
+    def test_the_worker_is_blamed_and_not_the_endpoint(self):
+        self.trial(FAIL, "cut after the request", *self.proxy, "--worker", f"{sys.executable} {GUEST} pop_jobs",
+                   *handler("pushes"), says=["BRPOP", "BLMOVE"])
+
+    def test_the_loss_can_be_accepted(self):
+        self.trial(PASS, "", "--skip", "pop, cut", "--quick", *self.proxy, *handler("pop_jobs"), source=self.queue)
+
+
+if __name__ == "__main__":
+    with SERVERS:
+        main()
