@@ -67,7 +67,7 @@ struct Job {
   std::vector<std::string> put_aside;  // the destinations from which it may still return
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
-  [[nodiscard]] bool can_succeed() const { return role != JobRole::declined && role != JobRole::unreadable; }
+  [[nodiscard]] bool can_succeed() const { return role == JobRole::usual || role == JobRole::fresh; }
   [[nodiscard]] bool is_in_progress() const { return seen.contains(MomentKind::delivered) && !is_settled; }
   [[nodiscard]] Millis work_after_ack() const {
     return std::chrono::duration_cast<Millis>(last_seen_at - settled_at);
@@ -97,7 +97,9 @@ struct FaultSchedule : Workload {
   }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
-  [[nodiscard]] bool has_hopeless_job() const { return target_role != JobRole::usual; }
+  [[nodiscard]] bool has_hopeless_job() const {
+    return target_role == JobRole::declined || target_role == JobRole::unreadable;
+  }
   // Whether the other runs of its workload are compared with this one.
   [[nodiscard]] bool is_reference() const {
     return faults.size() == 1 && kind_of(faults[0].action).reference == faults[0].action;
@@ -232,16 +234,20 @@ struct Traits {
   std::string privileged_program;               // such as sudo, which cannot work while SQLite is watched
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
-  std::set<std::string> aged_columns;           // a query selects the rows in which one is long past
-  std::set<std::string> deadline_columns;       // a query compares one with the present time
-  bool replica_fails = false;                   // a second process cannot run beside the first
-  bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
+  std::set<std::string> declinable_operations;  // a response file gives their route the form of a decline
+  // What a pass takes for granted about an API, each with the way to confirm it.
+  std::map<std::string, std::string> assumptions;
+  std::set<std::string> aged_columns;      // a query selects the rows in which one is long past
+  std::set<std::string> deadline_columns;  // a query compares one with the present time
+  bool replica_fails = false;              // a second process cannot run beside the first
+  bool charges_name_jobs = true;           // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
   bool looks_up_work = false;        // a query that named no job returned one, as the poll of a relay does
   bool has_dead_letters = false;     // its queue keeps rejected messages
   bool splits_transactions = false;  // a BEGIN or COMMIT went to another connection than the writes
   bool has_unwatched_state = false;  // a payment may change a file, or reach a server through a Unix socket
   bool may_handle_sigterm = false;
+  bool has_abandoned_login = false;  // it hung up on the database, and never used a session
   bool names_payment_first = false;  // the first request of a delivery contains the payment's ID
   Millis longest_start{0};
   bool uses_redis = false, is_watch_refused = false;
