@@ -36,7 +36,8 @@ target_link_libraries(ackboard_fuzz_compression PRIVATE ${ackboard_codecs})
 ackboard_wire_fuzzer(dns services/mock/dns_message.cpp)
 ackboard_wire_fuzzer(kafka sources/kafka/kafka_wire.cpp sources/kafka/record_batch.cpp services/provider/fields.cpp)
 ackboard_wire_fuzzer(location locations/location_log.cpp)
-ackboard_wire_fuzzer(login services/mysql/mysql_login.cpp services/mysql/mysql_wire.cpp services/postgres/login.cpp core/url.cpp)
+ackboard_wire_fuzzer(login services/mysql/mysql_login.cpp services/mysql/mysql_wire.cpp services/postgres/login.cpp
+                     services/scram.cpp core/url.cpp)
 target_link_libraries(ackboard_fuzz_login PRIVATE OpenSSL::Crypto)
 ackboard_wire_fuzzer(mock HARNESS ackboard_wire_harness_with_io
                      services/mock/api_call.cpp services/mock/api_objects.cpp services/mock/mocked_host.cpp

@@ -27,8 +27,6 @@ class PostgresLogin {
   [[nodiscard]] std::optional<std::string> reply_to(std::string_view request) const;
 
  private:
-  [[nodiscard]] std::optional<std::string> scram_proof(const std::string& challenge) const;
-
   std::string user_, password_, database_, nonce_;
 };
 
