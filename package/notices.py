@@ -17,7 +17,7 @@ ENGINE = {"nlohmann/json": "nlohmann-json3-dev", "xxHash": "libxxhash-dev", "Ran
 COMMAND = {"CLI11": "libcli11-dev", "LibYAML": "libyaml-dev"}
 BOOST = {"Boost": "libboost[0-9]*[0-9]-dev"}
 TRY = BOOST | {"OpenSSL": "libssl-dev", "SQLite": "libsqlite3-dev", "zlib": "zlib1g-dev", "Snappy": "libsnappy-dev",
-               "LZ4": "liblz4-dev", "Zstandard": "libzstd-dev"}
+               "LZ4": "liblz4-dev", "Zstandard": "libzstd-dev", "libbson": "libbson-dev"}
 PLAYER = BOOST | {"Dear ImGui": "libimgui-dev", "stb": "libstb-dev"}
 WINDOW = {"GLFW": "libglfw3-dev", "libglvnd": "libgl-dev"}
 NATIVE = {"GNU C Library": "libc6-dev", "libstdc++ and libgcc": "libstdc++-*-dev"}

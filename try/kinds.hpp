@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "try/process/external_options.hpp"
+#include "try/services/aws/aws.hpp"
 #include "try/services/provider/provider.hpp"
 #include "try/services/proxy/tcp_proxy.hpp"
 #include "try/services/smtp/smtp.hpp"
@@ -28,7 +29,7 @@ struct KindList {
 
 using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda>;
 // Append only: the position numbers a diagram's participant.
-using Services = KindList<Provider, Database, TcpProxy, Sqlite, Smtp>;
+using Services = KindList<Provider, Database, TcpProxy, Sqlite, Smtp, Aws>;
 
 inline constexpr int kMostCopies = 32;  // of --parallel
 

@@ -60,7 +60,11 @@ DatabaseAddress::DatabaseAddress(std::string_view text) : is_jdbc(text.starts_wi
   scheme = text.substr(0, separator);
   text.remove_prefix(separator + 3);
   login = text.substr(0, size_of_login(text));
-  const Url url(("://" + valid_login(login)).append(text.substr(login.size())));
+  std::string rest(text.substr(login.size()));
+  // The first member of a replica set leads to the others.
+  const std::size_t comma = rest.find(','), end_of_hosts = rest.find_first_of("/?");
+  if (scheme == "mongodb" && comma < end_of_hosts) rest.erase(comma, end_of_hosts - comma);
+  const Url url("://" + valid_login(login) + rest);
   host = url.host.empty() ? "localhost" : url.host;
   std::erase_if(host, [](char each) { return each == '[' || each == ']'; });
   port = url.port;

@@ -51,6 +51,8 @@ struct StoreChanges {
 
 // Stands for the first delivery among the operations of StoreCatalog::after.
 inline constexpr const char* kFirstDelivery = " delivery";
+// Stands there for the requests to a proxied service.
+inline constexpr const char* kProxiedRequest = " request";
 
 // What changed in the fault-free run after a request to the provider.
 struct LaterChanges {
@@ -63,6 +65,14 @@ struct StoreCatalog {
   std::map<StorePlace, PlaceInfo> places;
   std::map<StorePlace, std::string> unread;   // with the reason; the name is empty for a whole store
   std::map<std::string, LaterChanges> after;  // by provider operation
+
+  // A proxied request writes the place, and no commit is visible. An empty name stands for the whole store.
+  void note_request_write(const StorePlace& place) { after[kProxiedRequest].columns[place]; }
+  [[nodiscard]] bool is_written_by_request(const StorePlace& place) const {
+    const auto found = after.find(kProxiedRequest);
+    return found != after.end() &&
+           (found->second.columns.contains(place) || found->second.columns.contains({place.store, ""}));
+  }
 };
 
 // A request that the consumer sent for a payment.

@@ -41,6 +41,7 @@ enum class MomentKind : std::uint8_t {
   unnamed_calling,
   unnamed_called,
   unnamed_writing,
+  aws_item,  // a batch or a transaction is on its way to an AWS service that may reject one of its items
 };
 
 inline bool is_sqlite_write(MomentKind kind) {

@@ -70,6 +70,10 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.answer.uses_celery && !seen.shows(Clue::retried_error))
     return {"Celery does not retry a task that raises an error.",
             "Set autoretry_for on the task, or call self.retry()."};
+  if (seen.ends_at(MomentKind::aws_item))
+    return {"A failed item of an AWS request is not sent again.",
+            "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "
+            "transaction is a duplicate only if its CancellationReasons say ConditionalCheckFailed."};
   if (seen.ends_at(MomentKind::batch_entry))
     return {"A failed entry of a batch goes unnoticed.",
             "Check Failed in each response of SendMessageBatch, and send those entries again."};

@@ -62,6 +62,7 @@ class Runner {
       if (auto service = kind->make(context_)) services_.push_back(std::move(service));
     }
     for (const auto& service : services_) supervisor_.stores.add(*service);
+    if (Service* const own = source_->service()) supervisor_.stores.add(*own);
   }
 
   TrialAnswer execute(History* record) {
@@ -231,6 +232,7 @@ class Runner {
   void add_obstacles(std::string& error) const {
     std::string obstacles = has_ignored_payment() ? response_sentence(history_.fault_free()) : "";
     for (const auto& service : services_) obstacles += service->obstacles();
+    if (const Service* const own = source_->service()) obstacles += own->obstacles();
     obstacles += test_key_advice(options_, error + loop_.ending().output);
     if (!obstacles.empty() && !error.ends_with('.')) error += '.';
     error += obstacles + last_advice_;

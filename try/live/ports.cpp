@@ -33,7 +33,8 @@ ConsumerPointer owner_of(const tcp::socket& socket, const std::vector<ConsumerPo
 
 // The port that a server of this scheme has unless it is told otherwise, or 0.
 int default_port_of(const std::string& scheme) {
-  constexpr std::array<std::pair<std::string_view, int>, 6> kDefaults{{{"postgres", 5432},
+  constexpr std::array<std::pair<std::string_view, int>, 7> kDefaults{{{"mongodb", 27017},
+                                                                       {"postgres", 5432},
                                                                        {"mysql", 3306},
                                                                        {"mariadb", 3306},
                                                                        {"redis", 6379},
@@ -54,7 +55,8 @@ Ports::Ports(const TrialContext& context) : TrialContext(context) {
       {"database",
        Url(boost::replace_first_copy(boost::erase_first_copy(options.setting("database"), "jdbc:"),
                                      "postgis:", "postgres:"))},
-      {"queue", Url(options.setting("broker") + options.setting("emulator"))}};
+      {options.setting("sqs").empty() ? "aws" : "queue", Url(options.setting("emulator"))},
+      {"queue", Url(options.setting("broker"))}};
   if (!options.setting("queue").empty()) servers.back().second.scheme = "amqp";
   if (!options.setting("kafka").empty()) servers.back().second.scheme = "kafka";
   for (const auto& [name, address] : options.pairs("proxy"))

@@ -7,6 +7,7 @@
 
 #include <set>
 
+#include "try/live/http_writes.hpp"
 #include "try/live/supervisor.hpp"
 
 namespace ackboard::trial {
@@ -26,9 +27,11 @@ class EffectProbe : private TrialContext {
 
   [[nodiscard]] Readings readings_of(const Job& job) const;
   Task<> mark_request(Job& job);
+  Task<> mark_http_request(MomentKind point, Job& job);
   void compare(const Job& job, bool is_explained);
 
   Supervisor& supervisor_;
+  HttpWrites http_writes_{*this, supervisor_.stores};
   Readings first_, last_;
   std::map<std::string, Readings> before_requests_;  // by provider operation
   std::set<std::string> changed_with_sqlite_;        // titles of the commands

@@ -17,6 +17,8 @@ class Source {
   // Runs once before the first run, and once after the last.
   virtual Task<> start() { co_return; }
   virtual Task<> finish() { co_return; }
+  // A store behind a port that the source attaches itself.
+  virtual Service* service() { return nullptr; }
   // Sets the ports and variables of a consumer that is about to start.
   virtual void attach(const ConsumerPointer& consumer) = 0;
   // Returns when the consumer can take messages, or the run is stuck.

@@ -114,6 +114,7 @@ Task<bool> StoreWatch::end(bool may_fail) {
   history.stores.unread.insert(last_.unread.begin(), last_.unread.end());
   // Before the first run, the consumer may not have created its database yet.
   if (!run_->is_baseline()) history.stores.unread.insert(start_.unread.begin(), start_.unread.end());
+  std::erase_if(history.stores.unread, [this](const auto& each) { return covered_[each.first]; });
   for (const StorePlace& place : skipped_) history.stores.unread.emplace(place, kTooManyChanges);
   for (auto* const changes : {&run_->stores.rows, &late_}) {
     for (RowChange& change : *changes) {

@@ -25,9 +25,11 @@ class StoreWatch : private TrialContext {
   // Returns nothing if no store has run the script.
   Task<std::optional<std::string>> run_sql(std::string script);
   Task<bool> has_lock_wait();
+  Task<Snapshot> read();
+  // A server does not count as unread while all its writes show in the other stores.
+  void set_covered(const std::string& server, bool is_covered) { covered_[{server, ""}] = is_covered; }
 
  private:
-  Task<Snapshot> read();
   void record_catalog();
   void record_late_changes();
 
@@ -40,6 +42,7 @@ class StoreWatch : private TrialContext {
   std::vector<RowChange> late_;   // of this run, in rows of earlier runs
   std::set<StorePlace> skipped_;  // this run has changed too many of their rows
   std::shared_ptr<RowValues::Pool> cells_ = std::make_shared<RowValues::Pool>();  // of all finished runs
+  std::map<StorePlace, bool> covered_;
   bool is_reading_ = false;
 };
 

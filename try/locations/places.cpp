@@ -29,9 +29,10 @@ std::vector<StorePlace> changed_tables(const TrialRow& row) {
 
 bool writes_table(const StoryLine& line, const StorePlace& table) {
   if (is_of_kind(line, MomentKind::calling)) {
-    const bool reads =
-        is_among(line.request.substr(0, line.request.find(' ')), " GET HGET HGETALL EXISTS WATCH ");
-    return !reads && writes_to({Request::Kind::write, line.request}, table);
+    const bool reads = is_among(line.request.substr(0, line.request.find(' ')),
+                                " GET HGET HGETALL EXISTS WATCH GetItem BatchGetItem Query Scan find ");
+    const std::string words = boost::replace_all_copy(line.request, "/", " ");  // a path may end in its table
+    return !reads && writes_to({Request::Kind::write, line.request + " " + words}, table);
   }
   const Query query = read_query(line.request);
   return is_of_kind(line, MomentKind::queried) && (query.writes || query.writes_unseen) &&
@@ -150,8 +151,12 @@ class PlaceFinder {
       add_effect(row, role_of(Harm::duplicate_mail, Harm::missing_mail),
                  [](const StoryLine& line) { return is_of_kind(line, MomentKind::mailing); });
     if (has_any({Harm::missing_message}))
-      add_effect(row, Role::missing,
-                 [](const StoryLine& line) { return is_of_kind(line, MomentKind::published); });
+      add_effect(row, Role::missing, [](const StoryLine& line) {
+        return is_of_kind(line, MomentKind::published) ||
+               (is_of_kind(line, MomentKind::calling) &&
+                is_among(line.request.substr(0, line.request.find(' ')),
+                         " Publish PublishBatch PutEvents SendMessage SendMessageBatch "));
+      });
   }
 
   // The result names the operation, unless the consumer has only one.

@@ -31,6 +31,8 @@ function(ackboard_wire_fuzzer subject)
 endfunction()
 
 ackboard_wire_fuzzer(amqp sources/rabbitmq/amqp_frames.cpp)
+ackboard_wire_fuzzer(aws services/aws/aws_call.cpp services/aws/partial_failure.cpp services/provider/fields.cpp
+                     services/sql/sql_text.cpp core/net/http_request.cpp)
 ackboard_wire_fuzzer(compression sources/kafka/compression.cpp sources/kafka/kafka_wire.cpp services/provider/fields.cpp)
 target_link_libraries(ackboard_fuzz_compression PRIVATE ${ackboard_codecs})
 ackboard_wire_fuzzer(dns services/mock/dns_message.cpp)
@@ -51,6 +53,10 @@ if(TARGET ackboard_try)  # a newer clang++ builds it, and a file can be embedded
 else()
   ackboard_embed(ackboard_fuzz_mock provider_files "${PROJECT_SOURCE_DIR}/try/services/provider/stripe_objects.json")
 endif()
+ackboard_wire_fuzzer(mongodb services/mongodb/bson_document.cpp services/mongodb/mongo_statement.cpp
+                     services/mongodb/mongo_wire.cpp services/provider/fields.cpp services/sql/sql_text.cpp core/values.cpp)
+target_link_libraries(ackboard_fuzz_mongodb PRIVATE ${ackboard_codecs})
+target_include_directories(ackboard_fuzz_mongodb SYSTEM PRIVATE ${ackboard_codec_headers})
 ackboard_wire_fuzzer(mysql services/mysql/mysql_wire.cpp services/mysql/mysql_response.cpp
                      services/mysql/mysql_session.cpp services/sql/sql_text.cpp)
 ackboard_wire_fuzzer(pickle live/pickle.cpp)

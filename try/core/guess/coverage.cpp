@@ -194,15 +194,20 @@ std::map<std::string, std::string> coverage_doubts(const History& history, const
            (place.name.empty() ? "*" : place.name) + "\".";
   };
   for (const auto& [place, reason] : history.stores.unread) {
-    if (reason != kUnknownProtocol && may_be_written(history, place) &&
-        role_in(history, state.rule, place, {}) != PlaceRole::bookkeeping)
+    if (reason != kUnknownProtocol && !is_read_unasked(history, place.store) &&
+        may_be_written(history, place) && role_in(history, state.rule, place, {}) != PlaceRole::bookkeeping)
       doubts["Ackboard could not read " + place_text(place) + ": " + reason] =
           "Use a small test store that the user in its URL can read" + or_ignore(place);
   }
-  for (const std::string& name : state.uneven)
+  for (const std::string& name : state.uneven) {
+    const auto is_unasked = [&](const auto& each) {
+      return (name + ".").starts_with(each.first.name + ".") && is_read_unasked(history, each.first.store);
+    };
+    if (std::ranges::any_of(history.stores.places, is_unasked)) continue;
     doubts["even without a fault, " + name + " does not change in the same way for each payment"] =
         "If a background task writes it, shorten its delay. Otherwise give every payment the same data" +
         or_ignore({"", name});
+  }
   const auto& seen = history.fault_free().jobs.back().seen;
   if (state.compares_anything() && !seen.contains(MomentKind::committed) &&
       !seen.contains(MomentKind::written) && !seen.contains(MomentKind::called))
@@ -262,6 +267,10 @@ void note_unclear_differences(TrialAnswer& answer) {
 }
 
 }  // namespace
+
+bool is_read_unasked(const History& history, const std::string& store) {
+  return history.stores.is_written_by_request({store, ""});
+}
 
 std::string place_text(const StorePlace& place) {
   return place.name.empty() ? place.store : place.name + " in " + place.store;

@@ -12,6 +12,9 @@ void check_compare_entries(const History& history, TrialAnswer& answer);
 // What is wrong with --compare, once the fault-free runs have shown the names. Empty if nothing is.
 std::string compare_option_error(const History& history);
 // "orders in PostgreSQL", or the name of a whole store.
+// Whether only a clear difference in the store prevents a pass. Its users did not ask for it with --database.
+bool is_read_unasked(const History& history, const std::string& store);
+
 std::string place_text(const StorePlace& place);
 
 }  // namespace ackboard::trial

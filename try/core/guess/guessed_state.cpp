@@ -5,6 +5,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/guess/account_fields.hpp"
+#include "try/core/guess/coverage.hpp"
 #include "try/core/guess/declines.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/core/guess/operations.hpp"
@@ -196,7 +197,8 @@ std::set<StorePlace> suspected_places(const History& history, const Run& run) {
 std::vector<std::string> unclear_names(const History& history, const Differences& differences) {
   std::vector<std::string> names;
   for (const Difference& each : differences) {
-    if (std::ranges::count(names, each.name()) == 0 && !counts_deliveries(history, each))
+    if (std::ranges::count(names, each.name()) == 0 && !counts_deliveries(history, each) &&
+        !is_read_unasked(history, each.place.store))
       names.push_back(each.name());
   }
   return names;

@@ -97,7 +97,7 @@ std::string nothing_to_compare(const History& history) {
       "there is nothing to count: your consumer sent no write to PAYMENTS_URL or to a host of --mock, "
       "published no message, and "
       "changed no "
-      "business data in SQLite or behind --database or a --proxy for Redis.";
+      "business data in SQLite or behind --database, --emulator or a --proxy for Redis.";
   if (!changed.empty())
     text +=
         " Ackboard ignored its changes in " + listed({changed.begin(), changed.end()}) + " as bookkeeping. " +

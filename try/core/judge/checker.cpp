@@ -50,6 +50,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
 TrialAnswer::Store store_of(const TrialOptions& options, const History& history) {
   using Store = TrialAnswer::Store;
   const std::string proxies = options.setting("proxy");
+  if (options.setting("database").starts_with("mongodb")) return Store::mongodb;
   if (history.traits.sees_commits || !history.traits.sqlite_files.empty() || boost::icontains(proxies, "sql"))
     return Store::sql;
   if (boost::icontains(proxies, "mongo")) return Store::mongodb;

@@ -14,7 +14,7 @@ bool has_write_point(const History& history, const StorePlace& place) {
   const auto was_seen = [&](MomentKind kind) {
     return std::ranges::count(history.fault_free().moments, kind, &Moment::kind) > 0;
   };
-  if (info_at(history, place).is_key_value)
+  if (info_at(history, place).is_key_value || history.stores.is_written_by_request(place))
     return was_seen(MomentKind::called) || was_seen(MomentKind::unnamed_called);
   const bool is_file = std::ranges::any_of(
       history.traits.sqlite_files, [&](const std::string& file) { return file.ends_with(place.store); });

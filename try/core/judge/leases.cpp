@@ -43,7 +43,8 @@ std::string lease_in(const History& history, const RowChange& row, std::int64_t 
   const Traits& traits = history.traits;
   const PlaceInfo& info = info_at(history, row.place);
   if (row.after.contains(kExpiryColumn)) return "the key " + row.place.name + " has not expired";
-  const bool sees_sql = traits.sees_commits && !info.is_key_value && traits.sqlite_files.empty();
+  const bool sees_sql = traits.sees_commits && !info.is_key_value && traits.sqlite_files.empty() &&
+                        !history.stores.is_written_by_request(row.place);
   for (const auto& [column, value] : row.after) {
     const std::optional<double> time = lease_time_in(value, now_s);
     const double ahead = time.value_or(0) - static_cast<double>(now_s);

@@ -12,6 +12,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
 #include "try/live/service.hpp"
+#include "try/services/mongodb/proxied_mongo.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
 #include "try/services/proxy/redis_tables.hpp"
@@ -131,6 +132,9 @@ std::string request_target(std::string_view bytes, const std::string& command, J
   } else if (is_http_request(bytes)) {
     const std::string_view rest = bytes.substr(bytes.find(' ') + 1);
     target = rest.substr(0, rest.find_first_of(" ?"));
+  } else if (is_mongo_request(bytes)) {
+    const MongoMessage message(bytes);
+    if (field_at(message.fields, message.name).is_string()) target = text_at(message.fields, message.name);
   }
   std::string shown, word;
   for (const char each : with_ids_named(target, id) + " ") {
@@ -155,6 +159,7 @@ struct ProxiedServer {
   std::set<std::string> routine{};  // the forms of requests that the consumer sends while it has no job
   std::map<std::string, Millis> expiring_fields{};             // in the latest snapshot of the fault-free run
   std::map<std::string, std::vector<std::string>> selected{};  // the databases of each script, by its SHA-1
+  std::shared_ptr<ProxiedMongo> mongo{};
 };
 
 struct ProxyLink {
@@ -175,10 +180,16 @@ struct ProxyLink {
     client->close();
   }
 
+  // Returns 0 until the buffer has a whole message.
+  [[nodiscard]] std::size_t message_size(std::string_view buffer) const {
+    return is_redis ? resp_size(buffer) : is_mongo ? mongo_message_size(buffer) : buffer.size();
+  }
+
   ConnectionPointer client;
   ProxiedServer& target;
   tcp::socket server;
-  bool is_redis = target.is_redis, is_http = false;
+  bool is_redis = target.is_redis, is_http = false, is_mongo = false;
+  MongoMessage mongo_command;  // the latest one
   bool is_in_multi = false;
   std::set<std::string> unprobed_keys;
   std::deque<Request> unanswered;
@@ -227,7 +238,8 @@ class AnyProxy : public Service, private ServiceContext {
     for (ProxiedServer& server : servers_) {
       if (server.speaks_redis) co_await server.reader.read(snapshot);
       if (server.speaks_redis && history.runs.size() == 1) co_await record_field_expiries(server);
-      if (!server.speaks_redis) snapshot.unread[{server.name, ""}] = kUnknownProtocol;
+      if (server.mongo) co_await server.mongo->read(snapshot);
+      if (!server.speaks_redis && !server.mongo) snapshot.unread[{server.name, ""}] = kUnknownProtocol;
     }
   }
 
@@ -235,7 +247,7 @@ class AnyProxy : public Service, private ServiceContext {
   // Of an unknown protocol, only the name of a request is kept, because its bytes may hold a login.
   void record_request(ProxyLink& link, const ProxyLink::Request& request, std::string_view bytes,
                       const std::string& command) {
-    std::vector<std::string> words = link.is_redis ? resp_words(bytes) : std::vector{request.sight.operation};
+    std::vector<std::string> words = link.is_redis ? resp_words(bytes) : std::vector{request.shown};
     if (link.is_redis && link.client->consumer->run->is_baseline()) {
       link.target.speaks_redis = true;
       link.target.reader.observe(command, words);
@@ -272,6 +284,12 @@ class AnyProxy : public Service, private ServiceContext {
       return loop.refuse("--proxy " + name + " needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379");
     url.host = resolve_allowed("the server " + name, url.host, options, loop);
     servers_.push_back({name, url, RedisReader(loop, name, url), names_redis(name, url)});
+    if (url.scheme == "mongodb") add_mongo(servers_.back());
+  }
+
+  void add_mongo(ProxiedServer& server) {
+    const TrialContext& context = *this;
+    if (!server.mongo) server.mongo = std::make_shared<ProxiedMongo>(context, server.name, server.url);
   }
 
   Task<> serve(ConnectionPointer client, ProxiedServer* target) {
@@ -371,6 +389,8 @@ class AnyProxy : public Service, private ServiceContext {
       point = point == MomentKind::calling ? MomentKind::unnamed_calling : MomentKind::unnamed_called;
     }
     request.sight.kind = point;
+    if (point == MomentKind::http_requested)
+      request.sight.durability = Durability::read;  // nothing is sent yet
     const std::string detail = ": " + request.shown;
     co_return co_await injector.at(point, request.job, client, &request.sight, detail);
   }
@@ -410,6 +430,12 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   Task<bool> forward_request(ProxyLinkPointer link, std::string bytes) {
+    if (link->is_mongo) {
+      // Only a driver's monitor repeats its greeting.
+      const bool follows_hello = std::exchange(link->mongo_command, MongoMessage(bytes)).is_hello();
+      if (follows_hello && link->mongo_command.is_hello())
+        co_return co_await write_bytes(link->server, bytes);
+    }
     // In an unknown protocol, further bytes continue the request. They may be the first that name the job.
     const bool continues = !link->is_redis && !link->unanswered.empty();
     const std::string command = link->is_redis ? resp_command(bytes) : "";
@@ -442,6 +468,7 @@ class AnyProxy : public Service, private ServiceContext {
     if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
     if (link->is_redis && link->client->consumer->run->is_baseline())
       bytes += expiry_probes(*link, bytes, command);
+    if (link->is_mongo) co_await link->target.mongo->before_command(link->mongo_command, *link->client);
     co_return co_await write_bytes(link->server, bytes);
   }
 
@@ -452,7 +479,9 @@ class AnyProxy : public Service, private ServiceContext {
       if (!has_more) co_return;
       link->is_http = link->is_http || (is_first && is_http_request(buffer));
       link->is_redis = link->is_redis || (is_first && is_resp_command(buffer));
-      while (const std::size_t size = link->is_redis ? resp_size(buffer) : buffer.size()) {
+      link->is_mongo = link->is_mongo || (is_first && is_mongo_request(buffer));
+      if (link->is_mongo) add_mongo(link->target);
+      while (const std::size_t size = link->message_size(buffer)) {
         const std::string bytes = buffer.substr(0, size);
         buffer.erase(0, size);
         const bool is_forwarded = co_await forward_request(link, bytes);
@@ -479,9 +508,10 @@ class AnyProxy : public Service, private ServiceContext {
     std::string buffer;
     for (bool is_open = true; is_open;) {
       is_open = co_await read_more(link->server, buffer);
-      while (const std::size_t size = link->is_redis ? resp_size(buffer) : buffer.size()) {
-        const std::string bytes = buffer.substr(0, size);
+      while (const std::size_t size = link->message_size(buffer)) {
+        std::string bytes = buffer.substr(0, size);
         buffer.erase(0, size);
+        if (link->is_mongo) bytes = link->target.mongo->pass_reply(link->mongo_command, bytes, *link->client);
         const ProxyLink::Request request = request_for(*link, bytes);
         if (!request.probed_key.empty()) {
           record_expiry(request.probed_key, bytes);

@@ -7,6 +7,7 @@
 #include "io/text/shell_words.hpp"
 #include "try/core/net/address.hpp"
 #include "try/live/service.hpp"
+#include "try/services/mongodb/mongodb.hpp"
 #include "try/services/mysql/mysql.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/sql/database_kind.hpp"
@@ -14,7 +15,7 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array kDatabases{&kPostgres, &kMysql};
+constexpr std::array kDatabases{&kPostgres, &kMysql, &kMongoDb};
 
 constexpr std::array kConnectionErrors{
     ServiceError{.trace = "The database refuses the connection: too many clients."}};
@@ -53,21 +54,29 @@ std::string unknown_database_error(const std::string& given) {
   const std::vector<std::string_view> words{kTemporaryDatabase};
   const bool is_near = kTemporaryDatabase.starts_with(given) || !nearest_name(given, words).empty();
   return std::string(
-             "the database URL must have the form postgres://USER:PASSWORD@127.0.0.1:PORT/NAME or "
-             "mysql://..., or be the word temporary") +
+             "the database URL must have the form postgres://USER:PASSWORD@127.0.0.1:PORT/NAME, "
+             "mysql://... or mongodb://..., or be the word temporary") +
          (is_near          ? ". Did you mean --database temporary?"
           : scheme.empty() ? ""
                            : ". For another kind of server, use --proxy");
 }
 
-std::string database_url_error(const DatabaseAddress& address, const DatabaseKind& kind) {
+// `supabase start` has one database, whose name is fixed.
+bool is_local_supabase(const DatabaseAddress& address, const TrialOptions& options) {
+  constexpr int kSupabasePort = 54'322;
+  return address.name == "postgres" && address.port == kSupabasePort && is_loopback(address.host) &&
+         boost::contains(options.setting("proxy"), "http://");
+}
+
+std::string database_url_error(const DatabaseAddress& address, const DatabaseKind& kind,
+                               const TrialOptions& options) {
   if (const std::string parameter = bypassing_parameter(address); !parameter.empty())
     return "put the database's host, port and name before the question mark, as in " +
            std::string(kind.schemes.front()) + "://USER:PASSWORD@127.0.0.1:PORT/NAME: \"" + parameter +
            "=\" in the query string would bypass Ackboard's proxy, as would a Unix socket";
   if (address.port <= 0 || address.port > 65535)
     return "the port of --database must be a number from 1 to 65535";
-  if (is_test_database(address.name)) return "";
+  if (is_test_database(address.name) || is_local_supabase(address, options)) return "";
   return "the database " + address.name +
          " does not look like a test database: use one with \"test\" in its name";
 }
@@ -111,8 +120,13 @@ DatabaseAddress checked_database(const TrialOptions& options, Loop& loop) {
     loop.refuse(unknown_database_error(options.setting("database")));
     return address;
   }
+  if (const std::string error = kind->url_error == nullptr ? "" : kind->url_error(address); !error.empty()) {
+    loop.refuse(error);
+    return address;
+  }
   address.host = resolve_allowed("the database", Url(address.text()).host, options, loop);
-  if (const std::string error = database_url_error(address, *kind); !error.empty()) loop.refuse(error);
+  if (const std::string error = database_url_error(address, *kind, options); !error.empty())
+    loop.refuse(error);
   return address;
 }
 

@@ -1,4 +1,4 @@
-// A proxy in front of an SQL database. It shows each commit, because a crash between two breaks many
+// A proxy in front of a database. It shows each commit, because a crash between two breaks many
 // consumers. The URL selects one of the products in database.cpp.
 #pragma once
 
@@ -12,8 +12,9 @@ struct Database {
   static constexpr std::array kOptions{
       OptionSpec{
           "database", "URL|temporary",
-          "Proxy this postgres:// or mysql:// test database, or start a temporary PostgreSQL",
-          "The URL of a PostgreSQL or MySQL test database, or `temporary` for a PostgreSQL that lasts as "
+          "Proxy this postgres://, mysql:// or mongodb:// test database, or start a temporary PostgreSQL",
+          "The URL of a PostgreSQL, MySQL or MongoDB test database, or `temporary` for a PostgreSQL that "
+          "lasts as "
           "long as the trial. Ackboard proxies it to inject faults at commits.",
           OptionSpec::Scope::local},
       OptionSpec{

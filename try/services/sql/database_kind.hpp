@@ -23,6 +23,7 @@ struct DatabaseKind {
   std::string (*client_command)(const DatabaseAddress& address);
   const char *before_statement, *before_file;  // to give the client another input
   std::unique_ptr<Service> (*make)(const ServiceContext&);
+  std::string (*url_error)(const DatabaseAddress& address) = nullptr;  // for the product's own rules
 
   [[nodiscard]] std::string statement_command(const DatabaseAddress& address, const std::string& sql) const;
 };

@@ -53,7 +53,7 @@ DatabaseAddress database_in(const std::string& value) {
     address.scheme = "postgres";
     address.name = address.parameters["dbname"];
   }
-  if (address.name.empty()) address.scheme.clear();
+  if (address.name.empty() && !address.scheme.starts_with("mongodb")) address.scheme.clear();
   return address;
 }
 
@@ -171,7 +171,8 @@ bool names_database(const InheritedVariable& variable, const DatabaseKind& kind)
 std::string address_like(const std::string& value, const DatabaseAddress& address) {
   const DatabaseAddress model = database_in(value);
   DatabaseAddress result = address;
-  if (database_kind_of(model) == database_kind_of(address)) result.scheme = model.scheme;
+  if (database_kind_of(model) == database_kind_of(address) && !model.scheme.ends_with("+srv"))
+    result.scheme = model.scheme;
   result.is_jdbc = model.is_jdbc;
   if (result.is_jdbc && !std::exchange(result.login, "").empty())
     result.query += (result.query.empty() ? "?user=" : "&user=") + as_url_part(result.user) +

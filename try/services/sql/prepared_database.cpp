@@ -9,6 +9,7 @@
 #include "try/process/free_port.hpp"
 #include "try/process/processes.hpp"
 #include "try/secrets/secrets.hpp"
+#include "try/services/aws/emulator.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database.hpp"
@@ -118,6 +119,7 @@ void PreparedDatabase::use_database() {
 void PreparedDatabase::migrate() {
   Loop guards;
   if (const std::string error = live_key_error(options_); !error.empty()) guards.refuse(error);
+  if (!options_.setting("emulator").empty()) const AwsEmulator checked(options_, guards);
   const DatabaseAddress database =
       options_.setting("database").empty() ? DatabaseAddress("") : checked_database(options_, guards);
   ending_ = guards.ending();

@@ -5,6 +5,7 @@
 #include <regex>
 
 #include "io/text/shell_words.hpp"
+#include "try/services/aws/aws_variables.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_variables.hpp"
@@ -99,6 +100,8 @@ std::vector<std::pair<std::string, std::string>> script_environment(const TrialO
   for (const auto& [name, address] : options.pairs("proxy"))
     add_proxy_variables(name, proxied_url(address), variables, placeholders);
   if (!gets_all) variables.clear();
+  if (const std::string emulator = options.setting("emulator"); !emulator.empty())
+    add_aws_variables(variables, placeholders["{emulator}"] = emulator, options);
   if (const DatabaseKind* const kind = database_kind_of(database)) {
     Variables own = database_variables(database, options);
     if (has_fixed_database_port(options)) correct_fixed_addresses(given, own, database);

@@ -38,11 +38,30 @@ std::string SqlProxy::obstacles() const {
   return first.is_settled && !first.charges.empty() ? "" : missing_.hint();
 }
 
+void SqlProxy::inspect(const Consumer& /*consumer*/) {
+  const std::string port = ":" + std::to_string(url_.port.value_or(0));
+  const auto is_database = [&](const std::string& server) { return server.ends_with(port); };
+  const auto found = history.stores.after.find(kProxiedRequest);
+  if (is_used_ || found == history.stores.after.end() ||
+      std::ranges::any_of(traits.other_servers, is_database))
+    return;
+  // An HTTP server may use the database for the consumer.
+  is_used_ =
+      std::ranges::any_of(found->second.columns, [](const auto& each) { return !each.first.name.empty(); });
+  traits.sees_commits = !is_used_;
+}
+
 std::string SqlProxy::baseline_error() const {
   if (is_used_) return "";
+  if (traits.other_servers.empty() &&
+      history.fault_free().jobs.front().seen.contains(MomentKind::http_requested))
+    return "your consumer did not connect to the database through Ackboard's proxy, and none of its HTTP "
+           "requests changed a table there. Check that they succeed, that --setup creates the rows which "
+           "they update, and that their server uses the database of --database.";
   return "your consumer did not connect to the database through Ackboard's proxy, so Ackboard cannot see "
          "its commits. Make it read DATABASE_URL, pass the port in another variable with --env "
-         "NAME={database_port}, give its port with --listen database=PORT, or remove --database.";
+         "NAME={database_port}, give its port with --listen database=PORT, or remove --database. If it "
+         "reaches the database over HTTP, add --proxy NAME=URL.";
 }
 
 Task<> SqlProxy::serve(ConnectionPointer client) {

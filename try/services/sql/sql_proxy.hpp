@@ -44,6 +44,7 @@ class SqlProxy : public Service, protected ServiceContext {
   explicit SqlProxy(const ServiceContext& context);
 
   void attach(const ConsumerPointer& consumer) override;
+  void inspect(const Consumer& consumer) override;
   [[nodiscard]] std::string obstacles() const override;
   [[nodiscard]] std::string baseline_error() const override;
   [[nodiscard]] bool is_bypassed() const override { return !is_used_ && !traits.other_servers.empty(); }

@@ -21,9 +21,7 @@ namespace {
 constexpr std::array kLambdaPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::kill, "at the delivery",
                    "while {} was being delivered", "Lambda invokes your handler with {}", "{}", true},
-    kSqsPublishPoint,
-    kSqsEntryPoint,
-    kAwsRequestPoint,
+    kSqsPublishPoint, kSqsEntryPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::kill, "before the acknowledgment",
                    "after it finished {} but before Lambda recorded the success",
                    "Your handler returns success for {}", "{} succeeded"},
@@ -56,11 +54,13 @@ class LambdaSource : public Source, private SourceContext {
     }
   }
 
+  Service* service() override { return aws_ ? &*aws_ : nullptr; }
+
   void attach(const ConsumerPointer& consumer) override {
     const std::string port = std::to_string(
         ports.listen("queue", consumer, [this](const auto& each) { return api_.serve(each); }));
     const auto serve_aws = [this](const auto& each) { return aws_ ? aws_->serve(each) : refuse_aws(each); };
-    add_aws_variables(*consumer, ports.listen("aws", consumer, serve_aws), aws_region(options));
+    lead_to_aws_proxy(*consumer, ports.listen("aws", consumer, serve_aws), options);
     consumer->placeholders["{queue_port}"] = port;
     auto& variables = consumer->variables;
     add_secret_variables(options, variables);

@@ -13,9 +13,7 @@ namespace {
 constexpr std::array kSqsPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
                    "SQS delivers {}", "{}", true},
-    kSqsPublishPoint,
-    kSqsEntryPoint,
-    kAwsRequestPoint,
+    kSqsPublishPoint, kSqsEntryPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
                    "after it asked to delete the message of {} but before SQS received the request",
                    "Your consumer deletes the message of {}", "delete {}"},
@@ -32,6 +30,7 @@ class SqsSource : public Source, private SourceContext {
         !queue_.is_fifo();
   }
 
+  Service* service() override { return &proxy_; }
   Task<> start() override { return queue_.open(); }
   Task<> finish() override { return clear(); }
 
@@ -40,8 +39,9 @@ class SqsSource : public Source, private SourceContext {
         ports.listen("queue", consumer, [this](const auto& each) { return proxy_.serve(each); });
     auto& variables = consumer->variables;
     consumer->placeholders["{queue_port}"] = std::to_string(port);
-    variables["SQS_QUEUE_URL"] = variables["QUEUE_URL"] = url_at_proxy(queue_.url, port);
-    add_aws_variables(*consumer, port, queue_.region);
+    lead_to_aws_proxy(*consumer, port, options);
+    variables["SQS_QUEUE_URL"] = variables["QUEUE_URL"] =
+        variables["AWS_ENDPOINT_URL"] + Url(queue_.url).rest;
   }
 
   Task<> open(Run& run) override {

@@ -1,9 +1,9 @@
 #include "try/sources/sqs/sqs_proxy.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/guess/messages.hpp"
+#include "try/services/aws/aws_errors.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -32,17 +32,6 @@ Fields result_for(const Fields& entry, const HttpAnswer& response) {
   return {};
 }
 
-void erase_headers(std::vector<std::pair<std::string, std::string>>& headers, const char* name) {
-  std::erase_if(headers, [name](const auto& header) { return boost::iequals(header.first, name); });
-}
-
-// "dynamodb" in a signature's "Credential=KEY/DATE/REGION/dynamodb/aws4_request".
-std::string aws_service_of(const HttpRequest& request) {
-  const std::string signature = request.field("Authorization");
-  const std::string scope = signature.substr(0, signature.find("/aws4_request"));
-  return scope.size() == signature.size() ? "AWS" : scope.substr(scope.rfind('/') + 1);
-}
-
 HttpAnswer failed_batch(const std::vector<Fields*>& entries) {
   Fields body{{"Successful", Fields::array()}};
   for (const Fields* const entry : entries)
@@ -53,54 +42,14 @@ HttpAnswer failed_batch(const std::vector<Fields*>& entries) {
   return {200, json_text(body), {{"Content-Type", "application/x-amz-json-1.0"}}};
 }
 
-// An SDK would retry a 5xx by itself, and the consumer's own code would never see the error.
-HttpAnswer access_denied(const HttpRequest& request) {
-  if (request.field("Content-Type").find("json") != std::string::npos)
-    return {403,
-            R"({"__type":"AccessDeniedException","message":"Injected by Ackboard."})",
-            {{"Content-Type", request.field("Content-Type")}, {"x-amzn-ErrorType", "AccessDeniedException"}}};
-  const std::string error =
-      "<Error><Code>AccessDenied</Code><Message>Injected by Ackboard.</Message></Error>";
-  return {403,
-          aws_service_of(request) == "s3" ? error : "<ErrorResponse>" + error + "</ErrorResponse>",
-          {{"Content-Type", "text/xml"}}};
-}
-
 }  // namespace
 
-void add_aws_variables(Consumer& consumer, std::uint16_t port, const std::string& region) {
-  auto& variables = consumer.variables;
-  variables["AWS_ENDPOINT_URL"] = variables["AWS_ENDPOINT_URL_SQS"] =
-      "http://127.0.0.1:" + std::to_string(port);
-  variables["AWS_REGION"] = variables["AWS_DEFAULT_REGION"] = region;
-  variables["AWS_ACCESS_KEY_ID"] = variables["AWS_SECRET_ACCESS_KEY"] = variables["AWS_SESSION_TOKEN"] =
-      "ackboard";
-  variables["AWS_EC2_METADATA_DISABLED"] = "true";
-  variables["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"] = "false";
-}
-
-std::string url_at_proxy(const std::string& queue_url, std::uint16_t port) {
-  return "http://127.0.0.1:" + std::to_string(port) + Url(queue_url).rest;
-}
-
-Task<> SqsProxy::serve(ConnectionPointer connection) {
-  HttpRest rest;
-  for (;;) {
-    const std::optional<HttpRequest> request = co_await read_request(connection->socket, rest);
-    if (!request || connection->consumer->is_dead) break;
-    const Exchange exchange{*request, connection};
-    const Response response = co_await respond(exchange);
-    if (!response) break;
-    const bool is_written = co_await write_answer(connection->socket, *response, request->keep_alive);
-    if (!is_written || !request->keep_alive) break;
-  }
-  connection->close();
-}
-
-Task<SqsProxy::Response> SqsProxy::respond(Exchange exchange) {
+Task<SqsProxy::Response> SqsProxy::respond(HttpRequest request, ConnectionPointer connection) {
+  Exchange exchange{std::move(request), connection};
   const std::string target = exchange.request.field("X-Amz-Target");
   if (!target.starts_with("AmazonSQS.")) {
-    if (aws_service_of(exchange.request) != "sqs") co_return co_await call_other_service(exchange);
+    if (AwsCall(exchange.request).service != "sqs")
+      co_return co_await AwsProxy::respond(exchange.request, connection);
     loop.refuse(
         "your AWS SDK uses the older query protocol of SQS, which is not supported. Update it to a release "
         "from "
@@ -119,30 +68,16 @@ Task<SqsProxy::Response> SqsProxy::respond(Exchange exchange) {
   }
   if (action == "ReceiveMessage") other_queue_ = exchange.queue;
   Response response = co_await forward(exchange);
-  // An SDK may send its next request to the host in a queue's URL.
-  Fields body = Fields::parse(response ? response->body : "", nullptr, false);
-  if (!response || !body.contains("QueueUrl")) co_return response;
-  body["QueueUrl"] =
-      exchange.connection->consumer->variables["AWS_ENDPOINT_URL_SQS"] + Url(text_at(body, "QueueUrl")).rest;
-  response->body = json_text(body);
-  erase_headers(response->fields, "x-amz-crc32");
+  if (response) keep_queue_at_proxy(*response, *connection->consumer);
   co_return response;
 }
 
 Task<SqsProxy::Response> SqsProxy::forward(Exchange exchange) {
   if (exchange.queue == queue_.name) exchange.parameters["QueueUrl"] = queue_.url;
   if (!exchange.parameters.is_null()) exchange.request.body = json_text(exchange.parameters);
-  for (const char* const name : {"Expect", "Accept-Encoding", "Transfer-Encoding", "Connection"})
-    erase_headers(exchange.request.fields, name);
-  Response response;
-  if (exchange.queue == queue_.name) {
-    response = co_await queue_.forward_in_turn(exchange.request);
-  } else {  // a long poll of another queue must not hold up the trial
-    response = co_await queue_.forward(exchange.request);
-  }
-  if (!response) co_return response;
-  for (const char* const name : {"Transfer-Encoding", "Connection"}) erase_headers(response->fields, name);
-  co_return response;
+  // A long poll of another queue must not hold up the trial.
+  return exchange.queue == queue_.name ? queue_.emulator.forward_in_turn(exchange.request)
+                                       : queue_.emulator.forward(exchange.request);
 }
 
 // The proxy does the long polling, so that no message goes to a request whose process is gone. An empty short
@@ -262,29 +197,6 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
     if (is_retry) queue_.add(text_at(result, "MessageId"), *jobs[i]);
     if (is_retry && !jobs[i]->first_rejected_at) jobs[i]->first_rejected_at = loop.now();
   }
-  co_return response;
-}
-
-Task<SqsProxy::Response> SqsProxy::call_other_service(Exchange exchange) {
-  const HttpRequest& request = exchange.request;
-  Job* job = recorder.job_named_in(request.target + "\n" + request.body);
-  Run& run = *exchange.connection->consumer->run;
-  if (job == nullptr && run.is_serial() && run.current() != nullptr && run.current()->is_out)
-    job = run.current();
-  traits.has_proxy = traits.has_proxy || job != nullptr;
-  const std::string target = request.field("X-Amz-Target");
-  Sight sight{MomentKind::calling, (target.empty() ? request.method : target.substr(target.find('.') + 1)) +
-                                       " to " + aws_service_of(request)};
-  const std::string detail = " (" + sight.operation + ")";
-  const Sight request_sight{MomentKind::aws_requested, sight.operation};
-  bool may_pass = co_await injector.at(request_sight.kind, job, exchange.connection, &request_sight);
-  if (std::exchange(exchange.connection->error, {})) co_return access_denied(request);
-  if (may_pass) may_pass = co_await injector.at(sight.kind, job, exchange.connection, &sight, detail);
-  if (!may_pass) co_return std::nullopt;
-  Response response = co_await forward(exchange);
-  sight.kind = MomentKind::called;
-  may_pass = co_await injector.at(sight.kind, job, exchange.connection, &sight, detail);
-  if (!may_pass) response.reset();
   co_return response;
 }
 

@@ -1,86 +1,35 @@
 #include "try/sources/sqs/sqs_queue.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
 namespace ackboard::trial {
 namespace {
 
 constexpr std::size_t kLargestBatch = 10;
 
-// What the consumer would read from this variable without the proxy.
-std::string given_variable(const TrialOptions& options, const char* name) {
-  for (const auto& [each, value] : options.environment) {
-    if (each == name) return value;
-  }
-  const char* const value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
-
 Fields one_field(const char* name, Fields value) { return Fields::object({{name, std::move(value)}}); }
 
 }  // namespace
 
-std::string aws_region(const TrialOptions& options) {
-  for (const char* const variable : {"AWS_REGION", "AWS_DEFAULT_REGION"}) {
-    if (std::string value = given_variable(options, variable); !value.empty()) return value;
-  }
-  return "us-east-1";
-}
-
-SqsQueue::SqsQueue(const SourceContext& context) : SourceContext(context) {
-  const char* const usual = std::getenv("AWS_ENDPOINT_URL");
-  const std::string given = options.setting("emulator");
-  emulator_ = Url(given.empty() && usual != nullptr ? usual : given);
-  if (name.find_first_of(":/") != name.npos) {
+// With --lambda there is no test queue, so the name is one that no queue can have.
+std::string SqsQueue::checked_name() {
+  const std::string given = options.setting("sqs");
+  if (given.find_first_of(":/") != given.npos)
     loop.refuse("--sqs takes the name of a queue, such as payments. Give the emulator's URL with --emulator");
-  } else if (emulator_.host.ends_with(".amazonaws.com") || emulator_.host.ends_with(".api.aws")) {
-    loop.refuse("the real SQS is not supported: use a local emulator, such as moto");
-  } else if (emulator_.scheme != "http" || emulator_.has_bad_port()) {
-    loop.refuse("--sqs needs a running emulator, such as moto: add --emulator http://127.0.0.1:PORT");
-  } else {
-    emulator_.host = resolve_allowed("the emulator", emulator_.host, options, loop);
-  }
-}
-
-Task<std::optional<HttpAnswer>> SqsQueue::forward(HttpRequest request) {
-  const auto port = static_cast<std::uint16_t>(emulator_.port.value_or(80));
-  const auto socket = std::make_shared<tcp::socket>(loop.io());
-  asio::steady_timer timeout(loop.io(), Timeouts::kBaselineProgress);
-  timeout.async_wait([socket](ErrorCode cancelled) {
-    if (!cancelled) socket->close(cancelled);
-  });
-  const ErrorCode error = co_await connect_to(*socket, emulator_.host, port);
-  request.keep_alive = false;
-  bool is_sent = false;
-  if (!error) is_sent = co_await write_request(*socket, request);
-  std::optional<HttpAnswer> response;
-  if (is_sent) response = co_await read_answer(*socket, request.method == "HEAD");
-  if (!response)
-    loop.refuse("the emulator at " + emulator_.host + ":" + std::to_string(port) + " does not respond" +
-                (error ? ": " + error.message() : ""));
-  co_return response;
-}
-
-Task<std::optional<HttpAnswer>> SqsQueue::forward_in_turn(HttpRequest request) {
-  for (const std::size_t turn = turns_++; finished_turns_ < turn;) co_await loop.changed();
-  const std::optional<HttpAnswer> response = co_await forward(std::move(request));
-  ++finished_turns_;
-  loop.notify();
-  co_return response;
+  return given.empty() ? " " : given;
 }
 
 // Emulators check no signature, but read the region and the service from it.
 Task<Fields> SqsQueue::call(std::string action, Fields parameters) {
   if (!url.empty()) parameters["QueueUrl"] = url;
   HttpRequest request{"POST", "/", json_text(parameters), {}, false};
-  request.fields = {{"Host", "127.0.0.1:" + std::to_string(emulator_.port.value_or(80))},
+  request.fields = {{"Host", "127.0.0.1:" + std::to_string(emulator.port())},
                     {"Content-Type", "application/x-amz-json-1.0"},
                     {"X-Amz-Target", "AmazonSQS." + action},
                     {"X-Amz-Date", "20250101T000000Z"},
                     {"Authorization", "AWS4-HMAC-SHA256 Credential=ackboard/20250101/" + region +
                                           "/sqs/aws4_request, SignedHeaders=host, Signature=0"}};
-  const std::optional<HttpAnswer> response = co_await forward_in_turn(request);
+  const std::optional<HttpAnswer> response = co_await emulator.forward_in_turn(request);
   if (!response) co_return Fields();
   const Fields body =
       response->body.empty() ? Fields::object() : Fields::parse(response->body, nullptr, false);

@@ -1,14 +1,12 @@
 // The test queue at the emulator, and the state of each message that the trial has in it.
 #pragma once
 
-#include "try/core/net/address.hpp"
-#include "try/core/net/http.hpp"
 #include "try/live/source.hpp"
+#include "try/services/aws/aws_variables.hpp"
+#include "try/services/aws/emulator.hpp"
 #include "try/services/provider/fields.hpp"
 
 namespace ackboard::trial {
-
-std::string aws_region(const TrialOptions& options);
 
 struct SqsMessage {
   Job* job = nullptr;
@@ -19,7 +17,7 @@ struct SqsMessage {
 
 class SqsQueue : private SourceContext {
  public:
-  explicit SqsQueue(const SourceContext& context);
+  explicit SqsQueue(const SourceContext& context) : SourceContext(context) {}
 
   // Creates the queue if it is missing. Fails the trial if it has messages or a dead-letter queue.
   Task<> open();
@@ -29,11 +27,7 @@ class SqsQueue : private SourceContext {
   Task<> expire(std::string id);
   Task<> delete_all();
 
-  // Returns nothing, and fails the trial, if the emulator does not respond.
-  Task<std::optional<HttpAnswer>> forward(HttpRequest request);
-  // Like forward(), but one at a time. moto can undo a deletion if two requests for one queue overlap.
-  Task<std::optional<HttpAnswer>> forward_in_turn(HttpRequest request);
-  [[nodiscard]] bool is_busy() const { return finished_turns_ < turns_; }
+  [[nodiscard]] bool is_busy() const { return emulator.is_busy(); }
 
   // These record what the emulator has done, and keep `is_out` and `is_settled` of the job up to date.
   SqsMessage& add(const std::string& id, Job& job);
@@ -44,8 +38,8 @@ class SqsQueue : private SourceContext {
   [[nodiscard]] std::string id_of_receipt(const std::string& receipt) const;
   [[nodiscard]] bool is_fifo() const { return name.ends_with(".fifo"); }
 
-  // With --lambda there is no test queue, so the name is one that no queue can have.
-  const std::string name = options.setting("sqs").empty() ? " " : options.setting("sqs");
+  const std::string name = checked_name();
+  AwsEmulator emulator{options, loop};
   std::string url, region = aws_region(options);
   std::map<std::string, SqsMessage> messages;  // by ID, until they are deleted
 
@@ -53,10 +47,9 @@ class SqsQueue : private SourceContext {
   // Returns null if the emulator responds with an error.
   Task<Fields> call(std::string action, Fields parameters);
   void update(Job& job);
+  std::string checked_name();
 
-  Url emulator_{""};
   std::string last_error_;
-  std::size_t turns_ = 0, finished_turns_ = 0;
 };
 
 }  // namespace ackboard::trial

@@ -76,7 +76,9 @@ class WebhookSender : public Source, private SourceContext {
     path_ = url.rest.empty() ? "/" : url.rest;
     fixed_port_ = static_cast<std::uint16_t>(url.port.value_or(0));
     // An endpoint that keeps its state on a server can run twice, and does so during a deployment.
-    const bool may_run_twice = !(options.setting("database") + options.setting("proxy")).empty() && !url.port;
+    const bool may_run_twice =
+        !(options.setting("database") + options.setting("proxy") + options.setting("emulator")).empty() &&
+        !url.port;
     traits.further.has_replica = options.replicas == 0 ? may_run_twice : options.replicas > 1;
     if (url.port && traits.further.has_replica)
       loop.refuse("two replicas cannot share a port: use --webhook " + path_ +

@@ -1,0 +1,259 @@
+// Reports MongoDB's commands as queries and commits. A write outside a transaction is both.
+#include <ctime>
+
+#include "try/process/external.hpp"
+#include "try/services/mongodb/mongo_snapshot.hpp"
+#include "try/services/mongodb/mongo_statement.hpp"
+#include "try/services/mongodb/mongo_transactions.hpp"
+#include "try/services/mongodb/mongodb.hpp"
+#include "try/services/scram.hpp"
+#include "try/services/sql/sql_proxy.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr int kMaxTimeExpired = 50, kWriteConflict = 112;
+
+// One transaction, or one command outside of any.
+struct MongoWork : SqlSession {
+  explicit MongoWork(bool is_transaction) { is_open_ = is_transaction; }
+  using SqlSession::record_write;
+  void note_change() { has_changed_rows_ = true; }
+
+  Job* job = nullptr;
+  int conflicts = 0;  // of the session's transactions in a row
+};
+
+struct MongoLink : SqlLink {
+  using SqlLink::SqlLink;
+  [[nodiscard]] const SqlSession& transaction() const override { return *work; }
+
+  std::shared_ptr<MongoWork> work = std::make_shared<MongoWork>(false);
+  MongoMessage command;  // the latest one; a driver sends one at a time
+  Query query;
+  bool is_at_primary = false, awaits_reply = false, has_other_user = false;
+};
+using MongoLinkPointer = std::shared_ptr<MongoLink>;
+
+// Returns an empty string at the end of the stream.
+Task<std::string> read_mongo_message(tcp::socket& socket, std::string& buffer) {
+  while (mongo_message_size(buffer) == 0) {
+    const bool has_more = co_await read_more(socket, buffer);
+    if (!has_more) co_return std::string();
+  }
+  const std::string message = buffer.substr(0, mongo_message_size(buffer));
+  buffer.erase(0, message.size());
+  co_return message;
+}
+
+// A driver's withTransaction() starts again after a conflict, and passes a timeout on to its caller.
+std::string injected_mongo_error(const MongoMessage& command, bool is_conflict) {
+  Fields error{{"ok", 0.0},
+               {"code", is_conflict ? kWriteConflict : kMaxTimeExpired},
+               {"codeName", is_conflict ? "WriteConflict" : "MaxTimeMSExpired"},
+               {"errmsg", is_conflict ? "Write conflict (injected by Ackboard)"
+                                      : "operation exceeded time limit (injected by Ackboard)"}};
+  if (is_conflict && command.is_in_transaction()) error["errorLabels"].push_back("TransientTransactionError");
+  return mongo_message(bson_of(error), command.id);
+}
+
+bool has_matched_documents(const MongoMessage& reply) {
+  return std::ranges::any_of(
+      std::array{"n", "lastErrorObject.n", "nInserted", "nMatched", "nUpserted", "nDeleted"},
+      [&](const char* count) { return bson_integer_at(reply.body, count) > 0; });
+}
+
+bool commits_mongo_write(const MongoLink& link) {
+  return link.work->is_idle() ? link.query.writes
+                              : link.command.name == "commitTransaction" && !link.work->writes().empty();
+}
+
+class MongoProxy : public SqlProxy {
+ public:
+  using SqlProxy::SqlProxy;
+
+  Task<> read_store(Snapshot& snapshot) override {
+    co_await find_primary();
+    co_await transactions_.end_orphans();
+    co_await reader_.read(snapshot);
+    traits.aged_columns.insert(reader_.expiring_fields().begin(), reader_.expiring_fields().end());
+  }
+
+ private:
+  // A driver's monitors connect at any time, so a connection is no injection point.
+  SqlLinkPointer make_link(ConnectionPointer client) override {
+    const auto link = std::make_shared<MongoLink>(std::move(client), loop);
+    link->opened_for = nullptr;
+    return link;
+  }
+
+  [[nodiscard]] bool rolls_back_all_tables() const override { return true; }
+  [[nodiscard]] std::string goodbye() const override { return ""; }
+  [[nodiscard]] std::string outside_place(const SqlLink& /*link*/, const TableName& name) const override {
+    return name.schema.empty() ? "" : name.schema + "." + name.table;
+  }
+
+  Task<> find_primary() {
+    if (!std::exchange(seeks_primary_, true)) {
+      co_await client_.find_primary(options);
+      knows_primary_ = true;
+    }
+    while (!knows_primary_) co_await loop.sleep(Timeouts::kExitPoll);
+  }
+
+  Task<> read_client(SqlLinkPointer any) override {
+    const auto link = std::static_pointer_cast<MongoLink>(any);
+    while (!link->is_at_primary) co_await loop.sleep(Timeouts::kExitPoll);
+    link->client->is_logging_in = false;
+    std::string buffer;
+    for (bool is_open = loop.is_ok(); is_open;) {
+      const std::string bytes = co_await read_mongo_message(link->client->socket, buffer);
+      if (bytes.empty()) break;
+      is_used_ = true;
+      is_open = co_await forward_command(link, bytes);
+    }
+    const Elapsed end = loop.now() + Timeouts::kClose;
+    while (link->awaits_reply && !link->has_ended && loop.now() < end)
+      co_await loop.sleep(Timeouts::kExitPoll);
+    ErrorCode ignored;
+    link->server.close(ignored);
+  }
+
+  Task<> read_server(SqlLinkPointer any) override {
+    const auto link = std::static_pointer_cast<MongoLink>(any);
+    co_await find_primary();
+    if (const DatabaseAddress& primary = client_.address();
+        primary.host != url_.host || primary.port != url_.port) {
+      link->server = tcp::socket(loop.io());
+      co_await connect_to(link->server, primary.host, static_cast<std::uint16_t>(primary.port.value_or(0)));
+    }
+    link->is_at_primary = true;
+    ErrorCode closed;
+    const std::string address =
+        advertised_host(options) + ":" + std::to_string(link->client->socket.local_endpoint(closed).port());
+    std::string buffer;
+    for (bool is_open = true; is_open;) {
+      std::string bytes = co_await read_mongo_message(link->server, buffer);
+      if (bytes.empty()) break;
+      link->awaits_reply = link->client->is_logging_in = false;
+      if (link->command.is_hello()) bytes = hello_at_proxy(bytes, address);
+      is_open = co_await forward_reply(link, bytes);
+    }
+  }
+
+  void check_user(MongoLink& link) {
+    const Fields& fields = link.command.fields;
+    const std::string login =
+        text_at(link.command.is_hello() ? field_at(fields, "speculativeAuthenticate") : fields, "payload");
+    if (login.starts_with("n,,n="))
+      link.has_other_user = !login.starts_with(ScramLogin{database_.user, "", ""}.first_message());
+    if (link.has_other_user && link.command.is_in_transaction())
+      loop.refuse(
+          "your consumer logs in to MongoDB as another user than that of --database, so Ackboard cannot end "
+          "its transactions. Give both the same login");
+  }
+
+  // The commands of one transaction can use different connections.
+  void choose_work(MongoLink& link) {
+    const MongoMessage& command = link.command;
+    link.work = std::make_shared<MongoWork>(command.is_in_transaction());
+    if (command.is_in_transaction()) {
+      traits.further.commits_fail = true;
+      std::shared_ptr<MongoWork>& known = sessions_[command.session()];
+      if (known) link.work->conflicts = known->conflicts;
+      if (!known || command.fields.contains("startTransaction")) known = link.work;
+      link.work = known;
+    }
+    link.job = link.work->job;
+  }
+
+  Task<bool> forward_command(MongoLinkPointer link, std::string bytes) {
+    const MongoMessage& command = link->command = MongoMessage(bytes);
+    check_user(*link);
+    choose_work(*link);
+    const std::string sql = mongo_statement(command, database_.name, std::time(nullptr));
+    const std::string values = sql.empty() ? "" : json_text(command.fields);
+    link->query = read_query(sql);
+    SqlPassage passage = co_await pass_statement(link, sql, values);
+    link->work->job = link->job;
+    if (link->query.writes) link->work->record_write(sql);
+    const bool commits = passage.is_open && !passage.fails_at && commits_mongo_write(*link);
+    if (commits) passage = co_await pass_commit(MomentKind::committing, link);
+    if (!passage.is_open) co_return false;
+    if (passage.fails_at) co_return co_await fail_command(link, commits);
+    co_await transactions_.end_orphans();
+    transactions_.note_command(command, *link->client);
+    // A monitor and a change stream wait for news, and a write may wait for a transaction's lock.
+    link->awaits_reply =
+        !command.has_more_to_come && !command.fields.contains("maxAwaitTimeMS") && command.name != "getMore";
+    link->client->is_logging_in =
+        link->awaits_reply && !(commits && link->work->is_idle() && transactions_.has_open_one());
+    if (commits && command.has_more_to_come && link->job != nullptr)
+      traits.doubts["your consumer writes to MongoDB without an acknowledgment"] =
+          "Use a write concern other than w: 0.";
+    co_return co_await write_bytes(link->server, bytes);
+  }
+
+  // MongoDB aborts a transaction at any error.
+  Task<bool> fail_command(MongoLinkPointer link, bool is_conflict) {
+    const std::string session = link->command.session(),
+                      reply = injected_mongo_error(link->command, is_conflict);
+    if (link->command.is_in_transaction()) co_await transactions_.abort(session);
+    if (link->command.has_more_to_come) co_return true;
+    co_return co_await forward_reply(link, reply);
+  }
+
+  void note_documents(MongoLink& link, const MongoMessage& reply) {
+    constexpr std::size_t kMostDocuments = 1'000;
+    std::vector<std::string_view> batch = reply.batch();
+    batch.resize(std::min(batch.size(), kMostDocuments));
+    for (const std::string_view document : batch) note_row(link, json_text(bson_fields(document)));
+    note_row(link, text_at(reply.fields, "value"));
+    link.work->job = link.job;
+    const bool has_matched = has_matched_documents(reply);
+    if (link.query.writes && has_matched) link.work->note_change();
+    if (batch.empty() && !has_matched && reply.error().empty()) note_empty_result(link);
+  }
+
+  // A driver retries a conflict at once. While Ackboard pauses the other transaction, a slow reply keeps that
+  // loop from filling the trace.
+  Task<> delay_conflict(MongoLinkPointer link) {
+    constexpr int kQuickConflicts = 2;
+    if (++link->work->conflicts <= kQuickConflicts) co_return;
+    const Elapsed end =
+        loop.now() + (link->run().is_serial() ? Timeouts::kBlockedInBaseline : Timeouts::kFastPoll);
+    while ((link->run().is_duplicating || link->run().is_stalled || !link->run().is_serial()) &&
+           loop.now() < end)
+      co_await loop.sleep(Timeouts::kRetirePoll);
+  }
+
+  Task<bool> forward_reply(MongoLinkPointer link, std::string bytes) {
+    const MongoMessage reply(bytes);
+    transactions_.note_reply(link->command, reply);
+    const bool commits = commits_mongo_write(*link), is_query = link->query.reads || link->query.writes;
+    if (is_query) note_documents(*link, reply);
+    if (!reply.error().empty() && (is_query || commits)) note_error(*link, reply.error());
+    if (field_at(reply.fields, "code") == kWriteConflict) co_await delay_conflict(link);
+    if (commits && reply.is_ok() && (reply.error().empty() || link->work->has_changed_rows())) {
+      link->work->conflicts = 0;
+      const SqlPassage passage = co_await pass_commit(MomentKind::committed, link);
+      if (!passage.is_open) co_return false;
+    }
+    note_end_of_response(*link);
+    co_return co_await write_bytes(link->client->socket, bytes);
+  }
+
+  MongoClient client_{loop, database_};
+  MongoReader reader_{client_, "MongoDB"};
+  MongoTransactions transactions_{loop, traits, client_};
+  std::map<std::string, std::shared_ptr<MongoWork>> sessions_;  // the latest transaction of each
+  bool seeks_primary_ = false, knows_primary_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Service> make_mongo_proxy(const ServiceContext& context) {
+  return std::make_unique<MongoProxy>(context);
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,45 @@
+#include "try/services/mongodb/mongodb.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array<std::string_view, 1> kMongoSchemes{"mongodb"};
+constexpr std::array<std::string_view, 2> kMongoPrefixes{"MONGODB_", "MONGO_"};
+constexpr std::array<std::string_view, 5> kMongoVariables{"DATABASE_URL", "MONGODB_URI", "MONGODB_URL",
+                                                          "MONGO_URI", "MONGO_URL"};
+
+std::string mongo_url_error(const DatabaseAddress& address) {
+  const auto is_on = [&](const char* name) {
+    return address.parameters.contains(name) && address.parameters.at(name) == "true";
+  };
+  if (address.scheme != kMongoSchemes.front() || is_on("tls") || is_on("ssl"))
+    return "Ackboard supports neither TLS nor mongodb+srv for MongoDB: use a local server, as in "
+           "mongodb://127.0.0.1:27017/shop_test";
+  return address.name.empty()
+             ? "--database needs the name of the database, as in mongodb://127.0.0.1:27017/shop_test"
+             : "";
+}
+
+}  // namespace
+
+const DatabaseKind kMongoDb{
+    .schemes = kMongoSchemes,
+    .default_port = 27017,
+    .bypassing_parameters = {},
+    .bypassing_variables = {},
+    .variable_prefixes = kMongoPrefixes,
+    .variables = kMongoVariables,
+    .user_variable = "",
+    .password_variable = "",
+    .session_variables = [](const DatabaseAddress&, const Variables&) { return Variables(); },
+    .missing_client =
+        [] {
+          return std::string("an SQL database. For MongoDB, give a shell command that reads $MONGODB_URI");
+        },
+    .client_command = [](const DatabaseAddress&) { return std::string("false"); },
+    .before_statement = " ",
+    .before_file = " ",
+    .make = make_mongo_proxy,
+    .url_error = mongo_url_error};
+
+}  // namespace ackboard::trial
