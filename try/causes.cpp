@@ -18,7 +18,9 @@ MaybeDiagnosis diagnosis_of_transaction(const Symptom& seen) {
   if (seen.shows(Clue::outside_transaction) && !seen.shows(Clue::pending_row) &&
       (seen.is_duplicate() || seen.row.was_redelivered))
     return Diagnosis{"Your consumer makes " + seen.effect() + " outside the payment's transaction.",
-                     "Send that statement on the transaction's connection, before its COMMIT."};
+                     seen.answer.store == TrialAnswer::Store::mongodb
+                         ? "Pass the transaction's session to that operation."
+                         : "Send that statement on the transaction's connection, before its COMMIT."};
   return std::nullopt;
 }
 

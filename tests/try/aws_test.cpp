@@ -38,7 +38,7 @@ TEST_CASE("a DynamoDB batch leaves its last item unprocessed, but never its only
   CHECK_FALSE(can_fail_partly(call_of("dynamodb", "BatchWriteItem", R"({"RequestItems": {"a": [1]}})")));
   const AwsCall call = call_of("dynamodb", "BatchGetItem", R"({"RequestItems": {"a": {"Keys": [1, 2]}}})");
   REQUIRE(can_fail_partly(call));
-  CHECK(without_last_item(call, "") == R"({"RequestItems":{"a":{"Keys":[1]}}})");
+  CHECK(without_last_item(call) == R"({"RequestItems":{"a":{"Keys":[1]}}})");
   CHECK(with_last_item_failed(call, R"({"Responses": {"a": [1]}})") ==
         R"({"Responses":{"a":[1]},"UnprocessedKeys":{"a":{"Keys":[2]}}})");
 }

@@ -146,7 +146,8 @@ bool is_secret_name(std::string_view name) {
   if (has_any_part(lower, {"password", "passwd", "passphrase", "secret", "token", "credential",
                            "authorization", "bearer", "cookie", "signature"}))
     return true;
-  if (has_any_part(lower, {"idempot", "routing", "partition", "primary", "dedup", "lookup", "bypass"}))
+  if (has_any_part(lower,
+                   {"idempot", "routing", "partition", "primary", "dedup", "lookup", "bypass", "authsource"}))
     return false;
   return has_any_part(in_snake_case(name) + "_",
                       {"key_", "keys_", "pass_", "pwd_", "pw_", "auth_", "pin_", "sig_", "jwt_", "hmac_"});

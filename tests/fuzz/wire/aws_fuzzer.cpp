@@ -17,7 +17,7 @@ void fuzz_wire(std::string_view bytes) {
                    "each table has a name");
   dynamo_value(request_fields(std::string(bytes)));
   if (!can_fail_partly(call)) return;
-  without_last_item(call, body);
+  without_last_item(call);
   const std::string response = with_last_item_failed(call, std::string(bytes));
   require_property(call.accepted_messages(response).size() <= call.messages.size(),
                    "a response adds no message");

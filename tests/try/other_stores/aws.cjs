@@ -43,7 +43,7 @@ const designs = {
   dropsPublish: ({ id }) => sns().publish({ TopicArn, Message: id }).catch(() => {}),
   ignoresUnprocessed: (payment) => db.batchWrite({ RequestItems: entries(payment) }),
   ignoresFailedEvent: (payment) => bus().putEvents({ Entries: events(payment) }),
-  ignoresFailedNotice: (payment) => sns().publishBatch(notices(payment, ["paid"])),
+  ignoresFailedNotice: (payment) => sns().publishBatch(notices(payment, ["paid", "ship"])),
 };
 
 function withPowertools(work) {

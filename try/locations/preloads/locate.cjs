@@ -9,7 +9,7 @@ const { fileURLToPath } = require("node:url");
 
 /**
  * In the code as it runs, `at` is the frame's "file:line:", and `within` is its function's "file:line:column".
- * @typedef {{file: string, line: number, at: string, within: string}} Frame
+ * @typedef {{file: string, line: number, at: string, within: string, awaits?: boolean}} Frame
  */
 
 /**
@@ -88,7 +88,8 @@ function framesIn(trace) {
     if (!name || name.startsWith("node:") || name === __filename) return [];
     const key = `${name}:${site.getPosition()}`;
     if (!mappedFrames.has(key)) mappedFrames.set(key, originalFrame(name, site));
-    return mappedFrames.get(key) ?? [];
+    const frame = mappedFrames.get(key);
+    return frame ? { ...frame, awaits: site.isAsync() } : [];
   });
 }
 
@@ -120,12 +121,28 @@ function joined(frames, older) {
 }
 
 /**
+ * A function that returns a library's promise without awaiting it is only in the stack from the start of that call.
+ * @param {Frame[]} frames
+ * @param {Frame[]} older
+ */
+function withReturnedCallers(frames, older) {
+  const running = new Set(frames.map((frame) => frame.within));
+  return frames.flatMap((frame, index) => {
+    if (!frames[index + 1]?.awaits || !isLibrary(frame.file)) return frame;
+    const start = older.findIndex((each) => each.within === frame.within) + 1;
+    const end = older.findIndex((each, at) => at >= start && running.has(each.within));
+    return start > 0 && end > start ? [frame, ...older.slice(start, end).filter((each) => !isLibrary(each.file))] : frame;
+  });
+}
+
+/**
  * @param {Origin} origin
  * @returns {Frame[]}
  */
 function framesOf(origin) {
   if (origin.frames) return origin.frames;
-  const frames = joined(framesIn(origin.trace), origin.parent ? framesOf(origin.parent) : []);
+  const older = origin.parent ? framesOf(origin.parent) : [];
+  const frames = joined(withReturnedCallers(framesIn(origin.trace), older), older);
   Object.assign(origin, { frames, earlier: origin.parent?.earlier, depth: 0, trace: undefined, parent: undefined });
   return frames;
 }

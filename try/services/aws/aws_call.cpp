@@ -72,7 +72,8 @@ void add_sns_messages(AwsCall& call) {
     return true;
   };
   add("");
-  for (std::size_t number = 1; add(sns_entry_prefix(number));) ++number;
+  for (std::size_t number = 1; add("PublishBatchRequestEntries.member." + std::to_string(number) + ".");)
+    ++number;
 }
 
 // Rules select events by their type, so each type is a destination.
@@ -104,10 +105,6 @@ Fields dynamo_number(const Fields& text) {
 
 }  // namespace
 
-std::string sns_entry_prefix(std::size_t number) {
-  return "PublishBatchRequestEntries.member." + std::to_string(number) + ".";
-}
-
 AwsCall::AwsCall(const HttpRequest& request) : service("AWS"), parameters(Fields::object()) {
   // A signature has "Credential=KEY/DATE/REGION/SERVICE/aws4_request".
   const std::string signature = request.field("Authorization"), target = request.field("X-Amz-Target");
@@ -116,6 +113,7 @@ AwsCall::AwsCall(const HttpRequest& request) : service("AWS"), parameters(Fields
   if (boost::contains(signature, "/aws4_request")) service = scope.back();
   if (scope.size() > 1) region = scope.at(scope.size() - 2);
   if (target.starts_with("DynamoDB_")) service = "dynamodb";
+  if (target.starts_with("AmazonSQS.")) service = "sqs";
   if (!target.empty() || boost::contains(request.field("Content-Type"), "x-www-form-urlencoded"))
     parameters = request_fields(request.body);
   action =

@@ -31,9 +31,6 @@ struct AwsCall {
   std::vector<AwsMessage> messages;
 };
 
-// The start of the parameters of an entry of SNS's PublishBatch. The first entry has the number 1.
-std::string sns_entry_prefix(std::size_t number);
-
 // Turns an attribute of DynamoDB, such as {"N": "5"}, into plain JSON.
 Fields dynamo_value(const Fields& attribute);
 

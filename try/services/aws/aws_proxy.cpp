@@ -174,7 +174,7 @@ Task<AwsResponse> AwsProxy::execute(const Step& step) {
 }
 
 Task<AwsResponse> AwsProxy::execute_partly(Step& step) {
-  step.request.body = without_last_item(step.call, step.request.body);
+  step.request.body = without_last_item(step.call);
   AwsResponse response = HttpAnswer();
   response->fields.emplace_back("Content-Type",
                                 step.call.service == "sns" ? "text/xml" : step.request.field("Content-Type"));

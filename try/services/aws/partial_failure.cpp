@@ -1,6 +1,6 @@
 #include "try/services/aws/partial_failure.hpp"
 
-#include <boost/algorithm/string.hpp>
+#include <algorithm>
 
 namespace ackboard::trial {
 namespace {
@@ -19,22 +19,25 @@ Fields take_last_item(Fields& tables) {
   return taken;
 }
 
+// One message for a destination would hide the loss of another, so the last ones for a destination fail
+// together.
+std::size_t surviving_messages(const AwsCall& call) {
+  std::size_t count = call.messages.size();
+  while (count > 0 && call.messages[count - 1].destination == call.messages.back().destination) --count;
+  return count;
+}
+
 void append_result(Fields& list, Fields entry) {
   if (!list.is_array()) list = Fields::array();
   list.push_back(std::move(entry));
 }
 
-std::string with_failed_sns_entry(std::string response, const std::string& id) {
-  if (response.empty())
-    response =
-        "<PublishBatchResponse><PublishBatchResult><Successful/></PublishBatchResult></PublishBatchResponse>";
-  for (const char* const empty : {"<Failed/>", "<Failed />"}) boost::erase_first(response, empty);
-  if (!boost::contains(response, "</Failed>"))
-    boost::replace_first(response, "</PublishBatchResult>", "<Failed></Failed></PublishBatchResult>");
-  return boost::replace_first_copy(response, "</Failed>",
-                                   "<member><Id>" + id + "</Id><Code>InternalError</Code><Message>" +
-                                       kInjectedText +
-                                       "</Message><SenderFault>false</SenderFault></member></Failed>");
+std::string failed_sns_batch(const AwsCall& call) {
+  std::string response = "<PublishBatchResponse><PublishBatchResult><Successful/><Failed>";
+  for (const AwsMessage& each : call.messages)
+    response += "<member><Id>" + each.id + "</Id><Code>InternalError</Code><Message>" + kInjectedText +
+                "</Message><SenderFault>false</SenderFault></member>";
+  return response + "</Failed></PublishBatchResult></PublishBatchResponse>";
 }
 
 }  // namespace
@@ -54,39 +57,32 @@ bool can_fail_partly(const AwsCall& call) {
   return call.service == "dynamodb" && tables.is_object() && count > 1;
 }
 
-std::string without_last_item(const AwsCall& call, const std::string& body) {
-  if (call.messages.size() == 1) return "";
-  if (call.service == "sns") {
-    std::vector<std::string> pairs;
-    boost::split(pairs, body, boost::is_any_of("&"));
-    std::erase_if(pairs, [&](const std::string& each) {
-      return each.starts_with(sns_entry_prefix(call.messages.size()));
-    });
-    return boost::join(pairs, "&");
-  }
+std::string without_last_item(const AwsCall& call) {
+  if (!call.messages.empty() && surviving_messages(call) == 0) return "";
   Fields rest = call.parameters;
   if (call.messages.empty()) {
     take_last_item(rest["RequestItems"]);
   } else {
-    rest["Entries"].erase(rest["Entries"].size() - 1);
+    rest["Entries"].get_ref<Fields::array_t&>().resize(surviving_messages(call));
   }
   return json_text(rest);
 }
 
 std::string with_last_item_failed(const AwsCall& call, const std::string& response) {
-  if (call.service == "sns") return with_failed_sns_entry(response, call.messages.back().id);
+  if (call.service == "sns") return failed_sns_batch(call);
   Fields result = request_fields(response);
   if (call.service == "events") {
-    append_result(result["Entries"], {{"ErrorCode", "InternalFailure"}, {"ErrorMessage", kInjectedText}});
+    for (std::size_t index = surviving_messages(call); index < call.messages.size(); ++index)
+      append_result(result["Entries"], {{"ErrorCode", "InternalFailure"}, {"ErrorMessage", kInjectedText}});
     result["FailedEntryCount"] =
         std::count_if(result["Entries"].begin(), result["Entries"].end(),
                       [](const Fields& each) { return !text_at(each, "ErrorCode").empty(); });
   } else if (call.service == "sqs") {
     result.emplace("Successful", Fields::array());
-    append_result(result["Failed"], {{"Id", call.messages.back().id},
-                                     {"SenderFault", false},
-                                     {"Code", "InternalError"},
-                                     {"Message", kInjectedText}});
+    for (const AwsMessage& each : call.messages)
+      append_result(
+          result["Failed"],
+          {{"Id", each.id}, {"SenderFault", false}, {"Code", "InternalError"}, {"Message", kInjectedText}});
   } else {
     Fields tables = field_at(call.parameters, "RequestItems");
     const Fields failed = take_last_item(tables);

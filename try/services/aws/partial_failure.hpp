@@ -10,8 +10,8 @@ namespace ackboard::trial {
 // DynamoDB processes at least one item or else returns an error, so its batch needs two.
 bool can_fail_partly(const AwsCall& call);
 
-// These need a call that can fail partly. `body` is that of the call. The result is empty if no item remains.
-std::string without_last_item(const AwsCall& call, const std::string& body);
+// These need a call that can fail partly. The new body is empty if no item remains.
+std::string without_last_item(const AwsCall& call);
 // Adds the failure to the response for the remaining items, which is empty if there were none.
 std::string with_last_item_failed(const AwsCall& call, const std::string& response);
 

@@ -4,6 +4,7 @@
 
 #include "try/core/guess/messages.hpp"
 #include "try/services/aws/aws_errors.hpp"
+#include "try/services/aws/partial_failure.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -32,14 +33,8 @@ Fields result_for(const Fields& entry, const HttpAnswer& response) {
   return {};
 }
 
-HttpAnswer failed_batch(const std::vector<Fields*>& entries) {
-  Fields body{{"Successful", Fields::array()}};
-  for (const Fields* const entry : entries)
-    body["Failed"].push_back({{"Id", text_at(*entry, "Id")},
-                              {"SenderFault", false},
-                              {"Code", "InternalError"},
-                              {"Message", "Injected by Ackboard."}});
-  return {200, json_text(body), {{"Content-Type", "application/x-amz-json-1.0"}}};
+HttpAnswer failed_batch(const HttpRequest& request) {
+  return {200, with_last_item_failed(AwsCall(request), ""), {{"Content-Type", "application/x-amz-json-1.0"}}};
 }
 
 }  // namespace
@@ -187,7 +182,7 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
   if (std::exchange(exchange.connection->error, {})) co_return access_denied(exchange.request);
   if (exchange.parameters.contains("Entries"))
     co_await injector.at_each(MomentKind::batch_entry, jobs, exchange.connection);
-  if (std::exchange(exchange.connection->error, {})) co_return failed_batch(entries);
+  if (std::exchange(exchange.connection->error, {})) co_return failed_batch(exchange.request);
   const Response response = co_await forward(exchange);
   for (std::size_t i = 0; response && i < entries.size(); ++i) {
     const Fields result = result_for(*entries[i], *response);
