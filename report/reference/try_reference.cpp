@@ -37,7 +37,8 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"outage", "Fails the request and each of its retries until the redelivery, for at most 5 s.",
      "A consumer that retries within a delivery, or by a Kafka seek."},
     {"rate limit",
-     "Returns 429, or [the API's own form](try-mocks.md#known-apis), once for a charge or a lookup. The "
+     "Returns 429, or [the API's own form](try-mocks.md#known-apis), once for a charge, a lookup or an AWS "
+     "request. The "
      "payment must still happen."},
     {"decline",
      "[Declines](try-failures.md#messages-that-cannot-succeed) every attempt at the charge, by default with "
@@ -55,7 +56,7 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "No auto-ack."},
     {"replica",
      "Sends the concurrent duplicate of an event to a second process, which defeats in-memory locks.",
-     "`--replicas 2`, the default with `--database` or `--proxy`."},
+     "`--replicas 2`, the default with `--database`, `--proxy` or `--emulator`."},
     {"second event", "Sends the payment again under another event ID.", "An event with an ID of its own."},
     {"second event type",
      "Sends [the other events of the same purchase](try-provider.md#one-purchase-is-several-events).",
