@@ -88,6 +88,7 @@ class MongoProxy : public SqlProxy {
   }
 
   [[nodiscard]] bool rolls_back_all_tables() const override { return true; }
+  [[nodiscard]] bool can_deadlock() const override { return false; }  // a conflict aborts at once
   [[nodiscard]] std::string goodbye() const override { return ""; }
   [[nodiscard]] std::string outside_place(const SqlLink& /*link*/, const TableName& name) const override {
     return name.schema.empty() ? "" : name.schema + "." + name.table;

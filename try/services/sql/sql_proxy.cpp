@@ -156,7 +156,7 @@ Job* SqlProxy::job_of_commit(const SqlLink& link) {
 // Records what the trial cannot test about a query, and transactions that miss their writes.
 void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& query) {
   const bool uses_rows = query.reads || query.writes || query.writes_unseen;
-  traits.further.deadlocks = true;
+  traits.further.deadlocks = can_deadlock();
   if (uses_rows) traits.last_query_at = loop.now();
   constexpr std::size_t kMostAgedColumns = 100, kLongestColumn = 64;
   const std::chrono::duration<double> patience = std::max(Timeouts::kLease, options.wait);

@@ -57,6 +57,7 @@ class SqlProxy : public Service, protected ServiceContext {
   virtual Task<> read_server(SqlLinkPointer link) = 0;
   // Whether a rollback undoes a write to any table.
   [[nodiscard]] virtual bool rolls_back_all_tables() const { return false; }
+  [[nodiscard]] virtual bool can_deadlock() const { return true; }
   // The message that ends a session.
   [[nodiscard]] virtual std::string goodbye() const = 0;
   // The name of a table that is outside the database of --database, such as "billing.credits". It is empty
