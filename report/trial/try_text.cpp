@@ -44,16 +44,18 @@ class TrialText {
   TrialText(const TrialAnswer& answer, const Style& style, TrialDetail detail)
       : answer_(answer), style_(style), is_verbose_(detail == TrialDetail::verbose) {}
 
-  // Only evidence is left out to fit the screen.
+  // Only evidence and the ends of long requests are left out to fit the screen.
   std::string text() {
     constexpr std::ptrdiff_t kScreenLines = 24;
     constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6;
     if (is_verbose_) return joined_blocks({result(), trace(), full_coverage()});
     const std::string coverage = brief_coverage();
     most_evidence_ = kMostEvidence;
-    while (most_evidence_ > kLeastEvidence &&
-           std::ranges::count(joined_blocks({result(), coverage}), '\n') > kScreenLines)
-      --most_evidence_;
+    const auto is_too_long = [&] {
+      return std::ranges::count(joined_blocks({result(), coverage}), '\n') > kScreenLines;
+    };
+    is_tight_ = is_too_long();
+    while (most_evidence_ > kLeastEvidence && is_too_long()) --most_evidence_;
     return joined_blocks({result(), trace(), coverage});
   }
 
@@ -92,13 +94,22 @@ class TrialText {
            text.substr(word.size());
   }
 
+  [[nodiscard]] std::string places(TrialRow row) const {
+    constexpr std::size_t kShortRequest = 48;
+    for (trial::CodePlace& place : row.places) {
+      if (is_tight_ && place.request.size() > kShortRequest)
+        place.request = wrapped(place.request, kShortRequest).front() + "...";
+    }
+    return paragraphs("  ", place_lines(row));
+  }
+
   [[nodiscard]] std::string run(const TrialRow& row, const std::string& label,
                                 std::vector<std::string> evidence) const {
     const std::string name = trial::run_name(answer_, row);
     evidence.resize(std::min(evidence.size(), most_evidence_));
     std::string text = (answer_.is_one_fault ? "Fault" : label) + ": " + name + "\n" +
                        paragraphs("  ", {run_explanation(answer_, row)}) + paragraphs("    - ", evidence) +
-                       paragraphs("  ", place_lines(row));
+                       places(row);
     if (!answer_.is_one_fault && name == row.name) text += "  Trace it: add --fault \"" + name + "\"\n";
     return text;
   }
@@ -187,7 +198,7 @@ class TrialText {
 
   const TrialAnswer& answer_;
   Style style_;
-  bool is_verbose_;
+  bool is_verbose_, is_tight_ = false;
   std::vector<trial::Cause> causes_ = trial::causes_of(answer_);
   std::size_t most_evidence_ = SIZE_MAX;
 };
