@@ -104,14 +104,27 @@ class MistakeFinder {
                : !share_an_outcome(one, other);
   }
 
+  // Whether the delivery of that write also wrote a status which fails the test.
+  [[nodiscard]] bool refutes(EntryId write, const BoardStep& test) const {
+    const std::span<const EntryId> all = chronicle_.entries_of(track_.job);
+    return std::any_of(all.begin(), all.end(), [&](EntryId id) {
+      const What what = chronicle_[id].what;
+      return (what == What::applied || what == What::rewritten || what == What::unchanged) &&
+             is_same_delivery(id, write) && is_status_in(id) &&
+             (chronicle_[id].detail == test.effect) != test.condition.wants;
+    });
+  }
+
   // The condition that let `write` happen after looking at what `rival` writes. kNoEntry if it had none.
   [[nodiscard]] EntryId check_for(EntryId write, EntryId rival) const {
     const std::vector<BoardStep>& steps = worker_at(write).steps;
+    const bool is_repeat = chronicle_[write].detail == chronicle_[rival].detail;
     for (EntryId id = write; is_same_delivery(id, write); id = chronicle_[id].cause) {
       if (chronicle_[id].what != What::condition_met) continue;
       const BoardStep& test = steps[condition_place(chronicle_[id].detail)];
-      const bool is_of_rival = test.effect == chronicle_[rival].detail ||
-                               (rules_.statuses.all[test.effect] && is_status_in(rival));
+      const bool is_of_rival =
+          test.effect == chronicle_[rival].detail ||
+          (rules_.statuses.all[test.effect] && (is_status_in(rival) || (is_repeat && refutes(rival, test))));
       if (test.condition.on == Condition::On::effect && is_of_rival && id < rival &&
           steps[test.condition.guards].effect == chronicle_[write].detail)
         return id;

@@ -137,9 +137,11 @@ TEST_CASE("one swallowed error gets a note if it skips an effect that nothing ac
   CHECK_FALSE(has_note(R"({"outcomes": {"all": ["index", "audit", "purge"], "none": []}})"));
 }
 
-TEST_CASE("a duplicate is blamed on the scan that published its copy", "[large]") {
-  CHECK_FALSE(
-      says(single_faults("search", "late-recoveries", "two-deadlines").out, "dunning published it again"));
+TEST_CASE("a duplicate behind a checked status shows its own scan and both checks") {
+  const std::string out = single_faults("search", "late-recoveries", "two-deadlines").out;
+  for (const char* words : {"backup published it again, and two deliveries each missed the other's write",
+                            "thread 1 read the status `new`", "thread 2 read the status `new`"})
+    CHECK(says(out, words));
 }
 
 }  // namespace ackboard::testing::status_findings_test
