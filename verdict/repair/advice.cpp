@@ -1,7 +1,7 @@
 #include "verdict/repair/advice.hpp"
 
 #include <algorithm>
-#include <bit>
+#include <atomic>
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
@@ -11,6 +11,7 @@
 #include "io/values/value_text.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/repair/brief_repair.hpp"
+#include "verdict/repair/traffic_check.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
@@ -63,6 +64,23 @@ std::string evidence_for(const BriefRepair& found) {
          ". `ackboard fix` looks further.";
 }
 
+// A change that has only met the first jobs may still fail under the file's backlog.
+void check_on_traffic(FixAdvice& fix, const Variant& fixed, SearchOptions options) {
+  std::atomic<std::uint64_t> spent{0};
+  options.threads = 1;
+  options.spent_events = &spent;
+  options.stop = [&spent, stop = options.stop] { return spent > kEventsOfAdvice || (stop && stop()); };
+  options.progress = nullptr;
+  options.stage = nullptr;
+  const SearchResult result = search_at_busiest_job(fixed.board, fixed.goals, options);
+  options.stop = nullptr;
+  if (!result.breaks.empty()) {
+    fix.caveat = "partial";
+    fix.evidence = "This change removes only the failure above.";
+  }
+  fix.evidence += " " + traffic_sentence(fixed, options, result);
+}
+
 std::optional<FixAdvice> advice_for(const Variant& variant, const ScreenOptions& options,
                                     const JudgedSearch* failed) {
   const std::optional<BriefRepair> found =
@@ -72,6 +90,10 @@ std::optional<FixAdvice> advice_for(const Variant& variant, const ScreenOptions&
   for (const Remedy& change : found->repair.changes) add_once(fix.advice, change.reason);
   if (found->standing != BriefRepair::Standing::confirmed)
     fix.caveat = found->standing == BriefRepair::Standing::partial ? "partial" : "unchecked";
+  const Variant& fixed = found->repair.design.searched;
+  if (found->standing == BriefRepair::Standing::unchecked && failed != nullptr &&
+      searched_variant(*failed, variant).board.jobs < variant.board.jobs)
+    check_on_traffic(fix, fixed, options_for(fixed, options.search));
   if (!found->repair.reliance.empty()) fix.evidence += " " + found->repair.reliance;
   return fix;
 }
