@@ -69,7 +69,7 @@ const std::vector<Pinned>& random_boards() {
       {0x65ad5c5f9df92795U, 0xa8dd5c0c7cd9f64bU}, {0xeabc277f2004d78aU, 0xba6a55a4c215cc8cU},
       {0x616d18bad479d113U, 0x14c5e2db56f45a26U}, {0xe6134c6fc50ca94aU, 0xe6ea8f1b875110e2U},
       {0x659cfff94638990fU, 0x0bd6275296af7e9fU}, {0xb8bcd67d38055e60U, 0xc2602803fffd812aU},
-      {0xcdfe3f13c03b1186U, 0x43561d55b95eca2dU}, {0xf9d94d23e5359beaU, 0xce5d8545e872ace8U},
+      {0xcdfe3f13c03b1186U, 0x43561d55b95eca2dU}, {0x5195505417ccef37U, 0x8e46e0d98fccc735U},
       {0x166d3ba3ff5e3903U, 0xd7108857f057584bU}, {0xcfcae56388ef44deU, 0x48e2d1f2f8f3c8e3U},
       {0x8c359c5c0588ae5dU, 0x3785d03c67e18d33U}, {0x2d07aa582f65a938U, 0xe7bf8a366607f73aU},
   };
