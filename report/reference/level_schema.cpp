@@ -1,4 +1,4 @@
-// docs/levels.md says more of each member.
+// The member "level". docs/levels.md refers authors to these descriptions.
 #include <string_view>
 #include <utility>
 
@@ -138,7 +138,9 @@ Json level_schema() {
        {"fault_kinds", list_of_names("The kinds of faults of the second star.", searched_fault_kinds())},
        {"hints", hints},
        {"prediction", prediction_schema()},
-       {"break_first", words_schema("Asks the player to break the starting board by hand before fixing it.")},
+       {"break_first",
+        words_schema("Asks the player to break the starting board by hand before fixing it. Best in up to 56 "
+                     "characters. The level opens without faults, paused at the first fault's job.")},
        {"debrief", debrief_schema()},
        {"concept", concept_schema()},
        {"par", par_schema()},
