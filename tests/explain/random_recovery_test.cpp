@@ -143,8 +143,9 @@ Document random_scenario_with_statuses(std::uint64_t number) {
   return scenario;
 }
 
-void check_random_boards(std::uint64_t first, std::uint64_t end,
-                         Document (*scenario_of)(std::uint64_t) = random_scenario) {
+// Returns how often each event happened.
+std::map<What, int> check_random_boards(std::uint64_t first, std::uint64_t end,
+                                        Document (*scenario_of)(std::uint64_t) = random_scenario) {
   std::map<What, int> seen;
   for (std::uint64_t number = first; number < end; ++number) {
     const std::string text = scenario_of(number).dump();
@@ -184,6 +185,7 @@ void check_random_boards(std::uint64_t first, std::uint64_t end,
     INFO(name_of(what));
     CHECK(seen[what] > 0);
   }
+  return seen;
 }
 
 }  // namespace
@@ -214,7 +216,9 @@ TEST_CASE("random boards with recovery balance their books and are explained") {
 }
 
 TEST_CASE("random boards with statuses balance their books and are explained") {
-  check_random_boards(0, 600, random_scenario_with_statuses);
+  const std::map<What, int> seen = check_random_boards(0, 600, random_scenario_with_statuses);
+  CHECK(seen.contains(What::status_unmatched));
+  CHECK(seen.contains(What::error_ignored));
 }
 
 TEST_CASE("many random boards with recovery balance their books and are explained", "[long]") {

@@ -112,6 +112,7 @@ const std::vector<Claim>& claims() {
       {"waited for the row lock", [](W w) { return w.is("waiting_for_row"); }},
       {"stopped the refund",
        [](W w) { return w.in_delivery("giving_up") != nullptr && w.all("undone").empty(); }},
+      {"the guard matched no row", [](W w) { return w.is("status_unmatched") && w.charges().empty(); }},
       {"Heartbeats", [](W w) { return w.is("renewed"); }},
       {"conditional write skipped", [](W w) { return w.is("kept_newer"); }},
       {"where you can inspect it",

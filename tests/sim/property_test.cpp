@@ -109,8 +109,8 @@ TEST_CASE("the random designs use every event of webhooks, claims, time limits, 
   }
   for (const EventKind& kind : event_kinds()) {
     INFO(kind.name);
-    // The events of recovery and of entities have random boards of their own, in tests/explain.
-    const bool is_of_recovery = kind.what >= What::condition_met && kind.what <= What::applied_late;
+    // The events of recovery, entities and statuses have random boards of their own, in tests/explain.
+    const bool is_of_recovery = kind.what >= What::condition_met && kind.what <= What::error_ignored;
     if (kind.what >= What::send_failed && !is_of_recovery) CHECK(seen.contains(kind.name));
   }
 }
