@@ -21,7 +21,8 @@ class FlowWalk {
     for (const StatusRules::Flow& flow : rules_.flows) {
       for (auto step = flow.steps.begin(); step != flow.steps.end(); ++step) {
         if (step->transition && statuses[*step->effect] && (job_ == nullptr || has_committed(*step)))
-          follow({step + 1, flow.steps.end()}, job_ != nullptr ? job_->standing : EffectSet{});
+          follow(std::span(flow.steps).subspan(static_cast<std::size_t>(step - flow.steps.begin()) + 1),
+                 job_ != nullptr ? job_->standing : EffectSet{});
       }
     }
     return owed_;
