@@ -84,6 +84,7 @@ TEST_CASE("the search pauses a step until the scan, unless the file assumes shor
                                       patched(scenario, R"({"board": {"worker": {"handler": [
     {"step": "claim", "key": "message_id", "ttl": "30 min"}, {"step": "effect", "name": "mail"}, "ack"]}}})"));
   CHECK(paused.status == 1);
+  CHECK(says(paused.out, "Goal violated: Duplicates is 1"));
   CHECK(says(paused.out, "sweeper published it again"));
   // A claim on the business ID stops the sweeper's copy unless it expires during the pause, which is a
   // margin.
@@ -155,6 +156,7 @@ TEST_CASE("the search finds what goes wrong only at the end of a long decline", 
   CHECK(judge_search(searched(scenario, "plain"), usual_search(1)).result.breaks.empty());
   check_found(scenario, "wrong_outcomes", What::selected, "early-ack", 2);
   check_found(scenario, "wrong_outcomes", What::selected, "hourly");
+  check_found(scenario, "wrong_outcomes", What::selected, "daily-deadline");
   check_found(scenario, "duplicates", What::slowed, "two-deadlines");
 }
 
