@@ -91,6 +91,12 @@ class Aws(Trials):
     def test_an_unclear_difference_is_a_stated_guess(self):
         self.endpoint(PASS, "PASS.*if payments.* bookkeeping", "countsDeliveries", "--quick")
 
+    def test_a_pass_names_an_unread_write(self):
+        self.endpoint(PASS, "PASS[^.]* sns", "sendsSms", "--quick", "--skip", "kill,cut,replica,cross,related,second")
+
+    def test_a_message_counts_for_each_payment_that_it_names(self):
+        self.function(PASS, "PASS", "summary", "--fault", "batch after the acknowledgment of job 1")
+
     def test_powertools_passes(self):
         self.function(PASS, "in DynamoDB: payments", "powertools")
 
@@ -142,6 +148,9 @@ class Mongo(Trials):
 
     def test_another_database_is_unread(self):
         self.endpoint(INCONCLUSIVE, "other_test.credits", "writesElsewhere", "--quick", *CONTRACT)
+
+    def test_a_write_outside_test_databases_is_refused(self):
+        self.endpoint(ERROR, "tried to write to the database shop", "writesElsewhere", "--env", "OTHER=shop")
 
     def test_mongoose_passes_a_contract(self):
         self.program = "mongoose.cjs"

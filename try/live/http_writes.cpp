@@ -21,8 +21,8 @@ Task<> HttpWrites::at(MomentKind point, std::string request) {
   if (point == MomentKind::calling || open_requests_ == 0) co_return;
   --open_requests_;
   const std::string server = request.substr(request.rfind(' ') + 1);
-  const std::size_t path = request.find(' ') + 1;
-  bool& changes_store = routes_[server][request.substr(path, request.find_first_of("/ ", path + 1) - path)];
+  // All of Supabase's /rest/v1 leads to the database, also a function that only reads.
+  bool& changes_store = routes_[server][request.find(" /rest/v1/") == request.npos ? request : ""];
   for (const RowChange& change : changes_between(before_, now, {})) {
     // The other stores have their own proxies, or are files.
     const auto table = now.tables.find(change.place);

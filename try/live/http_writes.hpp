@@ -20,7 +20,7 @@ class HttpWrites : private TrialContext {
   StoreWatch& stores_;
   Snapshot before_;
   std::set<std::string> operations_;  // of HTTP requests
-  // By server and by the first step of the path, whether a request there has changed a store.
+  // By server and by route, whether a request there has changed a store.
   std::map<std::string, std::map<std::string, bool>> routes_;
   int open_requests_ = 0;
   bool has_commit_ = false;  // since `before_`

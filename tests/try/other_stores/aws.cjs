@@ -35,6 +35,10 @@ const designs = {
       TableName: "payments", Key: { id }, UpdateExpression: "SET amount = :n ADD touches :one", ExpressionAttributeValues: { ":n": amount, ":one": 1 },
     });
   },
+  async sendsSms(payment) {
+    await designs.token(payment);
+    await sns().publish({ PhoneNumber: "+15555550100", Message: payment.id });
+  },
   token: (payment) => db.transactWrite({ ClientRequestToken: payment.id, TransactItems: [{ Update: credit(payment) }] }),
   addsAgain: (payment) => db.update(credit(payment)),
   takesConflictForDuplicate: (payment) => transact(payment).catch((error) => {
@@ -74,5 +78,6 @@ for (const [name, design] of Object.entries(designs)) {
     for (const { body } of event.Records) await design(JSON.parse(body), context);
   };
 }
+exports.summary = ({ Records }) => sns().publish({ TopicArn, Message: Records.map(({ body }) => JSON.parse(body).id).join() });
 if (process.argv[2] === "migrate") migrate(Number(process.argv[3]));
 else if (require.main === module) require("./endpoint.cjs")(designs[process.argv[2]]);

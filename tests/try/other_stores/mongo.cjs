@@ -15,7 +15,7 @@ const designs = {
   forgetsSession: (payment) => transaction((session) => record(payment, session).then(() => credit(payment))).catch(unlessDuplicate),
   async writesElsewhere(payment) {
     await designs.correct(payment);
-    await client.db("other_test").collection("credits").insertOne({ payment: payment.id });
+    await client.db(process.env.OTHER ?? "other_test").collection("credits").insertOne({ payment: payment.id });
   },
 };
 

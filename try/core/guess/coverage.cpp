@@ -189,21 +189,25 @@ bool may_be_written(const History& history, const StorePlace& place) {
 
 std::map<std::string, std::string> coverage_doubts(const History& history, const ExpectedState& state) {
   std::map<std::string, std::string> doubts;
+  const auto is_asked = [&](const StorePlace& place) {
+    return !is_read_unasked(history, place.store) || state.rule.says(place.name).value_or(false);
+  };
   const auto or_ignore = [](const StorePlace& place) {
     return ", name your effects with --effect, or add --compare \"not " +
            (place.name.empty() ? "*" : place.name) + "\".";
   };
   for (const auto& [place, reason] : history.stores.unread) {
-    if (reason != kUnknownProtocol && !is_read_unasked(history, place.store) &&
-        may_be_written(history, place) && role_in(history, state.rule, place, {}) != PlaceRole::bookkeeping)
+    if (reason != kUnknownProtocol && is_asked(place) && may_be_written(history, place) &&
+        role_in(history, state.rule, place, {}) != PlaceRole::bookkeeping)
       doubts["Ackboard could not read " + place_text(place) + ": " + reason] =
           "Use a small test store that the user in its URL can read" + or_ignore(place);
   }
   for (const std::string& name : state.uneven) {
-    const auto is_unasked = [&](const auto& each) {
-      return (name + ".").starts_with(each.first.name + ".") && is_read_unasked(history, each.first.store);
-    };
-    if (std::ranges::any_of(history.stores.places, is_unasked)) continue;
+    std::set<bool> asked;
+    for (const auto& each : history.stores.places) {
+      if ((name + ".").starts_with(each.first.name + ".")) asked.insert(is_asked(each.first));
+    }
+    if (!asked.empty() && !asked.contains(true)) continue;
     doubts["even without a fault, " + name + " does not change in the same way for each payment"] =
         "If a background task writes it, shorten its delay. Otherwise give every payment the same data" +
         or_ignore({"", name});

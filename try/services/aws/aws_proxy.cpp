@@ -16,6 +16,8 @@ constexpr const char* kUnusedEmulator =
     "Your consumer sent no request to --emulator through Ackboard's proxy. Let its SDK read "
     "AWS_ENDPOINT_URL, or pass the address with --env NAME={emulator}.";
 
+constexpr const char* kUnnamedMessage = "its message names no payment";
+
 bool is_dynamo_transaction(const AwsCall& call) {
   return is_among(call.action, " TransactWriteItems ExecuteTransaction ");
 }
@@ -98,7 +100,9 @@ void AwsProxy::find_job(Step& step) {
   if (!is_in_progress && run.is_baseline() && (call.is_read || run.is_watched) &&
       routine_.size() < kMostForms)
     routine_.insert(step.form);
-  if (is_in_progress && (counts_polls || !routine_.contains(step.form))) step.job = current;
+  const bool may_be_poll =
+      routine_.contains(step.form) || is_among(call.action, " Scan Query ReceiveMessage ");
+  if (is_in_progress && (counts_polls || !may_be_poll)) step.job = current;
   if (call.is_read) return;
   step.queued_job = unnamed_.job_of(run, {step.form, call.action == "PutItem", true}, loop.now());
   if (step.job != nullptr || step.queued_job != nullptr) return;
@@ -108,6 +112,11 @@ void AwsProxy::find_job(Step& step) {
 void AwsProxy::note_uncompared(const Step& step, const std::string& place, const char* reason) {
   if (step.is_named) return unnamed_.record_named(valid_utf8(place), reason);
   unnamed_.record_unnamed(*step.connection->consumer->run, step.form, valid_utf8(place), reason);
+}
+
+void AwsProxy::note_unnamed_message(Run& run, const std::string& destination) {
+  unnamed_.job_of(run, {destination}, loop.now());
+  unnamed_.record_unnamed(run, destination, destination, kUnnamedMessage);
 }
 
 void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
@@ -125,11 +134,17 @@ void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
       recorder.job_named_in(response.body) == &run.jobs.at(run.last_delivered - 1))
     traits.looks_up_work = true;
   for (const AwsMessage& message : call.accepted_messages(response.body)) {
-    if (Job* const job = recorder.job_named_in(message.whole)) {
+    std::set<Job*> jobs;
+    find_id(message.whole, [&](JobId id) {
+      if (Job* const job = recorder.job_or_account_in(id_text(id));
+          job != nullptr && (job->attempts > 0 || !job->seen.empty()))
+        jobs.insert(job);
+      return false;
+    });
+    if (Job* const first = recorder.job_named_in(message.whole)) jobs.insert(first);
+    for (Job* const job : jobs)
       record_message(*job, with_ids_named(valid_utf8(message.destination), job->id), message.body);
-    } else {
-      note_uncompared(step, message.destination, "its message names no payment");
-    }
+    if (jobs.empty()) note_uncompared(step, message.destination, kUnnamedMessage);
   }
 }
 

@@ -25,6 +25,7 @@ class AwsProxy : public Service, protected ServiceContext {
 
  protected:
   virtual Task<AwsResponse> respond(HttpRequest request, ConnectionPointer connection);
+  void note_unnamed_message(Run& run, const std::string& destination);
 
  private:
   struct Step {

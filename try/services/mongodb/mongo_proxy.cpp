@@ -53,7 +53,7 @@ std::string injected_mongo_error(const MongoMessage& command, bool is_conflict) 
                {"codeName", is_conflict ? "WriteConflict" : "MaxTimeMSExpired"},
                {"errmsg", is_conflict ? "Write conflict (injected by Ackboard)"
                                       : "operation exceeded time limit (injected by Ackboard)"}};
-  if (is_conflict && command.is_in_transaction()) error["errorLabels"].push_back("TransientTransactionError");
+  if (is_conflict) error["errorLabels"].push_back("TransientTransactionError");
   return mongo_message(bson_of(error), command.id);
 }
 
@@ -153,6 +153,19 @@ class MongoProxy : public SqlProxy {
           "its transactions. Give both the same login");
   }
 
+  // Much code names its database itself, as in client.db("shop").
+  bool may_write(const std::string& sql) {
+    for (const SqlTokens& statement : statements_of(sql)) {
+      for (const TableName& name : written_tables(statement)) {
+        if (!name.schema.empty() && !is_test_database(name.schema))
+          loop.refuse("your consumer tried to write to the database " + name.schema +
+                      ", which does not look like a test database. Make it use " + database_.name +
+                      ", as client.db() does without a name");
+      }
+    }
+    return loop.is_ok();
+  }
+
   // The commands of one transaction can use different connections.
   void choose_work(MongoLink& link) {
     const MongoMessage& command = link.command;
@@ -174,13 +187,14 @@ class MongoProxy : public SqlProxy {
     const std::string sql = mongo_statement(command, database_.name, std::time(nullptr));
     const std::string values = sql.empty() ? "" : json_text(command.fields);
     link->query = read_query(sql);
+    if (link->query.writes && !may_write(sql)) co_return false;
     SqlPassage passage = co_await pass_statement(link, sql, values);
     link->work->job = link->job;
     if (link->query.writes) link->work->record_write(sql);
     const bool commits = passage.is_open && !passage.fails_at && commits_mongo_write(*link);
     if (commits) passage = co_await pass_commit(MomentKind::committing, link);
     if (!passage.is_open) co_return false;
-    if (passage.fails_at) co_return co_await fail_command(link, commits);
+    if (passage.fails_at) co_return co_await fail_command(link, commits && command.is_in_transaction());
     co_await transactions_.end_orphans();
     transactions_.note_command(command, *link->client);
     // A monitor and a change stream wait for news, and a write may wait for a transaction's lock.

@@ -196,6 +196,12 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
   }
   for (const std::string_view name : kind.variables)
     set(name, value_of_part(part_named_by(name, kind), address));
+  // An application may use an SQL database beside MongoDB.
+  for (const InheritedVariable& each : inherited_variables(options)) {
+    if (address.scheme == "mongodb" && each.is_loaded && each.name == "DATABASE_URL" &&
+        boost::contains(each.value, ":") && !boost::contains(each.value, "mongodb"))
+      variables.erase(each.name);
+  }
   return variables;
 }
 

@@ -186,6 +186,8 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
   const Response response = co_await forward(exchange);
   for (std::size_t i = 0; response && i < entries.size(); ++i) {
     const Fields result = result_for(*entries[i], *response);
+    if (jobs[i] == nullptr && !is_retry)
+      note_unnamed_message(*exchange.connection->consumer->run, "the queue " + exchange.queue);
     if (jobs[i] == nullptr || result.is_null()) continue;
     if (!is_retry)
       record_message(*jobs[i], "the queue " + exchange.queue, text_at(*entries[i], "MessageBody"));
