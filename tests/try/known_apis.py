@@ -92,8 +92,17 @@ class Keys(Trials):
         self.sends(INCONCLUSIVE, request, options=CONTRACT, says=['"idempotency_keys": true'])
         self.sends(PASS, request, options=CONTRACT, file={"idempotency_keys": True})
 
+    def test_shopify_promises_keys_for_only_some_mutations(self):
+        self.sends(PASS, post(SHOPIFY, INLINE_KEY), options=CONTRACT)
+        self.sends(INCONCLUSIVE, post(SHOPIFY, {"query": INLINE_KEY["query"].replace("refund", "giftCard")}),
+                   options=CONTRACT)
+        fields = (REFUND % f'@idempotent(key: "{key}")' for key in ("ORDER", "NOW"))
+        self.sends(FAIL, post(SHOPIFY, {"query": "mutation { a: %s b: %s }" % tuple(fields)}))
+
     def test_the_users_file_wins(self):
         self.sends(PASS, post("api.sendgrid.com/v3/mail/send", {}, KEY), file={"key_header": "Idempotency-Key"})
+        self.sends(PASS, post("a.test/b", {"ref": "ORDER"}, {"Id": "NOW"}), file={"key_header": "Id", "key_field": "ref"})
+        self.sends(PASS, stripe("subscription_items/si_ORDER", {"quantity": 5}), file={"/v1/*/*": {"body": {}}})
         self.sends(FAIL, post(SHOPIFY, INLINE_KEY), file={"idempotency_keys": False})
         self.sends(ERROR, post(SHOPIFY, {}), file={"key_lifetim": 1, "unique": "id", "/a": {"on_decline": {}}},
                    says=['"key_lifetime"?', "{request.order}", 'a "status" or a "body"'])
@@ -149,6 +158,7 @@ class Routes(Trials):
         declined = {"fault": "decline before the API call", "design": "sends_once"}
         self.sends(FAIL, post("checkout-test.adyen.com/v71/payments", {}, KEY), **declined, says=["body of a 200"])
         self.sends(PASS, post("checkout-test.adyen.com/v71/payments", {}, KEY, needs="Authorised"), **declined)
+        self.sends(FAIL, post("api.checkout.com/payments", {}), fault="decline before the charge", design="sends_once")
         self.sends(FAIL, post("bank.test/debit", {}, KEY), **declined, file={"/debit": {"on_decline": {"body": {}}}})
 
 
@@ -163,6 +173,11 @@ class Siblings(Trials):
                 with self.subTest(effect=effect, contract=contract):
                     self.trial(FAIL, SIBLINGS, *contract, *handler("credits", "object", effect))
                     self.trial(PASS, SIBLINGS, *contract, *handler("credits", "purchase", effect))
+
+    def test_rows_that_are_not_equal(self):
+        self.trial(FAIL, SIBLINGS, "--objects", '{"payment_intent": {"amount": 5000}}',
+                   *handler("credits", "object", "ledger"), says=["ledger twice"])
+        self.trial(PASS, SIBLINGS, *handler("credits", "object", "license"), says=["rightly add to licenses"])
 
     def test_an_invoice_has_siblings_too(self):
         self.trial(FAIL, SIBLINGS, "--event", "invoice.paid", *handler("credits", "object", "row"))
@@ -236,11 +251,11 @@ class BlockingPop(Trials):
         self.trial(FAIL, "kill before the charge", *self.proxy, *handler("pop_jobs"), source=self.queue, says=["BLMOVE"])
 
     def test_the_worker_is_blamed_and_not_the_endpoint(self):
-        self.trial(FAIL, "cut after the request", *self.proxy, "--worker", f"{sys.executable} {GUEST} pop_jobs",
+        self.trial(FAIL, "kill before the charge", *self.proxy, "--worker", f"{sys.executable} {GUEST} pop_jobs",
                    *handler("pushes"), says=["BRPOP", "BLMOVE"])
 
     def test_the_loss_can_be_accepted(self):
-        self.trial(PASS, "", "--skip", "pop, cut", "--quick", *self.proxy, *handler("pop_jobs"), source=self.queue)
+        self.trial(PASS, "", "--skip", "pop", "--quick", *self.proxy, *handler("pop_jobs"), source=self.queue)
 
 
 if __name__ == "__main__":

@@ -199,7 +199,7 @@ TEST_CASE("a trial reuses processes, reports a failure at once, and can stop the
   CHECK(std::ranges::count(history.runs, true, &Run::is_reused) == 10);
   CHECK(announced == Names{"cut before the answer of job 1: payment 1 charged twice"});
   options.fails_fast = true;
-  CHECK(why_incomplete(run_trial(options)) == "the trial stopped after 1 of 11 faults");
+  CHECK(why_incomplete(run_trial(options)) == "the trial stopped after 1 of 12 faults");
 }
 
 TEST_CASE("no value of --env reaches a report, and each report lists what was not tested", "[real][bugs]") {

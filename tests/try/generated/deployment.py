@@ -73,7 +73,8 @@ def store_options(handler, site):
 
 
 def mock_options(handler):
-    return ["--smtp"] * has_step(handler, "mail", "mail_once") + ["--mock", CARRIER] * has_step(handler, "ship")
+    carrier = ["--mock", CARRIER + '={"idempotency_keys": true}']
+    return ["--smtp"] * has_step(handler, "mail", "mail_once") + carrier * has_step(handler, "ship")
 
 
 def source_options(handler, site):

@@ -36,6 +36,8 @@ def shop():
             create table if not exists orders (id primary key, status);
             create table if not exists events (id primary key, type);
             create table if not exists credits (source primary key, reason, amount);
+            create table if not exists ledger (source primary key, amount, balance_after);
+            create table if not exists licenses (source primary key, reason);
             create table if not exists seen (id primary key);
             create table if not exists wallets (id primary key, balance)""")
         yield database
@@ -85,6 +87,11 @@ def credits(event, key, effect, others="ignores"):
             return
         if effect == "row":
             database.execute("insert or ignore into credits values (?, ?, 999)", [source, paid["object"]])
+        elif effect == "ledger":
+            database.execute("insert or ignore into ledger select ?1, ?2, ?2 + total(amount) from ledger where source like ?3",
+                             [source, paid.get("amount_total") or paid["amount"], "%" + order_of(event)])
+        elif effect == "license":
+            database.execute("insert or ignore into licenses values (?, ?)", [source, event["type"]])
         elif effect == "status":
             database.execute("insert or replace into orders values (?, ?)", [order_of(event), paid["status"]])
         elif effect == "charge":

@@ -91,6 +91,11 @@ class PlaceActivity {
     return all;
   }
 
+  [[nodiscard]] const StorePlace& place() const { return place_; }
+  [[nodiscard]] bool has_more_rows() const {
+    return step_.rows() > 0 && std::round(actual_.rows() - owed_.rows()) > 0;
+  }
+
   [[nodiscard]] Deviations repeats() const {
     if (place_.store == kMessageStore || is_short_lived(history_, place_) ||
         is_preparation(place_.name, history_.baseline.operations))
@@ -129,18 +134,26 @@ class PlaceActivity {
     if (is_request &&
         (place_.name.ends_with("/*") || place_.name.ends_with("(PUT)") || place_.name.ends_with("(PATCH)")))
       return row == usual;  // an update may rightly store another object's ID
-    bool is_equal = true, has_amount = false;
+    bool is_equal = true;
+    std::vector<double> amounts, shifts;
     for (const auto& [name, value] : usual) {
       const std::string plain = without_object_prefixes(value);
       const bool is_same =
           row.contains(name) ? without_object_prefixes(row.at(name)) == plain : plain != value;
       const bool is_amount = std::abs(amount_in(value).value_or(0)) > 1 &&
                              (is_request ? is_term(name) : name.find('.') == name.npos);
-      if (!is_same && (is_amount || is_term(name))) return false;
+      if (!is_same && (is_term(name) || (is_amount && !row.contains(name)))) return false;
       is_equal = is_equal && is_same;
-      has_amount = has_amount || is_amount;
+      if (is_amount && is_same) amounts.push_back(amount_in(value).value_or(0));
+      if (is_amount && !is_same)
+        shifts.push_back(amount_in(row.at(name)).value_or(0) - amount_in(value).value_or(0));
     }
-    return is_equal || has_amount;
+    // A running balance moves on by the amount.
+    const auto is_balance = [&](double shift) {
+      return std::ranges::any_of(
+          amounts, [shift](double each) { return is_same_number(shift / each, std::round(shift / each)); });
+    };
+    return is_equal || (!amounts.empty() && std::ranges::all_of(shifts, is_balance));
   }
 
   void add_repeated_row(const Values& usual, Deviations& all) const {
@@ -225,6 +238,20 @@ Deviations sibling_repeats(const History& history, const Run& run) {
     });
   }
   return all;
+}
+
+std::set<std::string> sibling_additions(const History& history) {
+  std::set<std::string> names, explained;
+  for (const Run& run : finished_runs(history)) {
+    if (!run.has_other_types()) continue;
+    for (const PlaceActivity& each : activities_of(history, run, {0, run.jobs.front().id})) {
+      if (each.has_more_rows() && !is_short_lived(history, each.place()))
+        (run.target_role == JobRole::unrelated ? explained : names).insert(each.place().name);
+    }
+    for (const Deviation& each : sibling_repeats(history, run)) explained.insert(each.place.name);
+  }
+  std::erase_if(names, [&](const std::string& each) { return explained.contains(each); });
+  return names;
 }
 
 bool is_repeated_by_siblings(const History& history, const Effect& effect, const Job& job) {

@@ -32,6 +32,17 @@ void add_margins(const History& history, TrialAnswer& answer) {
   }
 }
 
+void add_sibling_additions(const History& history, TrialAnswer& answer) {
+  const std::set<std::string> places = sibling_additions(history);
+  if (places.empty()) return;
+  const std::string names = listed({places.begin(), places.end()});
+  if (!history.has_contract)
+    answer.assumptions.push_back("the other events of a purchase rightly add to " + names);
+  answer.notes.push_back("Under \"second event type\", another event of the same purchase also added to " +
+                         names +
+                         ". That is no clear repeat, so check that it does not grant the purchase again.");
+}
+
 // A contract allows no guess.
 void add_assumptions(const History& history, TrialAnswer& answer) {
   for (const auto& [assumption, advice] : history.traits.assumptions) {
@@ -144,6 +155,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_observations(history, answer.notes);
   add_margins(history, answer);
   add_assumptions(history, answer);
+  add_sibling_additions(history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =
       std::ranges::any_of(finished_runs(history), [&](const Run& run) { return repeats_mail(history, run); });

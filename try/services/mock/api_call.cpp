@@ -83,7 +83,9 @@ ApiEffect effect_of(const ApiCall& call, const std::string& procedure, std::opti
   const ApiEffect of_writes = of_host.value_or(ApiEffect::once);
   if (call.has_declared_effect()) return *call.route->rules.effect;
   if (call.logs_in || known == ApiEffect::none) return ApiEffect::none;
-  if (call.host.is_provider()) return call.request.is_lookup() ? ApiEffect::none : of_writes;
+  // The provider's objects show whether an update changes anything, unless the user's response replaces them.
+  if (call.host.is_provider() && !(known == ApiEffect::idempotent && call.has_response()))
+    return call.request.is_lookup() ? ApiEffect::none : of_writes;
   if (known ? known == ApiEffect::idempotent : method == "PUT" || method == "PATCH" || method == "DELETE")
     return !of_host || of_writes == ApiEffect::at_least_once ? ApiEffect::idempotent : of_writes;
   if (method == "OPTIONS" || method == "HEAD" || is_graphql_query(call.request)) return ApiEffect::none;
@@ -235,18 +237,19 @@ ApiCall::ApiCall(const MockedHost& to, const HttpRequest& http, Product product,
   const std::string verb = request.method == "POST" ? procedure : request.method;
   if (!host.is_provider())
     request.operation = operation = host.name + path_form_ + (verb.empty() ? "" : " (" + verb + ")");
-  if (writes()) find_key(http, known, key_field);
+  if (writes()) find_key(http, key_field);
 }
 
-void ApiCall::find_key(const HttpRequest& http, const ApiFile* known, const std::string& key_field) {
-  if (host.is_provider() && !key_field.empty() && !rules_for(request, {&host.file}).key_places) {
+void ApiCall::find_key(const HttpRequest& http, const std::string& key_field) {
+  if (host.is_provider() && !key_field.empty() &&
+      rules.key_places.value().front().kind != KeyPlace::Kind::field) {
     rules.key_places = {{KeyPlace::Kind::field, key_field}};
     rules.shares_keys = false;  // a charge and its capture can have the same reference
   }
   const RequestKey key = key_in(http, rules);
   request.key = key.value;
   if (!key.value.empty()) {
-    if (!rules_for(request, {known, &host.file}).has_keys) guessed_key = key_place_text(key.place);
+    if (rules.assumes_keys == true) guessed_key = key_place_text(key.place);
   } else if (const RequestKey unread = key_in(http, default_api().rules); !unread.value.empty()) {
     ignored_key = key_place_text(unread.place);
   }

@@ -41,7 +41,7 @@ struct ApiCall {
   std::string ignored_key;  // the place of something that looks like a key, which the API does not read
 
  private:
-  void find_key(const HttpRequest& http, const ApiFile* known, const std::string& key_field);
+  void find_key(const HttpRequest& http, const std::string& key_field);
 
   std::string path_form_;  // without IDs and secrets
 };

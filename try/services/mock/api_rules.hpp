@@ -39,6 +39,7 @@ struct KeyPlace {
 struct ApiRules {
   std::optional<ApiEffect> effect{};
   std::optional<bool> has_keys{};
+  std::optional<bool> assumes_keys{};  // a pass that rests on a key must say so
   std::optional<std::vector<KeyPlace>> key_places{};
   std::optional<bool> shares_keys{};  // between the routes of an account
   std::optional<std::string> account_header{};

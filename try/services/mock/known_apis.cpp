@@ -39,7 +39,8 @@ bool fits_route(const MockRoute& route, const ProviderRequest& request) {
   if (route.mutations.empty()) return true;
   const std::vector<GraphqlMutation> mutations = mutations_in(request.parameters());
   return !mutations.empty() && std::ranges::all_of(mutations, [&](const GraphqlMutation& each) {
-    return std::ranges::count(route.mutations, each.name) > 0;
+    return std::ranges::any_of(route.mutations,
+                               [&](const std::string& name) { return matches_pattern(name, each.name); });
   });
 }
 
@@ -47,8 +48,8 @@ void overlay_rules(ApiRules& rules, const ApiRules& over) {
   const auto take = [&](auto... members) {
     ((rules.*members = over.*members ? over.*members : rules.*members), ...);
   };
-  take(&ApiRules::effect, &ApiRules::has_keys, &ApiRules::key_places, &ApiRules::shares_keys,
-       &ApiRules::account_header, &ApiRules::key_lifetime, &ApiRules::key_length,
+  take(&ApiRules::effect, &ApiRules::has_keys, &ApiRules::assumes_keys, &ApiRules::key_places,
+       &ApiRules::shares_keys, &ApiRules::account_header, &ApiRules::key_lifetime, &ApiRules::key_length,
        &ApiRules::key_stores_errors, &ApiRules::compares_requests, &ApiRules::unique, &ApiRules::adds,
        &ApiRules::on_changed_request, &ApiRules::on_duplicate);
   for (const auto& [kind, response] : over.errors) rules.errors[kind] = response;

@@ -30,12 +30,16 @@ RequestKey key_in_field(const Fields& body, const KeyPlace& place) {
   return {};
 }
 
-// A request is safe to repeat only if each of its mutations has a key. The first one stands for them.
+// A request is safe to repeat only if each of its mutations has a key.
 RequestKey key_in_argument(const Fields& body, const KeyPlace& place) {
   const std::vector<GraphqlMutation> mutations = mutations_in(body);
   const auto has_key = [&](const GraphqlMutation& each) { return each.arguments.contains(place.name); };
   if (mutations.empty() || !std::ranges::all_of(mutations, has_key)) return {};
-  return {mutations.front().arguments.at(place.name), place};
+  std::string others;
+  for (const GraphqlMutation& each : std::span(mutations).subspan(1))
+    others += each.arguments.at(place.name) + "\n";
+  const std::string digest = others.empty() ? "" : " #" + std::to_string(std::hash<std::string>()(others));
+  return {mutations.front().arguments.at(place.name) + digest, place};
 }
 
 }  // namespace

@@ -31,8 +31,13 @@ KnownNames with_rule_names(KnownNames names) {
 // A place implies that the API has keys. A field is usually a reference that several routes share, and that
 // is not compared with the other parameters.
 void add_implied_rules(ApiRules& rules) {
+  if (rules.has_keys || rules.key_places) rules.assumes_keys = rules.assumes_keys.value_or(false);
   if (!rules.key_places) return;
   rules.has_keys = true;
+  // A field with an exact name wins over a header.
+  std::stable_partition(rules.key_places->begin(), rules.key_places->end(), [](const KeyPlace& each) {
+    return each.kind == KeyPlace::Kind::field && each.name.find('*') == std::string::npos;
+  });
   if (std::ranges::count(*rules.key_places, KeyPlace::Kind::field, &KeyPlace::kind) == 0) return;
   rules.compares_requests = rules.compares_requests.value_or(false);
   rules.shares_keys = rules.shares_keys.value_or(false);
@@ -108,6 +113,8 @@ class ResponseReader {
     const KnownNames places{"key_header", "key_field", "key_argument"};  // by KeyPlace::Kind
     if (const auto place = std::ranges::find(places, name); place != places.end()) {
       add_key_places(static_cast<KeyPlace::Kind>(place - places.begin()), value, rules);
+    } else if (name == "idempotency_keys" && value.text == "assumed") {
+      rules.has_keys = rules.assumes_keys = true;
     } else if (name == "idempotency_keys" || name == "key_stores_errors") {
       expect(value, Node::Kind::boolean);
       (name == "idempotency_keys" ? rules.has_keys : rules.key_stores_errors) = value.boolean;

@@ -108,6 +108,26 @@ Fields payment_objects(const std::string& event_type, const Fields& changes, Job
   return objects;
 }
 
+// The objects of one purchase share what --objects changes in the event's own object.
+Fields shared_changes(const std::string& event_type, const Fields& changes) {
+  const std::string subject = text_at(stripe_data().at("events").at(event_type), "about");
+  const Fields &given = field_at(changes, subject), &amounts = stripe_data().at("amounts");
+  Fields amount, shared = Fields::object();
+  for (const Fields& name : amounts.at(subject)) {
+    if (amount.is_null()) amount = field_at(given, plain_text(name));
+  }
+  for (const auto& type : amounts.items()) {
+    if (type.key() == subject) continue;
+    for (const char* const name : {"currency", "customer", "metadata"}) {
+      if (given.contains(name)) shared[type.key()][name] = given.at(name);
+    }
+    for (const Fields& name : type.value()) {
+      if (!amount.is_null()) shared[type.key()][plain_text(name)] = amount;
+    }
+  }
+  return shared;
+}
+
 }  // namespace
 
 const StripeType* stripe_type_named(const std::string& name) {
@@ -158,7 +178,8 @@ std::vector<Fields> sibling_stripe_events(const std::string& type, const Fields&
   for (const Fields& purchase : stripe_data().at("purchases")) {
     if (!has_type(purchase.at("of")) && !(subscribes && has_type(field_at(purchase, "of_subscription_mode"))))
       continue;
-    Fields state = Fields::parse(fill_template(json_text(purchase.at("state")), id));
+    Fields state = shared_changes(type, changes);
+    merge_fields(state, Fields::parse(fill_template(json_text(purchase.at("state")), id)));
     merge_fields(state, changes);
     for (const Fields& other : purchase.at("events")) {
       if (other == type) continue;

@@ -11,6 +11,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/core/popped_jobs.hpp"
 #include "try/live/service.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
@@ -416,6 +417,7 @@ class AnyProxy : public Service, private ServiceContext {
     // A subscription is confirmed by messages that are no replies, one for each channel.
     if (command.ends_with("SUBSCRIBE")) co_return co_await write_bytes(link->server, bytes);
     traits.uses_redis = traits.uses_redis || link->is_redis;
+    has_blocking_pop_ = has_blocking_pop_ || (command.starts_with('B') && command.ends_with("POP"));
 
     ProxyLink::Request request;
     const std::string name = link->is_redis ? command : request_name(bytes);
@@ -476,6 +478,16 @@ class AnyProxy : public Service, private ServiceContext {
     return request;
   }
 
+  // Redis responds to a push and to the pop that waited for it at once. A fixed order keeps a fault's name at
+  // one of them.
+  Task<> let_pop_go_first(ProxyLink::Request request) {
+    constexpr Millis kLongestLag{30};
+    if (request.job == nullptr || !has_blocking_pop_ || !boost::contains(request.sight.operation, "PUSH to "))
+      co_return;
+    for (const Elapsed end = loop.now() + kLongestLag; !was_popped(*request.job) && loop.now() < end;)
+      co_await loop.changed(end - loop.now());
+  }
+
   Task<> forward_responses(ProxyLinkPointer link) {
     std::string buffer;
     for (bool is_open = true; is_open;) {
@@ -488,6 +500,7 @@ class AnyProxy : public Service, private ServiceContext {
           record_expiry(request.probed_key, bytes);
           continue;
         }
+        co_await let_pop_go_first(request);
         const bool may_pass = co_await pass(MomentKind::called, request, link->client);
         if (!may_pass) co_return link->close();
         co_await write_bytes(link->client->socket, bytes);
@@ -497,6 +510,7 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   std::deque<ProxiedServer> servers_;
+  bool has_blocking_pop_ = false;
   UnnamedWrites unnamed_{options, traits};
 };
 

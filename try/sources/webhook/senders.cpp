@@ -64,8 +64,7 @@ constexpr std::array kShopifyEvents{
 // What an event changes in its built-in body. The sources are npm @octokit/webhooks-types and Shopify's
 // Order resource.
 constexpr std::string_view kEventStates = R"({
- "pull_request.closed": {"pull_request": {"state": "closed", "closed_at": "{time}", "merged": true,
-   "merged_at": "{time}", "merged_by": {user}, "merge_commit_sha": "ac4b0a2d10000000000000000000000{number}"}},
+ "pull_request.closed": {"pull_request": {"state": "closed", "closed_at": "{time}", "merged_at": null}},
  "pull_request.converted_to_draft": {"pull_request": {"draft": true}},
  "pull_request.synchronize": {"before": "ac4b0a2d0000000000000000000000000000000a",
    "after": "ac4b0a2d00000000000000000000000{number}"},
