@@ -152,9 +152,11 @@ def pop_jobs():
         try:
             charge(order)
         except OSError as error:
-            if getattr(error, "code", 0) != 402:
+            while getattr(error, "code", 0) != 402:
                 time.sleep(0.1)
-                store.lpush("jobs", order)
+                with contextlib.suppress(redis.ConnectionError):
+                    store.lpush("jobs", order)
+                    break
 
 
 def gateway(request, _):
