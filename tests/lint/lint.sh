@@ -48,7 +48,7 @@ tidy() {
       --checks='-clang-analyzer-*,-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
-      -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
+      -isystem /usr/include/libbson-1.0 -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
       -Wreserved-identifier -DR123_USE_SSE=0 -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }

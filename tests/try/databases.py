@@ -225,7 +225,8 @@ class OwnFiles(Trials):
                        "--", "sh", "-c", "echo $MINE >seen")
             self.assertEqual((self.folder / "seen").read_text().split("//")[0], url.split("//")[0])
         for url, cause in {"sqlite:///test.db": "SQLite needs no", "host=localhost dbname=test": "not keywords",
-                           "mongodb+srv://localhost/test": "neither TLS", "cassandra://localhost/test": "--proxy"}.items():
+                           "mongodb+srv://localhost/test": "neither TLS",
+                           "cassandra://localhost/test": "--proxy"}.items():
             self.assertIn(cause, self.trial(2, "", "--database", url, "--", "true")["text"])
 
 

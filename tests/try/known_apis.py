@@ -4,7 +4,6 @@
 Each trial whose consumer names an outside host runs with --isolate.
 """
 import json
-import os
 import shutil
 import subprocess
 import sys
@@ -26,7 +25,8 @@ SHOPIFY = "shop.myshopify.com/admin/api/2026-04/graphql.json"
 REFUND = 'refundCreate(input: {orderId: "ORDER"}) %s { userErrors { code } }'
 INLINE_KEY = {"query": "mutation { %s }" % (REFUND % '@idempotent(key: "ORDER")')}
 TABLES = "create table ledger (id varchar(40), amount int); create table credits (id varchar(40), amount int)"
-ISOLATED = unittest.skipIf(subprocess.run("unshare -rn true", shell=True, capture_output=True).returncode, NO_NAMESPACES)
+ISOLATED = unittest.skipIf(subprocess.run("unshare -rn true", shell=True, capture_output=True).returncode,
+                           NO_NAMESPACES)
 
 
 def handler(*words):
@@ -101,7 +101,8 @@ class Keys(Trials):
 
     def test_the_users_file_wins(self):
         self.sends(PASS, post("api.sendgrid.com/v3/mail/send", {}, KEY), file={"key_header": "Idempotency-Key"})
-        self.sends(PASS, post("a.test/b", {"ref": "ORDER"}, {"Id": "NOW"}), file={"key_header": "Id", "key_field": "ref"})
+        self.sends(PASS, post("a.test/b", {"ref": "ORDER"}, {"Id": "NOW"}),
+                   file={"key_header": "Id", "key_field": "ref"})
         self.sends(PASS, stripe("subscription_items/si_ORDER", {"quantity": 5}), file={"/v1/*/*": {"body": {}}})
         self.sends(FAIL, post(SHOPIFY, INLINE_KEY), file={"idempotency_keys": False})
         self.sends(ERROR, post(SHOPIFY, {}), file={"key_lifetim": 1, "unique": "id", "/a": {"on_decline": {}}},
@@ -140,7 +141,8 @@ class Routes(Trials):
         self.trial(FAIL, REDELIVERY, "--isolate", "--provider", "stripe", "--event", "invoice.paid",
                    *handler("adds_seat"))
         self.sends(FAIL, stripe("subscriptions/sub_ORDER", {"add_invoice_items[0][price]": "price_1"}))
-        self.sends(FAIL, stripe("customers/cus_ORDER", {"name": "A"}), file={"POST /v1/customers/*": {"effect": "once"}})
+        self.sends(FAIL, stripe("customers/cus_ORDER", {"name": "A"}),
+                   file={"POST /v1/customers/*": {"effect": "once"}})
 
     def test_an_invoice_has_its_payments(self):
         self.sends(PASS, stripe("invoices/in_ORDER?expand[]=payments", None, needs="inpay_ORDER"),
@@ -152,7 +154,8 @@ class Routes(Trials):
         self.sends(FAIL, post(SHOPIFY, INLINE_KEY), fault=fault, says=["in the body of a 200"])
         self.sends(PASS, post(SHOPIFY, INLINE_KEY, needs='"refundCreate": {"userErrors": []}'), fault=fault)
         self.sends(FAIL, post("api.github.com/a/ORDER", {}, method="PUT", ignores="403"), fault=fault, says=["A 403"])
-        self.sends(FAIL, post("slack.com/api/chat.postMessage", {"text": "ORDER"}, ignores="Retry-After: 1"), fault=fault)
+        self.sends(FAIL, post("slack.com/api/chat.postMessage", {"text": "ORDER"}, ignores="Retry-After: 1"),
+                   fault=fault)
 
     def test_a_decline_has_the_form_of_the_api(self):
         declined = {"fault": "decline before the API call", "design": "sends_once"}
@@ -178,6 +181,8 @@ class Siblings(Trials):
         self.trial(FAIL, SIBLINGS, "--objects", '{"payment_intent": {"amount": 5000}}',
                    *handler("credits", "object", "ledger"), says=["ledger twice"])
         self.trial(PASS, SIBLINGS, *handler("credits", "object", "license"), says=["rightly add to licenses"])
+        self.trial(INCONCLUSIVE, SIBLINGS, "--contract", "{}", *handler("credits", "object", "license"),
+                   says=["add to licenses"])
 
     def test_an_invoice_has_siblings_too(self):
         self.trial(FAIL, SIBLINGS, "--event", "invoice.paid", *handler("credits", "object", "row"))
@@ -248,7 +253,8 @@ class BlockingPop(Trials):
                       "--unfinished", f"redis-cli -p {port} lrange jobs 0 -1")
 
     def test_a_crash_loses_the_job(self):
-        self.trial(FAIL, "kill before the charge", *self.proxy, *handler("pop_jobs"), source=self.queue, says=["BLMOVE"])
+        self.trial(FAIL, "kill before the charge", *self.proxy, *handler("pop_jobs"), source=self.queue,
+                   says=["BLMOVE"])
 
     def test_the_worker_is_blamed_and_not_the_endpoint(self):
         self.trial(FAIL, "kill before the charge", *self.proxy, "--worker", f"{sys.executable} {GUEST} pop_jobs",

@@ -22,7 +22,8 @@ Task<> HttpWrites::at(MomentKind point, std::string request) {
   --open_requests_;
   const std::string server = request.substr(request.rfind(' ') + 1);
   // All of Supabase's /rest/v1 leads to the database, also a function that only reads.
-  bool& changes_store = routes_[server][request.find(" /rest/v1/") == request.npos ? request : ""];
+  const bool is_rest = request.find(" /rest/v1/") != request.npos;
+  bool& changes_store = routes_[server][is_rest ? "" : request];
   for (const RowChange& change : changes_between(before_, now, {})) {
     // The other stores have their own proxies, or are files.
     const auto table = now.tables.find(change.place);
@@ -30,8 +31,9 @@ Task<> HttpWrites::at(MomentKind point, std::string request) {
         now.initial.contains(change.place))
       continue;
     history.stores.note_request_write(change.place);
-    changes_store = true;
+    if (is_rest || open_requests_ == 0) changes_store = true;  // a parallel request may have made the change
   }
+  before_ = std::move(now);
   // Another route of the same server may store a file or send a mail.
   stores_.set_covered(server,
                       std::ranges::all_of(routes_[server], [](const auto& each) { return each.second; }));

@@ -290,7 +290,7 @@ std::string without_secret_literals(std::string code) {
   for (std::size_t open = code.find_first_of("\"'`"); open != code.npos;) {
     const std::size_t close = std::min(code.size(), code.find(code[open], open + 1));
     const std::string literal = code.substr(open + 1, close - open - 1);
-    const bool is_secret = !random_words_in(literal).empty() ||
+    const bool is_secret = !random_words_in(literal).empty() || !credentials_in(literal).empty() ||
                            (literal.size() >= kShortestLiteral && may_name_secret(code.substr(0, open)));
     if (is_secret) code.replace(open + 1, literal.size(), literal.size(), '*');
     open = code.find_first_of("\"'`", close + 1);

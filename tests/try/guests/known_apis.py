@@ -88,7 +88,8 @@ def credits(event, key, effect, others="ignores"):
         if effect == "row":
             database.execute("insert or ignore into credits values (?, ?, 999)", [source, paid["object"]])
         elif effect == "ledger":
-            database.execute("insert or ignore into ledger select ?1, ?2, ?2 + total(amount) from ledger where source like ?3",
+            database.execute("insert or ignore into ledger select ?1, ?2, ?2 + total(amount) "
+                             "from ledger where source like ?3",
                              [source, paid.get("amount_total") or paid["amount"], "%" + order_of(event)])
         elif effect == "license":
             database.execute("insert or ignore into licenses values (?, ?)", [source, event["type"]])

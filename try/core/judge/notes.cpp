@@ -4,6 +4,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/compare/sibling_events.hpp"
+#include "try/core/judge/acceptance.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/progress.hpp"
 
@@ -33,11 +34,17 @@ void add_margins(const History& history, TrialAnswer& answer) {
 }
 
 void add_sibling_additions(const History& history, TrialAnswer& answer) {
-  const std::set<std::string> places = sibling_additions(history);
+  std::set<std::string> places = sibling_additions(history);
+  std::erase_if(places, [&](const std::string& name) { return is_accepted(history, {Allowance::extra, {"", name}}); });
   if (places.empty()) return;
   const std::string names = listed({places.begin(), places.end()});
-  if (!history.has_contract)
-    answer.assumptions.push_back("the other events of a purchase rightly add to " + names);
+  const std::string assumption = "the other events of a purchase rightly add to " + names;
+  if (history.has_contract) {
+    answer.doubts["Ackboard does not know whether " + assumption] =
+        "Check that no second event type grants the purchase again. If none does, add --skip \"second event type\".";
+    return;
+  }
+  answer.assumptions.push_back(assumption);
   answer.notes.push_back("Under \"second event type\", another event of the same purchase also added to " +
                          names +
                          ". That is no clear repeat, so check that it does not grant the purchase again.");
