@@ -41,7 +41,7 @@ Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& op
   if (seen.shows(Clue::changed_key) && !seen.shows(Clue::foreign_key)) return diagnosis_of_changed_key(seen);
   return {
       cause,
-      "If that API has idempotency keys, send one that is derived from the payment ID. Otherwise look for "
+      "If that API documents an idempotency key, derive it from the payment ID; no other header helps. Otherwise look for "
       "the result of an earlier request first, under a lock. If a repeat after a crash is acceptable, "
       "record each request that was sent, and declare the API at-least-once: --mock '" +
           operation.substr(0, operation.find('/')) + R"(={"effect": "at least once"}'.)"};
@@ -138,7 +138,7 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
     return Diagnosis{"Two types of event for one purchase have the same effect.",
                      "Apply the effect for only one type, or deduplicate by an ID that all of them share, "
                      "such as the payment intent or the invoice. If your endpoint never receives both for "
-                     "one purchase, add --skip \"second event type\"."};
+                     "one purchase, or only stores a copy of each object, add --skip \"second event type\"."};
   if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
   if (seen.was_interrupted() && !seen.shows(Clue::second_copy)) {
     if (seen.harm == Harm::duplicate_mail || seen.makes(Move::kill)) return std::nullopt;
