@@ -15,17 +15,23 @@
 namespace ackboard {
 namespace {
 
-constexpr std::uint64_t kEventsOfSuggestion = 30'000'000;
+constexpr std::uint64_t kEventsOfSuggestion = 10'000'000;
 
-// Changes to other people's systems are the last resort.
-std::optional<BriefRepair> best_change(const Variant& variant, const SearchOptions& options) {
+// Changes to other people's systems are the last resort. Each search gets half of the time, which ends before
+// its events only on a slow machine.
+std::optional<BriefRepair> best_change(const Variant& variant, SearchOptions options,
+                                       std::chrono::milliseconds budget) {
+  auto end = std::chrono::steady_clock::now() + budget / 2;
+  options.stop = [&end] { return std::chrono::steady_clock::now() >= end; };
   const auto is_whole = [](const std::optional<BriefRepair>& found) {
     return found && found->standing != BriefRepair::Standing::partial;
   };
   std::optional<BriefRepair> own = brief_repair(variant, {options}, {kEventsOfSuggestion});
   if (is_whole(own)) return own;
-  std::optional<BriefRepair> foreign =
-      brief_repair(variant, {options}, {kEventsOfSuggestion, [](const Remedy&) { return true; }});
+  end += budget / 2;
+  // The first search has tried the changes that may lose work, whose dead ends would use up this one too.
+  const auto loses_nothing = [](const Remedy& change) { return !change.may_lose; };
+  std::optional<BriefRepair> foreign = brief_repair(variant, {options}, {kEventsOfSuggestion, loses_nothing});
   return is_whole(foreign) || !own ? std::move(foreign) : std::move(own);
 }
 
@@ -35,12 +41,9 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
                                         std::uint32_t most_faults, std::chrono::milliseconds budget) {
   const std::optional<Variant> variant = session.variant_now();
   if (!variant) return std::nullopt;
-  SearchOptions options = search_options_of(session.seed(), {.most_faults = most_faults}, {});
-  options.stop = [end = std::chrono::steady_clock::now() + budget] {
-    return std::chrono::steady_clock::now() >= end;
-  };
+  const SearchOptions options = search_options_of(session.seed(), {.most_faults = most_faults}, {});
   const std::optional<BriefRepair> best =
-      best_change(for_own_faults ? *variant : variant_to_search(*variant, false), options);
+      best_change(for_own_faults ? *variant : variant_to_search(*variant, false), options, budget);
   if (!best) return std::nullopt;
   const Repair* const found = &best->repair;
   SuggestedFix fix{session.scenario(), {}, {}, {}};

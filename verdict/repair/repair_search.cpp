@@ -39,7 +39,10 @@ void RepairSearch::extend(const TriedDesign& design, const std::vector<Remedy>& 
     // A later value of a parameter replaces the earlier one.
     const auto replaced =
         std::erase_if(attempt.changes, [&change](const Remedy& each) { return each.has_topic_of(change); });
-    if (replaced > 0 && is_idle) continue;
+    // Once another system accepts keys, the same change of a handler sends it one too, which is progress.
+    if (replaced > 0 && changes.back().is_foreign && change.change_handler)
+      attempt.follows_idle_change = false;
+    if (replaced > 0 && attempt.follows_idle_change) continue;
     attempt.changes.push_back(std::move(change));
     queue_.push_back(std::move(attempt));
   }
