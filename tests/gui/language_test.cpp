@@ -88,13 +88,13 @@ class Names {
     add_words(words_, "English Bahasa Indonesia");
     add_words(words_, "run check");                              // of the command
     add_words(words_, "at once every for ever unlimited none");  // values, as one types them
-    add_words(words_, "SET NX HTTP GET");
+    add_words(words_, "SET NX HTTP GET SELECT UPDATE WHERE");
     for (const HandlerPreset& preset : handler_presets()) add_words(words_, preset.name);
     for (const std::string_view key : key_names()) add_words(words_, key);
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);
     for (const ProtocolKind* kind : protocol_kinds()) add_words(words_, kind->name);
     add_words(words_, "set true only_if newer handling_time");  // of a step, as a file has them
-    add_words(words_, "if unless undoes enough add_to_read");
+    add_words(words_, "if unless undoes enough add_to_read from becomes");
     add_words(words_, "event_key_jmespath");  // an option of Powertools
     for (const StepKind* kind : step_kinds()) {
       add_words(words_, kind->name);
