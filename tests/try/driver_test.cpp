@@ -179,13 +179,13 @@ TEST_CASE("driver: an outage also hits the redelivery of a consumer that retries
 TEST_CASE("driver: a default trial runs the single faults of a quick one before the other crashes") {
   ScriptedTrial whole(correct);
   whole.run();
-  const auto index_of = [&](FaultAction action, MomentKind point) {
+  const auto index_of = [&](FaultAction action, MomentKind point, std::uint32_t job = 1) {
     const auto run =
-        std::ranges::find(whole.history.runs, std::vector{TrialFault{action, {point}}}, &Run::faults);
+        std::ranges::find(whole.history.runs, std::vector{TrialFault{action, {point, job}}}, &Run::faults);
     REQUIRE(run != whole.history.runs.end());
     return run->index;
   };
-  const std::size_t other_crash = index_of(FaultAction::kill, MomentKind::requested);
+  const std::size_t other_crash = index_of(FaultAction::kill, MomentKind::charged, 3);
   CHECK(index_of(FaultAction::kill, MomentKind::charged) < other_crash);
   CHECK(index_of(FaultAction::republish, MomentKind::settled) < other_crash);
   CHECK(index_of(FaultAction::rate_limit, MomentKind::requested) < other_crash);

@@ -270,7 +270,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
   }
   SECTION("unless a fault was never injected") {
     trial.only_run().hits = 0;
-    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 36 faults could not be injected.");
+    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 30 single faults could not be injected.");
   }
   SECTION("unless a retry is still pending") {
     trial.only_run().awaits_retry = true;
