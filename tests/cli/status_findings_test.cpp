@@ -144,4 +144,12 @@ TEST_CASE("a duplicate behind a checked status shows its own scan and both check
     CHECK(says(out, words));
 }
 
+TEST_CASE("fix restores a guard although the late payment then loses to the deadline", "[large]") {
+  std::string text = text_of_file("scenarios/designs/renewal.json");
+  const std::string guard = R"("from": "new", )";
+  text.erase(text.find(guard), guard.size());
+  CHECK(says(ackboard_says({"fix", "-", "--variant", "guarded", "--faults", "1"}, text).out,
+             "SET status = 'paid' WHERE id = :business_id AND status = 'new';"));
+}
+
 }  // namespace ackboard::testing::status_findings_test

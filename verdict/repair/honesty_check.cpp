@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/text/layout.hpp"
+#include "sim/job_end.hpp"
 #include "sim/search/probes.hpp"
 #include "verdict/repair/carry_over.hpp"
 #include "verdict/repair/out_of_reach.hpp"
@@ -22,6 +23,17 @@ bool recovers_from(Simulation& run, std::uint64_t seed, const Injection& fault) 
   return tally.applied == tally.jobs && tally.duplicates == 0 && tally.wrong_outcomes == 0;
 }
 
+// Whether a status with which a deadline had ended the job was overwritten. That is a race, not a recovery.
+bool has_revived(Simulation& run, JobId job) {
+  const EndRules& rules = end_rules_of(run.board(), job);
+  EffectSet endings = rules.statuses.all & ~rules.required;
+  if (!rules.allowed.empty()) endings &= rules.listed;
+  for (std::size_t at = 0; at < endings.size(); ++at) {
+    if (endings[at] && run.effect_row(job, static_cast<std::uint8_t>(at)).effects > 0) return true;
+  }
+  return false;
+}
+
 // The single faults and passing declines after which a scan selects the job, and the job is applied.
 std::vector<Injection> faults_that_scans_recover(const Board& board, const SearchOptions& options) {
   std::vector<Injection> faults;
@@ -36,6 +48,7 @@ std::vector<Injection> faults_that_scans_recover(const Board& board, const Searc
   Simulation run(board);
   std::erase_if(faults, [&](const Injection& fault) {
     return !recovers_from(run, options.seed, fault) ||
+           (index(fault.point.job) < board.jobs && has_revived(run, fault.point.job)) ||
            std::none_of(run.reach().parts.begin(), run.reach().parts.end(),
                         [](const Reach::OfPart& part) { return part.has_selected; });
   });
