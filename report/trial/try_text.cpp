@@ -50,6 +50,7 @@ class TrialText {
     constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6;
     if (is_verbose_) return joined_blocks({result(), trace(), full_coverage()});
     const std::string coverage = brief_coverage();
+    if (causes().empty() && !answer_.is_one_fault) return result() + coverage;
     most_evidence_ = kMostEvidence;
     const auto is_too_long = [&] {
       return std::ranges::count(joined_blocks({result(), coverage}), '\n') > kScreenLines;
