@@ -75,6 +75,8 @@ class Keys(Trials):
     def test_keys_in_fields(self):
         self.sends(FAIL, post("api.eu.sendgrid.com/v3/mail/send", {"subject": "ORDER"}, KEY))
         self.sends(FAIL, post("connect.squareup.com/v2/customers", {"note": "ORDER"}, KEY), says=["idempotency_key"])
+        for status, route in ((PASS, "emails"), (FAIL, "broadcasts")):
+            self.sends(status, post("api.resend.com/" + route, {"text": "ORDER"}, KEY))
         self.sends(PASS, post("connect.squareup.com/v2/customers", {"idempotency_key": "ORDER"}), options=CONTRACT)
         for status, enforces in (PASS, True), (FAIL, False):
             self.sends(status, post("discord.com/api/v10/channels/1/messages",
