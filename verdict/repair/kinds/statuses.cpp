@@ -72,8 +72,10 @@ Statuses open_statuses(const Board& board, const Statuses& all) {
 void propose_guard(Proposals& proposals, const StatedStep& stated, const Statuses& all,
                    const Statuses& guard) {
   std::string names;
-  for (const std::string& status : guard)
-    names = names.empty() ? '`' + status + '`' : say("{1} or {2}", {names, '`' + status + '`'});
+  for (const std::string& status : guard) {
+    const std::string quoted = '`' + status + '`';
+    names = names.empty() ? quoted : say("{1} or {2}", {names, quoted});
+  }
   const std::string& status = stated.step.name;
   const auto change = [status, all, guard](Handler& handler) {
     const auto step = find_transition(handler, status);
