@@ -39,12 +39,12 @@ Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& op
                                ", although the payment was finished.",
                            "Record that the request was sent, and do not send it again on a redelivery."};
   if (seen.shows(Clue::changed_key) && !seen.shows(Clue::foreign_key)) return diagnosis_of_changed_key(seen);
-  return {
-      cause,
-      "If that API documents an idempotency key, derive it from the payment ID; no other header helps. Otherwise look for "
-      "the result of an earlier request first, under a lock. If a repeat after a crash is acceptable, "
-      "record each request that was sent, and declare the API at-least-once: --mock '" +
-          operation.substr(0, operation.find('/')) + R"(={"effect": "at least once"}'.)"};
+  return {cause,
+          "If that API documents an idempotency key, derive it from the payment ID; no other header helps. "
+          "Otherwise look for "
+          "the result of an earlier request first, under a lock. If a repeat after a crash is acceptable, "
+          "record each request that was sent, and declare the API at-least-once: --mock '" +
+              operation.substr(0, operation.find('/')) + R"(={"effect": "at least once"}'.)"};
 }
 
 MaybeDiagnosis diagnosis_of_duplicate_request(const Symptom& seen) {

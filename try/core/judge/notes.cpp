@@ -35,13 +35,16 @@ void add_margins(const History& history, TrialAnswer& answer) {
 
 void add_sibling_additions(const History& history, TrialAnswer& answer) {
   std::set<std::string> places = sibling_additions(history);
-  std::erase_if(places, [&](const std::string& name) { return is_accepted(history, {Allowance::extra, {"", name}}); });
+  std::erase_if(places, [&](const std::string& name) {
+    return is_accepted(history, {Allowance::extra, {"", name}});
+  });
   if (places.empty()) return;
   const std::string names = listed({places.begin(), places.end()});
   const std::string assumption = "the other events of a purchase rightly add to " + names;
   if (history.has_contract) {
     answer.doubts["Ackboard does not know whether " + assumption] =
-        "Check that no second event type grants the purchase again. If none does, add --skip \"second event type\".";
+        "Check that no second event type grants the purchase again. If none does, add --skip \"second event "
+        "type\".";
     return;
   }
   answer.assumptions.push_back(assumption);

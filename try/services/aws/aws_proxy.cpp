@@ -103,7 +103,8 @@ void AwsProxy::find_job(Step& step) {
   const bool may_be_poll =
       routine_.contains(step.form) || is_among(call.action, " Scan Query ReceiveMessage ");
   if (is_in_progress && (counts_polls || !may_be_poll)) step.job = current;
-  if (is_in_progress && step.job == nullptr && call.is_read && !routine_.contains(step.form) && run.is_baseline())
+  if (is_in_progress && step.job == nullptr && call.is_read && !routine_.contains(step.form) &&
+      run.is_baseline())
     traits.gaps.insert("faults at " + step.form + ", which names no payment and may be a poll");
   if (call.is_read) return;
   step.queued_job = unnamed_.job_of(run, {step.form, call.action == "PutItem", true}, loop.now());
