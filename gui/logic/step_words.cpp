@@ -54,9 +54,10 @@ StepLine status_line(const Node& step) {
   if (!guard.empty())
     return line_with("UPDATE … WHERE", say("change {1} to {2}, or skip to ack", {guard, status}),
                      say("status + guard"));
-  const bool checks = step.find("if") != nullptr || step.find("unless") != nullptr;
-  return line_with(checks ? "SELECT, UPDATE" : "UPDATE", say("set the status to {1}", {status}),
-                   checks ? say("read, then status") : "");
+  // The condition goes before these words, and both must fit a card on a phone.
+  if (step.find("if") != nullptr || step.find("unless") != nullptr)
+    return line_with("SELECT, UPDATE", say("write {1}", {status}), say("read, then status"));
+  return line_with("UPDATE", say("set the status to {1}", {status}));
 }
 
 StepLine call_line(const Node& step) {
