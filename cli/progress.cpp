@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "io/fork_lock.hpp"
+#include "report/text/result_text.hpp"
 #include "verdict/exit_status.hpp"
 
 namespace ackboard {
@@ -20,7 +21,9 @@ using namespace std::chrono_literals;
 constexpr auto kPatience = 1s;  // what takes less shows nothing
 constexpr auto kRedraw = 250ms;
 constexpr std::size_t kWhole = 1000;  // thousandths of a run
-constexpr std::string_view kEraseLine = "\r\x1b[K";
+constexpr std::string_view kEraseLine = "\r\x1b[K", kEraseBelow = "\x1b[J";
+
+std::atomic<bool> has_lines_below{false};  // of the cursor; a signal handler must not write over them
 
 }  // namespace
 
@@ -58,8 +61,27 @@ ProgressLine::~ProgressLine() {
 
 void ProgressLine::announce(const std::string& line) {
   const std::lock_guard lock(fork_lock());
-  if (shown_ != ProgressShown::never)
-    stream_ << (shown_ == ProgressShown::in_place ? kEraseLine : "") << line << std::endl;
+  if (shown_ == ProgressShown::in_place) erase();
+  if (shown_ != ProgressShown::never) stream_ << line << std::endl;
+}
+
+void ProgressLine::preview(const std::string& line) {
+  constexpr std::size_t kMostPreviews = 3;
+  if (shown_ != ProgressShown::in_place) return announce(line);
+  const std::lock_guard lock(fork_lock());
+  if (previews_.size() < kMostPreviews) previews_.push_back(line);
+}
+
+void ProgressLine::erase() { stream_ << kEraseLine << (has_lines_below.exchange(false) ? kEraseBelow : ""); }
+
+// The cursor returns to its line, so erasing can never remove earlier output.
+void ProgressLine::draw_previews(std::size_t columns) {
+  if (previews_.empty()) return;
+  std::string text = "\n";
+  for (const std::string& line : previews_) text += one_line("", line, {.columns = columns});
+  text.pop_back();
+  stream_ << text + "\x1b[" + std::to_string(previews_.size()) + "A\r";
+  has_lines_below = true;
 }
 
 std::chrono::milliseconds ProgressLine::passed() const {
@@ -69,9 +91,12 @@ std::chrono::milliseconds ProgressLine::passed() const {
 void ProgressLine::redraw_until_stopped(std::unique_lock<std::mutex>& lock, std::size_t columns) {
   if (changed_.wait_for(lock, kPatience, [this] { return stopped_; })) return;
   do {
-    stream_ << kEraseLine << fitted_progress(text_(passed()), columns) << std::flush;
+    erase();
+    draw_previews(columns);
+    stream_ << fitted_progress(text_(passed()), columns) << std::flush;
   } while (!changed_.wait_for(lock, kRedraw, [this] { return stopped_; }));
-  stream_ << kEraseLine << std::flush;
+  erase();
+  stream_ << std::flush;
 }
 
 void ProgressLine::add_lines_until_stopped(std::unique_lock<std::mutex>& lock) {
@@ -141,7 +166,7 @@ std::string progress_text(std::size_t finished, std::size_t thousandths, std::si
 }
 
 std::string TrialProgress::text(std::size_t done, std::size_t all, std::chrono::milliseconds passed) {
-  constexpr std::size_t kFewestForEstimate = 3;
+  constexpr std::size_t kFewestForEstimate = 5;
   const std::string time = ", " + std::to_string(passed / 1s) + " s";
   if (all == 0) {
     baseline_ = passed;
@@ -151,8 +176,10 @@ std::string TrialProgress::text(std::size_t done, std::size_t all, std::chrono::
   thousandths_ = std::max(thousandths_, done * kWhole / all);
   std::string text = bar_text(thousandths_, kWhole) + " fault " + std::to_string(done + 1) + " of about " +
                      std::to_string(all) + time;
+  if (std::exchange(done_, done) != done) run_start_ = passed;
   if (done < kFewestForEstimate) return text;
-  return text + ", " + time_left_text((passed - baseline_) * (all - done) / done);
+  // One slow run says little about the others, but it may take as long again.
+  return text + ", " + time_left_text((run_start_ - baseline_) * (all - done) / done + (passed - run_start_));
 }
 
 std::string time_left_text(std::chrono::milliseconds left) {
@@ -178,7 +205,9 @@ static_assert(std::atomic<bool>::is_always_lock_free);
 void say_from_handler(std::string_view notice) {
   pollfd error{STDERR_FILENO, POLLOUT, 0};
   if (poll(&error, 1, 0) == 0) return;
-  [[maybe_unused]] const auto written = write(STDERR_FILENO, notice.data(), notice.size());
+  for (const std::string_view text : {has_lines_below ? kEraseBelow : "", notice}) {
+    [[maybe_unused]] const auto written = write(STDERR_FILENO, text.data(), text.size());
+  }
 }
 
 // The handler is gone by now, so what is raised ends the process.

@@ -12,6 +12,7 @@
 #include <ostream>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "cli/console.hpp"
 #include "sim/time.hpp"
@@ -35,10 +36,14 @@ class ProgressLine {
 
   // Prints a line that stays, unless progress is not shown.
   void announce(const std::string& line);
+  // Shows something that the result will repeat. A terminal erases it with the progress line.
+  void preview(const std::string& line);
 
  private:
   using Clock = std::chrono::steady_clock;
 
+  void erase();
+  void draw_previews(std::size_t columns);
   void redraw_until_stopped(std::unique_lock<std::mutex>& lock, std::size_t columns);
   void add_lines_until_stopped(std::unique_lock<std::mutex>& lock);
   [[nodiscard]] std::chrono::milliseconds passed() const;
@@ -48,6 +53,7 @@ class ProgressLine {
   ProgressShown shown_;
   Clock::time_point start_ = Clock::now();
   bool started_ = false, stopped_ = false;  // guarded by fork_lock()
+  std::vector<std::string> previews_;       // guarded by fork_lock()
   std::condition_variable changed_;
   std::thread writer_;
 };
@@ -93,8 +99,9 @@ class TrialProgress {
   std::string text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
 
  private:
-  std::size_t thousandths_ = 0;
-  std::chrono::milliseconds baseline_{0};  // the time before the first fault
+  std::size_t thousandths_ = 0, done_ = 0;
+  std::chrono::milliseconds run_start_{0};  // when `done` last changed
+  std::chrono::milliseconds baseline_{0};   // the time before the first fault
 };
 
 // "about 9 s left".

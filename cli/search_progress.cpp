@@ -10,8 +10,7 @@
 namespace ackboard {
 namespace {
 
-std::string announced_text(const Variant& variant, const SearchOptions& options) {
-  const SearchSize size = size_of_search(variant, options);
+std::string announced_text(const Variant& variant, const SearchOptions& options, const SearchSize& size) {
   const std::string head =
       variant.name == "default" ? "Searching: " : "Searching " + printable(variant.name) + ": ";
   if (size.chooses_jobs)
@@ -74,7 +73,10 @@ void search_with_progress(const ScenarioSearch& search, const Context& context, 
   options.stop = [&context] { return context.should_stop(); };
   for (const VariantSearch& each : search.variants) {
     if (has_open_values(*each.stated)) continue;
-    const std::string text = announced_text(*each.stated, options);
+    const SearchSize size = size_of_search(*each.stated, options);
+    // A terminal has the progress line, so it needs only a warning.
+    if (console.progress == ProgressShown::in_place && (size.chooses_jobs || !size.is_large)) continue;
+    const std::string text = announced_text(*each.stated, options, size);
     if (!context.should_stop()) console.error << paragraph("", text, console.error_style.columns);
   }
   SearchProgress progress(search.settings, search.variants.size());

@@ -60,7 +60,7 @@ auto with_trial_progress(trial::TrialOptions options, const Console& console, co
   TrialProgress progress;
   ProgressLine line(console,
                     [&](std::chrono::milliseconds passed) { return progress.text(done, all, passed); });
-  options.on_failure = [&](const std::string& failure) { line.announce("Found: " + printable(failure)); };
+  options.on_failure = [&](const std::string& failure) { line.preview("Found: " + printable(failure)); };
   return run(options, line);
 }
 

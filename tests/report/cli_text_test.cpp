@@ -40,6 +40,18 @@ std::string drawn_after(const std::vector<WorkDone>& reports, std::chrono::milli
 
 }  // namespace
 
+TEST_CASE("a terminal shows a preview below the progress line, and erases both") {
+  std::ostringstream terminal;
+  std::atomic<int> draws{0};
+  {
+    ProgressLine line(watched(terminal), [&](std::chrono::milliseconds) { return std::to_string(++draws); });
+    line.preview("Found: one");
+    for (const int before = draws; draws == before;)
+      std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+  CHECK(terminal.str().ends_with("\nFound: one\x1b[1A\r" + std::to_string(draws) + "\r\x1b[K\x1b[J"));
+}
+
 TEST_CASE("a problem names its place, and shows the line with a caret") {
   const Problem problem{{2, 4}, "board.a", "Expected a number.", "b"};
   CHECK(problems_text("x.json", {problem}, "{\n\t\t\"a\": 1\n}", {}) ==

@@ -26,15 +26,20 @@ bool went_as_usual(const History& history, const Run& run) {
           path_to(moment, run) == path_to(moment, history.runs[run.reference]));
 }
 
-// An estimate for the progress line. The pairs are known only after the single faults.
-std::size_t runs_from(Stage stage, const TrialOptions& options, const History& history) {
-  if (!options.fault.empty() || stage >= Stage::pairs) return 0;
+// An estimate for the progress line. The pairs are known only after the single faults. Each stage after them
+// usually has one run.
+std::size_t runs_from(Stage stage, const Plan& plan, const TrialOptions& options, const History& history) {
+  if (!options.fault.empty()) return 0;
+  const auto last_stages = static_cast<std::size_t>(
+      std::ranges::count_if(kStages, [stage](Stage each) { return each > std::max(stage, Stage::pairs); }));
+  if (stage >= Stage::pairs) return plan.schedules.size() + last_stages;
   const Choices choices(options, history);
   const auto singles = std::ranges::count_if(all_single_faults(choices), [&](const Candidate& each) {
     return each.is_default && (each.is_quick || !options.is_quick) &&
            choices.run_of(each.schedule.faults.front()) == nullptr;
   });
-  return static_cast<std::size_t>(singles) + (options.is_quick ? 1 : 2) * history.baseline.sights.size();
+  return static_cast<std::size_t>(singles) + (options.is_quick ? 1 : 2) * history.baseline.sights.size() +
+         last_stages;
 }
 
 }  // namespace
@@ -48,7 +53,7 @@ Task<> Stages::run_all() {
     if (!plan.error.empty()) co_return loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
     // On the next day, the consumer may rightly expire the rows of earlier runs.
     if (stage == Stage::next_day && !plan.schedules.empty()) supervisor.closed_runs = history.runs.size();
-    if (!plan.schedules.empty()) expected_ = done_ + runs_from(stage, options, history);
+    if (!plan.schedules.empty()) expected_ = done_ + runs_from(stage, plan, options, history);
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
   }
