@@ -383,10 +383,14 @@ TEST_CASE_METHOD(Shop, "an endpoint that charges before its response may still r
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   options.settings["skip"] = "twin";
-  CHECK(names_of(trial("claims_and_retries_later"), Outcome::lost) ==
-        Names{"kill after the SQLite commit", "kill before the 2nd SQLite write",
-              "fail before the 2nd SQLite write", "kill after the 2nd SQLite commit",
-              "kill before the charge"});
+  const TrialAnswer answer = trial("claims_and_retries_later");
+  CHECK(names_of(answer, Outcome::lost) == Names{"kill after the SQLite commit",
+                                                 "fail before the 2nd SQLite write",
+                                                 "kill after the 2nd SQLite commit"});
+  std::map<std::string, std::string> substitutes;
+  for (const auto& [name, substitute, position] : answer.equivalents) substitutes[name] = substitute;
+  CHECK(substitutes["kill before the 2nd SQLite write of job 1"] == "kill after the SQLite commit of job 1");
+  CHECK(substitutes["kill before the charge of job 1"] == "kill after the 2nd SQLite commit of job 1");
   CHECK(found("inbox_with_slow_poller", "fail before the charge of job 1").empty());
 }
 

@@ -243,7 +243,7 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() == 30);
+    CHECK(names_of(answer, Outcome::holds).size() + answer.equivalents.size() == 30);
   }
   SECTION("may read a new queue from two processes") {
     options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
