@@ -117,7 +117,7 @@ class Interview : private Review {
   void ask(const trial::Question& question) {
     using trial::Allowance;
     const bool has_several = question.entries.size() > 1 || question.entries.begin()->second.size() > 1;
-    const char said = choice(std::string("Is that harmless? (y)es, (n)o, (a)nything but lost rows") +
+    const char said = choice(std::string("Is that harmless? (y)es, (n)o, (a)nything but losses") +
                                  (has_several ? ", (s)ome of it" : ""),
                              {"yes", "no", "anything", "some"}, suggests_accepting(question) ? 'y' : 'n');
     if (said != 0) contract_.emplace("accept", Json::object());

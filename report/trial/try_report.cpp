@@ -54,6 +54,11 @@ std::string reference_to(const std::string& variable) {
   return trial::is_pair_name(variable) ? "\"$" + variable + '"' : "'***'";
 }
 
+std::string without_layout(const std::string& json) {
+  const auto root = parse_document(json).root;
+  return root ? json_line(json_of(*root)) : json;
+}
+
 // The words that try one fault again.
 std::string replay_of(const TrialReport& report, const trial::TrialRow& row) {
   const std::string words = report.replay.first + "--fault " + shell_word(row.name) + report.replay.second;
@@ -142,7 +147,9 @@ std::pair<std::string, std::string> replay_command(const trial::TrialOptions& op
     const std::string flag = "--" + std::string(option.name);
     if (option.scope == trial::OptionSpec::Scope::secret || options.setting(option.name).empty()) continue;
     if (option.form == trial::OptionSpec::Form::flag) words += " " + flag;
-    if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
+    if (option.form == trial::OptionSpec::Form::text)
+      given.emplace_back(flag, option.name == "contract" ? without_layout(options.setting(option.name))
+                                                         : options.setting(option.name));
     for (const auto& [name, value] : options.pairs(option.name))
       given.emplace_back(
           flag, value.empty() && option.form == trial::OptionSpec::Form::hosts ? name : name + "=" + value);

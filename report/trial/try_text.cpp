@@ -55,7 +55,7 @@ class TrialText {
   TrialText(const TrialAnswer& answer, const Style& style, TrialDetail detail)
       : answer_(answer), style_(style), is_verbose_(detail == TrialDetail::verbose) {}
 
-  // Only evidence and the ends of long requests are left out to fit the screen.
+  // Only evidence, the ends of long requests and the details of other causes are left out to fit the screen.
   std::string text() {
     constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6;
     if (is_verbose_) return joined_blocks({result(), trace(), full_coverage()});
@@ -112,13 +112,26 @@ class TrialText {
     return text;
   }
 
+  // The verdict counts only single faults if one of them fails, so the other runs are counted apart.
+  [[nodiscard]] std::string share_of(const trial::Cause& cause) const {
+    if (cause.runs.size() == 1) return "";
+    const auto singles = static_cast<std::size_t>(std::ranges::count_if(
+        answer_.rows, [&](const TrialRow& row) { return std::ranges::count(cause.runs, &row) > 0; }));
+    const std::size_t others = singles == 0 ? 0 : cause.runs.size() - singles;
+    return (cause.fixes.empty() ? " This applies to " : " This explains ") +
+           counted(cause.runs.size() - others, "failure") +
+           (others == 0 ? "." : ", and " + std::to_string(others) + " with several faults or payments.");
+  }
+
+  [[nodiscard]] std::string other_cause(const trial::Cause& cause) const {
+    const TrialRow& row = *cause.runs.front();
+    if (is_tight_) return one_line("Also: ", cause.fixes.empty() ? row.found : cause.text, style_);
+    return paragraphs("Also: ", {row.found + " (" + trial::run_name(answer_, row) + "). " + cause.text});
+  }
+
   [[nodiscard]] std::string failure(const trial::Cause& cause, const std::string& label) const {
-    const std::string count = cause.runs.size() > 1
-                                  ? (cause.fixes.empty() ? " This applies to " : " This explains ") +
-                                        counted(cause.runs.size(), "failure") + "."
-                                  : "";
-    return run(*cause.runs.front(), label, cause.evidence) + paragraphs("Cause: ", {cause.text + count}) +
-           paragraphs("Fix: ", cause.fixes);
+    return run(*cause.runs.front(), label, cause.evidence) +
+           paragraphs("Cause: ", {cause.text + share_of(cause)}) + paragraphs("Fix: ", cause.fixes);
   }
 
   [[nodiscard]] std::string causes() const {
@@ -128,12 +141,8 @@ class TrialText {
                             paragraphs("Fix: ", trial::advice_for(answer_))});
     }
     std::string text = failure(causes_.front(), "First failure");
-    for (auto cause = causes_.begin() + 1; cause != causes_.end(); ++cause) {
-      const TrialRow& row = *cause->runs.front();
-      text += is_verbose_
-                  ? "\n" + failure(*cause, "Another failure")
-                  : one_line("Also: ", row.found + " (" + trial::run_name(answer_, row) + ")", style_);
-    }
+    for (auto cause = causes_.begin() + 1; cause != causes_.end(); ++cause)
+      text += is_verbose_ ? "\n" + failure(*cause, "Another failure") : other_cause(*cause);
     return text;
   }
 
@@ -145,7 +154,8 @@ class TrialText {
         text += (text.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
     }
     if (!answer_.review_command.empty() && !(answer_.questions.empty() && answer_.wrong_effects.empty()))
-      text += "Review it: " + printable(answer_.review_command) + "\n";
+      text += (trial::is_failure(answer_) ? "If a difference is harmless, review it: " : "Review it: ") +
+              printable(answer_.review_command) + "\n";
     return text;
   }
 

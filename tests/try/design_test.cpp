@@ -92,6 +92,12 @@ TEST_CASE("a key that changes with a redelivery is no business ID, even if no fa
   CHECK_FALSE(design_of(answer).has_value());
 }
 
+TEST_CASE("a key that changes with the event is the message's ID, although it contains the payment's") {
+  TrialAnswer answer = answer_with(charge_and_acknowledge("evt_{id}"));
+  answer.rows.back().clues[Clue::changed_key] = "event";
+  CHECK(design_text(design_of(answer).value()) == "call with key message_id, ack");
+}
+
 TEST_CASE("a key that names no payment is not guessed unless a kill has shown whether it changes") {
   TrialAnswer answer = answer_with(charge_and_acknowledge("8f14e45f"));
   CHECK(design_text(design_of(answer).value()) == "call with key business_id, ack");

@@ -33,6 +33,26 @@ sqlite3.connect("shop.db").executescript("""create table if not exists orders (i
     create table if not exists audit_log (id); create table if not exists print_runs (id)""")
 HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Hook).serve_forever()
 '''
+# It has two bugs: it overwrites the balance, and it swallows errors.
+WALLET = '''
+import json, os, sqlite3
+from contextlib import closing, suppress
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+class Hook(BaseHTTPRequestHandler):
+    def do_POST(self):
+        paid = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["data"]["object"]
+        with suppress(sqlite3.Error), closing(sqlite3.connect("shop.db")) as db, db:
+            db.execute("insert into audit_log values (?)", [paid["id"]])
+            db.execute("insert into orders values (?)", [paid["id"]])
+            db.execute("replace into wallets values (?, ?)", [paid["customer"], paid["amount"]])
+        self.send_response(200)
+        self.end_headers()
+
+sqlite3.connect("shop.db").executescript("""create table if not exists orders (id primary key);
+    create table if not exists audit_log (id); create table if not exists wallets (id primary key, balance)""")
+HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Hook).serve_forever()
+'''
 TRIAL = ("--webhook", "/webhook", "--jobs", "1", "--", "python3", "consumer.py")
 
 
@@ -105,6 +125,21 @@ class Review(InFolder):
         self.assertIn('did you mean "accept"?', self.trial(2, "--contract", '{"acept": {}}', *TRIAL))
         self.file.write_text('{"try": {"contract": {"acept": {}}}}')
         self.assertIn("trial.json:1:23", self.trial(2, "--review", "trial.json", *TRIAL))
+
+
+class Wording(InFolder):
+    def test_an_overwritten_balance_is_not_blamed_on_the_key(self):
+        (self.folder / "consumer.py").write_text(WALLET)
+        output = self.trial(1, "--contract", '{"effects": {"wallets.balance": 999}}', *TRIAL,
+                            fault="related after the answer of job 1")
+        self.assertIn("Cause: A customer's second payment overwrites wallets.balance, or skips it.", output)
+        self.assertNotIn("--skip", output)
+
+    def test_the_result_omits_no_table(self):
+        (self.folder / "consumer.py").write_text(WALLET)
+        output = self.trial(1, "--contract", "{}", *TRIAL, fault="fail before the SQLite write of job 1")
+        self.assertIn("never written to audit_log and never written to orders; wallets differs too.", output)
+        self.assertIn("If a difference is harmless, review it: ackboard try", output)
 
 
 class Exercises(InFolder):

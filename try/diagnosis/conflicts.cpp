@@ -68,6 +68,13 @@ MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
     return Diagnosis{"One duplicate stops the new messages in its batch.",
                      "Deduplicate each message of a batch separately, and acknowledge only those that were "
                      "processed or are duplicates."};
+  // Both payments have the same amount, so an overwritten value looks like a skipped change.
+  if (seen.has(FaultAction::related) && seen.shows(Clue::shared_value) && !seen.shows(Clue::shared_key) &&
+      !seen.row.harms.contains(Harm::missing_charge))
+    return Diagnosis{
+        "A customer's second payment overwrites " + seen.text_of(Clue::changed_place) + ", or skips it.",
+        "Check that the write adds to the stored value, and that the deduplication key is the ID of the "
+        "payment, not of the customer."};
   if (seen.has(FaultAction::related))
     return Diagnosis{"A customer's second payment is taken for a duplicate.",
                      "Derive keys from the ID of the payment or invoice, not from the customer, subscription "

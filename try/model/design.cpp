@@ -30,6 +30,10 @@ Json call_step(const Sight& sight, const std::string& key, bool asks_again, bool
 
 // What a key may be made from: known if it names the job.
 std::vector<std::string> keys_of(const TrialAnswer& answer) {
+  const bool follows_event = std::ranges::any_of(answer.rows, [](const TrialRow& row) {
+    const auto clue = row.clues.find(Clue::changed_key);
+    return clue != row.clues.end() && clue->second == "event";
+  });
   std::vector<std::string> keys{""};
   for (const Sight& sight : answer.sights) {
     if (sight.kind != MomentKind::requested || sight.key.empty()) continue;
@@ -39,7 +43,8 @@ std::vector<std::string> keys_of(const TrialAnswer& answer) {
                      : std::vector<std::string>{"business_id", "per_call", "fresh", "delivery_tag"};
     if (answer.changes_keys && !names_job) std::erase(keys, "business_id");
     if (!answer.source->has_queue) std::erase(keys, "delivery_tag");
-    if (sight.key.find(kMessageId) != std::string::npos) keys = {"message_id"};
+    if ((follows_event && !answer.changes_keys) || sight.key.find(kMessageId) != std::string::npos)
+      keys = {"message_id"};
   }
   return keys;
 }

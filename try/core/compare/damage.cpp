@@ -55,8 +55,12 @@ void add_store_damage(Damages& all, const Differences& differences, const Run& r
   for (const Difference& each : differences) {
     const Job* const job = job_with(each, run);
     if (!each.is_clear || (lacks_charge && each.kind != Difference::Kind::repeated)) continue;
-    if (named[job].size() < kMostPlaces && named[job].insert(each.place).second)
+    if (!named[job].insert(each.place).second) continue;
+    if (named[job].size() <= kMostPlaces) {
       add_damage(all, damage_of(each, job != nullptr), job);
+    } else {
+      all.back().further_places.insert(each.place.name);
+    }
   }
 }
 

@@ -71,7 +71,7 @@ void add_contract_coverage(const TrialOptions& options, const History& history, 
       if (habit.unread.empty() ||
           (!habit.unread.contains("") && habit.step.rows() + habit.step.deleted > 0) ||
           !habit.step.changed.empty())
-        compared[is_sent(place) ? "sent" : "in " + place.store].insert(place.name);
+        compared[is_sent(place) ? "in what it sends" : "in " + place.store].insert(place.name);
       if (is_short_lived(history, place))
         ignored["the presence of keys that expire within a minute"].insert(place.name);
       add_varying_columns(place, habit, info_at(history, place), ignored);
@@ -79,9 +79,14 @@ void add_contract_coverage(const TrialOptions& options, const History& history, 
   }
   for (const EffectCommand& command : effect_commands(options))
     compared["the output of"].insert(command.title());
-  for (const Acceptance& entry : standard.contract.accepted)
+  for (const Acceptance& entry : standard.contract.accepted) {
+    std::vector<std::string> kinds;
+    kinds.reserve(entry.kinds.size());
+    for (const Allowance kind : entry.kinds) kinds.push_back(name_of(kind));
     ignored["differences that the contract accepts"].insert(
-        entry.place.text() == "*" ? "all tables that its effects do not list" : entry.place.text());
+        entry.place.text() == "*" ? "all tables that its effects do not list"
+                                  : entry.place.text() + " (" + boost::join(kinds, ", ") + ")");
+  }
   for (const StorePlace& place : standard.of_start) ignored["rows that a start writes"].insert(place.name);
   for (const RowChange& row : history.fault_free().stores.rows) {
     if (belongs_to_library(row.place) && !standard.rule.says(row.place.name))

@@ -97,14 +97,22 @@ std::string damage_text(const Damage& damage) {
 // Writes "payments 1 and 3 charged twice, payment 2 never counted", and the same as data.
 void describe(const std::vector<Damage>& damages, bool is_serial, TrialRow& row) {
   std::set<std::uint32_t> jobs;
+  std::set<std::string> further;
   for (std::size_t i = 0; i < damages.size(); ++i) {
     const bool has_same_jobs = i > 0 && damages[i - 1].jobs == damages[i].jobs;
     const std::string subject = damages[i].jobs.empty() ? "" : payments_text(damages[i].jobs) + " ";
     row.found += has_same_jobs ? " and " : (i > 0 ? ", " : "") + subject;
-    row.found += damage_text(damages[i]);
+    constexpr std::string_view kDeclined = "declined, but ";
+    const std::string text = damage_text(damages[i]);
+    const bool repeats_start =
+        has_same_jobs && text.starts_with(kDeclined) && damages[i - 1].verb.starts_with(kDeclined);
+    row.found += text.substr(repeats_start ? kDeclined.size() : 0);
     row.harms.insert(damages[i].harm);
     jobs.insert(damages[i].jobs.begin(), damages[i].jobs.end());
+    further.insert(damages[i].further_places.begin(), damages[i].further_places.end());
   }
+  if (further.size() == 1) row.found += "; " + *further.begin() + " differs too";
+  if (further.size() > 1) row.found += "; " + std::to_string(further.size()) + " more tables or keys differ";
   row.broken_jobs.assign(jobs.begin(), jobs.end());
   row.lacks_only_messages = std::ranges::all_of(row.harms, [](Harm harm) {
     return harm == Harm::missing_message || harm == Harm::missing_mail || harm == Harm::duplicate_mail;

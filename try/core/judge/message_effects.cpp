@@ -165,7 +165,7 @@ struct EffectWriter {
     for (const auto& [name, value] : step.added.begin()->first) {
       const double number = amount_in(value).value_or(0);
       if (number != 0 && is_constant(name, value) && accumulates(name, number).value_or(false))
-        add_change(name, number);
+        add_change(name, number, " if that row exists");
     }
   }
 
@@ -183,9 +183,10 @@ struct EffectWriter {
     return std::nullopt;
   }
 
-  void add_change(const std::string& column, double change) const {
-    add({pattern_of(place.name + "." + column), change},
-        "changes " + place.name + "." + column + " by " + (change > 0 ? "+" : "") + number_text(change));
+  void add_change(const std::string& column, double change, const char* condition = "") const {
+    add({pattern_of(place.name + "." + column), change}, "changes " + place.name + "." + column + " by " +
+                                                             (change > 0 ? "+" : "") + number_text(change) +
+                                                             condition);
   }
 
   void add_value(const std::string& column, const std::string& value) const {
