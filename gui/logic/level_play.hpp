@@ -61,6 +61,7 @@ class LevelPlay {
   // What the board with two stars does not survive; see debrief_limit(). Empty while that is looked for.
   [[nodiscard]] std::string limit() const;
   [[nodiscard]] bool is_seeking_flaw() const { return flaw_search_->is_running(); }
+  [[nodiscard]] bool has_flaw() const { return !flaw_.empty(); }
   // Why the board is not judged; empty if it is.
   [[nodiscard]] const std::string& not_judged() const { return not_judged_; }
   // The code of the board as it is judged; empty if it is not.

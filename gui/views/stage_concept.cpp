@@ -75,7 +75,9 @@ Box draw_concept(const StageDrawing& drawing, Box room) {
   signs.panel(room.from, room.to, drawing.theme.panel, drawing.theme.border);
   drawing.ui.note("concept card", room.from, room.to);
   bool& is_second = drawing.stage.shows_second_page;
-  draw_concept_page(drawing, room, room.from.y, zoom, has_pages && is_second);
+  // The page that says what breaks the learner's own board comes first.
+  draw_concept_page(drawing, room, room.from.y, zoom,
+                    has_pages && is_second != drawing.player.levels.has_flaw());
   if (!has_pages) return room;
   signs.right({room.to.x - drawing.px(12), room.from.y + drawing.px(16)}, 14, drawing.theme.accent,
               is_second ? say("← Back") : say("More →"), true);

@@ -127,7 +127,6 @@ TEST_CASE("each compensation is spelled out, and the stars say what they leave o
       "");
   driver.frames(2);
   driver.run_to_verdict();
-  driver.player.stage.shows_second_page = true;
   driver.frames(2);
   photograph(driver, "flaw");
   CHECK(driver.player.levels.stars().count() == kStars);
