@@ -129,8 +129,8 @@ std::string unlimited_margins_sentence(const std::vector<ExplainedMargin>& margi
   const auto unlimited = std::count_if(margins.begin(), margins.end(), has_no_limit);
   if (unlimited == 0) return {};
   return say(unlimited == std::ssize(margins)
-                 ? later("No outage, pause or delay that was tried has a limit below {1}.")
-                 : later("No other outage, pause or delay that was tried has a limit below {1}."),
+                 ? later("Every outage, pause or delay that was tried is safe for {1}.")
+                 : later("Every other outage, pause or delay that was tried is safe for {1}."),
              {exact_text(kLongestMargin)});
 }
 

@@ -199,7 +199,9 @@ std::string EventWords::of_message(const Subject& subject) const {
     case What::rejected:
       return for_job(subject, say("the handler <rejected it>"));
     case What::redriven:
-      return trouble_words(chronicle_, id, entry.job);
+      return say(is_webhook ? later("a redelivery of {1} was requested")
+                            : later("{1} was moved out of the dead-letter queue"),
+                 {job});
     case What::given_up_on:
       return say("{1} closed the connection, because {2}", {actor, trouble_words(chronicle_, id, kNoJob)});
     case What::partition_moved:

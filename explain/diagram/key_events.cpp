@@ -112,6 +112,11 @@ class KeyEventChooser {
     if (result_.undo != kNoEntry) offer(write_undone_by(result_.undo), EventRank::major);
     if (harm_.kind == StoryHarm::Kind::end_state && !harm_.evidence.empty()) drop_bystanders();
     for (const EntryId id : injected) offer(id, EventRank::essential);
+    // Without the redrive, nothing would explain the work that follows a dead letter.
+    const auto redrive = std::find_if(ranks_.begin(), ranks_.end(), [this](const auto& each) {
+      return chronicle_[each.first].what == What::redriven;
+    });
+    if (redrive != ranks_.end()) offer(redrive->first, EventRank::essential);
     const EntryId trigger = find_trigger();
     offer(trigger, EventRank::essential);
     offer_circumstances();

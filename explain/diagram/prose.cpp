@@ -17,23 +17,6 @@ std::string marked_name(const std::string& name) {
   return std::string(kNameStart).append(name).append(kNameEnd);
 }
 
-// A name that is not known to be a noun is quoted.
-std::string noun_phrase_for(const Board& board, const std::string& name) {
-  static constexpr std::array<std::string_view, 7> kNouns{"bank", "endpoint", "queue",    "sender",
-                                                          "shop", "sweeper",  "warehouse"};
-  const auto part = std::find_if(board.parts.begin(), board.parts.end(),
-                                 [&](const Part& each) { return each.drafted == name; });
-  if (part == board.parts.end()) return name;  // a replica: "worker 2"
-  const std::string kind = name_as_words(part->kind->name);
-  if (name == kind || std::count(kNouns.begin(), kNouns.end(), name) > 0) return say("the {1}", {name});
-  const bool is_only_one = std::all_of(board.parts.begin(), board.parts.end(), [&](const Part& each) {
-    return each.kind != part->kind || each.drafted == name;
-  });
-  const std::string first_word = kind.substr(0, kind.find(' '));
-  if (is_only_one && (name == first_word || name == first_word + 's')) return say("the {1}", {say(kind)});
-  return '`' + name + '`';
-}
-
 // Without a board, it only removes the marks.
 std::string without_marks(std::string text, const Board* board = nullptr) {
   for (std::size_t at = text.find(kNameStart); at != std::string::npos; at = text.find(kNameStart, at)) {
@@ -58,6 +41,22 @@ std::string with_plain_threads(std::string text, const std::vector<SequenceLane>
 }
 
 }  // namespace
+
+std::string noun_phrase_for(const Board& board, const std::string& name) {
+  static constexpr std::array<std::string_view, 7> kNouns{"bank", "endpoint", "queue",    "sender",
+                                                          "shop", "sweeper",  "warehouse"};
+  const auto part = std::find_if(board.parts.begin(), board.parts.end(),
+                                 [&](const Part& each) { return each.drafted == name; });
+  if (part == board.parts.end()) return name;  // a replica: "worker 2"
+  const std::string kind = name_as_words(part->kind->name);
+  if (name == kind || std::count(kNouns.begin(), kNouns.end(), name) > 0) return say("the {1}", {name});
+  const bool is_only_one = std::all_of(board.parts.begin(), board.parts.end(), [&](const Part& each) {
+    return each.kind != part->kind || each.drafted == name;
+  });
+  const std::string first_word = kind.substr(0, kind.find(' '));
+  if (is_only_one && (name == first_word || name == first_word + 's')) return say("the {1}", {say(kind)});
+  return '`' + name + '`';
+}
 
 Board with_marked_names(Board board) {
   for (Part& part : board.parts) {

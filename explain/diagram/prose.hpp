@@ -10,6 +10,9 @@
 
 namespace ackboard {
 
+// "the payment provider" for a part's name. A name that is not known to be a noun gets backticks.
+std::string noun_phrase_for(const Board& board, const std::string& name);
+
 // A copy whose parts have brackets around their names, so that a name in a sentence differs from the same
 // word in English. A trace of the original board fits it.
 Board with_marked_names(Board board);

@@ -21,7 +21,7 @@ struct Progress {
   const char* travelling;
 };
 constexpr Progress kWhileThisOne{later("{1}, during {2} of this one"),
-                                 later("{1}, while this one was in its buffer"),
+                                 later("{1}, while its own message was still buffered"),
                                  later("{1}, while this one was on its way")};
 constexpr Progress kWithThisOne{later("{1}, during {2} of this one"),
                                 later("{1}, with this one in its buffer"),

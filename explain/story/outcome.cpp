@@ -14,7 +14,9 @@ std::string distinct_effect_words(const Board& board, const std::vector<Effect>&
   const auto is_namesake = [&effect](const Effect& each) { return each.name == effect.name; };
   if (std::count_if(all.begin(), all.end(), is_namesake) == 1) return '`' + effect.name + '`';
   const Link& link = board.links[index(board.queues[index(effect.queue)].consumers.front())];
-  return say("effect `{1}` of {2}", {effect.name, board.parts[index(link.client)].drafted});
+  const std::string& worker = board.parts[index(link.client)].drafted;
+  if (effect.name == EffectWords{}.noun) return say("the effect of {1}", {worker});
+  return say("effect `{1}` of {2}", {effect.name, worker});
 }
 
 }  // namespace

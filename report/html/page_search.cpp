@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <optional>
 
+#include "explain/diagram/prose.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
@@ -36,7 +37,11 @@ std::string search_verdict_html(const std::string& verdict, const std::string& t
          "</span>: " + html_text(text) + "</p>";
 }
 
-std::string margins_html(const std::vector<ExplainedMargin>& margins) {
+std::string margins_html(std::vector<ExplainedMargin> margins, const Board& board) {
+  for (ExplainedMargin& margin : margins) {
+    for (std::string* const name : {&margin.where, &margin.culprit})
+      *name = with_curly_quotes(noun_phrase_for(board, *name));
+  }
   const std::vector<std::string> tightest = tightest_margin_sentences(margins),
                                  all = margin_sentences(margins);
   if (all == tightest) return search_list(all);
@@ -53,7 +58,7 @@ std::string passed_search_html(const VariantSearch& judged, const Assumptions& a
   // A search can have other goals than a run, and a margin means nothing without them.
   tried += ". The search has these goals: " + checked_goals_text(judged.stated->goals);
   return search_verdict_html("pass", tried) + search_list(coverage_sentences(judged, *judged.stated)) +
-         margins_html(judged.margins) + "<p class=\"note\">The search covered " +
+         margins_html(judged.margins, judged.stated->board) + "<p class=\"note\">The search covered " +
          coverage_words(judged, judged.stated->board) + " It assumed outages of up to " +
          length(assumed.outage) + ", pauses of up to " + length(assumed.pause) + ", client retries within " +
          length(assumed.retry_within) + " and redrives within " + length(assumed.redrive_within) + ".</p>";

@@ -196,18 +196,6 @@ std::string full_causes_text(const Explanation& explanation, bool all, const Sty
   return text;
 }
 
-// Counts the stories that share neither their pattern nor their job with a summary.
-std::string unsummarized_line(const Explanation& explanation, const Style& style) {
-  std::set<JobId> shown;
-  for (const Sequence& summary : explanation.summaries) {
-    for (const SequenceRow& row : summary.rows) shown.insert(row.job);
-  }
-  std::size_t count = 0;
-  for (const Group& group : groups_of(explanation.stories, false))
-    count += shown.contains(group.front()->job) ? 0 : group.size();
-  return count == 0 ? "" : one_line("Also: ", counted(count, "more case") + " with other events.", style);
-}
-
 // What the reader should know of a run that was cut short.
 std::string ending_text(const Explanation& explanation, const Style& style) {
   const Tally& tally = explanation.tally;
@@ -238,13 +226,14 @@ std::string explanation_text(const Explanation& explanation, ExplainDetail detai
            ending_text(explanation, style) + fix_paragraphs(explanation.fix, style);
   text += cause_text(explanation.summaries.front(), style) + leftover_text(explanation, style) +
           ending_text(explanation, style);
-  std::string others;
+  std::vector<std::string> others;
   for (const Sequence& summary : std::span(explanation.summaries).subspan(1))
-    others += one_line("Also: ", summary.headline, style);
-  others += unsummarized_line(explanation, style);
-  return text +
-         fitted_fix_paragraphs(explanation.fix, screen_lines(text + others, style) + kClosingLines, style) +
-         others;
+    others.push_back(summary.headline);
+  if (explanation.unsummarized > 0)
+    others.push_back(counted(explanation.unsummarized, "more case") + " with other events.");
+  text += fitted_fix_paragraphs(explanation.fix, screen_lines(text, style) + others.size() + kClosingLines,
+                                style);
+  return text + other_cause_lines(others, screen_lines(text, style) + kClosingLines, style);
 }
 
 }  // namespace ackboard

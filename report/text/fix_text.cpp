@@ -8,6 +8,7 @@
 #include "report/text/result_text.hpp"
 #include "report/text/search_text.hpp"
 #include "verdict/repair/advice.hpp"
+#include "verdict/search/search_limits.hpp"
 
 namespace ackboard {
 namespace {
@@ -102,7 +103,7 @@ std::string repair_evidence(const ShownRepair& shown, const Style& style) {
   }
   text += paragraph("  Cost:    ", cost_sentence(shown.costs), style.columns);
   if (!repair.wait.empty()) text += paragraph("  Wait:    ", printable(repair.wait), style.columns);
-  const std::vector<std::string> margins = margin_sentences(search.margins);
+  const std::vector<std::string> margins = tightest_margin_sentences(search.margins);
   for (const std::string& margin : margins)
     text += paragraph(&margin == &margins.front() ? "  Margins: " : "           ", printable(margin),
                       style.columns);
@@ -259,7 +260,7 @@ std::string fix_text(const ScenarioFix& fix, const Style& style) {
   }
   if (!fix.written.empty())
     return text + "\nWrote the " + (has_repair ? "first repair" : "accepted design") +
-           ". Comments are unchanged; an imported value must change in its template "
+           ", with the old comments. If you imported the file, change its template "
            "too.\nCheck it: ackboard search " +
            printable(file_word(fix.written)) + "\n";
   if (!designs.empty()) text += "\nSave a design with --out FILE --accept " + joined(designs, " or ") + ".\n";

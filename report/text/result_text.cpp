@@ -28,6 +28,16 @@ std::string one_line(const std::string& label, const std::string& text, const St
          "\n";
 }
 
+std::string other_cause_lines(const std::vector<std::string>& causes, std::size_t used_lines,
+                              const Style& style) {
+  std::string whole, cut;
+  for (const std::string& cause : causes) {
+    whole += paragraph("Also: ", printable(cause), style.columns);
+    cut += one_line("Also: ", cause, style);
+  }
+  return used_lines + screen_lines(whole, style) <= kScreenLines ? whole : cut;
+}
+
 std::string run_on_list(const std::string& title, const std::vector<std::string>& items, const Style& style) {
   return items.empty() ? "" : paragraph(title + ": ", printable(joined(items, "; ")), style.columns);
 }

@@ -24,6 +24,10 @@ std::size_t screen_lines(std::string_view text, const Style& style);
 // The label and as much of the text as fits on its line.
 std::string one_line(const std::string& label, const std::string& text, const Style& style);
 
+// An "Also:" for each cause. They are cut to one line each if the screen has no room for more.
+std::string other_cause_lines(const std::vector<std::string>& causes, std::size_t used_lines,
+                              const Style& style);
+
 // "Title: one; another". Empty if there are no items.
 std::string run_on_list(const std::string& title, const std::vector<std::string>& items, const Style& style);
 

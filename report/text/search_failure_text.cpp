@@ -104,23 +104,21 @@ std::string first_failure_text(const VariantSearch& search, const ScenarioSearch
          (causes.empty() ? "" : cause_text(causes.front(), style));
 }
 
-std::string other_failure_lines(const VariantSearch& search, const Style& style) {
+std::vector<std::string> other_causes(const VariantSearch& search) {
   const std::vector<SharedFailure> failures = shared_failures(search);
-  std::string text;
+  std::vector<std::string> others;
   for (const SharedFailure& failure : failures) {
     const std::vector<Sequence> causes = distinct_causes(failure);
     if (&failure != &failures.front()) {
       std::vector<std::string> goals;
       for (const BrokenGoal* broken : failure)
         goals.emplace_back(broken->goal ? broken->goal->measure->label : "Settled");
-      text += one_line("Also: ",
-                       listed(goals) + ". " +
-                           (causes.empty() ? damage_sentence(*failure.front()) : causes.front().headline),
-                       style);
+      others.push_back(listed(goals) + ". " +
+                       (causes.empty() ? damage_sentence(*failure.front()) : causes.front().headline));
     }
-    for (std::size_t at = 1; at < causes.size(); ++at) text += one_line("Also: ", causes[at].headline, style);
+    for (std::size_t at = 1; at < causes.size(); ++at) others.push_back(causes[at].headline);
   }
-  return text;
+  return others;
 }
 
 }  // namespace ackboard

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "io/text/layout.hpp"
 #include "verdict/search/scenario_search.hpp"
@@ -14,7 +15,7 @@ std::string all_failures_text(const VariantSearch& search, const ScenarioSearch&
 // The first counterexample with its violated goals and its steps. Empty if there is none.
 std::string first_failure_text(const VariantSearch& search, const ScenarioSearch& whole, const Style& style);
 
-// One line for each cause after the first.
-std::string other_failure_lines(const VariantSearch& search, const Style& style);
+// A sentence for each cause that first_failure_text() leaves out.
+std::vector<std::string> other_causes(const VariantSearch& search);
 
 }  // namespace ackboard

@@ -49,7 +49,7 @@ std::string outcome_sentence(const VariantSearch& search, const ScenarioSearch& 
              "does.";
     const SearchDepth& depth = result.depths.at(fewest);
     if (depth.broken == 0) {
-      return "a single fault violates a goal in " + number_text(result.timings.broken) + " of " +
+      return "a goal is violated in " + number_text(result.timings.broken) + " of " +
              number_text(result.timings.all()) + " races and other timings.";
     }
     return number_text(depth.broken) + " of " + schedules_text(depth.schedules, fewest) +
@@ -170,12 +170,14 @@ std::string brief_limits(const VariantSearch& search, const ScenarioSearch& whol
     const bool are_all_unlimited = std::all_of(search.margins.begin(), search.margins.end(), has_no_limit);
     if (!search.margins.empty())
       text += paragraph("Margins: ",
-                        are_all_unlimited ? unlimited_margins_sentence(search.margins)
-                                          : "None was found within the simulated durations.",
+                        are_all_unlimited
+                            ? unlimited_margins_sentence(search.margins)
+                            : "It stayed safe under the longer outages, pauses and delays that were tried.",
                         style.columns);
     return text + hint_paragraph("--verbose lists all margins and limits.", style);
   }
-  text += paragraph("", "Margins for one sampled fault (--verbose lists all):", style.columns);
+  text += paragraph("", "Margins for one sampled fault (--verbose lists all). It stays safe while",
+                    style.columns);
   for (const ExplainedMargin& margin : margins)
     text += paragraph("  ",
                       printable(margin_condition(margin) + " " + exact_text(margin.safe_up_to) + "; " +
@@ -189,10 +191,13 @@ std::string brief_limits(const VariantSearch& search, const ScenarioSearch& whol
 std::string brief_advice(const Subject& variant, const ScenarioSearch& whole, std::size_t used_lines,
                          const Style& style) {
   const VariantSearch& search = *variant.search;
-  const std::string after = repeat_line(variant) + other_failure_lines(search, style) +
-                            warning_paragraphs(own_limits(search, whole), style);
-  if (!search.fix) return fix_command_text(search, style) + after;
-  return fitted_fix_paragraphs(search.fix, used_lines + screen_lines(after, style), style) + after;
+  const std::vector<std::string> others = other_causes(search);
+  const std::string repeat = repeat_line(variant),
+                    warnings = warning_paragraphs(own_limits(search, whole), style);
+  used_lines += screen_lines(repeat + warnings, style);
+  const std::string fix = search.fix ? fitted_fix_paragraphs(search.fix, used_lines + others.size(), style)
+                                     : fix_command_text(search, style);
+  return fix + repeat + other_cause_lines(others, used_lines + screen_lines(fix, style), style) + warnings;
 }
 
 std::string verbose_advice(const Subject& variant, std::vector<std::string>& definitions,

@@ -107,4 +107,42 @@ TEST_CASE("faults that a sentence leaves out are told in the order of time") {
             .starts_with("Before that, "));
 }
 
+TEST_CASE("a fix that moves a publish into the transaction speaks of the outbox") {
+  const Answer answer = ackboard_says({"search", testing::source_path("scenarios/outbox.json"), "--variant",
+                                       "told-after-the-commit", "--faults", "1"});
+  CHECK(says(answer.out, "Job 1 has the effect of service but lacks the effect of warehouse"));
+  CHECK(says(answer.out, "write the outgoing message to an outbox in the same transaction"));
+}
+
+TEST_CASE("the steps include a redrive, and another cause is whole if the screen has room", "[large]") {
+  const Answer answer = ackboard_says(
+      {"search", testing::source_path("scenarios/designs/order-saga.json"), "--variant", "confirm-always"});
+  CHECK(says(answer.out, "job 1 was moved out of the dead-letter queue"));
+  CHECK(says(answer.out, "which is not an allowed outcome: checkout wrote `confirmed`"));
+}
+
+TEST_CASE("explain counts the cases that none of its five causes stands for") {
+  const Answer answer = ackboard_says({"explain", "-"}, R"({"version": 1, "name": "many",
+    "board": {
+      "shop": {"kind": "users", "jobs": 8, "arrivals": "every 100 s"},
+      "queue": {"kind": "broker"},
+      "worker": {"kind": "worker", "handler": ["call", "ack"]},
+      "bank": {"kind": "payment_provider"}},
+    "links": [
+      {"from": "shop", "to": "queue", "protocol": "amqp"},
+      {"from": "queue", "to": "worker", "protocol": "amqp"},
+      {"from": "worker", "to": "bank", "protocol": "http1"}],
+    "faults": [
+      {"kind": "lose", "what": "acknowledgment", "link": "queue->worker", "job": 1},
+      {"kind": "lose", "what": "confirm", "link": "shop->queue", "job": 2},
+      {"kind": "lose", "what": "answer", "link": "worker->bank", "job": 3},
+      {"kind": "crash", "part": "worker", "after": "call", "job": 4},
+      {"kind": "fail", "part": "worker", "step": "ack", "job": 5},
+      {"kind": "fail", "part": "bank", "after_work": true, "job": 6},
+      {"kind": "fail", "part": "bank", "after_work": true, "job": 7},
+      {"kind": "lose", "what": "acknowledgment", "link": "queue->worker", "job": 8}]})");
+  CHECK(says(answer.out, "8 duplicates"));
+  CHECK(says(answer.out, "Also: 2 more cases with other events."));  // job 8 is like job 1
+}
+
 }  // namespace ackboard::cli_search_causes_test

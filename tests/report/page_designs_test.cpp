@@ -65,7 +65,8 @@ TEST_CASE("a page explains its deliveries and its completion time", "[page]") {
       prefetched,
       "The 13 deliveries are 10 first deliveries and 3 redeliveries. Payment 4 was redelivered because its "
       "acknowledgment was lost with its connection. Each of payments 5 and 6 was redelivered because its "
-      "connection was lost with the acknowledgment of payment 4, while this one was in its buffer.</p>"));
+      "connection was lost with the acknowledgment of payment 4, while its own message was still "
+      "buffered.</p>"));
   CHECK(contains(prefetched, "Completion time runs from the start until every payment"));
   CHECK(contains(page_of("mini-board", "board.payments.prefetch=1"),
                  "1 redelivery. Payment 4 was redelivered because its acknowledgment was lost with its "

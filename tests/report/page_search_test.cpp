@@ -31,8 +31,8 @@ std::string search_section(const std::string& page) {
 TEST_CASE("a page lists the margins of a variant that passes its search", "[page]") {
   const std::string section = search_section(page_of(InboxScenario{}));
   CHECK(contains(section, "pass</span>: no goal is violated by 36 single faults, nor by "));
-  CHECK(contains(section, "<li>Safe while a client retries within 1 h; then db has forgotten"));
-  CHECK(contains(section, "<li>No other outage, pause or delay that was tried has a limit below 30 d.</li>"));
+  CHECK(contains(section, "<li>Safe while a client retries within 1 h; then “db” has forgotten"));
+  CHECK(contains(section, "<li>Every other outage, pause or delay that was tried is safe for 30 d.</li>"));
   CHECK(contains(section, "client retries within 10 min"));
 }
 

@@ -30,9 +30,15 @@ void add_summaries(Explanation& explanation) {
   std::set<std::string_view> patterns;
   std::set<std::pair<JobId, StoryKind>> jobs;
   for (const Story& story : explanation.stories) {
-    if (jobs.size() == kMostStories) break;
-    if (patterns.insert(story.pattern).second && jobs.emplace(story.job, story.kind).second)
-      add_distinct(explanation.summaries, sequence_of(chronicle, cause_of(story)));
+    if (patterns.contains(story.pattern)) continue;
+    const bool is_new = !jobs.contains({story.job, story.kind});
+    if (is_new && jobs.size() == kMostStories) {
+      ++explanation.unsummarized;
+      continue;
+    }
+    patterns.insert(story.pattern);
+    jobs.emplace(story.job, story.kind);
+    if (is_new) add_distinct(explanation.summaries, sequence_of(chronicle, cause_of(story)));
   }
   for (const ExplainedMiss& missed : explanation.missed) {
     if (!missed.cause.empty()) add_distinct(explanation.summaries, sequence_of(chronicle, missed.source));

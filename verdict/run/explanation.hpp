@@ -27,6 +27,7 @@ struct Explanation {
   std::vector<GoalResult> violated{};  // all violated goals; none if a job was asked for
   std::optional<FixAdvice> fix{};
   std::vector<Sequence> summaries{};  // the short form of each missed goal, and of the first distinct stories
+  std::size_t unsummarized = 0;       // the number of stories for which no summary stands
 };
 
 struct ExplainSettings {

@@ -175,7 +175,8 @@ std::string unsimulated_durations(const std::vector<ExplainedMargin>& margins) {
   std::size_t real = 0;
   for (const ExplainedMargin& margin : margins) {
     if (margin.harm.empty() && !has_no_limit(margin))
-      return "some faults over " + exact_text(margin.safe_up_to);
+      return "some long faults, such as those over " + exact_text(margin.safe_up_to) +
+             (margin.where.empty() ? "" : " at " + margin.where);
     if (!margin.harm.empty() && ++real == kTightestMargins) break;
   }
   return {};
@@ -199,7 +200,7 @@ std::vector<std::string> untested_faults(const VariantSearch& search, const Sear
   if (failing_steps_of(*search.variant) == FailingSteps::none &&
       !unforced_faults_of_search(search.variant->board).empty())
     gaps.emplace_back(R"(a call that fails for good (list "outcomes"))");
-  if (excuses_slowness(*search.stated)) gaps.emplace_back(R"(goals on time in a pause (assume a "pause"))");
+  if (excuses_slowness(*search.stated)) gaps.emplace_back(R"(deadlines during a pause (assume a "pause"))");
   add_once(gaps, unsimulated_durations(search.margins));
   return gaps;
 }

@@ -46,15 +46,23 @@ void check_then_record(Handler& handler) {
   move_to_end(handler, "ack");
 }
 
-bool publishes_directly_after_commit(const Proposals& proposals) {
+// Says what use_one_transaction() changes in this handler.
+const char* one_transaction_words(const Proposals& proposals) {
   bool is_committed = false;
   for (const BoardStep& step : proposals.part().steps) {
     is_committed = is_committed || step.role == StepRole::closes;
-    if (is_committed && step.role == StepRole::publishes && step.link != kNoLink &&
-        proposals.server_of(step.link).role == Role::broker)
-      return true;
+    if (!is_committed || step.role != StepRole::publishes || step.link == kNoLink) continue;
+    if (proposals.server_of(step.link).role == Role::broker)
+      return later(
+          "publish before the commit, so that a redelivery publishes again, although a rollback then leaves "
+          "a message about work that is not done yet.");
+    return later(
+        "write the outgoing message to an outbox in the same transaction as the work, and let a relay "
+        "publish it, so that both happen or neither.");
   }
-  return false;
+  return later(
+      "commit the deduplication key and the work in one transaction, and send the <ack> after it, so that a "
+      "redelivery finds both or neither.");
 }
 
 void write_only_if_newer(Handler& handler) {
@@ -97,13 +105,7 @@ void propose_for_handler(Proposals& proposals) {
   const Handler& handler = proposals.handler();
   if (has_step(handler, StepRole::applies) || has_step(handler, StepRole::records)) {
     proposals.change_handler("transaction", kDuplicated | kUnapplied, use_one_transaction,
-                             publishes_directly_after_commit(proposals)
-                                 ? later("publish before the commit, so that a redelivery publishes again, "
-                                         "although a rollback then leaves a "
-                                         "message about work that is not done yet.")
-                                 : later("commit the deduplication key and the work in one transaction, and "
-                                         "send the <ack> after it, so that a "
-                                         "redelivery finds both or neither."));
+                             one_transaction_words(proposals));
     proposals.change_handler(
         "transaction", kDuplicated | kUnapplied,
         [database = database_to_name(proposals)](Handler& changed) {
