@@ -38,7 +38,7 @@ fault='kill after the charge of job 1'
 expect 1 'duplicate charge' try --webhook /webhook --fault "$fault" -- python3 webhook_naive.py
 expect 0 PASS try --lambda app.handler --fault "$fault"
 if ((${#emulator[@]} == 0)); then # qemu-user has no seccomp filters, which the watch on SQLite needs
-  SHOP_DB=shop.db expect 0 'in SQLite' try --webhook /webhook --jobs 1 -- python3 "$root/examples/webhook_mended.py"
+  SHOP_DB=shop.db expect 0 'shop.db:' try --webhook /webhook --jobs 1 -- python3 "$root/examples/webhook_mended.py"
 fi
 "$root/tests/package/fingerprints.py" "${emulator[@]}" bin/ackboard
 echo "the ARM64 packages run"

@@ -4,6 +4,7 @@
 #include "io/scenario/scenario.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/try/faults_at.hpp"
+#include "try/core/guess/evidence.hpp"
 #include "try/kinds.hpp"
 #include "try/model/handler_place.hpp"
 

@@ -46,8 +46,12 @@ def write_shards(site, count, *words):
 
 
 def assert_same(serial, divided):
-    """Payment IDs are random, and the number of possible pairs varies even between two serial trials."""
-    lines = [re.sub(r"\d{9,}|\d+ of \d+(?= pairs of faults)", "N", text).splitlines() for text in (serial, divided)]
+    """Payment IDs are random, and the number of possible pairs varies even between two serial trials.
+
+    A shard stores no value of --env, so the review command of a merge refers to the variables instead.
+    """
+    varying = r"\d{9,}|\d+ of \d+(?= pairs of faults)|(?<=eview it: ackboard try ).*--review .*"
+    lines = [re.sub(varying, "N", text).splitlines() for text in (serial, divided)]
     assert lines[0] == lines[1], "\n".join(difflib.unified_diff(*lines, lineterm=""))
 
 

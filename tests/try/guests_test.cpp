@@ -224,7 +224,8 @@ TEST_CASE("a lock in memory keeps no copy away from a second process", "[long][r
     const TrialAnswer answer = run_trial(options);
     CHECK(names_of(answer, Outcome::inconclusive) ==
           Names{"replica before the charge", "replica after the charge"});
-    CHECK(answer.notes.at(0).find("add --replicas 1") != std::string::npos);
+    CHECK(std::ranges::any_of(answer.notes,
+                              [](const std::string& note) { return note.ends_with("add --replicas 1."); }));
   }
 }
 

@@ -9,6 +9,7 @@
 #include "tests/try/history_json.hpp"
 #include "tests/try/programs.hpp"
 #include "tests/try/shared_servers.hpp"
+#include "try/core/compare/standard.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
 #include "try/verdict.hpp"
@@ -59,10 +60,17 @@ TrialOptions options_of(const std::string& name) {
   return options;
 }
 
+// The standard is not saved, because it follows from the runs.
+History restored_history(const nlohmann::json& json, const TrialOptions& options) {
+  auto history = json.get<History>();
+  history.baseline.standard = standard_of(options, history);
+  return history;
+}
+
 struct SavedTrial {
   explicit SavedTrial(const std::string& name)
       : options(options_of(name)),
-        history(nlohmann::json::parse(std::ifstream(path_of(name))).get<History>()) {}
+        history(restored_history(nlohmann::json::parse(std::ifstream(path_of(name))), options)) {}
 
   [[nodiscard]] TrialAnswer answer() const {
     TrialAnswer judged = check_history(options, history);
@@ -148,8 +156,8 @@ TEST_CASE("real trials give the results of the saved histories", "[histories][lo
     REQUIRE(answer.end == TrialEnd::tried);
     if (std::getenv("ACKBOARD_APPROVE") != nullptr) std::ofstream(path_of(name)) << history_text(history);
     CHECK(results_of(SavedTrial(name).answer()) == results_of(answer));
-    CHECK(check_history(options, nlohmann::json::parse(history_text(history)).get<History>()).notes ==
-          answer.notes);
+    CHECK(check_history(options, restored_history(nlohmann::json::parse(history_text(history)), options))
+              .notes == answer.notes);
   }
 }
 
