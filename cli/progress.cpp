@@ -23,7 +23,8 @@ constexpr auto kRedraw = 250ms;
 constexpr std::size_t kWhole = 1000;  // thousandths of a run
 constexpr std::string_view kEraseLine = "\r\x1b[K", kEraseBelow = "\x1b[J";
 
-std::atomic<bool> has_lines_below{false};  // of the cursor; a signal handler must not write over them
+// Whether previews stand below the cursor. A signal handler erases them before it writes.
+std::atomic<bool> has_lines_below{false};
 
 }  // namespace
 

@@ -129,8 +129,8 @@ std::string unlimited_margins_sentence(const std::vector<ExplainedMargin>& margi
   const auto unlimited = std::count_if(margins.begin(), margins.end(), has_no_limit);
   if (unlimited == 0) return {};
   return say(unlimited == std::ssize(margins)
-                 ? later("Every outage, pause or delay that was tried is safe for {1}.")
-                 : later("Every other outage, pause or delay that was tried is safe for {1}."),
+                 ? later("All outages, pauses and delays that were tried are safe for up to {1}.")
+                 : later("All other outages, pauses and delays that were tried are safe for up to {1}."),
              {exact_text(kLongestMargin)});
 }
 

@@ -103,7 +103,9 @@ std::string repair_evidence(const ShownRepair& shown, const Style& style) {
   }
   text += paragraph("  Cost:    ", cost_sentence(shown.costs), style.columns);
   if (!repair.wait.empty()) text += paragraph("  Wait:    ", printable(repair.wait), style.columns);
-  const std::vector<std::string> margins = tightest_margin_sentences(search.margins);
+  std::vector<std::string> margins = tightest_margin_sentences(search.margins);
+  if (margins != margin_sentences(search.margins))
+    margins.emplace_back("These are the tightest; search --verbose lists all.");
   for (const std::string& margin : margins)
     text += paragraph(&margin == &margins.front() ? "  Margins: " : "           ", printable(margin),
                       style.columns);

@@ -170,13 +170,12 @@ std::string brief_limits(const VariantSearch& search, const ScenarioSearch& whol
     const bool are_all_unlimited = std::all_of(search.margins.begin(), search.margins.end(), has_no_limit);
     if (!search.margins.empty())
       text += paragraph("Margins: ",
-                        are_all_unlimited
-                            ? unlimited_margins_sentence(search.margins)
-                            : "It stayed safe under the longer outages, pauses and delays that were tried.",
+                        are_all_unlimited ? unlimited_margins_sentence(search.margins)
+                                          : "No duration that was simulated violates a goal.",
                         style.columns);
     return text + hint_paragraph("--verbose lists all margins and limits.", style);
   }
-  text += paragraph("", "Margins for one sampled fault (--verbose lists all). It stays safe while",
+  text += paragraph("", "Margins for one sampled fault (--verbose lists all). The design stays safe while",
                     style.columns);
   for (const ExplainedMargin& margin : margins)
     text += paragraph("  ",

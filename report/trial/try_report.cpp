@@ -54,9 +54,10 @@ std::string reference_to(const std::string& variable) {
   return trial::is_pair_name(variable) ? "\"$" + variable + '"' : "'***'";
 }
 
-std::string without_layout(const std::string& json) {
-  const auto root = parse_document(json).root;
-  return root ? json_line(json_of(*root)) : json;
+trial::TrialOptions with_compact_contract(trial::TrialOptions options) {
+  if (const auto root = parse_document(options.setting("contract")).root)
+    options.settings["contract"] = json_line(json_of(*root));
+  return options;
 }
 
 // The words that try one fault again.
@@ -139,7 +140,9 @@ std::string markdown_list(const std::string& title, const std::vector<std::strin
 
 }  // namespace
 
-std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options, ShownVariables shown) {
+std::pair<std::string, std::string> replay_command(const trial::TrialOptions& stated, ShownVariables shown) {
+  // A short secret is recognized by the text around it, so the layout must change first.
+  const trial::TrialOptions options = with_compact_contract(stated);
   const trial::Secrets secrets(options);
   std::string words = "ackboard try";
   std::vector<std::pair<std::string, std::string>> given;
@@ -147,9 +150,7 @@ std::pair<std::string, std::string> replay_command(const trial::TrialOptions& op
     const std::string flag = "--" + std::string(option.name);
     if (option.scope == trial::OptionSpec::Scope::secret || options.setting(option.name).empty()) continue;
     if (option.form == trial::OptionSpec::Form::flag) words += " " + flag;
-    if (option.form == trial::OptionSpec::Form::text)
-      given.emplace_back(flag, option.name == "contract" ? without_layout(options.setting(option.name))
-                                                         : options.setting(option.name));
+    if (option.form == trial::OptionSpec::Form::text) given.emplace_back(flag, options.setting(option.name));
     for (const auto& [name, value] : options.pairs(option.name))
       given.emplace_back(
           flag, value.empty() && option.form == trial::OptionSpec::Form::hosts ? name : name + "=" + value);

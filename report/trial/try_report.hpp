@@ -15,7 +15,7 @@ namespace ackboard {
 enum class ShownVariables : std::uint8_t { none, harmless };
 
 // The command that repeats the trial, before and after a further option. It takes secrets from variables.
-std::pair<std::string, std::string> replay_command(const trial::TrialOptions& options,
+std::pair<std::string, std::string> replay_command(const trial::TrialOptions& stated,
                                                    ShownVariables shown = ShownVariables::none);
 
 struct TrialReport {

@@ -125,7 +125,10 @@ class TrialText {
 
   [[nodiscard]] std::string other_cause(const trial::Cause& cause) const {
     const TrialRow& row = *cause.runs.front();
-    if (is_tight_) return one_line("Also: ", cause.fixes.empty() ? row.found : cause.text, style_);
+    if (is_tight_)
+      return one_line(
+          "Also: ", cause.fixes.empty() || cause.text == causes_.front().text ? row.found : cause.text,
+          style_);
     return paragraphs("Also: ", {row.found + " (" + trial::run_name(answer_, row) + "). " + cause.text});
   }
 
@@ -154,7 +157,7 @@ class TrialText {
         text += (text.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
     }
     if (!answer_.review_command.empty() && !(answer_.questions.empty() && answer_.wrong_effects.empty()))
-      text += (trial::is_failure(answer_) ? "If a difference is harmless, review it: " : "Review it: ") +
+      text += (causes_.empty() ? "Review it: " : "If a difference is harmless, review it: ") +
               printable(answer_.review_command) + "\n";
     return text;
   }

@@ -32,7 +32,8 @@ TEST_CASE("a page lists the margins of a variant that passes its search", "[page
   const std::string section = search_section(page_of(InboxScenario{}));
   CHECK(contains(section, "pass</span>: no goal is violated by 36 single faults, nor by "));
   CHECK(contains(section, "<li>Safe while a client retries within 1 h; then “db” has forgotten"));
-  CHECK(contains(section, "<li>Every other outage, pause or delay that was tried is safe for 30 d.</li>"));
+  CHECK(contains(section,
+                 "<li>All other outages, pauses and delays that were tried are safe for up to 30 d.</li>"));
   CHECK(contains(section, "client retries within 10 min"));
 }
 

@@ -141,6 +141,12 @@ class Wording(InFolder):
         self.assertIn("never written to audit_log and never written to orders; wallets differs too.", output)
         self.assertIn("If a difference is harmless, review it: ackboard try", output)
 
+    def test_a_command_has_the_contract_on_one_line_and_without_secrets(self):
+        (self.folder / "consumer.py").write_text(WALLET)
+        output = self.trial(1, "--contract", '{\n  "effects": {"orders.password": "letmein"}}', *TRIAL)
+        self.assertIn('{"effects":{"orders.password":', output)
+        self.assertNotIn("letmein", output)
+
 
 class Exercises(InFolder):
     def solution(self, level, old, new):

@@ -74,7 +74,7 @@ MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
     return Diagnosis{
         "A customer's second payment overwrites " + seen.text_of(Clue::changed_place) + ", or skips it.",
         "Check that the write adds to the stored value, and that the deduplication key is the ID of the "
-        "payment, not of the customer."};
+        "payment, not of the customer. If only the first payment should count, accept that with --review."};
   if (seen.has(FaultAction::related))
     return Diagnosis{"A customer's second payment is taken for a duplicate.",
                      "Derive keys from the ID of the payment or invoice, not from the customer, subscription "

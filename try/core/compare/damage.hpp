@@ -27,7 +27,7 @@ struct Damage {
   std::uint32_t count = 0;
   std::vector<std::uint32_t> jobs{};       // empty for a total
   std::string values{};                    // of a state or a total: "3 instead of 2"
-  std::set<std::string> further_places{};  // differ too, and have no damage of their own
+  std::set<std::string> further_places{};  // the differing tables beyond those that are described
 
   [[nodiscard]] bool is_duplicate() const { return count > 1; }
 };

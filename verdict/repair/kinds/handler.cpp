@@ -48,7 +48,7 @@ void check_then_record(Handler& handler) {
 
 // Says what use_one_transaction() changes in this handler.
 const char* one_transaction_words(const Proposals& proposals) {
-  bool is_committed = false;
+  bool is_committed = false, has_late_outbox = false;
   for (const BoardStep& step : proposals.part().steps) {
     is_committed = is_committed || step.role == StepRole::closes;
     if (!is_committed || step.role != StepRole::publishes || step.link == kNoLink) continue;
@@ -56,10 +56,12 @@ const char* one_transaction_words(const Proposals& proposals) {
       return later(
           "publish before the commit, so that a redelivery publishes again, although a rollback then leaves "
           "a message about work that is not done yet.");
+    has_late_outbox = true;
+  }
+  if (has_late_outbox)
     return later(
         "write the outgoing message to an outbox in the same transaction as the work, and let a relay "
         "publish it, so that both happen or neither.");
-  }
   return later(
       "commit the deduplication key and the work in one transaction, and send the <ack> after it, so that a "
       "redelivery finds both or neither.");
