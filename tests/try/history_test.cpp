@@ -186,24 +186,25 @@ TEST_CASE("the planner asks for exactly the runs of each saved history") {
 
 TEST_CASE("history: an endpoint without keys charges twice, and nothing further is planned") {
   const SavedTrial trial("webhook-naive");
-  CHECK(names_of(trial.answer(), Outcome::holds) == Names{"kill at the delivery", "cut at the delivery",
-                                                          "kill before the charge", "cut before the charge",
-                                                          "fail before the charge", "kill after the answer"});
+  CHECK(trial.answer().equivalents.at(0).name == "kill at the delivery of job 1");
+  CHECK(names_of(trial.answer(), Outcome::holds) == Names{"cut at the delivery", "kill before the charge",
+                                                          "cut before the charge", "fail before the charge",
+                                                          "kill after the answer"});
   CHECK(names_of(trial.answer(), Outcome::twice) == Names{"twin before the charge", "kill after the charge",
                                                           "cut after the charge", "twin after the charge",
                                                           "kill before the answer", "cut before the answer"});
   for (const Stage stage :
        {Stage::late_errors, Stage::extras, Stage::pairs, Stage::concurrent, Stage::concurrent_faults})
-    CHECK(trial.planned(stage, 12).empty());
+    CHECK(trial.planned(stage, 11).empty());
 }
 
 TEST_CASE("history: options add faults, select one, or name one that does not exist") {
   SavedTrial trial("webhook-naive");
   trial.options.wait = std::chrono::seconds(1);
-  CHECK(trial.planned(Stage::singles, 0).at(7) == "stall after the charge of job 1");
+  CHECK(trial.planned(Stage::singles, 0).at(6) == "stall after the charge of job 1");
   trial.options.most_faults = 2;
-  CHECK(trial.planned(Stage::pairs, 12).at(0) ==
-        "kill at the delivery of job 1, then kill at the 2nd delivery of job 1");
+  CHECK(trial.planned(Stage::pairs, 11).at(0) ==
+        "cut at the delivery of job 1, then kill at the 2nd delivery of job 1");
   trial.options.fault = "fail after the charge of job 1";
   CHECK(trial.planned(Stage::late_errors, 0) == Names{trial.options.fault});
   trial.options.fault = "kill after the chrage of job 1";
@@ -222,9 +223,9 @@ TEST_CASE("history: a bug that affects only the third payment is found there") {
 
 TEST_CASE("history: an error after the charge is planned only for a consumer that changes its key") {
   const SavedTrial trial("webhook-new-key");
-  CHECK(trial.planned(Stage::late_errors, 12) == Names{"outage before the charge of job 1",
-                                                       "rate limit before the charge of job 1",
-                                                       "fail after the charge of job 1"});
+  CHECK(trial.planned(Stage::late_errors, 9) == Names{"outage before the charge of job 1",
+                                                      "rate limit before the charge of job 1",
+                                                      "fail after the charge of job 1"});
   CHECK(names_of(trial.answer(), Outcome::twice) == Names{"fail after the charge"});
   CHECK(SavedTrial("queue-keyed").planned(Stage::late_errors) ==
         Names{"rate limit before the charge of job 1"});
