@@ -48,10 +48,12 @@ def write_shards(site, count, *words):
 def assert_same(serial, divided):
     """Payment IDs are random, and the number of possible pairs varies even between two serial trials.
 
-    A shard stores no value of --env, so the review command of a merge refers to the variables instead.
+    The review command of a merge has --review last, and refers to $BUG because a shard stores no value of --env.
     """
-    varying = r"\d{9,}|\d+ of \d+(?= pairs of faults)|(?<=eview it: ackboard try ).*--review .*"
-    lines = [re.sub(varying, "N", text).splitlines() for text in (serial, divided)]
+    def comparable(text):
+        text = re.sub(r"(ackboard try )(.*)(--review \S+ )", r"\1\3\2", text)
+        return re.sub(r"\d{9,}|\d+ of \d+(?= pairs of faults)|(?<=--env BUG=)\S+", "N", text).splitlines()
+    lines = [comparable(serial), comparable(divided)]
     assert lines[0] == lines[1], "\n".join(difflib.unified_diff(*lines, lineterm=""))
 
 
