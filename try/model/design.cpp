@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "try/core/guess/evidence.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/model/section.hpp"
 

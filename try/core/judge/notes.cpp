@@ -3,6 +3,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/progress.hpp"
 
