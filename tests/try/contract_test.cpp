@@ -132,6 +132,56 @@ TEST_CASE("the constant words of a generated text are compared", "[contract]") {
   CHECK(entries_after(design, line("credit 499")).ends_with("] different"));
 }
 
+// SQL for generated words that contain the year, the month or a time of day.
+constexpr std::array kWordsLikeDates{"strftime('AB%YCD')", "strftime('%Yf')", "strftime('%Y%m')",
+                                     "strftime('9c1e44d0-%Y-4b7a-9f02-a%Ye5c4d18')", "'fa:12:34:be'"};
+constexpr const char* kRandomWord = "hex(randomblob(8))";
+
+TEST_CASE("a generated word may contain a date by chance", "[contract]") {
+  const std::string word = GENERATE(from_range(kWordsLikeDates));
+  const std::string start = GENERATE("''", "datetime('now') || ' credit '", "strftime('INV-%Y-x')");
+  INFO(start << " || " << word);
+  const auto line = [&](const std::string& end) {
+    return "insert into lines values ('{id}', " + start + " || " + end + ");";
+  };
+  const Shop::Design design{"create table lines(payment, text)", line(kRandomWord)};
+  CHECK(entries_after(design, line(word)).empty());
+  CHECK(entries_after(design, line(word) + design.handler) == "lines extra");
+  CHECK(Shop(design).after(line(word)).empty());
+}
+
+TEST_CASE("a chance date in a run without faults weakens no comparison", "[contract]") {
+  const auto line = [](const std::string& start) {
+    return "insert into lines values ('{id}', " + start +
+           " || iif((select count(*) from lines) = 4, strftime('AB%YCD'), hex(randomblob(8))));";
+  };
+  const Shop::Design design{"create table lines(payment, text)", line("date('now') || ' credit '")};
+  CHECK(entries_after(design, design.handler).empty());
+  for (const char* const start : {"date('now') || ' debit '", "date('now', '+40 days') || ' credit '"})
+    CHECK_THAT(entries_after(design, line(start)), Catch::EndsWith("] different"));
+}
+
+TEST_CASE("a date that every generated word has is compared", "[contract]") {
+  const auto line = [](const std::string& text) {
+    return "insert into lines values ('{id}', " + text + ");";
+  };
+  const std::string schema = "create table lines(payment, text)", dated = "strftime('%Y-x') || random()";
+  CHECK_THAT(entries_after({schema, line(dated)}, line("'pending'")), Catch::EndsWith("different"));
+  CHECK_THAT(entries_after({schema, line(dated) + line("'x' || random()")}, line(dated) + line(dated)),
+             Catch::Contains("missing"));
+  const Shop::Design list = orders("x = x || " + dated + " || '/'", "'log: '");
+  CHECK(entries_after(list, list.handler).empty());
+  CHECK(entries_after(list, list.handler + list.handler) == "orders.x extra");
+}
+
+TEST_CASE("a generated element of a list may contain a date by chance", "[contract]") {
+  const std::string word = GENERATE(from_range(kWordsLikeDates)), append = "x = x || ',' || ";
+  INFO(word);
+  const Shop::Design design = orders(append + kRandomWord, "'a'");
+  CHECK(entries_after(design, set_order(append + word)).empty());
+  CHECK(entries_after(design, set_order(append + word) + design.handler) == "orders.x extra");
+}
+
 TEST_CASE("a write that cannot be compared is inconclusive until it is accepted", "[contract]") {
   for (const char* const change : {"x = x + abs(random() % 1000000)", "x = x || hex(randomblob(8))"}) {
     const Shop::Design design = orders(change, "1");

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "try/core/compare/runs.hpp"
+#include "try/core/compare/word_pattern.hpp"
 #include "try/core/values.hpp"
 
 namespace ackboard::trial {
@@ -166,9 +167,9 @@ class FactReader {
         return rest.starts_with(each) && is_word_boundary(text, at + each.size());
       });
       if (date != dates_.end()) {
-        text.replace(at, date->size(), "{date}");
+        text.replace(at, date->size(), kAnyDate);
       } else if (has_shape(rest, "00:00")) {
-        text.replace(at, rest.find_first_not_of("0123456789:."), "{clock}");
+        text.replace(at, rest.find_first_not_of("0123456789:."), kAnyClock);
       }
     }
     return text;

@@ -72,7 +72,7 @@ class ColumnLearner {
       : samples_(samples), cells_(cells) {}
 
   [[nodiscard]] ColumnMeasure strictest_measure(bool is_key) const {
-    ColumnMeasure how{Measure::none, common_words(), {}};
+    ColumnMeasure how{Measure::none, word_patterns(), {}};
     for (const FactColumn* const cell : cells_.back()) {
       if (cell->after && cell->after->days)
         how.days.push_back(cell->after->is_present ? 0 : *cell->after->days);
@@ -175,6 +175,17 @@ class ColumnLearner {
       common = std::move(words);
     }
     return common;
+  }
+
+  [[nodiscard]] WordPatterns word_patterns() const {
+    std::vector<std::vector<std::string_view>> texts;
+    for (const auto& cells : cells_) {
+      texts.emplace_back();
+      for (const FactColumn* const cell : cells) {
+        if (cell->after) texts.back().emplace_back(cell->after->text);
+      }
+    }
+    return {common_words(), texts};
   }
 
   [[nodiscard]] bool is_even(const ColumnMeasure& how) const {

@@ -49,22 +49,23 @@ std::string time_text(const FactValue& value, const ColumnMeasure& how, bool is_
   return text(is_next_day && near != how.days.end() && days < kShortestPeriod ? *near : days);
 }
 
-std::string with_usual_words(const std::string& text, const ColumnMeasure& how) {
-  std::vector<std::string_view> words = words_of_value(text);
-  std::ranges::sort(words, std::greater(), [](std::string_view each) { return each.begin(); });
-  std::string result = text;
-  for (const std::string_view word : words) {
-    if (!how.words.contains(std::string(word)))
-      result.replace(static_cast<std::size_t>(word.begin() - std::string_view(text).begin()), word.size(),
-                     kAnyValue);
-  }
-  return result;
+// Returns false if the new value lacks an element of the old one.
+bool count_new_elements(Counts& counts, const std::string& before, const std::string& after,
+                        const WordPatterns& words) {
+  auto elements = added_elements(before, after);
+  if (!elements) return false;
+  const std::string old_words = words.with_whole_words(before), new_words = words.with_whole_words(after);
+  if (auto whole = added_elements(old_words, new_words); whole && !whole->empty())
+    elements = std::move(whole);
+  for (const std::string_view each : *elements)
+    ++counts[words.contains(each) ? std::string(each) : kAnyValue];
+  return true;
 }
 
 std::string reduced(const FactValue& value, const ColumnMeasure& how, bool is_next_day) {
   if (how.measure == Measure::presence) return value.text.empty() ? "" : kAnyValue;
   if (how.measure == Measure::words)
-    return value.days && !value.number ? kAnyValue : with_usual_words(value.text, how);
+    return value.days && !value.number ? kAnyValue : how.words.form_of(value.text);
   if (counts_as_time(value, how) && !is_fixed_time(value, how)) return time_text(value, how, is_next_day);
   if (!is_next_day || !value.days || !value.number) return value.text;
   for (const double day : {kDaySeconds, 1'000 * kDaySeconds}) {  // a constant number can be today's midnight
@@ -114,10 +115,6 @@ void PlaceTally::add(const PlaceTally& other, double factor) {
   }
 }
 
-std::vector<std::string_view> words_of_value(std::string_view text) {
-  return added_elements("", text).value_or(std::vector<std::string_view>());
-}
-
 bool is_label(const std::string& value) {
   return value != kAnyValue && !value.starts_with(kPresentTime) && !amount_in(value) &&
          !has_shape(value, kDateShape);
@@ -133,13 +130,8 @@ void add_to_tally(ColumnTally& tally, const FactColumn& column, const ColumnMeas
   } else if (before && counts_as_time(*before, how) && counts_as_time(*after, how) &&
              (!after->is_present || before->is_present) && !is_fixed_time(*after, how)) {
     tally.days += *after->days - *before->days;
-  } else if (const auto elements =
-                 how.measure == Measure::elements
-                     ? added_elements(before ? std::string_view(before->text) : "", after->text)
-                     : std::nullopt) {
-    for (const std::string_view each : *elements)
-      ++tally.values[how.words.contains(std::string(each)) ? std::string(each) : kAnyValue];
-  } else {
+  } else if (how.measure != Measure::elements ||
+             !count_new_elements(tally.values, before ? before->text : "", after->text, how.words)) {
     ++tally.values[reduced(*after, how, is_next_day)];
   }
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "try/core/compare/fact.hpp"
+#include "try/core/compare/word_pattern.hpp"
 
 namespace ackboard::trial {
 
@@ -18,9 +19,9 @@ enum class Measure : std::uint8_t {
 
 struct ColumnMeasure {
   Measure measure = Measure::exact;
-  std::set<std::string> words{};  // that every payment has
-  std::vector<double> days{};     // the usual distances of its times from the present
-  double short_period = 0;        // the same for a time that is only minutes or hours ahead
+  WordPatterns words{};
+  std::vector<double> days{};  // the usual distances of its times from the present
+  double short_period = 0;     // the same for a time that is only minutes or hours ahead
 };
 
 struct PlaceMeasures {
@@ -55,14 +56,11 @@ struct PlaceTally {
   void add(const PlaceTally& other, double factor);
 };
 
-// Stands for a value or a word that differs between payments.
-inline constexpr const char* kAnyValue = "{any}";
 // A shorter period cannot be told from the shift of the clock on the next day.
 inline constexpr double kShortestPeriod = 7;
 
 void add_to_tally(ColumnTally& tally, const FactColumn& column, const ColumnMeasure& how, bool is_next_day);
 PlaceTally tally_of(const std::vector<Fact>& facts, const PlaceMeasures& measures, bool is_next_day);
-std::vector<std::string_view> words_of_value(std::string_view text);
 // Whether a reduced value is a text that can tell one kind of row from another.
 bool is_label(const std::string& value);
 
