@@ -257,6 +257,13 @@ class TemporaryRules(Trials):
 @needs(f"ls /usr/lib/postgresql/*/bin/initdb {GUESTS}/sdk/node_modules/postgres && "
        f"{sys.executable} -c 'import psycopg, uvloop'")
 class PostgresClients(Trials):
+    def test_the_relay_of_an_idle_process_meets_faults(self):
+        for name in ("order", "hash"):
+            with self.subTest(name):
+                self.trial(0, "replica before the 2nd commit", "--payload", '{"id": "{id}"}', "--database",
+                           "temporary", "--", sys.executable, GUESTS / "shared_outbox.py", name,
+                           PYTHONPATH=str(ROOT / "examples/lessons"))
+
     def test_migrations_find_the_database_on_a_fixed_port(self):
         with contextlib.ExitStack() as holder:
             port = servers.reserve_port(holder)
