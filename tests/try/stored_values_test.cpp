@@ -105,6 +105,22 @@ TEST_CASE("a pickle is read as JSON, and a damaged one is not read", "[state]") 
   CHECK(!unpickled("\x80\x04N" + std::string(60'000, '\x85') + "."));  // nested tuples
 }
 
+TEST_CASE("a date that differs on the next day excuses no other value", "[state]") {
+  const auto fails = [](const std::string& usual, const std::string& later) {
+    const auto row = [](const std::string& values) {
+      return "insert into plans values ('{id}', " + values + ")";
+    };
+    return Shop({"create table plans(id, status, amount)", row(usual)})
+        .verdict_on_next_day(row(later), 1)
+        .starts_with("FAIL");
+  };
+  CHECK(!fails("'due 2026-12', 5", "'due 2027-01', 5"));
+  CHECK(!fails("'due 31.12.2026', 5", "'due 1.1.2027', 5"));
+  CHECK(fails("'due 2026-12', 5", "'due 2027-01', 4"));
+  CHECK(fails("'paid', 19.9875", "'paid', 17.9875"));
+  CHECK(fails("'plan 1000-20', 5", "'plan 1000-10', 5"));
+}
+
 TEST_CASE("a long number that differs on the next day is excused only if it is a date", "[state]") {
   const auto fails = [](std::int64_t usual, std::int64_t later) {
     const auto credit = [](std::int64_t amount) {

@@ -160,9 +160,10 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
   row.is_acceptable = history.has_contract && !damages.empty() && !has_named_damage && !run.is_stuck;
   // The comparison under a contract has already allowed for dates.
   if (run.is_next_day && (!history.has_contract || (has_named_damage && differences.empty()))) {
-    std::string values;
-    for (const Damage& each : damages) values += each.harm == Harm::wrong_state ? each.values + " " : "";
-    row.differs_only_in_dates = differs_in_date(values, run.stores.unix_time_s);
+    std::erase_if(damages, [](const Damage& each) { return each.harm != Harm::wrong_state; });
+    row.differs_only_in_dates = !damages.empty() && std::ranges::all_of(damages, [&](const Damage& each) {
+      return differs_in_date(each.values, run.stores.unix_time_s);
+    });
   }
   return differences;
 }
