@@ -166,7 +166,8 @@ TEST_CASE("a date that every generated word has is compared", "[contract]") {
     return "insert into lines values ('{id}', " + text + ");";
   };
   const std::string schema = "create table lines(payment, text)", dated = "strftime('%Y-x') || random()";
-  CHECK_THAT(entries_after({schema, line(dated)}, line("'pending'")), Catch::EndsWith("different"));
+  for (const char* const part : {"'pending'", "strftime('%Y')"})
+    CHECK_THAT(entries_after({schema, line(dated)}, line(part)), Catch::EndsWith("different"));
   CHECK_THAT(entries_after({schema, line(dated) + line("'x' || random()")}, line(dated) + line(dated)),
              Catch::Contains("missing"));
   const Shop::Design list = orders("x = x || " + dated + " || '/'", "'log: '");

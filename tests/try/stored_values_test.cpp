@@ -110,12 +110,14 @@ TEST_CASE("a date that differs on the next day excuses no other value", "[state]
     const auto row = [](const std::string& values) {
       return "insert into plans values ('{id}', " + values + ")";
     };
-    return Shop({"create table plans(id, status, amount)", row(usual)})
+    return Shop({"create table plans(id, status, total)", row(usual)})
         .verdict_on_next_day(row(later), 1)
         .starts_with("FAIL");
   };
   CHECK(!fails("'due 2026-12', 5", "'due 2027-01', 5"));
   CHECK(!fails("'due 31.12.2026', 5", "'due 1.1.2027', 5"));
+  CHECK(!fails("'B-150327-01', 5", "'B-160327-01', 5"));
+  CHECK(!fails("'0001/2026', 5", "'0001/2027', 5"));
   CHECK(fails("'due 2026-12', 5", "'due 2027-01', 4"));
   CHECK(fails("'paid', 19.9875", "'paid', 17.9875"));
   CHECK(fails("'plan 1000-20', 5", "'plan 1000-10', 5"));

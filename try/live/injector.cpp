@@ -17,8 +17,9 @@ bool lets_event_arrive(FaultAction action) {
 }
 
 // A relay needs no delivery to work on rows that another process has stored.
-bool may_relay_for_other(const History& history, const Run& run) {
-  return (run.hits > 0 || run.has_two_processes) && may_have_relay(history);
+bool may_relay_for_other(const History& history, const Supervisor& supervisor, const Consumer& consumer) {
+  const bool is_second = consumer.run->has_two_processes && &consumer != supervisor.current().get();
+  return (consumer.run->hits > 0 || is_second) && may_have_relay(history);
 }
 
 }  // namespace
@@ -54,7 +55,8 @@ bool Injector::is_effect_of_start(Consumer& consumer, const std::string& form, b
   std::uint32_t& without_faults = effects_of_start_[form];
   if (run.index < history.fault_free_runs) without_faults = count;
   return !is_usual || count <= without_faults ||
-         (run.hits == 0 && run.exits == 0 && run.is_serial() && !may_relay_for_other(history, run));
+         (run.hits == 0 && run.exits == 0 && run.is_serial() &&
+          !may_relay_for_other(history, supervisor_, consumer));
 }
 
 // Any other step ends the start. The requests and mails that come this far belong to a payment.
@@ -63,7 +65,8 @@ bool Injector::is_step_of_start(MomentKind point, Consumer& consumer) {
   const bool is_work = party_at(point) == Party::source ||
                        party_at(point) == party_at(MomentKind::requested) ||
                        party_at(point) == party_at(MomentKind::mailing) || point == MomentKind::published;
-  const bool may_recover = !options.setting("enqueue").empty() || may_relay_for_other(history, *consumer.run);
+  const bool may_recover =
+      !options.setting("enqueue").empty() || may_relay_for_other(history, supervisor_, consumer);
   if (!is_work && !may_recover && consumer.is_starting()) return true;
   if (!consumer.is_starting() || point == MomentKind::delivered || (may_recover && is_work))
     supervisor_.end_start(consumer);

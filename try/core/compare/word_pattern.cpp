@@ -19,10 +19,10 @@ bool is_dated_word(const std::string& variable) {
   return has_generated_word(variable) && variable != kAnyValue;
 }
 
-// Chance can add a date to a generated word, but cannot remove one.
+// Chance can add a date to a generated word, or turn that word into one. It cannot remove either of them.
 bool fits_variable(const std::string& variable, const std::string& usual) {
-  return variable == usual ||
-         (has_generated_word(usual) && times_in_variable(variable) >= times_in_variable(usual));
+  if (!has_generated_word(usual)) return variable == usual;
+  return times_in_variable(variable) >= times_in_variable(usual) + (has_generated_word(variable) ? 0 : 1);
 }
 
 }  // namespace

@@ -12,11 +12,10 @@ namespace ackboard::trial {
 bool differs_in_date(const std::string& values, std::int64_t now_s) {
   constexpr double kHour = 3'600;
   const std::string year = R"(20\d\d)", month = "(0[1-9]|1[0-2])", day = R"((0[1-9]|[12]\d|3[01]))";
-  // The year must be a recent one, so that an amount such as 19.9800 is no date.
-  const std::string recent = R"([2-9]\d)";
-  const std::string year_first = "(20" + recent + month + "?|" + recent + month + day + R"()[-/]\d\d)",
-                    year_last = "([1-9]|" + day + ")[-/.]20" + recent + R"((?!\d))";
-  if (std::regex_search(values, std::regex(R"((^|\D)()" + year_first + "|" + year_last + ")"))) return true;
+  // A year of four digits must be a recent one, so that an amount such as 19.9800 is no date.
+  const std::regex with_separator(R"((^|\D)(\d{6,8}|20[2-9]\d|[2-9]\d)" + month +
+                                  R"()[-/]\d\d|\d[-/.]20[2-9]\d(?!\d))");
+  if (std::regex_search(values, with_separator)) return true;
   const std::regex date("^(" + year + month + day + "|" + day + month + year + "|" + month + day + year +
                         ")");
   const std::regex long_number(R"(\d{8,20})");

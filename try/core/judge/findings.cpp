@@ -132,6 +132,14 @@ void mark_inconclusive(TrialRow& row, Doubt doubt, std::string found) {
   row.found = std::move(found);
 }
 
+bool are_only_dates(const Damages& damages, const Differences& differences, const Run& run) {
+  const auto is_date = [&](const auto& each) { return differs_in_date(each.values, run.stores.unix_time_s); };
+  return std::ranges::all_of(
+             damages, [&](const Damage& each) { return each.harm != Harm::wrong_state || is_date(each); }) &&
+         std::ranges::all_of(differences,
+                             [&](const Difference& each) { return !each.is_clear || is_date(each); });
+}
+
 }  // namespace
 
 std::string state_text(const std::string& name, const Job& job) {
@@ -154,17 +162,15 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
     for (const Effect& effect : history.baseline.effects)
       has_named_damage = judge_named_effect(history, effect, job, damages) || has_named_damage;
   }
+  const Damages outside_stores = damages;
   Damages unsaid;  // the user's own names describe the damage best
   Differences differences = state->judge_stores(has_named_damage ? unsaid : damages);
   if (!damages.empty()) describe(damages, run.is_serial(), row);
   row.is_acceptable = history.has_contract && !damages.empty() && !has_named_damage && !run.is_stuck;
   // The comparison under a contract has already allowed for dates.
-  if (run.is_next_day && (!history.has_contract || (has_named_damage && differences.empty()))) {
-    std::erase_if(damages, [](const Damage& each) { return each.harm != Harm::wrong_state; });
-    row.differs_only_in_dates = !damages.empty() && std::ranges::all_of(damages, [&](const Damage& each) {
-      return differs_in_date(each.values, run.stores.unix_time_s);
-    });
-  }
+  if (run.is_next_day && (!history.has_contract || (has_named_damage && differences.empty())))
+    row.differs_only_in_dates =
+        row.harms.contains(Harm::wrong_state) && are_only_dates(outside_stores, differences, run);
   return differences;
 }
 
