@@ -150,6 +150,18 @@ TEST_CASE("a generated word may contain a date by chance", "[contract]") {
   CHECK(Shop(design).after(line(word)).empty());
 }
 
+TEST_CASE("a generated word may be a number or a Unix time by chance", "[contract]") {
+  const std::string word = GENERATE("'9081726354091827'", "(strftime('%s') + 9000000) || '123456'");
+  const int row = GENERATE(range(0, 7));
+  INFO(word << " in row " << row);
+  const Shop::Design design{"create table lines(payment, text)",
+                            "insert into lines values ('{id}', iif((select count(*) from lines) = " +
+                                std::to_string(row) + ", " + word + ", 'A' || " + kRandomWord + "));"};
+  CHECK(entries_after(design, design.handler).empty());
+  CHECK(entries_after(design, design.handler + design.handler) == "lines extra");
+  CHECK(Shop(design).after(design.handler).empty());
+}
+
 TEST_CASE("a chance date in a run without faults weakens no comparison", "[contract]") {
   const auto line = [](const std::string& start) {
     return "insert into lines values ('{id}', " + start +
