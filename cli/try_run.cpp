@@ -242,7 +242,7 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
         return trial::run_parallel_trial(shown, [&](const std::string& sentence) {
           const std::string note = "note: " + printable(sentence);
           line.announce(note);
-          if (console.progress == ProgressShown::never) console.error << note << std::endl;
+          if (console.progress == ProgressShown::never) console.error << note << '\n' << std::flush;
         });
       });
   answer.review_command = review_command(arguments, as_given);

@@ -4,6 +4,7 @@
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.."
 tools=tests/lint/node_modules
+PATH=/usr/bin:$PATH # Debian's shellcheck, flake8 and mypy, whatever else is installed
 
 if (($#)); then
   files=$(printf '%s\n' "$@")
@@ -44,7 +45,7 @@ tidy() {
   done
   # The largest units start first. clang-tidy counts the warnings of system headers, which it does not show.
   find "$units" -name '*.cpp' -printf '%s %p\n' | sort -rn | cut -d ' ' -f 2 |
-    xargs -P "$(nproc)" -I {} "$(command -v clang-tidy-22 || echo clang-tidy)" --quiet --warnings-as-errors='*' \
+    xargs -P "$(nproc)" -I {} clang-tidy-22 --quiet --warnings-as-errors='*' \
       --checks='-clang-analyzer-*,-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
