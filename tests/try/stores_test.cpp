@@ -394,6 +394,20 @@ TEST_CASE_METHOD(Shop, "an endpoint that charges before its response may still r
   CHECK(found("inbox_with_slow_poller", "fail before the charge of job 1").empty());
 }
 
+TEST_CASE_METHOD(Shop, "a temporary Redis serves the consumer and the commands", "[real]") {
+  NEEDS_PYTHON();
+  NEEDS("redis-server --version");
+  options.add_pair("proxy", "redis=temporary");
+  options.settings["effects"] = "redis-cli -u \"$REDIS_URL\" lrange credits 0 -1";
+  CHECK(found("redis_two_commands", "kill before the 2nd request of job 1") == "payment 1 never counted");
+}
+
+TEST_CASE_METHOD(Shop, "only Redis can be a temporary proxied server") {
+  options.command = {"true"};
+  options.add_pair("proxy", "mongo=temporary");
+  CHECK(run_trial(options).trouble.starts_with("--proxy can start only a temporary Redis or Valkey"));
+}
+
 TEST_CASE_METHOD(Shop, "a proxy needs a port, and permission for a host that is not loopback") {
   options.command = {"true"};
   options.add_pair("proxy", "cache=127.0.0.1");

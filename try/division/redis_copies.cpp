@@ -9,6 +9,7 @@
 #include "try/process/blocking_command.hpp"
 #include "try/process/free_port.hpp"
 #include "try/process/processes.hpp"
+#include "try/services/proxy/temporary_redis.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -56,7 +57,7 @@ class RedisOriginal {
     std::ofstream(folder + "/redis.conf")
         << settings_ << "bind 127.0.0.1\nsave \"\"\nport " << *url.port << "\ndir " << redis_string(folder)
         << "\nrequirepass " << redis_string(url_.password()) << "\n";
-    const Launched server = launch({{"redis-server", folder + "/redis.conf"}, {}}, guard_);
+    const Launched server = launch({{redis_program("server"), folder + "/redis.conf"}, {}}, guard_);
     while (server.fault == 0 && activity_of(server.group).is_alive && !must_stop_()) {
       if (ask(url, {"ping"}).output == "PONG\n") return *url.port;
       std::this_thread::sleep_for(Timeouts::kFastPoll);
@@ -66,7 +67,7 @@ class RedisOriginal {
 
  private:
   [[nodiscard]] CommandResult ask(const Url& server, const std::vector<std::string>& words) const {
-    Launch client{{"redis-cli", "-h", server.host, "-p", std::to_string(*server.port)}, {}};
+    Launch client{{redis_program("cli"), "-h", server.host, "-p", std::to_string(*server.port)}, {}};
     client.command.insert(client.command.end(), words.begin(), words.end());
     if (!server.password().empty()) client.environment.emplace_back("REDISCLI_AUTH", server.password());
     return run_to_end(client, guard_, must_stop_);
@@ -87,6 +88,7 @@ std::string proxy_at_port(const std::string& name, const Url& url, int port) {
 }  // namespace
 
 bool is_redis_proxy(const std::string& name, const std::string& address) {
+  if (address == kTemporary) return can_be_temporary_redis(name);
   const Url url = proxy_url(address);
   return !url.host.empty() && !url.has_bad_port() &&
          (url.scheme == "redis" || (url.scheme.empty() && url.port && boost::icontains(name, "redis")));
@@ -97,7 +99,7 @@ std::string copy_redis(std::vector<TrialOptions>& copies, const ProcessGuard& gu
   std::map<std::pair<std::string, int>, std::vector<int>> ports;  // two proxies may lead to one server
   for (TrialOptions& copy : copies) copy.settings["proxy"].clear();
   for (const auto& [name, address] : options.pairs("proxy")) {
-    if (program_path("redis-server").empty() || program_path("redis-cli").empty())
+    if (redis_program("server").empty() || redis_program("cli").empty())
       return "copying Redis needs redis-server and redis-cli on this machine";
     Loop checks;
     Url url = proxy_url(address);

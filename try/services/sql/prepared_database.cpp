@@ -63,6 +63,8 @@ std::string missing_role(const Ending& ending) {
 }  // namespace
 
 PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(given)) {
+  start_proxied_servers();
+  if (ending_.end != TrialEnd::tried) return;
   const bool migrates = !options_.setting("migrate").empty();
   if (options_.setting("database") != kTemporaryDatabase) {
     use_database();
@@ -90,6 +92,17 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
   if (fixed != 0 && ending_.end == TrialEnd::tried) start_server(free_port());
 }
 
+void PreparedDatabase::start_proxied_servers() {
+  const auto proxies = options_.pairs("proxy");
+  if (std::ranges::none_of(proxies, [](const auto& each) { return each.second == kTemporary; })) return;
+  options_.settings["proxy"].clear();
+  for (const auto& [name, address] : proxies) {
+    const bool starts = address == kTemporary && ending_.end == TrialEnd::tried;
+    if (starts) ending_ = proxied_servers_.emplace_back(name, options_.interrupted).ending();
+    options_.add_pair("proxy", name + "=" + (starts ? proxied_servers_.back().address() : address));
+  }
+}
+
 void PreparedDatabase::start_server(std::uint16_t port) {
   if (!server_) return;
   server_->start(port);
@@ -111,9 +124,11 @@ void PreparedDatabase::use_database() {
       unsetenv(std::string(name).c_str());
   }
   // A parallel trial prepares its options again, and then cannot tell that their URL is a temporary server's.
-  if (!server_ && !options_.command_environment.empty()) return;
+  const bool is_temporary = server_ || !proxied_servers_.empty();
+  if (!is_temporary && !options_.command_environment.empty()) return;
   options_.command_environment = script_environment(
-      options_, database, server_ ? ScriptVariables::with_env_and_proxies : ScriptVariables::database_only);
+      options_, database,
+      is_temporary ? ScriptVariables::with_env_and_proxies : ScriptVariables::database_only);
 }
 
 void PreparedDatabase::migrate() {

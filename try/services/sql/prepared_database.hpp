@@ -1,7 +1,10 @@
-// Checks --database or starts its temporary server, and runs --migrate, once for a trial.
+// Checks --database, starts the temporary servers, and runs --migrate, once for a trial.
 #pragma once
 
+#include <list>
+
 #include "try/services/postgres/temporary_postgres.hpp"
+#include "try/services/proxy/temporary_redis.hpp"
 
 namespace ackboard::trial {
 
@@ -16,12 +19,14 @@ class PreparedDatabase {
   [[nodiscard]] TrialAnswer failed_answer() const;
 
  private:
+  void start_proxied_servers();
   void start_server(std::uint16_t port);
   void use_database();
   void migrate();
 
   TrialOptions options_;
   std::optional<TemporaryPostgres> server_;
+  std::list<TemporaryRedis> proxied_servers_;
   Ending ending_;
 };
 

@@ -11,6 +11,7 @@
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/migration_files.hpp"
 #include "try/services/sql/sql_file.hpp"
+#include "try/services/temporary_server.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
@@ -120,7 +121,7 @@ std::vector<std::pair<std::string, std::string>> script_environment(const TrialO
 
 std::vector<std::string> planned_sql_files(const std::string& option, const std::string& list,
                                            const TrialOptions& options) {
-  const bool gets_all = option == "migrate" || options.setting("database") == kTemporaryDatabase;
+  const bool gets_all = option == "migrate" || has_temporary_server(options);
   const auto scope = gets_all ? ScriptVariables::with_env_and_proxies : ScriptVariables::database_only;
   return sql_files_of(list, script_environment(options, database_of(options), scope));
 }

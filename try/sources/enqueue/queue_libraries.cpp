@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "try/services/postgres/postgres.hpp"
+#include "try/services/proxy/temporary_redis.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -58,7 +59,7 @@ insert into pgboss.job (name, data, retry_limit)
   join pgboss.queue on queue.name = expired.dead_letter where state = 'failed')";
 
 QueueLibrary bullmq_at(const std::string& url) {
-  const std::string eval = "redis-cli -u " + shell_word(url) + " eval ";
+  const std::string eval = shell_word(redis_program("cli")) + " -u " + shell_word(url) + " eval ";
   return {"BullMQ", eval + shell_word(kListBullMq) + " 0", eval + shell_word(kExpireBullMq) + " 0 \"$QUEUE\"",
           true};
 }
