@@ -64,7 +64,6 @@ else()
   set(CPACK_DEBIAN_FILE_NAME "ackboard_${PROJECT_VERSION}_${system}.deb")
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
   set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-dejavu-core")
-  set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libfaketime")
   set(CPACK_DEBIAN_PACKAGE_SECTION devel)
   set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
       "Ackboard finds duplicate and lost side effects, such as a double charge, in systems with at-least-once message

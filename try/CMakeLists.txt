@@ -1,5 +1,6 @@
 # g++ 12 miscompiles some coroutines, so the packages keep the optimization level that the tests run with.
-ackboard_library(try LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers SQLite::SQLite3
+ackboard_library(try EXCEPT process/clock/preload/*.cpp
+                 LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers SQLite::SQLite3
                  OPTIMIZE $<$<CONFIG:Release>:-Og>)
 target_link_libraries(ackboard_try PRIVATE ${ackboard_codecs})
 # Many indices depend on what a consumer does. One that is out of range must abort, not decide a verdict.
@@ -14,6 +15,18 @@ ackboard_embed(ackboard_try provider_files services/provider/stripe_objects.json
 ackboard_embed(ackboard_try api_files services/mock/apis/*.jsonc)
 ackboard_embed(ackboard_try preload_files process/sitecustomize.py)
 ackboard_embed(ackboard_try client_files services/mock/clients/*_clients.*)
+
+# The program carries this library, and writes it to a temporary file for LD_PRELOAD.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
+  file(GLOB preload_sources CONFIGURE_DEPENDS process/clock/preload/*.cpp)
+  add_library(ackboard_clock MODULE ${preload_sources})
+  ackboard_target(ackboard_clock)
+  target_compile_options(ackboard_clock PRIVATE -O2 -fvisibility=hidden -fno-exceptions -fno-rtti -fno-threadsafe-statics
+                                                -fno-stack-protector -fno-sanitize=all -U_FORTIFY_SOURCE -U_GLIBCXX_ASSERTIONS)
+  target_link_options(ackboard_clock PRIVATE -nostdlib -fno-sanitize=all -s)
+  ackboard_generate(ackboard_try clock_preload_files embed_files.cmake $<TARGET_FILE:ackboard_clock>)
+  target_compile_definitions(ackboard_try PRIVATE ACKBOARD_HAS_CLOCK_PRELOAD)
+endif()
 
 target_precompile_headers(ackboard_try PRIVATE <utility> <boost/asio.hpp> <boost/algorithm/string.hpp>
                           <cmake/precompiled.hpp>)

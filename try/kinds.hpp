@@ -75,6 +75,12 @@ inline constexpr std::array kCommonOptions{
                "in your consumer's output."},
     OptionSpec{"startup", "TIME", "The time limit for each start of your consumer (default: 75 s)",
                "The time limit for each start of your consumer, such as 3min. The default is 75 s."},
+    OptionSpec{"horizon", "TIME", "How long work may take to recover, where time is skipped (default: 2 h)",
+               "How long work may take to recover after a fault, in a trial that skips idle time. The "
+               "default is 2 h."},
+    OptionSpec{"real-time", "", "Do not skip idle time",
+               "Whether to wait in real time instead of skipping idle time.", OptionSpec::Scope::portable,
+               OptionSpec::Form::flag},
     OptionSpec{"listen", "NAME=PORT",
                "Fix the port of database, queue, provider, smtp, smtps or a --proxy (repeatable)",
                "Fixed ports, for a consumer that cannot read them from variables. A name is database, queue, "

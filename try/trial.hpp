@@ -65,6 +65,7 @@ struct TrialOptions {
   std::chrono::milliseconds wait{0};
   std::chrono::milliseconds watch{0};   // for late work after the fault-free run; the command sets 3 s
   std::chrono::milliseconds budget{0};  // none: 0
+  std::string why_real_time;            // set by run_trial(), unless time is skipped or --real-time is given
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` is an estimate, because results decide which runs follow.
   std::function<void(std::size_t done, std::size_t all)> progress = [](std::size_t, std::size_t) {};
@@ -198,8 +199,9 @@ struct TrialRow {
   // What a board does under the same fault, where somebody has asked; nothing: it has no such moment.
   std::optional<Outcome> simulated{};
   Miss miss = Miss::not_testable;
-  bool never_started = false;          // the consumer kept exiting before it met a message or a fault
-  bool differs_only_in_dates = false;  // the shifted clock explains each value with Harm::wrong_state
+  bool never_started = false;            // the consumer kept exiting before it met a message or a fault
+  bool differs_only_in_dates = false;    // the shifted clock explains each value with Harm::wrong_state
+  std::chrono::milliseconds horizon{0};  // not 0 if work was still missing after so long
 };
 
 // What a request can leave behind if the consumer is killed right after it.
@@ -264,7 +266,8 @@ struct TrialAnswer : Ending {
   std::map<std::string, std::string> wrong_effects;  // of the contract, each with what happened instead
   std::vector<Question> questions;                   // without a contract, the guesses behind a pass
   std::vector<std::string> assumptions;              // the other guesses, each a clause that follows "if"
-  std::string review_command;                        // the front end knows it
+  std::string recovery;        // sentences on how long work took to come back, where time was skipped
+  std::string review_command;  // the front end knows it
   const SourceKind* source = nullptr;
   std::vector<TrialRow> rows;   // in the order in which people think of them
   std::size_t faults = 0;       // that there are; more than rows if it ended early
@@ -323,7 +326,7 @@ struct History;
 
 // Never throws for what a consumer does. A process can run one trial at a time. `record` receives the
 // history.
-TrialAnswer run_trial(const TrialOptions& options, History* record = nullptr);
+TrialAnswer run_trial(const TrialOptions& given, History* record = nullptr);
 
 // Judges a recorded trial again, with the contract of these options. `first` is its earlier answer.
 TrialAnswer judge_again(const TrialOptions& options, History history, const TrialAnswer& first);

@@ -12,6 +12,7 @@
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/told_moment.hpp"
+#include "try/core/judge/recovery.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -92,6 +93,11 @@ std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
     return (is_pair ? "this pair of faults causes " : "this fault causes ") + harm_text(answer, {first});
   if (is_pair) return failure_count(answer, answer.pairs, "fault pair") + ", although no single fault does";
   return failure_count(answer, answer.rows, "single fault");
+}
+
+std::string horizon_sentence(const TrialRow& row) {
+  if (row.horizon == Millis(0) || row.outcome != Outcome::lost) return "";
+  return " The work had not recovered after " + recovery_text(row.horizon) + " (--horizon).";
 }
 
 // "7 of 23 single faults and 4 of 6 pairs".
@@ -220,7 +226,7 @@ std::string verdict_line(const TrialAnswer& answer) {
   for (const auto& each : answer.wrong_effects) wrong.push_back(each.second);
   if (!wrong.empty()) return "FAIL: even without a fault, " + listed(wrong) + ".";
   if (const TrialRow* const row = first_failure(answer))
-    return "FAIL: " + failure_summary(answer, *row) + ".";
+    return "FAIL: " + failure_summary(answer, *row) + "." + horizon_sentence(*row);
   if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
   std::vector<std::string> counted_effects;
   const bool may_all_repeat =
@@ -242,7 +248,7 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";
   if (answer.is_quick) tried.insert(0, "in a quick trial, ");
   return "PASS: " + tried + " caused " + (harms.empty() ? "no duplicate or loss" : harms) +
-         guesses_text(answer) + ".";
+         guesses_text(answer) + (answer.recovery.empty() ? "." : ". " + answer.recovery);
 }
 
 std::string run_name(const TrialAnswer& answer, const TrialRow& row) {

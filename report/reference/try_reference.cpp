@@ -29,7 +29,7 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "program once that has finished its payments, or has been idle for 3 s or `--wait`."},
     {"next day",
      "Kills your process and restarts it with a [clock that is a day ahead](try-failures.md#time).",
-     "libfaketime."},
+     "Linux, and a program that reads the time through glibc."},
     {"cut", "Resets the connection. Your process keeps running."},
     {"fail",
      "Returns 503 for an HTTP request, a [database error](try-databases.md#errors), or 451 for a mail. `fail "

@@ -104,9 +104,9 @@ struct Servers {
   std::optional<TestBroker> broker;
 };
 
-#define NEEDS_ALL_SERVERS()                                                          \
-  NEEDS_RABBITMQ();                                                                  \
-  NEEDS("faketime -f +1d " + python_with_pika() + " -c 'import psycopg, psycopg2'"); \
+#define NEEDS_ALL_SERVERS()                                     \
+  NEEDS_RABBITMQ();                                             \
+  NEEDS(python_with_pika() + " -c 'import psycopg, psycopg2'"); \
   NEEDS_POSTGRES(postgres)
 
 TEST_CASE_METHOD(Servers, "one fault exposes each real bug, with its cause", "[real][bugs]") {

@@ -65,6 +65,7 @@ struct StoreCatalog {
   std::map<StorePlace, PlaceInfo> places;
   std::map<StorePlace, std::string> unread;   // with the reason; the name is empty for a whole store
   std::map<std::string, LaterChanges> after;  // by provider operation
+  std::set<StorePlace> periodic;              // time alone changes their shared rows, and no payment does
 
   // A proxied request writes the place, and no commit is visible. An empty name stands for the whole store.
   void note_request_write(const StorePlace& place) { after[kProxiedRequest].columns[place]; }

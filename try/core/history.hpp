@@ -64,6 +64,7 @@ struct Job {
   std::vector<AcceptedMail> accepted_mails;
   std::set<std::string> missed;        // the effects that it lacked when the wait for them was given up
   std::string delay;                   // why a relay may have been right to wait at that time
+  std::string due_later;               // the evidence that its queue will run it after the horizon
   std::vector<std::string> put_aside;  // the destinations from which it may still return
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
@@ -79,6 +80,7 @@ struct FaultSchedule : Workload {
   std::vector<TrialFault> faults{};
   bool awaits_rows = false;  // missing rows get time to appear, although no relay is known
   bool has_two_processes = false;
+  Millis idle_time{0};  // skipped after the first wave of a control run, which shows what time alone does
 
   [[nodiscard]] bool starts_with(FaultAction action) const {
     return !faults.empty() && faults[0].action == action;
@@ -119,6 +121,7 @@ enum class RunEnd : std::uint8_t {
   progress_deadline,  // the consumer made no progress with its messages
   retry_deadline,     // a queue still holds a message for a later retry
   never_ready,        // like start_deadline, and a repetition with more time ended in the same way
+  horizon,            // a message was still unfinished when --horizon had passed on the trial's clock
 };
 
 // One execution of a fault schedule, with new job IDs.
@@ -152,6 +155,8 @@ struct Run : FaultSchedule {
   bool gave_up_early = false;   // on missing effects, because no relay was known
   bool absorbed_error = false;  // the consumer survived it and asked for no redelivery, so it may retry later
   RunEnd end = RunEnd::undecided;
+  Elapsed skipped{0};  // the idle time that the trial's clock has passed over in this run
+  Millis horizon{0};   // not 0 if Ackboard has waited that long for work that did not come
 
   [[nodiscard]] bool is_baseline() const { return index == 0; }
   [[nodiscard]] bool is_serial() const { return pace == Pace::serial; }
@@ -233,6 +238,7 @@ struct Traits {
   std::set<std::string> sqlite_files;           // that the consumer wrote
   std::string privileged_program;               // such as sudo, which cannot work while SQLite is watched
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
+  std::string unix_server;                      // the path of a socket that it connected to
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
   std::set<std::string> declinable_operations;  // a response file gives their route the form of a decline
   // What a pass takes for granted about an API, each with the way to confirm it.

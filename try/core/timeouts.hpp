@@ -35,6 +35,7 @@ struct Timeouts {
   static constexpr Millis kWatch{3'000};        // the default of --watch
   static constexpr Millis kLateEffect{10'000};  // after the acknowledgment, without faults
   static constexpr Millis kLease{35'000};       // the longest wait for a lease, a relay or a retry queue
+  static constexpr Millis kHorizon{7'200'000}, kLongestHorizon{604'800'000};  // the default of --horizon
   static constexpr Millis kShortestLease{500};
   static constexpr Millis kHold{8'000};  // the longest pause of a first copy; less than kResponse
   static constexpr Millis kUnknownRelay{2'000}, kMessageRelay{12'000};  // many outboxes poll every 5 or 10 s
@@ -49,9 +50,10 @@ struct Timeouts {
   static constexpr Millis kProgress{15'000}, kBaselineProgress{30'000};
   // The broker's acknowledgment timeout outlasts most retry delays. Celery notices a dead child after 10 s.
   static constexpr Millis kAcknowledgment{6'000}, kAcknowledgmentOfChild{14'000};
-  static constexpr Millis kQueueWarmUp{5'000};  // a queue in a database shows its maintenance twice
-  static constexpr Millis kStalledJob{75'000};  // by default, BullMQ redelivers after up to 60 s
-  static constexpr Millis kQueueHop{1'000};     // from one queue to another, on a busy machine
+  static constexpr Millis kQueueWarmUp{5'000};      // a queue in a database shows its maintenance twice
+  static constexpr Millis kSkippedWarmUp{130'000};  // where time is skipped, also that of each minute
+  static constexpr Millis kStalledJob{75'000};      // by default, BullMQ redelivers after up to 60 s
+  static constexpr Millis kQueueHop{1'000};         // from one queue to another, on a busy machine
 };
 
 }  // namespace ackboard::trial

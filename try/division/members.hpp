@@ -9,7 +9,7 @@
 
 namespace ackboard::trial {
 
-#define ACKBOARD_MEMBER_LIMIT 56
+#define ACKBOARD_MEMBER_LIMIT 64
 
 template <std::size_t>
 struct AnyMember {
@@ -57,7 +57,7 @@ auto all_members(Members&... members) {
 
 inline auto members_of(FaultSchedule& schedule) {
   return all_members<FaultSchedule>(static_cast<Workload&>(schedule), schedule.faults, schedule.awaits_rows,
-                                    schedule.has_two_processes);
+                                    schedule.has_two_processes, schedule.idle_time);
 }
 
 inline auto members_of(Run& run) {
@@ -67,7 +67,7 @@ inline auto members_of(Run& run) {
       run.moments, run.moments_of_first_wave, run.story, run.stores, run.totals, run.last_delivered,
       run.exits, run.hits, run.moments_at_hit, run.is_duplicating, run.is_stalled, run.is_stuck, run.trouble,
       run.response, run.reused_key, run.awaits_retry, run.had_ack_timeout, run.has_lost_replica,
-      run.gave_up_early, run.absorbed_error, run.end, run.is_unconfirmed);
+      run.gave_up_early, run.absorbed_error, run.end, run.is_unconfirmed, run.skipped, run.horizon);
 }
 
 }  // namespace ackboard::trial

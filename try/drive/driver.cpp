@@ -111,6 +111,7 @@ Task<RunEnd> Driver::send_waves(Run& run) {
     if (awaits_work) is_complete = co_await late_work_.wait(source_, run, run.hits > hits);
     if (run.is_stuck) co_return RunEnd::stopped;
     co_await late_rows_.until_due(run);
+    if (index == 0) co_await waiter.idle_for(run, run.idle_time);
     if (!is_complete && (!options.reviews || index + 1 == run.waves.size())) co_return RunEnd::incomplete;
     if (!is_complete) co_await late_work_.record_missed(run);  // the user may accept the loss
     if (awaits_work && spares_fresh_payment(history, run)) break;
@@ -177,7 +178,8 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
 }
 
 Task<> Driver::record_wait(Run& run) {
-  run.waited = loop.since(std::max(run.start, injector.last_hit_at()));
+  run.waited =
+      loop.since(std::max(run.start, injector.last_hit_at())) + std::chrono::floor<Millis>(run.skipped);
   const ConsumerPointer consumer = supervisor.current();
   if (consumer) consumer->start.is_loading = false;
   if (!consumer || run.is_serial()) co_return;

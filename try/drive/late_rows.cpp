@@ -130,11 +130,11 @@ Task<> LateRows::outlast_timers(Run& run) {
   }
   ConsumerPointer consumer;
   std::size_t hits = run.hits;
-  for (Elapsed since = loop.now(); loop.since(since) < watch_time();) {
-    const bool goes_on = co_await waiter.tick(run);
+  for (Patience wait = waiter.patience(run); wait.elapsed() < watch_time();) {
+    const bool goes_on = co_await waiter.tick(run, wait, watch_time());
     if (!goes_on) co_return;
     if (consumer != supervisor.current() || hits != run.hits || run.is_duplicating || run.is_stalled)
-      since = loop.now();
+      wait.restart();
     consumer = supervisor.current();
     hits = run.hits;
   }

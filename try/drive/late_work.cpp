@@ -65,7 +65,7 @@ Millis LateWork::time_for_timers(const Run& run) const {
   if (action != FaultAction::cut && action != FaultAction::stall && !is_error(action)) return Millis(0);
   const bool is_done = moment.kind == MomentKind::charged || moment.kind == MomentKind::committed;
   const bool is_worst = is_done && moment.job == 1 && run.faults.size() == 1 && !has_failure(history);
-  const Millis observed = is_done && !works_after_ack(history) ? longest_delay_ * 3 / 2 : Millis(0);
+  const Millis observed = is_done && !works_after_ack(history) ? longest_lateness_ * 3 / 2 : Millis(0);
   return std::max({options.wait, observed, is_worst ? Timeouts::kRetryTimer : Millis(0)});
 }
 
@@ -76,23 +76,30 @@ Task<std::size_t> LateWork::count_missing(const Run& run) {
   co_return count;
 }
 
-Task<bool> LateWork::tick(Run& run, Elapsed since) {
-  const bool goes_on = co_await waiter.tick(run);
-  traits.has_relay = traits.has_relay || traits.last_query_at > since + Timeouts::kRelaySign;
+Task<bool> LateWork::tick(Run& run, Patience& wait, Millis limit) {
+  const Elapsed late_from = loop.now() - wait.elapsed() + Timeouts::kRelaySign;
+  const Elapsed last_query_at = traits.last_query_at;
+  const bool goes_on = co_await waiter.tick(run, wait, limit);
+  traits.has_relay = traits.has_relay || traits.last_query_at > std::max(late_from, last_query_at);
   co_return goes_on;
 }
 
 Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
+  Patience wait = waiter.patience(run);
   for (Elapsed since = loop.now(); missing > 0;) {
-    if (const Millis limit = patience(run); loop.since(since) >= limit) {
+    if (const Millis limit = patience(run); wait.is_over(limit)) {
       // On a busy machine, the consumer may be in the middle of the work.
       const ConsumerPointer consumer = supervisor.current();
       if (consumer && limit > Millis(0)) {
         co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
         const std::size_t still_missing = co_await count_missing(run);
-        if (still_missing < std::exchange(missing, still_missing)) since = loop.now();
-        if (loop.since(since) < limit) continue;
+        if (still_missing < std::exchange(missing, still_missing)) {
+          since = loop.now();
+          wait.restart();
+          continue;
+        }
       }
+      if (wait.has_reached_horizon()) run.horizon = waiter.skipper.horizon();
       losing_faults_.insert(fault_pattern(run));
       ++failed_waits_;
       traits.relay_has_failed = traits.has_relay;
@@ -100,13 +107,16 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
       traits.gave_up_waiting = longest_failed_wait_ > Millis(0);
       co_return false;
     }
-    const bool goes_on = co_await tick(run, since);
+    const bool goes_on = co_await tick(run, wait, wait.limit(patience(run)));
     if (!goes_on) co_return false;
     const std::size_t left = co_await count_missing(run);
     if (left >= std::exchange(missing, left)) continue;
     longest_delay_ = std::max(longest_delay_, loop.since(since));
+    longest_lateness_ = std::max(longest_lateness_, wait.elapsed());
+    wait.learn_recovery();
     failed_waits_ = 0;
     since = loop.now();
+    wait.restart();
   }
   co_return true;
 }
@@ -118,14 +128,17 @@ Task<> LateWork::until_committed(Run& run) {
     return run.owes(job) &&
            commits(job.seen) + commits(job.seen_of_copy) < commits(history.fault_free().jobs.back().seen);
   };
-  for (const Elapsed since = loop.now(); !omits_commits_ && std::ranges::any_of(run.jobs, lacks_commit);) {
-    const bool goes_on = co_await tick(run, since);
-    if (!goes_on) co_return;
-    const Millis limit =
+  for (Patience wait = waiter.patience(run);
+       !omits_commits_ && std::ranges::any_of(run.jobs, lacks_commit);) {
+    const Millis usual =
         traits.has_relay ? Timeouts::kLease : Timeouts::kUnknownRelay + 2 * traits.work_after_ack;
-    omits_commits_ = loop.since(since) > limit;
+    // The relay repeats its work only when its lease ends.
+    const Millis limit = traits.has_relay ? wait.limit(usual) : usual;
+    const bool goes_on = co_await tick(run, wait, limit);
+    if (!goes_on) co_return;
+    omits_commits_ = wait.has_passed(limit, usual);
     // One commit can serve several payments, as when a relay claims two rows at once.
-    if (loop.since(since) < Timeouts::kRetryTimer) continue;
+    if (wait.elapsed() < Timeouts::kRetryTimer) continue;
     co_await supervisor.stores.update();
     if (has_finished_rows(history, run)) break;
   }
@@ -143,12 +156,12 @@ Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
   while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
   const ConsumerPointer hit = injector.last_hit();
-  const Elapsed end = loop.now() + (follows_fault ? time_for_timers(run) : Millis(0));
-  while (hit && !hit->is_dead && loop.now() < end) co_await loop.changed(end - loop.now());
+  const Condition is_dead = [&] { return !hit || hit->is_dead; };
+  if (follows_fault) co_await waiter.idle_for(run, time_for_timers(run), is_dead);
   run.absorbed_error = absorbs_error(run);
   const std::size_t missing = co_await count_missing(run);
   const bool counts_rows = history.baseline.counts_rows,
-             is_awaited = missing > 0 && patience(run) > Millis(0);
+             is_awaited = missing > 0 && waiter.patience(run).limit(patience(run)) > Millis(0);
   const ConsumerPointer last = supervisor.current();
   if ((counts_rows || is_awaited) && last && (last->is_dead || (is_awaited && last->is_starting()))) {
     // The wait begins when the new process is up, because a busy machine starts it slowly.
@@ -165,14 +178,15 @@ Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (!run.is_serial()) co_return true;
   // A quick relay may have finished before each acknowledgment of the fault-free run.
   if (is_done && (works_after_ack(history) || traits.looks_up_work)) co_await until_committed(run);
-  run.gave_up_early = !is_done && !traits.has_relay;
+  run.gave_up_early = !is_done && !traits.has_relay && run.horizon == Millis(0);
   co_return is_done;
 }
 
 Task<> LateWork::record_missed(Run& run) {
   co_await count_missing(run);
   co_await supervisor.stores.update();
-  run.waited = loop.since(std::max(run.start, injector.last_hit_at()));
+  run.waited =
+      loop.since(std::max(run.start, injector.last_hit_at())) + std::chrono::floor<Millis>(run.skipped);
   for (Job& job : run.jobs) {
     job.missed.merge(missing_effects(history, job));
     job.delay = relay_delay(history, job);

@@ -25,14 +25,15 @@ class LateWork : private SourceContext {
   [[nodiscard]] Millis patience(const Run& run) const;
   [[nodiscard]] Millis time_for_timers(const Run& run) const;
   Task<std::size_t> count_missing(const Run& run);
-  Task<bool> tick(Run& run, Elapsed since);
+  Task<bool> tick(Run& run, Patience& wait, Millis limit);
   Task<bool> until_none_missing(Run& run, std::size_t missing);
   Task<> until_committed(Run& run);
 
   bool omits_commits_ = false;  // the relay skips a commit after some faults, so commits are not awaited
   int failed_waits_ = 0;        // in a row
   std::set<TrialFault> losing_faults_;  // whose work was awaited in vain, each as a fault of job 1
-  Millis longest_delay_{0}, longest_failed_wait_{0};
+  Millis longest_delay_{0}, longest_failed_wait_{0};  // in real time
+  Millis longest_lateness_{0};                        // of an effect, on the trial's clock
 };
 
 }  // namespace ackboard::trial

@@ -95,12 +95,16 @@ class Runner {
   [[nodiscard]] Foreknowledge knowledge() const {
     return {history_.traits.privileged_program, known_.has_late_rows};
   }
+  // Why the trial must begin again with new servers and in real time, or an empty string.
+  [[nodiscard]] std::string need_for_real_time() const {
+    return waiter_.skipper.must_restart() && !judged_ ? waiter_.skipper.obstacle() : "";
+  }
 
  private:
   void attach(const ConsumerPointer& consumer) {
     source_->attach(consumer);
     for (const auto& service : services_) service->attach(consumer);
-    if (consumer->run->is_next_day) shift_clock(consumer->variables, guard_.folder());
+    if (consumer->run->is_next_day) shift_clock(*consumer, guard_.folder());
     ready_sign_.attach(consumer);
     ports_.check_names();
     ports_.confine(*consumer);
@@ -116,7 +120,7 @@ class Runner {
     MemoryWatch memory;
     while (!loop_.io().stopped()) {
       try {
-        loop_.io().run_one();
+        loop_.handle_one_event();
         if (!is_over_limit_ && memory.is_exceeded(history_.runs.size() * options_.jobs_per_run()))
           throw LimitExceeded("the memory needed for what your consumer sent and stored",
                               limits::kMemoryGrowth);
@@ -336,11 +340,11 @@ class Runner {
   void check_clock(Run& run, const Consumer& consumer) {
     if (run.is_baseline()) {
       const std::string why = consumer.is_external() ? "Ackboard cannot shift the clock with --start"
-                                                     : why_clock_stays(consumer.group);
+                                                     : why_clock_stays(consumer.group, guard_.folder());
       history_.traits.further.shifts_clock = why.empty();
       if (!why.empty()) history_.traits.gaps.insert("date-based keys and expiring records (" + why + ")");
     } else if (run.is_next_day && !consumer.is_dead && !has_shifted_clock(consumer.group)) {
-      run.gap = "date-based keys and expiring records (your consumer did not load libfaketime)";
+      run.gap = "date-based keys and expiring records (your consumer did not load Ackboard's clock)";
     }
   }
 
@@ -415,20 +419,37 @@ class Runner {
                  }};
 };
 
+// Returns nothing if the trial must begin again, and then sets TrialOptions::why_real_time.
+std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* record) {
+  std::optional<SharedClock> clock;
+  if (options.setting("real-time").empty() && options.why_real_time.empty()) {
+    options.why_real_time = obstacle_to_skipping(options);
+    if (options.why_real_time.empty()) options.why_real_time = clock.emplace().error();
+  }
+  const PreparedDatabase database(options);
+  if (database.ending().end != TrialEnd::tried) return database.failed_answer();
+  const auto start = std::chrono::steady_clock::now();
+  for (Foreknowledge known;;) {
+    const TrialOptions attempt = with_time_left(database.options(), start);
+    Runner runner(attempt, known);
+    known = runner.knowledge();
+    TrialAnswer answer = runner.execute(record);
+    if (const std::string reason = runner.need_for_real_time(); !reason.empty()) {
+      options = with_time_left(options, start);
+      options.why_real_time = reason;
+      return std::nullopt;
+    }
+    if (runner.knowledge() == known) return answer;
+    known = runner.knowledge();
+  }
+}
+
 }  // namespace
 
-TrialAnswer run_trial(const TrialOptions& options, History* record) {
+TrialAnswer run_trial(const TrialOptions& given, History* record) {
   try {
-    const PreparedDatabase database(options);
-    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
-    const auto start = std::chrono::steady_clock::now();
-    for (Foreknowledge known;;) {
-      const TrialOptions attempt = with_time_left(database.options(), start);
-      Runner runner(attempt, known);
-      known = runner.knowledge();
-      TrialAnswer answer = runner.execute(record);
-      if (runner.knowledge() == known) return answer;
-      known = runner.knowledge();
+    for (TrialOptions options = given;;) {
+      if (std::optional<TrialAnswer> answer = run_with_servers(options, record)) return std::move(*answer);
     }
   } catch (const std::exception& error) {
     TrialAnswer answer;

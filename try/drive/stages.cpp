@@ -2,6 +2,7 @@
 
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/recovery.hpp"
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/order.hpp"
 #include "try/drive/share.hpp"
@@ -103,6 +104,7 @@ Task<> Stages::run_plan(const Plan& plan) {
     }
     co_await repeat_if_missed(run);
     co_await repeat_if_taken_over(run);
+    co_await control_skipping(history.runs[run]);
     if (!loop.is_ok()) co_return;
     const auto later = std::ranges::count_if(taken, [&](std::size_t each) { return each > *next; });
     history.finished.insert(history.finished.end() - later, run);
@@ -158,6 +160,28 @@ Task<> Stages::repeat_if_taken_over(std::size_t& run) {
   if (!gap_of(options, history, history.runs[run]).empty()) co_await repeat(run);
 }
 
+// Skipping wakes the consumer's periodic work, such as a purge. Before a run with a skip counts as anything
+// but a pass, a run without a fault skips as long between two payments.
+Task<> Stages::control_skipping(const Run& run) {
+  if (!loop.is_ok() || run.skipped <= std::max<Elapsed>(2 * controlled_time_, Timeouts::kLateEffect))
+    co_return;
+  co_await count();
+  const std::optional<TrialRow> row = row_of(options, history, run);
+  if (!row || row->outcome == Outcome::holds) co_return;
+  controlled_time_ = run.skipped;
+  FaultSchedule schedule{workload_of(WorkloadKind::plain, 1)};
+  add_fresh_payment(schedule);
+  schedule.idle_time = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
+  co_await execute_(schedule, false);
+  co_await count();
+  if (!loop.is_ok()) co_return;
+  leave_out_periodic_changes(history, history.runs.back());
+  if (const std::string damage = damage_of_time(history, history.runs.back()); !damage.empty())
+    waiter.skipper.use_real_time("skipping " + recovery_text(schedule.idle_time) +
+                                 " changed the result of a run without faults (" +
+                                 without_secrets(options, damage) + ")");
+}
+
 Task<> Stages::repeat(std::size_t& run, bool awaits_rows) {
   FaultSchedule schedule = static_cast<const FaultSchedule&>(history.runs[run]);
   schedule.awaits_rows = awaits_rows;
@@ -189,8 +213,9 @@ Task<> Stages::review(std::size_t& run) {
     if (causes_.contains(cause)) co_return;
     // A sweeper that only acts after a crash shows in no other run.
     const bool awaits_rows = !has_awaited_rows_ && row->outcome == Outcome::lost && seen.is_serial() &&
-                             !seen.is_stuck && seen.starts_with(FaultAction::kill) &&
-                             !has_wrong_effects(history, seen) && !has_late_rows(history, seen);
+                             seen.horizon == Millis(0) && !seen.is_stuck &&
+                             seen.starts_with(FaultAction::kill) && !has_wrong_effects(history, seen) &&
+                             !has_late_rows(history, seen);
     const bool is_stuck_burst =
         fails && seen.is_stuck && !seen.is_serial() && !std::exchange(has_repeated_burst_, true);
     // A value such as a duration can look constant.
@@ -200,6 +225,7 @@ Task<> Stages::review(std::size_t& run) {
                             [](const Deviation& each) { return !each.column.empty(); });
     if (!seen.is_reused && !awaits_rows && !is_stuck_burst && !may_be_chance) {
       if (fails) causes_.insert(cause);
+      if (fails && !(options.reviews && row->is_acceptable)) waiter.skipper.has_verdict = true;
       if (fails && !(options.reviews && row->is_acceptable))
         options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " +
                            without_secrets(options, row->found));

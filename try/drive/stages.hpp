@@ -32,6 +32,7 @@ class Stages : private SourceContext {
   Task<> repeat_if_lease_was_unknown(std::size_t& run);
   Task<> count();
   Task<> review(std::size_t& run);
+  Task<> control_skipping(const Run& run);
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);
@@ -44,6 +45,7 @@ class Stages : private SourceContext {
   Execute execute_;
   std::size_t planned_ = 0, expected_ = 0, done_ = 0, counted_runs_ = 0;
   Millis longer_start_limit_ = 3 * std::max(supervisor.start_limit, Timeouts::kStart);
+  Elapsed controlled_time_{0};  // a control run has skipped this much
   int useless_repeats_ = 0;
   Elapsed next_count_at_{0};
   std::map<std::size_t, Millis> known_leases_;  // when each run with a duplicate ended

@@ -90,6 +90,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
                         std::string_view detail) {
   Consumer& consumer = *connection->consumer;
   if (consumer.is_dead || job == nullptr) co_return !consumer.is_dead;
+  const Skipper::Hold hold(waiter_.skipper);
   Run& run = recorder.run_of(*job);
   if (point == MomentKind::delivered) consumer.last_job = job;
   // After a fault, the steps of a start are still numbered, because the names of pairs count them.

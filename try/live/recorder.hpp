@@ -51,7 +51,8 @@ class Recorder {
 
   void trace(Run& run, std::string text, StoryLine::Kind kind = StoryLine::Kind::note,
              Crossing crossing = {}) const {
-    const auto at = std::chrono::duration_cast<std::chrono::microseconds>(loop_.now() - run.start);
+    const auto at =
+        std::chrono::duration_cast<std::chrono::microseconds>(loop_.now() - run.start + run.skipped);
     run.story.push_back({at, std::move(text), kind, std::move(crossing)});
   }
 

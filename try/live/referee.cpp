@@ -52,8 +52,14 @@ void Referee::stop(RunEnd why, const std::string& trouble) {
   if (run_.trouble.empty()) run_.trouble = trouble;
 }
 
+void Referee::stop_at_horizon(const std::string& trouble) {
+  run_.horizon = waiter.skipper.horizon();
+  stop(RunEnd::horizon, trouble);
+}
+
 void Referee::resume() {
   run_.is_stuck = run_.awaits_retry = false;
+  run_.horizon = Millis(0);
   run_.end = RunEnd::undecided;
 }
 

@@ -33,6 +33,8 @@ class Referee : private SourceContext {
   void stop(RunEnd why, const std::string& trouble = "");
   // Ends the run with a message in a retry queue, although the consumer still works.
   void leave_retry() { run_.awaits_retry = true; }
+  // Stops the run, because the queue or the sender still has a message after the horizon.
+  void stop_at_horizon(const std::string& trouble);
   // Takes back a stop that only a job which cannot succeed has caused.
   void resume();
   // Records how the last wave ended, unless the run was stopped before.

@@ -4,6 +4,7 @@
 #include <ctime>
 
 #include "try/core/guess/names.hpp"
+#include "try/core/net/trial_time.hpp"
 #include "try/core/values.hpp"
 #include "try/live/service.hpp"
 
@@ -32,7 +33,7 @@ bool changes_amount(const RowChange& change, bool has_contract) {
     const auto old = change.before.find(column.first);
     if (old == change.before.end() || old->second == column.second) return false;
     if (!has_contract) return role_of_column(change.place, column.first) == ColumnRole::amount;
-    const std::time_t now = std::time(nullptr);
+    const std::time_t now = trial_unix_time();
     return amount_in(old->second).value_or(0) != 0 && amount_in(column.second) &&
            std::abs(time_in(column.second, now).value_or(0) - static_cast<double>(now)) > 2 * kDaySeconds;
   });
@@ -92,7 +93,7 @@ Task<> StoreWatch::update() {
   if (run_ == nullptr) co_return;
   last_ = co_await read();
   if (run_ == nullptr) co_return;
-  run_->stores = {{}, std::time(nullptr)};
+  run_->stores = {{}, trial_unix_time()};
   late_.clear();
   skipped_.clear();
   for (RowChange& change : changes_between(start_, last_, known_, &skipped_)) {
@@ -101,6 +102,7 @@ Task<> StoreWatch::update() {
                            (is_late ? !was_unfinished(history.runs[run_of_id_.at(change.owner)], change.owner)
                                     : change.owner == 0);
     if (is_shared) change.owner = 0;
+    if (change.owner == 0 && history.stores.periodic.contains(change.place)) continue;
     if (is_shared || !is_from_earlier_trial(change))
       (is_late && !is_shared ? late_ : run_->stores.rows).push_back(std::move(change));
   }

@@ -13,7 +13,6 @@
 #include "try/process/external.hpp"
 #include "try/process/free_port.hpp"
 #include "try/process/preloads.hpp"
-#include "try/process/shifted_clock.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -136,7 +135,6 @@ Task<> Supervisor::until_gone(ConsumerPointer consumer) {
   while (loop.now() < end && (!consumer->is_reaped || activity_of(consumer->group).is_alive))
     co_await loop.changed(Timeouts::kExitPoll);
   if (consumer->is_reaped) guard_.forget(consumer->group);
-  if (consumer->run->is_next_day) remove_clock_files(consumer->group);
   std::erase(all_, consumer);
 }
 

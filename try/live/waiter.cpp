@@ -318,11 +318,25 @@ Task<> Waiter::end_grace_period(ConsumerPointer consumer) {
   supervisor_.kill(*consumer);
 }
 
-Task<bool> Waiter::tick(Run& run) {
+Task<bool> Waiter::tick(Run& run, Patience& patience, Millis limit) {
   if (is_over_budget()) loop.fail(TrialEnd::budget_ended);
   const ConsumerPointer consumer = co_await supervisor_.running(run);
-  co_await loop.sleep(Timeouts::kRelayPoll);
+  co_await patience.step(Timeouts::kRelayPoll, limit);
   co_return consumer != nullptr&& loop.is_ok();
+}
+
+Task<> Waiter::idle_for(Run& run, Millis time, const Condition& is_done) {
+  Patience wait = patience(run);
+  const Millis usual = std::max(Timeouts::kLease, options.wait);
+  while (loop.is_ok() && !is_done() && !wait.has_passed(time, usual))
+    co_await wait.step(std::min(Timeouts::kRelayPoll, time - wait.elapsed()), time);
+}
+
+Task<> Waiter::warm_up_queue(Run& run) {
+  const Elapsed real_end = loop.now() + (traits.sees_commits ? Timeouts::kQueueWarmUp : Millis(0));
+  const Elapsed end = trial_now() + Timeouts::kSkippedWarmUp, limit = loop.now() + Timeouts::kProgress;
+  while (loop.is_ok() && trial_now() < end && loop.now() < (skipper.is_on() ? limit : real_end))
+    co_await skipper.pass(run, Timeouts::kPoll, end);
 }
 
 bool Waiter::may_wait_for_lease(const Job& job) const {
@@ -348,11 +362,11 @@ bool Waiter::holds_for_lease(Elapsed paused_at, bool is_rejected) const {
          loop.since(paused_at) < Timeouts::kHold;
 }
 
-void Waiter::learn_lease(const Job& job) {
+void Waiter::learn_lease(const Job& job, Millis skipped) {
   const Run& run = history.runs[job.run];
   if (!job.first_rejected_at || run.is_baseline() || run.has_race() || run.has_hopeless_job()) return;
   if (job.is_settled && !measured_.insert(job.id).second) return;  // in an earlier wave
-  const Millis waited = loop.since(*job.first_rejected_at);
+  const Millis waited = loop.since(*job.first_rejected_at) + skipped;
   if (job.is_settled) {
     // A single rejection at the fault, or one while the first copy was paused, is no sign of a lease.
     if (job.attempts > 2 && job.seen_of_copy.empty())

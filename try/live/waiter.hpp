@@ -2,7 +2,7 @@
 // makes a trial slower but not wrong.
 #pragma once
 
-#include "try/live/supervisor.hpp"
+#include "try/live/skipper.hpp"
 
 namespace ackboard::trial {
 
@@ -15,7 +15,14 @@ enum class Rest : std::uint8_t { done, idle, timed_out };
 class Waiter : private TrialContext {
  public:
   Waiter(const TrialContext& context, Supervisor& supervisor)
-      : TrialContext(context), supervisor_(supervisor) {}
+      : TrialContext(context), skipper(context, supervisor), supervisor_(supervisor) {}
+
+  Skipper skipper;
+  Patience patience(Run& run) { return {*this, skipper, run}; }
+  // Lets this time pass on the trial's clock, unless the run ends or `is_done`.
+  Task<> idle_for(Run& run, Millis time, const Condition& is_done = kNever);
+  // Before the first payment, a queue shows its routine writes.
+  Task<> warm_up_queue(Run& run);
 
   // Returns when the consumer has been idle for `window`, when `is_done`, or after `limit`.
   Task<Rest> until_idle(ConsumerPointer consumer, Millis window, Millis limit,
@@ -50,7 +57,7 @@ class Waiter : private TrialContext {
   // Kills a consumer that has received SIGTERM, once it has exited or its grace period is over.
   Task<> end_grace_period(ConsumerPointer consumer);
   // One step of a long wait, with a running consumer. Returns false if the wait must end.
-  Task<bool> tick(Run& run);
+  Task<bool> tick(Run& run, Patience& patience, Millis limit);
 
   [[nodiscard]] bool is_over_budget(Millis grace = Millis(0)) const {
     return options.budget > Millis(0) && loop.now() > options.budget + grace;
@@ -59,7 +66,8 @@ class Waiter : private TrialContext {
   // A crashed copy may leave a lease behind. A careful consumer rejects that job until the lease expires.
   [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
   [[nodiscard]] bool holds_for_lease(Elapsed paused_at, bool is_rejected) const;
-  void learn_lease(const Job& job);
+  // `skipped` is the part of the wait that was not real time.
+  void learn_lease(const Job& job, Millis skipped = Millis(0));
 
  private:
   [[nodiscard]] bool has_usual_events(const Job& job) const;

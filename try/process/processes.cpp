@@ -21,6 +21,7 @@
 #include <string_view>
 
 #include "io/fork_lock.hpp"
+#include "try/process/clock/shared_clock.hpp"
 
 extern char** environ;
 
@@ -207,7 +208,9 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
 
 }  // namespace
 
-Launched launch(const Launch& what, const ProcessGuard& guard) {
+Launched launch(const Launch& given, const ProcessGuard& guard) {
+  SharedClock* const clock = SharedClock::current();
+  const Launch what = clock == nullptr ? given : clock->with_clock(given);
   std::vector<std::string> command = what.command, environment = merged_environment(what);
   environment.push_back(std::string(kMark) + guard.folder());
   const std::vector<char*> words = pointers_to(command), variables = pointers_to(environment);
@@ -230,6 +233,7 @@ Launched launch(const Launch& what, const ProcessGuard& guard) {
     guard.forget(child);
   }
   close(report[0]);
+  if (clock != nullptr && launched.fault == 0) clock->adopt(child);
   return launched;
 }
 
@@ -353,6 +357,8 @@ std::string process_name(pid_t process) {
   return name;
 }
 
+pid_t parent_of(pid_t process) { return process_line("/proc/" + std::to_string(process)).parent; }
+
 std::vector<pid_t> main_processes(pid_t group) {
   const auto is_wrapper = [](pid_t process) {
     constexpr std::array kWrappers{"sh",   "dash", "bash", "zsh",  "busybox", "npm", "npx",
@@ -367,9 +373,7 @@ std::vector<pid_t> main_processes(pid_t group) {
     const pid_t process = open.back();
     open.pop_back();
     std::vector<pid_t> children = is_wrapper(process) ? processes_of(group) : std::vector<pid_t>();
-    std::erase_if(children, [&](pid_t each) {
-      return process_line("/proc/" + std::to_string(each)).parent != process;
-    });
+    std::erase_if(children, [&](pid_t each) { return parent_of(each) != process; });
     if (children.empty()) found.push_back(process);
     open.insert(open.end(), children.begin(), children.end());
   }
@@ -382,7 +386,7 @@ pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
   const std::string socket = socket_between(port, peer_port, group);
   std::erase_if(holders, [&](pid_t each) { return !has_open(each, socket); });
   for (const pid_t holder : holders) {
-    const pid_t parent = process_line("/proc/" + std::to_string(holder)).parent;
+    const pid_t parent = parent_of(holder);
     if (std::find(holders.begin(), holders.end(), parent) == holders.end()) return holder;
   }
   return -1;

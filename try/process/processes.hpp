@@ -62,7 +62,8 @@ struct Launched {
   int fault = 0;  // an errno: it could not be started
 };
 
-Launched launch(const Launch& what, const ProcessGuard& guard);
+// The process reads the SharedClock, if there is one.
+Launched launch(const Launch& given, const ProcessGuard& guard);
 
 std::vector<std::string> program_folders();  // of PATH
 // The first program of this name in PATH. Empty if there is none.
@@ -78,6 +79,7 @@ std::vector<pid_t> processes_of(pid_t group);
 // the programs that it started.
 std::vector<pid_t> main_processes(pid_t group);
 std::string process_name(pid_t process);
+pid_t parent_of(pid_t process);
 
 // SIGKILL to all of the group.
 void kill_group(pid_t group);

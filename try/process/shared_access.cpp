@@ -2,14 +2,16 @@
 
 #include <filesystem>
 
+#include "try/process/clock/shared_clock.hpp"
+
 namespace ackboard::trial {
 namespace {
 
 // Devices, the system's name and log services, and what runtimes name after one process.
-constexpr std::array kStatelessStarts{"/proc/",     "/dev/null",     "/dev/zero",          "/dev/tty",
-                                      "/dev/pt",    "/dev/std",      "/dev/fd/",           "/dev/urandom",
-                                      "/dev/log",   "/dev/shm/sem.", "/dev/shm/faketime_", "/dev/shm/pym-",
-                                      "/run/nscd/", "/run/systemd/", "/tmp/hsperfdata_"};
+constexpr std::array kStatelessStarts{"/proc/",        "/dev/null",       "/dev/zero",     "/dev/tty",
+                                      "/dev/pt",       "/dev/std",        "/dev/fd/",      "/dev/urandom",
+                                      "/dev/log",      "/dev/shm/sem.",   "/dev/shm/pym-", "/run/nscd/",
+                                      "/run/systemd/", "/tmp/hsperfdata_"};
 // The caches of compilers and package managers.
 constexpr std::array kCacheFolders{"/__pycache__/",     "/.npm/",      "/node_modules/.cache/",
                                    "/.cache/go-build/", "/.cache/uv/", "/bootsnap/"};
@@ -41,6 +43,9 @@ std::string shared_path(const std::string& file, const SystemCall& call, const T
 }  // namespace
 
 bool is_stateless(const std::string& path) {
+  if (const SharedClock* const clock = SharedClock::current();
+      clock != nullptr && path.ends_with(clock->name()))
+    return true;
   return std::ranges::any_of(kStatelessStarts, [&](const char* each) { return path.starts_with(each); }) ||
          std::ranges::any_of(kCacheFolders,
                              [&](const char* each) { return (path + "/").find(each) != std::string::npos; });

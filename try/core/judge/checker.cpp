@@ -11,6 +11,7 @@
 #include "try/core/judge/message_effects.hpp"
 #include "try/core/judge/progress.hpp"
 #include "try/core/judge/questions.hpp"
+#include "try/core/judge/recovery.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {
@@ -35,6 +36,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.story = run.story;
   row.never_started = run.end == RunEnd::exit_limit && run.is_serial() && !run.is_reused &&
                       run.moments.empty() && options.setting("enqueue").empty();
+  row.horizon = run.horizon;
   row.was_refused = run.reused_key;
   row.was_overtaken = run.pace == Pace::overtaken;
   const Differences differences = judge_end_state(history, run, row);
@@ -207,6 +209,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
                 !row.harms.contains(Harm::missing_charge) && !row.harms.contains(Harm::duplicate_charge));
       });
   add_notes(options, history, answer);
+  answer.recovery = recovery_sentences(history, *answer.source);
   (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);
   if (history.has_contract) check_compare_entries(history, answer);
   if (history.baseline.standard &&

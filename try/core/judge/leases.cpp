@@ -39,7 +39,8 @@ std::optional<double> lease_time_in(const std::string& value, std::int64_t now_s
 // Describes the row's lease: a key's lifetime, or a time that the consumer's SQL compares with the clock.
 // Where no SQL is visible, any time in the near future counts. Returns an empty string if the row has no
 // lease.
-std::string lease_in(const History& history, const RowChange& row, std::int64_t now_s) {
+std::string lease_in(const History& history, const RowChange& row, std::int64_t now_s,
+                     bool counts_age = true) {
   const Traits& traits = history.traits;
   const PlaceInfo& info = info_at(history, row.place);
   if (row.after.contains(kExpiryColumn)) return "the key " + row.place.name + " has not expired";
@@ -48,13 +49,14 @@ std::string lease_in(const History& history, const RowChange& row, std::int64_t 
   for (const auto& [column, value] : row.after) {
     const std::optional<double> time = lease_time_in(value, now_s);
     const double ahead = time.value_or(0) - static_cast<double>(now_s);
-    if (!time || ahead >= kLongestLeaseSeconds) continue;
+    if (!time) continue;
     const std::string name = row.place.name + "." + column, in_sql = boost::to_lower_copy(column);
     const bool is_deadline = traits.deadline_columns.contains(in_sql),
                is_aged = !is_deadline && traits.aged_columns.contains(in_sql);
+    if (ahead >= kLongestLeaseSeconds && (counts_age || !is_deadline)) continue;
     // The time of a snapshot is rounded down to a second.
     if (ahead >= 1 && (is_deadline || is_aged || !sees_sql)) return name + " is still in the future";
-    if (is_aged) return "your consumer selects rows by the age of " + name;
+    if (is_aged && counts_age) return "your consumer selects rows by the age of " + name;
   }
   return "";
 }
@@ -163,6 +165,22 @@ std::string relay_delay(const History& history, const Job& job) {
                         : lacks_final_value(history, row) ? lease_in(history, row, changes.unix_time_s)
                                                           : "";
     if (!delay.empty()) return delay;
+  }
+  return "";
+}
+
+// An age proves nothing at the horizon, and neither does a key that outlives every finished payment too.
+std::string work_due_later(const History& history, const Run& run) {
+  for (const Job& job : run.jobs) {
+    if (job.is_settled && job.missed.empty()) continue;
+    if (!job.due_later.empty()) return job.due_later;
+    for (const RowChange& row : run.stores.rows) {
+      if ((row.owner != job.id && row.owner != job.account) || row.owner == 0 ||
+          !lacks_final_value(history, row))
+        continue;
+      if (std::string lease = lease_in(history, row, run.stores.unix_time_s, false); !lease.empty())
+        return lease;
+    }
   }
   return "";
 }

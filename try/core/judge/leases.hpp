@@ -19,5 +19,7 @@ std::string relay_delay(const History& history, const Job& job);
 // Whether the stores show that a relay has nothing left to do: each payment's rows, including its
 // bookkeeping, are those of a finished one.
 bool has_finished_rows(const History& history, const Run& run);
+// Why work that is missing at the horizon is visibly due later, or an empty string.
+std::string work_due_later(const History& history, const Run& run);
 
 }  // namespace ackboard::trial

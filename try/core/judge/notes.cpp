@@ -91,18 +91,20 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
     notes.push_back("After " + counted(timeouts, "fault") +
                     ", a payment stayed unacknowledged until the broker closed the channel, which takes "
                     "RabbitMQ 30 minutes by default. When a handler fails, nack the message or exit.");
-  if (traits.longest_lease > Timeouts::kWorthANote)
+  const bool has_skipped =
+      std::ranges::any_of(history.runs, [](const Run& run) { return run.skipped > Elapsed(0); });
+  if (traits.longest_lease > Timeouts::kWorthANote && !has_skipped)
     notes.push_back(
         "After a fault, your consumer rejected a payment for " + whole_seconds(traits.longest_lease) +
         " and then processed it, which suggests a lease. A shorter lease makes the trial faster.");
-  if (traits.relay_has_failed) {
+  if (traits.relay_has_failed && !has_skipped) {
     notes.push_back(
         "Your consumer has a relay (a background task that finishes work later), so \"never\" means not "
         "within " +
         whole_seconds(Timeouts::kLease) +
         " and without a restart. The relay must survive errors and resume the work of a crashed process. "
         "If it does so only after a longer delay, shorten that delay for the trial.");
-  } else if (!traits.has_relay && traits.gave_up_waiting) {
+  } else if (!traits.has_relay && traits.gave_up_waiting && !has_skipped) {
     notes.emplace_back(
         "Ackboard waited only a few seconds for missing work, because it saw no background task that would "
         "finish the work later. If your consumer has one, add --wait 30s.");
@@ -158,7 +160,12 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   // If the provider receives both copies and nothing else is counted, a second process changes nothing.
   const bool replica_matters =
       answer.counts_rows || std::ranges::any_of(finished_runs(history), stopped_duplicate);
-  gap(traits.longest_lease + std::chrono::seconds(1) > Timeouts::kHold,
+  const auto outlives_lease = [](const Run& run) {
+    return run.makes(Move::redeliver) && run.skipped > Elapsed(0) &&
+           run.jobs.at(run.faults.front().moment.job - 1).seen_of_copy.contains(MomentKind::acknowledged);
+  };
+  gap(traits.longest_lease + std::chrono::seconds(1) > Timeouts::kHold &&
+          std::ranges::none_of(finished_runs(history), outlives_lease),
       "a handler that outlives its lease (shorten the lease to 5 s)");
   gap(replica_matters && !answer.source->has_queue && !traits.further.has_replica && !traits.replica_fails,
       "duplicates sent to a second process, which an in-memory lock cannot stop (add --replicas 2)");

@@ -5,6 +5,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
+#include "try/core/judge/recovery.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
@@ -54,6 +55,7 @@ void report_worst(std::initializer_list<RunFinding> findings, TrialRow& row) {
 }
 
 std::string wait_text(const Run& run) {
+  if (run.horizon > Millis(0)) return "Ackboard waited " + recovery_text(run.horizon) + " (--horizon)";
   return "Ackboard waited " + std::to_string(std::chrono::ceil<std::chrono::seconds>(run.waited).count()) +
          " s";
 }
@@ -231,6 +233,10 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
   if (never_starts(run)) return std::nullopt;
   if (waits_behind_decline(run, loss)) return Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)};
   const std::string waited = loss.found + "; " + wait_text(run);
+  if (run.horizon > Millis(0)) {
+    const std::string later = work_due_later(history, run);
+    return later.empty() ? std::nullopt : std::optional(Excuse{Doubt::put_off, waited + ", and " + later});
+  }
   if (run.is_stuck && awaits_leases(history, run, source))
     return Excuse{
         Doubt::put_off,

@@ -43,7 +43,7 @@ class Authority {
     X509_set_version(made, 2);
     ASN1_INTEGER_set(X509_get_serialNumber(made), ++serial_);
     X509_gmtime_adj(X509_getm_notBefore(made), -kDay);
-    X509_gmtime_adj(X509_getm_notAfter(made), 7 * kDay);
+    X509_gmtime_adj(X509_getm_notAfter(made), 397 * kDay);
     X509_set_pubkey(made, key);
     const std::vector<unsigned char> name(subject.begin(), subject.end());
     X509_NAME_add_entry_by_txt(X509_get_subject_name(made), "CN", MBSTRING_ASC, name.data(),

@@ -54,6 +54,20 @@ class Loop {
   Task<> changed(Elapsed at_most = Timeouts::kPoll) { return pause(at_most, true); }
   Task<> sleep(Millis time) { return pause(time, false); }
 
+  void handle_one_event() {
+    io_.run_one();
+    ++events_;
+  }
+
+  // Lets the events that are ready run. Returns true if there was none. The first turn polls the sockets, and
+  // what that finds runs before the second.
+  Task<bool> yield() {
+    const std::size_t before = events_;
+    co_await asio::post(io_, kAwait);
+    co_await asio::post(io_, kAwait);
+    co_return events_ == before + 2;
+  }
+
   // Like io().run(), for tests: whenever all tasks wait, the clock jumps to the end of the shortest wait.
   void run_with_fake_clock() {
     fake_now_ = fake_now_.value_or(Elapsed(0));
@@ -83,6 +97,7 @@ class Loop {
 
   std::optional<Elapsed> fake_now_;
   LoopClock::time_point start_ = LoopClock::now();
+  std::size_t events_ = 0;
   Ending ending_;
   asio::io_context io_{1};
   std::vector<const Sleeper*> sleepers_;

@@ -11,6 +11,7 @@
 #include "try/core/compare/effects.hpp"
 #include "try/core/guess/change_sum.hpp"
 #include "try/core/guess/names.hpp"
+#include "try/core/net/trial_time.hpp"
 #include "try/core/url.hpp"
 #include "try/secrets/credentials.hpp"
 #include "try/services/mock/graphql.hpp"
@@ -169,7 +170,7 @@ std::string business_term(const std::string& name, const std::string& text, cons
   constexpr std::size_t kLongestRecipient = 40;
   const std::string member = name.substr(name.rfind('.') + 1);
   if (text.size() > kLongestRecipient || std::ranges::none_of(text, boost::is_digit())) return "";
-  const std::time_t now = std::time(nullptr);
+  const std::time_t now = trial_unix_time();
   const std::optional<double> time = time_in(text, now);
   if (has_word(member, " at date until through end expire expiry expiration due renew ")) {
     return time ? period_text((*time - static_cast<double>(now)) / kSecondsPerDay, context.periods[name])

@@ -1,6 +1,7 @@
 // Reports MongoDB's commands as queries and commits. A write outside a transaction is both.
 #include <ctime>
 
+#include "try/core/net/trial_time.hpp"
 #include "try/process/external.hpp"
 #include "try/services/mongodb/mongo_snapshot.hpp"
 #include "try/services/mongodb/mongo_statement.hpp"
@@ -185,7 +186,7 @@ class MongoProxy : public SqlProxy {
     const MongoMessage& command = link->command = MongoMessage(bytes);
     check_user(*link);
     choose_work(*link);
-    const std::string sql = mongo_statement(command, database_.name, std::time(nullptr));
+    const std::string sql = mongo_statement(command, database_.name, trial_unix_time());
     const std::string values = sql.empty() ? "" : json_text(command.fields);
     link->query = read_query(sql);
     if (link->query.writes && !may_write(sql)) co_return false;

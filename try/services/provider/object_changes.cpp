@@ -3,6 +3,7 @@
 #include <array>
 #include <ctime>
 
+#include "try/core/net/trial_time.hpp"
 #include "try/services/provider/object_store.hpp"
 
 namespace ackboard::trial {
@@ -84,7 +85,7 @@ std::string prefix_for(const std::string& name) {
 ObjectStore::Stored& ObjectStore::add(const std::string& collection, Fields fields,
                                       const std::string& prefix) {
   fields["id"] = prefix + std::to_string(++*last_id_);
-  fields["created"] = std::time(nullptr);
+  fields["created"] = trial_unix_time();
   return objects_.emplace_back(Stored{collection, std::move(fields)});
 }
 
@@ -235,7 +236,7 @@ ProviderAnswer ObjectStore::remove(Stored& object, const Call& call) {
     return changed(object, call);
   }
   if (text_at(object.fields, "status") == "canceled") return no_such_object(call.route.id);
-  const std::time_t now = std::time(nullptr);
+  const std::time_t now = trial_unix_time();
   merge_fields(object.fields, {{"status", "canceled"}, {"canceled_at", now}, {"ended_at", now}});
   return changed(object, call);
 }
@@ -267,7 +268,7 @@ ProviderAnswer ObjectStore::act(Stored& object, const Call& call) {
       call.parameters.value(type == "charge" ? "amount" : "amount_to_capture", field_at(fields, "amount"));
   if (type == "payment_intent") fields["amount_capturable"] = 0;
   if (type == "payment_intent" && action == "capture") fields["amount_received"] = captured;
-  if (action == "cancel") fields["canceled_at"] = std::time(nullptr);
+  if (action == "cancel") fields["canceled_at"] = trial_unix_time();
   if (action == "pay")
     merge_fields(fields, {{"paid", true}, {"amount_paid", fields["amount_due"]}, {"amount_remaining", 0}});
   Stored* const charge = action != "capture" ? nullptr

@@ -6,23 +6,28 @@
 #include <set>
 #include <sstream>
 
+#include "try/core/net/trial_time.hpp"
 #include "try/services/provider/provider_files.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// The time is taken once, so that a redelivered event is the same event.
-const Fields& stripe_data() {
-  static const Fields data = [] {
-    constexpr std::time_t kMonth = std::time_t{30} * 24 * 3600;
-    const std::time_t now = std::time(nullptr);
-    std::string text(provider_file("stripe_objects"));
-    boost::replace_all(text, "\"{now}\"", std::to_string(now));
-    boost::replace_all(text, "\"{next_month}\"", std::to_string(now + kMonth));
-    return Fields::parse(text);
-  }();
+Fields dated_stripe_data() {
+  constexpr std::time_t kMonth = std::time_t{30} * 24 * 3600;
+  const std::time_t now = trial_unix_time();
+  std::string text(provider_file("stripe_objects"));
+  boost::replace_all(text, "\"{now}\"", std::to_string(now));
+  boost::replace_all(text, "\"{next_month}\"", std::to_string(now + kMonth));
+  return Fields::parse(text);
+}
+
+// The time is taken between runs, so that a redelivered event is the same event.
+Fields& stored_stripe_data() {
+  static Fields data = dated_stripe_data();
   return data;
 }
+
+const Fields& stripe_data() { return stored_stripe_data(); }
 
 const std::vector<StripeType>& stripe_types() {
   static const std::vector<StripeType> types = [] {
@@ -129,6 +134,13 @@ Fields shared_changes(const std::string& event_type, const Fields& changes) {
 }
 
 }  // namespace
+
+bool renew_stripe_dates() {
+  static Elapsed skipped{0};
+  if (std::exchange(skipped, skipped_time) == skipped_time) return false;
+  stored_stripe_data() = dated_stripe_data();
+  return true;
+}
 
 const StripeType* stripe_type_named(const std::string& name) {
   return stripe_type_where([&](const StripeType& type) { return type.name == name; });

@@ -40,4 +40,7 @@ struct GivenObject {
 // The objects that an event or a message contains or names, and all that those name in turn.
 std::vector<GivenObject> objects_behind(const Fields& payload, const Fields& changes, JobId id);
 
+// Call this between runs. Returns true if time was skipped, so that new objects have other dates.
+bool renew_stripe_dates();
+
 }  // namespace ackboard::trial

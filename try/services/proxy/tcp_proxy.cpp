@@ -11,6 +11,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/core/net/trial_time.hpp"
 #include "try/core/popped_jobs.hpp"
 #include "try/live/service.hpp"
 #include "try/services/mongodb/proxied_mongo.hpp"
@@ -101,7 +102,7 @@ std::string command_key(const std::vector<std::string>& words, const std::string
 
 // Whether a Redis command can give a key its first value. A heartbeat expires, or stores the time.
 bool may_initialize(const std::vector<std::string>& words, const std::string& command) {
-  const std::string present = std::to_string(std::time(nullptr) / 1'000'000);
+  const std::string present = std::to_string(trial_unix_time() / 1'000'000);
   return boost::contains(" SET MSET HSET HMSET SADD ZADD DEL ", " " + command + " ") &&
          std::ranges::none_of(words, [&](const std::string& word) {
            return boost::iequals(word, "EX") || boost::iequals(word, "PX") || word.starts_with(present);

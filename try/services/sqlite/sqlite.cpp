@@ -136,9 +136,19 @@ class SqliteWatcher : public Service, private ServiceContext {
   // A start and the first payment may fill caches. A socket stays connected.
   void note_file_call(const SystemCall& call, const Run& run) {
     const bool is_for_payment = run.last_delivered >= std::min(run.job_count, 2U);
+    if (call.kind == SystemCall::Kind::unix_socket && reaches_other_server(call))
+      traits.unix_server = call.file;
     if (call.kind == SystemCall::Kind::unix_socket ||
         (call.kind == SystemCall::Kind::change_file && is_for_payment))
       note_state_in(call.file);
+  }
+
+  // A socket that a process of the consumer binds does not exist yet, and is its own from then on.
+  bool reaches_other_server(const SystemCall& call) {
+    std::error_code failed;
+    if (!std::filesystem::is_socket(call.file, failed)) own_sockets_.insert(call.file);
+    return !own_sockets_.contains(call.file) && !is_stateless(call.file) &&
+           !is_stateless(std::filesystem::weakly_canonical(call.file, failed));
   }
 
   void note_state_in(const std::string& file) {
@@ -301,6 +311,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   std::map<pid_t, SystemCall> paused_;  // by thread
   pid_t yielding_ = 0;                  // the thread that waits during a race
   std::optional<BusyLock> busy_;
+  std::set<std::string> own_sockets_;
   bool has_watched_ = false;  // this system has allowed the watch before
 };
 

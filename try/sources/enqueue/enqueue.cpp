@@ -29,6 +29,17 @@ bool has_taken_paused_job(const Run& run) {
   return std::any_of(run.moments.begin(), pause - 1, is_named) && next != run.moments.end() && next->job == 1;
 }
 
+constexpr const char* kRecipeNote =
+    "Your queue did not recover a job by itself within --horizon, so Ackboard let its active jobs time out. "
+    "Check "
+    "how long a job may stay active, and that your queue's maintenance runs.";
+
+// A kill before the job is taken, or after it is finished, says nothing about its lease.
+bool was_hit_at_work(const Run& run) {
+  const MomentKind point = run.faults.front().moment.kind;
+  return run.faults.size() == 1 && (point == MomentKind::committing || point == MomentKind::requested);
+}
+
 class EnqueueSource : public Source, private SourceContext {
  public:
   explicit EnqueueSource(const SourceContext& context) : SourceContext(context), queue_(context) {
@@ -55,8 +66,7 @@ class EnqueueSource : public Source, private SourceContext {
     if (first && first->start.is_overdue) co_return Referee(*this, run).stop(RunEnd::start_deadline);
     co_await waiter.until_idle_after_start(first);
     if (first) supervisor.end_start(*first);
-    if (run.is_baseline() && traits.sees_commits && first && !first->is_dead)
-      co_await loop.sleep(Timeouts::kQueueWarmUp);
+    if (run.is_baseline() && first && !first->is_dead) co_await waiter.warm_up_queue(run);
   }
 
   // A worker that sleeps during its start looks idle, so it must first use a store. One whose queue is out of
@@ -93,7 +103,8 @@ class EnqueueSource : public Source, private SourceContext {
     Run& run = recorder.run_of(job);
     paused->is_retired = true;
     supervisor.send_signal(*paused, SIGSTOP);
-    co_await queue_.expire(run);
+    Patience wait = waiter.patience(run);
+    if (!wait.skips() || needs_recipe_) co_await queue_.expire(run);
     bool may_have_lease = true;
     if (longest_recovery_ == Millis(0)) may_have_lease = co_await queue_.may_have_lease(run);
     const Elapsed started_at = loop.now();
@@ -103,8 +114,8 @@ class EnqueueSource : public Source, private SourceContext {
     if (second) co_await until_restarted(waiter, second);
     co_await waiter.until_idle_after_start(second, has_job);
     const bool knows_recovery = longest_recovery_ > Millis(0);
-    Elapsed end = loop.now() + (knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop
-                                               : std::min(patience_, lease_patience_));
+    const Millis usual = std::min(patience_, lease_patience_);
+    Millis limit = knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop : wait.limit(usual);
     const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.is_ok(); };
     const auto is_at_work = [&job] {
       return job.seen_of_copy.contains(MomentKind::requested) ||
@@ -113,21 +124,23 @@ class EnqueueSource : public Source, private SourceContext {
     // Without a lease, a second worker that has polled a few times will never get the job.
     const auto is_only_polling = [&] { return !may_have_lease && traits.last_query_at > started_at; };
     const Millis polls = std::max({Timeouts::kGrace, options.wait, 2 * longest_job_});
-    while (is_pending() && !is_at_work() && loop.now() < end) {
-      if (is_only_polling()) end = std::min(end, loop.now() + polls);
-      co_await loop.changed();
+    for (wait.restart();
+         is_pending() && !is_at_work() && !wait.has_passed(limit, wait.skips() ? usual : limit);) {
+      if (is_only_polling()) limit = std::min(limit, wait.elapsed() + polls);
+      const Skipper::Hold release = waiter.skipper.release_paused_request();
+      co_await wait.step(Timeouts::kFastPoll, limit);
     }
+    const Elapsed end = loop.now() + std::max(Timeouts::kHold, std::min(limit, usual) - wait.elapsed());
     // If the queue recovers from a kill in less time, it is a lock of the first copy that keeps the job back.
     run.has_lost_replica = !job.is_settled && job.seen_of_copy.empty() && !knows_recovery &&
-                           !(is_only_polling() && is_pending());
+                           !wait.has_reached_horizon() && !(is_only_polling() && is_pending());
     if (is_only_polling() && is_pending() && job.seen_of_copy.empty())
       traits.gaps.emplace(
           "a second worker that takes a frozen one's job after more than a few seconds (add --wait 30s)");
     // The trial can no longer pass, so later duplicates do not wait so long again.
     if (run.has_lost_replica && is_pending()) lease_patience_ = polls;
     const Condition is_settled = [&job] { return job.is_settled; };
-    for (std::size_t before = 0;
-         is_pending() && before != run.story.size() && loop.now() < end + Timeouts::kHold;) {
+    for (std::size_t before = 0; is_pending() && before != run.story.size() && loop.now() < end;) {
       before = run.story.size();
       co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
     }
@@ -212,6 +225,7 @@ class EnqueueSource : public Source, private SourceContext {
     const bool is_dropped =
         queue_.keeps_dropped_jobs() && run.hits > 0 && !run.is_stalled &&
         silence > std::max({Timeouts::kLateEffect, 2 * waiter.blocked_window(), options.wait});
+    if (waiter.patience(run).skips() && !needs_recipe_) co_return;  // the queue's own timers do it
     if (consumer->is_dead || is_dropped) co_await queue_.expire(run);
   }
 
@@ -219,8 +233,11 @@ class EnqueueSource : public Source, private SourceContext {
     const Elapsed start = loop.now();
     const std::size_t hits_before = run.hits;
     Referee events(*this, run), referee(*this, run);
-    for (std::size_t progress = 0; referee.goes_on() && !jobs.empty();) {
-      co_await loop.sleep(Timeouts::kPoll);
+    const Elapsed skipped_before = run.skipped;
+    Patience wait = waiter.patience(run);
+    for (std::size_t hits = run.hits; referee.goes_on() && !jobs.empty();) {
+      const Millis usual = patience_ + traits.longest_start;
+      co_await wait.step(Timeouts::kPoll, wait.limit(usual));
       if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
       co_await expire_abandoned(run, events.silence(run.progress()));
       const ConsumerPointer consumer = co_await supervisor.running(run);
@@ -233,18 +250,38 @@ class EnqueueSource : public Source, private SourceContext {
       for (Job* const job : jobs) {
         if (consumer && std::ranges::count(left, job) == 0) co_await settle(*job, consumer);
       }
-      if (std::erase_if(jobs, [](const Job* job) { return job->is_settled; }) > 0 || run.is_duplicating)
-        ++progress;
+      const bool has_finished = std::erase_if(jobs, [](const Job* job) { return job->is_settled; }) > 0;
+      if (has_finished) wait.learn_recovery();
+      if (has_finished || run.is_duplicating || run.is_stalled || std::exchange(hits, run.hits) != run.hits)
+        wait.restart();
       if (jobs.empty()) break;
-      referee.silence(progress);
-      const Backlog backlog{.trouble = "the queue still holds " + jobs.front()->name(),
-                            .patience = patience_ + traits.longest_start,
+      const std::string trouble = "the queue still holds " + jobs.front()->name();
+      if (consumer && wait.has_reached_horizon()) {
+        const bool has_recipe = co_await try_recipe(run);
+        if (!has_recipe) co_return referee.stop_at_horizon(trouble);
+        wait.restart();
+      }
+      const Backlog backlog{.trouble = trouble,
+                            .patience = wait.is_over(usual) ? Millis(-1) : Millis::max(),
                             .is_retry = !run.is_baseline()};
       if (referee.gives_up(consumer, backlog)) co_return mark_retries(run, jobs);
     }
     if (run.is_baseline()) longest_job_ = std::max(longest_job_, loop.since(start));
-    if (run.is_serial() && run.hits > hits_before && run.makes(Move::kill))
-      longest_recovery_ = std::max(longest_recovery_, loop.since(start));
+    if (run.is_serial() && run.hits > hits_before && run.makes(Move::kill) &&
+        (!wait.skips() || was_hit_at_work(run)))
+      longest_recovery_ = std::max(
+          longest_recovery_, loop.since(start) + std::chrono::floor<Millis>(run.skipped - skipped_before));
+  }
+
+  // Returns false if the library has no recipe, or if the run has had it.
+  Task<bool> try_recipe(Run& run) {
+    if (!queue_.has_recipe() || needs_recipe_) co_return false;
+    needs_recipe_ = true;
+    traits.notes.insert(kRecipeNote);
+    co_await queue_.expire(run);
+    // A new worker looks for abandoned jobs at once.
+    if (const ConsumerPointer consumer = supervisor.current()) supervisor.kill(*consumer);
+    co_return true;
   }
 
   void mark_retries(const Run& run, const std::vector<Job*>& jobs) {
@@ -254,6 +291,7 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
   StoredQueue queue_;
+  bool needs_recipe_ = false;           // the library's own timers did not recover a job within the horizon
   bool is_job_taken_at_start_ = false;  // a second worker took the paused job before the other one was added
   bool shows_start_ = options.setting("ready").empty();
   const std::string command_ = options.setting("enqueue");

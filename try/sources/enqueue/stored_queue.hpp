@@ -19,6 +19,7 @@ class StoredQueue : private SourceContext {
   Task<std::vector<Job*>> unfinished(std::vector<Job*> jobs);
   // Times out the active jobs without waiting for the queue's timers. It does nothing with --unfinished.
   Task<> expire(Run& run);
+  [[nodiscard]] bool has_recipe() const { return library_.has_value(); }
   [[nodiscard]] bool keeps_dropped_jobs() const { return library_ && !library_->renews_locks; }
   // Whether a job that a frozen worker has claimed could time out. That needs a time in a store.
   Task<bool> may_have_lease(const Run& run);

@@ -39,7 +39,7 @@ Task<> WorkerQueue::until_ready(Run& run) {
     if (output) working.push_back(library);
   }
   libraries_ = std::move(working);
-  if (traits.sees_commits) co_await loop.sleep(Timeouts::kQueueWarmUp);
+  co_await waiter.warm_up_queue(run);
 }
 
 Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::list() {
@@ -78,7 +78,7 @@ Task<> WorkerQueue::expire(Run& run, std::vector<QueuedJob> jobs) {
 Task<ConsumerPointer> WorkerQueue::running(Run& run) {
   const ConsumerPointer last = libraries_.empty() ? nullptr : supervisor.current();
   if (last) co_await supervisor.until_stopped(last);
-  if (last && last->is_dead && !run.is_baseline()) {
+  if (last && last->is_dead && !run.is_baseline() && !waiter.patience(run).skips()) {
     co_await supervisor.until_gone(last);
     const std::vector<QueuedJob> jobs = co_await list();
     co_await expire(run, jobs);
@@ -124,21 +124,32 @@ Task<> WorkerQueue::until_drained(Run& run) {
   if (run.is_baseline()) co_await until_first_work(run);
   const Millis dropped_after = std::max({Timeouts::kLateEffect, 2 * waiter.blocked_window(), options.wait});
   std::size_t events = 0;
-  for (Elapsed since = loop.now(), last_event = since; loop.is_ok() && !run.is_stuck;) {
+  Patience wait = waiter.patience(run);
+  std::size_t hits = run.hits;
+  for (Elapsed last_event = loop.now(); loop.is_ok() && !run.is_stuck;) {
     const std::vector<QueuedJob> held = co_await held_for(run);
-    if (held.empty()) co_return;
+    if (held.empty()) co_return wait.learn_recovery();
     if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
-    if (run.is_duplicating || run.is_stalled) since = last_event = loop.now();
+    if (run.is_duplicating || run.is_stalled || std::exchange(hits, run.hits) != run.hits) {
+      last_event = loop.now();
+      wait.restart();
+    }
     if (std::exchange(events, run.progress()) != run.progress()) last_event = loop.now();
-    if (!held.front().library->renews_locks && run.hits > 0 && loop.since(last_event) > dropped_after) {
+    if (!wait.skips() && !held.front().library->renews_locks && run.hits > 0 &&
+        loop.since(last_event) > dropped_after) {
       co_await expire(run, held);
       last_event = loop.now();
     }
     const ConsumerPointer consumer = co_await running(run);
     if (!consumer) co_return;
-    if (loop.since(since) > (run.is_baseline() ? std::max(Timeouts::kProgress, options.wait) : patience_))
-      co_return give_up(run, held);
-    co_await loop.sleep(Timeouts::kPoll);
+    if (wait.has_reached_horizon()) {
+      for (const QueuedJob& each : held) each.job->is_settled = false;
+      co_return Referee(*this, run)
+          .stop_at_horizon("the worker's queue still holds " + held.front().job->name());
+    }
+    const Millis usual = run.is_baseline() ? std::max(Timeouts::kProgress, options.wait) : patience_;
+    if (wait.is_over(usual)) co_return give_up(run, held);
+    co_await wait.step(Timeouts::kPoll, wait.limit(usual));
   }
 }
 

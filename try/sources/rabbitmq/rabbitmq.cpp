@@ -256,7 +256,8 @@ class RabbitMqSource : public Source, private SourceContext {
     const std::uint32_t before = deliveries_in(run);
     const Elapsed since = loop.now();
     for (Elapsed filled_at = since;;) {
-      const bool goes_on = co_await waiter.tick(run);
+      Patience wait = waiter.patience(run);
+      const bool goes_on = co_await waiter.tick(run, wait, Timeouts::kRelayPoll);
       if (!goes_on || run.is_stuck) co_return false;
       const std::string filled = co_await queue_.filled_retry_queue();
       if (!filled.empty()) filled_at = loop.now();

@@ -8,10 +8,12 @@
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
+#include "try/core/net/trial_time.hpp"
 #include "try/live/referee.hpp"
 #include "try/live/source.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/services/provider/stripe_objects.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
 #include "try/sources/webhook/endpoint.hpp"
 #include "try/sources/webhook/senders.hpp"
@@ -101,6 +103,7 @@ class WebhookSender : public Source, private SourceContext {
 
   Task<> open(Run& run) override {
     if (replica_ && replica_->is_dead) replica_ = nullptr;
+    if (renew_stripe_dates()) events_ = events_of(options);
     if (worker_.exists() || (traits.has_store() && run.is_baseline())) co_await start_first(run);
     co_await worker_.until_ready(run);
     if (run.has_two_processes || (run.pace == Pace::concurrent && traits.further.has_replica))
@@ -129,13 +132,16 @@ class WebhookSender : public Source, private SourceContext {
   // Once the duplicate is accepted, the event is never sent again, whatever happens to the first copy.
   Task<> redeliver(Job& job, ConsumerPointer paused) override {
     const ConsumerPointer receiver = receiver_beside(paused);
+    const Patience wait = waiter.patience(recorder.run_of(job));
+    const Millis lease = traits.longest_lease + Timeouts::kSlowAttempt;
     for (const Elapsed since = loop.now(); receiver;) {
       const auto pending = std::make_shared<int>(1);
       loop.spawn(send_once(event_for(job), receiver, pending));
       const Condition is_answered = [&] { return *pending == 0; };
       co_await waiter.until_blocked(receiver, waiter.blocked_window(), is_answered);
       if (job.is_settled || !is_answered() || !waiter.holds_for_lease(since, true)) break;
-      co_await loop.sleep(Timeouts::kSlowAttempt);
+      const Skipper::Hold release = waiter.skipper.release_paused_request();
+      co_await back_off(recorder.run_of(job), wait, wait.elapsed() < lease ? lease : Millis(0));
     }
     if (receiver && receiver->start.is_loading) recorder.run_of(job).has_lost_replica = true;
     if (receiver != paused && (!receiver || receiver->is_dead) && job.seen_of_copy.size() < 2)
@@ -204,7 +210,7 @@ class WebhookSender : public Source, private SourceContext {
 
   SentEvent& add_event(Run& run, const Message& message) {
     constexpr std::time_t kAgeOfOlderEvent = 60;
-    const std::time_t created_at = std::time(nullptr) - (message.form == Form::older ? kAgeOfOlderEvent : 0);
+    const std::time_t created_at = trial_unix_time() - (message.form == Form::older ? kAgeOfOlderEvent : 0);
     Job& job = run.job_of(message);
     job.is_settled = false;
     return sent_[job.id].emplace_back(SentEvent{&job, message.form, created_at});
@@ -266,7 +272,7 @@ class WebhookSender : public Source, private SourceContext {
     const Job& job = *event.job;
     const std::string& text = events_.text_of(event.form, event.index);
     const std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
-    const std::time_t now = std::time(nullptr) + (history.runs[job.run].is_next_day ? kClockShift : 0);
+    const std::time_t now = trial_unix_time() + (history.runs[job.run].is_next_day ? kClockShift : 0);
     return {"POST", fill_template(path_, job.id), body,
             headers_.of({job.id, body, now, event.created_at, event.form, event.index}), false};
   }
@@ -357,9 +363,15 @@ class WebhookSender : public Source, private SourceContext {
                                                             : kQuickAttempts) &&
              loop.now() < end;
     };
-    while (!event.is_done && loop.is_ok() &&
-           (has_attempts() || may_be_starting() || (!is_optional && waiter.may_wait_for_lease(job)))) {
-      if (!has_attempts()) co_await loop.sleep(Timeouts::kSlowAttempt);
+    Patience wait = waiter.patience(run);
+    const Elapsed skipped_before = run.skipped;
+    const auto awaits_lease = [&] {
+      return !is_optional && waiter.may_wait_for_lease(job) &&
+             !(wait.skips() && wait.elapsed() >= wait.limit(Timeouts::kLease));
+    };
+    while (!event.is_done && loop.is_ok() && (has_attempts() || may_be_starting() || awaits_lease())) {
+      if (!has_attempts())
+        co_await back_off(run, wait, may_be_starting() ? Millis(0) : wait.limit(Timeouts::kLease));
       const ConsumerPointer previous = supervisor.current();
       // A process is reused only if its work ends with its response.
       const bool is_prompt = run.is_reused && event.attempts == 1;
@@ -389,10 +401,20 @@ class WebhookSender : public Source, private SourceContext {
       why = has_rejected ? RunEnd::delivery_limit : RunEnd::start_deadline;
       break;
     }
+    if (!is_optional && !event.is_done && why == RunEnd::delivery_limit && wait.has_reached_horizon())
+      Referee(*this, run).stop_at_horizon(run.trouble);
     if (!(is_optional ? event.is_answered : event.is_done) || why == RunEnd::start_deadline)
       Referee(*this, run).stop(why);
+    if (event.is_done) wait.learn_recovery();
     if (is_optional) finish_event(event);
-    if (!is_optional) waiter.learn_lease(job);
+    if (!is_optional) waiter.learn_lease(job, std::chrono::floor<Millis>(run.skipped - skipped_before));
+  }
+
+  // Where time is skipped, the pauses grow as those of a real sender do, and end at `limit`.
+  Task<> back_off(Run& run, const Patience& wait, Millis limit) {
+    if (!wait.skips() || limit == Millis(0)) co_return co_await loop.sleep(Timeouts::kSlowAttempt);
+    const Millis pause = std::min(wait.elapsed() / 4, limit - wait.elapsed());
+    co_await waiter.idle_for(run, std::max(pause, Timeouts::kSlowAttempt));
   }
 
   Task<> send_early(SentEvent& event, ConsumerPointer consumer) {

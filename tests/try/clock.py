@@ -1,0 +1,117 @@
+#!/usr/bin/python3 -B
+"""clock.py ACKBOARD [CLASS]: tests the skipping of idle time through the command."""
+import json
+import os
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import suite
+
+ACKBOARD = os.path.abspath(sys.argv.pop(1))
+WORKER = Path(__file__).resolve().parent / "guests/timers.py"
+SCHEMA = ("create table jobs (id text, until timestamptz); create table uptime (minute timestamptz primary key);"
+          "create table ledger (payment text, at timestamptz default now())")
+
+
+class Trials(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def trial(self, status, habits, *options, job=1, **variables):
+        """Kills the worker after it has claimed a job. Returns the verdict or the error, and keeps the notes."""
+        command = [ACKBOARD, "try", "--database", "temporary", "--migrate", SCHEMA, "--jobs", str(job), "--watch", "0s",
+                   "--enqueue", "insert into jobs values ('{id}')", "--unfinished", "select id from jobs",
+                   "--contract", "{}", "--fault", f"kill before the 2nd commit of job {job}",
+                   "--report", "json=r.json", *options, "--", sys.executable, WORKER, *habits.split()]
+        result = subprocess.run(command, cwd=self.folder, text=True, timeout=900, env={**os.environ, **variables},
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertEqual(result.returncode, status, result.stdout)
+        report = json.loads((self.folder / "r.json").read_text())
+        self.notes = " ".join(report.get("not_seen", []))
+        return report["answer"]
+
+
+class Skipping(Trials):
+    def test_every_kind_of_wait_takes_its_time(self):
+        self.assertRegex(self.trial(0, "waits"), r"After a crash, the job ran again 1[01] min later\.")
+
+    def test_a_claim_without_a_lease_fails_at_the_horizon(self):
+        self.assertIn("after 5 min (--horizon)", self.trial(1, "", "--horizon", "5min"))
+
+
+class Horizon(Trials):
+    def test_a_lease_of_an_hour(self):
+        self.assertRegex(self.trial(0, "", LEASE="1 hour"), r"the job ran again 6[01] min later")
+
+    def test_a_job_that_is_due_after_the_horizon_is_inconclusive(self):
+        self.trial(3, "", "--horizon", "5min", LEASE="1 hour")
+
+    def test_a_file_ages_with_the_clock(self):
+        self.assertRegex(self.trial(0, "lock_file"), r"the job ran again 1[01] min later")
+
+    def test_periodic_rows_are_no_effect_of_the_fault(self):
+        self.assertIn("the job ran again", self.trial(0, "counts_hours", LEASE="10 min"))
+
+    def test_the_horizon_has_limits(self):
+        for horizon in ("soon", "0s", "30d"):
+            self.assertIn("--horizon", self.trial(2, "", "--horizon", horizon))
+
+
+class RealTime(Trials):
+    def test_an_unknown_wait_keeps_its_verdict(self):
+        self.assertNotIn("later", self.trial(0, "unknown_wait", LEASE="15 s"))
+        self.assertIn("waits in a way that Ackboard cannot shorten", self.notes)
+
+    def test_a_runtime_that_shows_after_a_skip_restarts_the_trial(self):
+        self.assertNotIn("later", self.trial(0, "", WAIT="perl -e 'sleep 12'"))
+        self.assertIn("perl is none of", self.notes)
+
+    def test_a_purge_is_no_loss(self):
+        self.trial(3, "purges", job=2, LEASE="10 min")
+        self.assertIn("changed the result of a run without faults", self.notes)
+
+    def test_the_user_can_ask_for_real_time(self):
+        self.assertNotIn("later", self.trial(0, "", "--real-time", LEASE="12 s"))
+        self.assertNotIn("real time", self.notes)
+
+
+class Runtimes(Trials):
+    """Each program sleeps for ten minutes, and fails unless its own clock agrees."""
+
+    def check(self, *command):
+        self.assertRegex(self.trial(0, "", WAIT=shlex.join(command)), r"the job ran again 1[01] min later")
+
+    def test_node(self):
+        self.check("node", "-e", "const t = Date.now(); setTimeout(() => process.exit(+(Date.now() < t + 599e3)), 6e5)")
+
+    def test_ruby(self):
+        self.check("ruby", "-e", "t = Time.now; Thread.new { sleep 600 }.join; exit Time.now > t + 599")
+
+    def test_java(self):
+        (self.folder / "Wait.java").write_text("""class Wait { public static void main(String[] a) throws Exception {
+            long t = System.currentTimeMillis();
+            Thread.sleep(200_000);
+            java.util.concurrent.locks.LockSupport.parkNanos(200_000_000_000L);
+            java.nio.channels.Selector.open().select(200_000);
+            System.exit(System.currentTimeMillis() > t + 599_000 ? 0 : 1); } }""")
+        subprocess.run(["javac", "Wait.java"], cwd=self.folder, check=True)
+        self.check("java", "Wait")
+
+    def test_go(self):
+        (self.folder / "wait.go").write_text("""package main
+            import ("os"; "time")
+            func main() {
+                t := time.Now().Unix()
+                <-time.After(10 * time.Minute)
+                if time.Now().Unix() < t+599 { os.Exit(1) }
+            }""")
+        subprocess.run(["go", "build", "wait.go"], cwd=self.folder, check=True, env={**os.environ, "CGO_ENABLED": "0"})
+        self.check("./wait")
+
+
+if __name__ == "__main__":
+    suite.main()

@@ -1,0 +1,73 @@
+#include "try/core/judge/recovery.hpp"
+
+#include <algorithm>
+
+#include "try/core/compare/runs.hpp"
+#include "try/core/judge/findings.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// From the fault to the last step that the consumer took for its job.
+Millis recovery_in(const Run& run) {
+  const auto fault = std::ranges::find(run.story, StoryLine::Kind::fault, &StoryLine::kind);
+  const auto last = std::find_if(run.story.rbegin(), run.story.rend(), [&](const StoryLine& line) {
+    return line.moment && line.moment->job == run.faults.front().moment.job &&
+           party_at(line.moment->kind) != Party::source && !is_unnamed_step(line.moment->kind);
+  });
+  if (fault == run.story.end() || last == run.story.rend()) return Millis(0);
+  return std::chrono::floor<Millis>(last->at - fault->at);
+}
+
+}  // namespace
+
+std::string recovery_text(Millis time) {
+  using std::chrono::minutes;
+  using std::chrono::round;
+  if (time < minutes(2)) return std::to_string(round<std::chrono::seconds>(time).count()) + " s";
+  const auto count = round<minutes>(time).count();
+  return count < 120 || count % 60 != 0 ? std::to_string(count) + " min" : std::to_string(count / 60) + " h";
+}
+
+std::string recovery_sentences(const History& history, const SourceKind& source) {
+  Millis after_crash{0}, after_error{0};
+  for (const Run& run : finished_runs(history)) {
+    if (run.skipped == Elapsed(0) || run.faults.size() != 1 || !run.is_serial() || run.is_stuck ||
+        run.horizon > Millis(0) ||
+        !std::ranges::all_of(run.jobs, &std::set<std::string>::empty, &Job::missed))
+      continue;
+    const FaultAction action = run.faults.front().action;
+    if (run.needs_restart()) after_crash = std::max(after_crash, recovery_in(run));
+    if (action == FaultAction::cut || is_error(action)) after_error = std::max(after_error, recovery_in(run));
+  }
+  const std::string event = source.has_queue ? "the job ran again " : "the work went on ";
+  const bool tells_crash = after_crash >= Timeouts::kLateEffect,
+             tells_error = after_error >= Timeouts::kLateEffect;
+  if (!tells_crash)
+    return tells_error ? "After an error, " + event + recovery_text(after_error) + " later." : "";
+  return "After a crash, " + event + recovery_text(after_crash) + " later" +
+         (tells_error ? "; after an error, " + recovery_text(after_error) + " later." : ".");
+}
+
+void leave_out_periodic_changes(History& history, const Run& control) {
+  std::set<StorePlace>& periodic = history.stores.periodic;
+  for (const RowChange& row : control.stores.rows) {
+    if (row.owner == 0) periodic.insert(row.place);
+  }
+  for (std::size_t index = 0; index < history.fault_free_runs; ++index) {
+    for (const RowChange& row : history.runs[index].stores.rows) periodic.erase(row.place);
+  }
+  for (Run& run : history.runs) {
+    std::erase_if(run.stores.rows,
+                  [&](const RowChange& row) { return row.owner == 0 && periodic.contains(row.place); });
+  }
+}
+
+std::string damage_of_time(const History& history, const Run& control) {
+  TrialRow row;
+  judge_end_state(history, control, row);
+  if (is_break(row.outcome)) return row.found;
+  return control.is_stuck || control.exits > 0 ? control.trouble : "";
+}
+
+}  // namespace ackboard::trial

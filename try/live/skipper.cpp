@@ -1,0 +1,189 @@
+#include "try/live/skipper.hpp"
+
+#include <algorithm>
+
+#include "io/text/unit_text.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using std::chrono::microseconds;
+
+// A server ends a long poll only when it runs, so it gets a turn at least this often.
+constexpr Millis kLongestSkip{1'000};
+constexpr microseconds kSkipRetry{50};
+
+// To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a
+// hundredth of the silence so far keeps the number of steps low.
+Elapsed step_to(Elapsed deadline, Elapsed silence) {
+  return std::min<Elapsed>(std::max(deadline - trial_now(), silence / 100), kLongestSkip);
+}
+
+}  // namespace
+
+// What a trial writes has dates in the future, so it must end with the trial.
+std::string obstacle_to_skipping(const TrialOptions& options) {
+  const std::string_view source = source_of(options).selector.name;
+  if (source != "webhook" && source != "enqueue") return "it skips time only with --webhook and --enqueue";
+  if (!options.setting("start").empty()) return "it cannot give its clock to a consumer of --start";
+  if (options.copies > 1 || options.copy) return "the copies of --parallel share a server";
+  std::vector<std::pair<std::string, std::string>> servers = options.pairs("proxy");
+  for (const char* const name : {"database", "emulator"}) {
+    if (!options.setting(name).empty()) servers.emplace_back(name, options.setting(name));
+  }
+  const auto is_temporary = [](const auto& server) { return server.second == "temporary"; };
+  if (!servers.empty() && std::ranges::all_of(servers, is_temporary)) return "";
+  return "it can skip the waits for leases and retries only on servers of its own (--database temporary, "
+         "--proxy "
+         "redis=temporary)";
+}
+
+Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
+    : TrialContext(context), supervisor_(supervisor) {
+  if (const std::string given = options.setting("horizon"); !given.empty()) {
+    const Parsed<Duration> parsed = parse_duration(given);
+    horizon_ = std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration()));
+    if (horizon_ < std::chrono::seconds(1) || horizon_ > Timeouts::kLongestHorizon)
+      loop.refuse("--horizon: " + (parsed ? "give a time from 1s to 7d, such as 6h" : parsed.sentence));
+  }
+  horizon_ = std::max(horizon_, options.wait);
+}
+
+bool Skipper::is_on() {
+  if (clock_ == nullptr) return false;
+  if (!traits.other_servers.empty()) {
+    use_real_time("your consumer connects to " + *traits.other_servers.begin() + " without a proxy");
+  } else if (!traits.unix_server.empty()) {
+    use_real_time("your consumer connects to " + traits.unix_server);
+  } else if (traits.is_watch_refused || !traits.privileged_program.empty() || !options.watches_sqlite) {
+    use_real_time("Ackboard cannot see which servers your consumer uses");
+  } else if (clock_->is_full()) {
+    use_real_time("the trial has too many timers");
+  }
+  return clock_ != nullptr;
+}
+
+// Nothing can take the servers' time back, and an uncorrected wait would now be late by all that was skipped.
+void Skipper::use_real_time(const std::string& reason) {
+  if (std::exchange(clock_, nullptr) == nullptr) return;
+  obstacle_ = reason;
+  must_restart_ = skipped_time > Elapsed(0) && loop.is_ok();
+  if (must_restart_) loop.fail(TrialEnd::interrupted);
+}
+
+bool Skipper::is_held(const Run& run) const {
+  const auto is_in_transition = [](const ConsumerPointer& each) {
+    return !each->is_dead && (each->is_stopping || each->start.is_loading);
+  };
+  const ConsumerPointer current = supervisor_.current();
+  return holds_ > 0 || supervisor_.is_probing || !current || current->is_dead || current->run != &run ||
+         std::ranges::any_of(supervisor_.all(), is_in_transition);
+}
+
+// A request is a running thread, bytes that wake one, or an event of this loop. If two looks at the threads
+// are equal, and the loop had nothing to do between them, none is under way.
+Task<bool> Skipper::until_still(Sleepers& sleepers, const std::function<bool()>& must_stop) {
+  sleepers.are_still();
+  for (bool was_still = true; !must_stop();) {
+    const bool is_loop_idle = co_await loop.yield();
+    const bool is_still = sleepers.are_still();
+    if (is_still && is_loop_idle) co_return !must_stop();
+    // The first look after a thread has run always differs.
+    if (!is_still && !std::exchange(was_still, false)) {
+      co_await loop.changed(kSkipRetry);
+      was_still = true;
+    }
+  }
+  co_return false;
+}
+
+// Real time goes on after the last step, so each timer that is not yet due needs its correction too.
+Task<> Skipper::wake_all(Sleepers& sleepers) {
+  const Elapsed end = loop.now() + Timeouts::kIdleLimit;
+  for (Elapsed pause = 4 * kSkipRetry; loop.now() < end;
+       pause = std::min<Elapsed>(2 * pause, Timeouts::kPoll)) {
+    sleepers.refresh();
+    const bool has_server = sleepers.wake(Sleepers::Side::servers, Elapsed::max());
+    if (!sleepers.wake(Sleepers::Side::consumers, Elapsed::max()) && !has_server) co_return;
+    co_await loop.changed(pause);
+  }
+}
+
+Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
+  if (!is_on() || is_skipping_ || is_held(run)) co_return co_await loop.sleep(pause);
+  const std::pair event(run.index, run.progress());
+  if (std::exchange(last_event_, event) != event) last_event_at_ = trial_now();
+  // The caller looks at the stores between two calls, and must not see the end of the work much too late.
+  end = std::min(end, trial_now() + std::max<Elapsed>(pause, (trial_now() - last_event_at_) / 2));
+  const Elapsed real_end = loop.now() + 2 * pause, before = skipped_time;
+  const std::function<bool()> must_stop = [&] {
+    return loop.now() >= real_end || trial_now() >= end || run.progress() != event.second || is_held(run) ||
+           !loop.is_ok() || !is_on();
+  };
+  std::vector<pid_t> groups;
+  for (const ConsumerPointer& each : supervisor_.all()) groups.push_back(each->group);
+  Sleepers sleepers(*clock_, groups);
+  is_skipping_ = true;
+  for (;;) {
+    const bool is_still = co_await until_still(sleepers, must_stop);
+    if (!is_still) break;
+    const Sleepers::Waits waits = sleepers.waits();
+    if (!waits.obstacle.empty()) {
+      if (sleepers.are_still()) use_real_time(waits.obstacle);  // unless a process has changed meanwhile
+      continue;
+    }
+    const Elapsed step =
+        std::min(step_to(waits.first_deadline, trial_now() - last_event_at_), end - trial_now());
+    if (waits.is_blocked || step <= Elapsed(0)) {
+      co_await loop.changed(Timeouts::kExitPoll);
+      continue;
+    }
+    clock_->advance(step);
+    run.skipped += step;
+    // What a server has to say must arrive before the client's own timeout.
+    if (sleepers.wake(Sleepers::Side::servers, trial_now())) {
+      const Elapsed limit = loop.now() + pause;
+      const std::function<bool()> is_late = [&] { return loop.now() >= limit; };
+      co_await until_still(sleepers, is_late);
+    }
+    sleepers.wake(Sleepers::Side::consumers, trial_now());
+    sleepers.wake_go();
+  }
+  if (skipped_time != before) co_await wake_all(sleepers);
+  is_skipping_ = false;
+  co_await loop.yield();
+}
+
+void Patience::restart() {
+  start_ = trial_now();
+  last_skip_at_ = context_.loop.now();
+}
+
+void Patience::learn_recovery() const {
+  skipper_.longest_recovery = std::max(skipper_.longest_recovery, elapsed());
+}
+
+Task<> Patience::step(Millis pause, Millis limit) {
+  const Elapsed before = skipped_time;
+  if (skips()) {
+    co_await skipper_.pass(run_, pause, start_ + std::max(limit, elapsed() + pause));
+  } else {
+    co_await context_.loop.sleep(pause);
+  }
+  if (skipped_time != before) last_skip_at_ = context_.loop.now();
+  if (elapsed() > Timeouts::kLateEffect && !run_.is_baseline() && !skipper_.obstacle().empty())
+    context_.traits.notes.insert("Ackboard waited in real time, because " + skipper_.obstacle() + ".");
+}
+
+Millis Patience::limit(Millis usual) const {
+  if (!skips()) return usual;
+  const Millis horizon = skipper_.horizon();
+  return skipper_.has_verdict ? std::min(horizon, std::max(usual, 2 * skipper_.longest_recovery)) : horizon;
+}
+
+bool Patience::has_passed(Millis limit, Millis usual) const {
+  if (!skips()) return elapsed() >= std::min(limit, usual);
+  return elapsed() >= limit || context_.loop.since(last_skip_at_) >= std::max(usual, Timeouts::kProgress);
+}
+
+}  // namespace ackboard::trial

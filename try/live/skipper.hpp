@@ -1,0 +1,96 @@
+// Skips idle time. It is the only code that advances the trial's clock, and it does so only while a wait asks
+// for that and every process of the trial is idle.
+//
+// Loop::now() stays on real time, and so does everything that the fault-free runs measure.
+#pragma once
+
+#include "try/core/net/trial_time.hpp"
+#include "try/live/supervisor.hpp"
+#include "try/process/clock/sleepers.hpp"
+
+namespace ackboard::trial {
+
+// Why a trial with these options cannot skip time, or an empty string.
+std::string obstacle_to_skipping(const TrialOptions& options);
+
+class Skipper : private TrialContext {
+ public:
+  Skipper(const TrialContext& context, Supervisor& supervisor);
+
+  // Keeps the clock from skipping while a request of the consumer is paused.
+  class Hold {
+   public:
+    explicit Hold(Skipper& skipper, int count = 1) : skipper_(skipper), count_(count) {
+      skipper_.holds_ += count_;
+    }
+    ~Hold() { skipper_.holds_ -= count_; }
+    Hold(const Hold&) = delete;
+    Hold& operator=(const Hold&) = delete;
+
+   private:
+    Skipper& skipper_;
+    int count_;
+  };
+  // For a fault that is meant to outlast a lease: the result cancels the hold of its paused request.
+  [[nodiscard]] Hold release_paused_request() { return Hold(*this, holds_ > 0 ? -1 : 0); }
+
+  // False once an obstacle is known. If that shows only after a skip, the trial ends, to begin again.
+  bool is_on();
+  void use_real_time(const std::string& reason);
+  // Empty if time is skipped, or if the user has asked for real time.
+  [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
+  [[nodiscard]] bool must_restart() const { return must_restart_; }
+  [[nodiscard]] Millis horizon() const { return horizon_; }
+
+  // Takes about `pause` of real time, or less if the run has an event or the trial's clock reaches `end`.
+  Task<> pass(Run& run, Millis pause, Elapsed end);
+
+  bool has_verdict = false;    // a failure is confirmed, so later runs need not wait until the horizon
+  Millis longest_recovery{0};  // on the trial's clock
+
+ private:
+  [[nodiscard]] bool is_held(const Run& run) const;
+  Task<bool> until_still(Sleepers& sleepers, const std::function<bool()>& must_stop);
+  Task<> wake_all(Sleepers& sleepers);
+
+  Supervisor& supervisor_;
+  SharedClock* clock_ = SharedClock::current();
+  std::string obstacle_ = options.why_real_time;
+  bool must_restart_ = false, is_skipping_ = false;
+  int holds_ = 0;
+  Millis horizon_ = Timeouts::kHorizon;
+  std::pair<std::size_t, std::size_t> last_event_{};  // a run and its progress
+  Elapsed last_event_at_{0};                          // on the trial's clock
+};
+
+// A wait for work that a timer of the consumer or its queue may still bring back.
+class Patience {
+ public:
+  Patience(const TrialContext& context, Skipper& skipper, Run& run)
+      : context_(context), skipper_(skipper), run_(run) {}
+
+  void restart();
+  // Call this when the work has come.
+  void learn_recovery() const;
+  [[nodiscard]] Millis elapsed() const { return trial_since(start_); }
+  [[nodiscard]] bool skips() const {
+    return run_.index >= context_.history.fault_free_runs && skipper_.is_on();
+  }
+
+  // One step of the wait. It skips no further than to `limit` after the start.
+  Task<> step(Millis pause, Millis limit);
+  // How long to wait on the trial's clock. `usual` is the limit in real time.
+  [[nodiscard]] Millis limit(Millis usual) const;
+  // Whether `limit` has passed on the trial's clock, or `usual` in real time without a skip.
+  [[nodiscard]] bool has_passed(Millis limit, Millis usual) const;
+  [[nodiscard]] bool is_over(Millis usual) const { return has_passed(limit(usual), usual); }
+  [[nodiscard]] bool has_reached_horizon() const { return skips() && elapsed() >= skipper_.horizon(); }
+
+ private:
+  TrialContext context_;
+  Skipper& skipper_;
+  Run& run_;
+  Elapsed start_ = trial_now(), last_skip_at_ = context_.loop.now();
+};
+
+}  // namespace ackboard::trial

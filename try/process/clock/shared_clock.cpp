@@ -1,0 +1,120 @@
+#include "try/process/clock/shared_clock.hpp"
+
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <fstream>
+#include <random>
+#include <stdexcept>
+
+#include "io/files/embedded.hpp"
+#include "try/core/net/trial_time.hpp"
+#include "try/process/blocking_command.hpp"
+#include "try/process/preloads.hpp"
+
+namespace ackboard {
+std::span<const EmbeddedFile> clock_preload_files();
+}
+
+namespace ackboard::trial {
+namespace {
+
+SharedClock* current_clock = nullptr;
+
+// The value that the new process would get, which can then be changed.
+std::string& variable_of(Launch& what, const std::string& name) {
+  for (auto each = what.environment.rbegin(); each != what.environment.rend(); ++each) {
+    if (each->first == name) return each->second;
+  }
+  const char* const inherited = std::getenv(name.c_str());
+  return what.environment.emplace_back(name, inherited == nullptr ? "" : inherited).second;
+}
+
+void add_to_list(std::string& list, const std::string& item) {
+  if (list.find(item) == list.npos) list = list.empty() ? item : item + ":" + list;
+}
+
+}  // namespace
+
+std::string write_clock_preload([[maybe_unused]] const std::string& folder) {
+#ifdef ACKBOARD_HAS_CLOCK_PRELOAD
+  // These characters separate the entries of LD_PRELOAD.
+  if (folder.find_first_of(" :") != folder.npos) return "";
+  return write_trial_file(folder + kClockPreload, clock_preload_files().front().text);
+#else
+  return "";
+#endif
+}
+
+bool is_go_file(const std::string& path) {
+  std::string start(kGoNoteReach, '\0');
+  std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
+  return has_go_note(start);
+}
+
+SharedClock::SharedClock() {
+  if (current_clock != nullptr) throw std::logic_error("a process can have only one clock");
+  current_clock = this;
+  error_ = open();
+  if (!error_.empty()) current_clock = nullptr;
+}
+
+SharedClock::~SharedClock() {
+  if (file_ != nullptr) munmap(file_, sizeof(ClockFile));
+  current_clock = nullptr;
+  skipped_time = Elapsed(0);
+}
+
+SharedClock* SharedClock::current() { return current_clock; }
+
+// A temporary server may run as another user. Other users cannot list the folder, or guess the file's name.
+std::string SharedClock::open() {
+  preload_ = write_clock_preload(guard_.folder());
+  if (preload_.empty()) return kNoClockPreload;
+  std::random_device random;
+  name_ = "clock-" + std::to_string(random()) + std::to_string(random()) + std::to_string(random());
+  const int file =
+      ::open((guard_.folder() + "/" + name_).c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  const bool is_made = ftruncate(file, sizeof(ClockFile)) == 0 && fchmod(file, 0666) == 0 &&
+                       chmod(preload_.c_str(), 0755) == 0 && chmod(guard_.folder().c_str(), 0711) == 0;
+  void* const address =
+      is_made ? mmap(nullptr, sizeof(ClockFile), PROT_READ | PROT_WRITE, MAP_SHARED, file, 0) : MAP_FAILED;
+  close(file);
+  if (address == MAP_FAILED) return "Ackboard cannot create the file of its clock";
+  file_ = static_cast<ClockFile*>(address);
+  const char* const script =
+      R"(cd /proc/$$ && grep -q "$0" maps && test -r task/$$/children -a -r schedstat)";
+  const CommandResult test = run_to_end({{"/bin/sh", "-c", script, name_}, {}}, guard_, [] { return false; });
+  return test.succeeded ? "" : "this system does not load Ackboard's clock, or does not show idle threads";
+}
+
+// Only a process with the preload can give a Go program the clock, so a shell executes it.
+Launch SharedClock::with_clock(Launch what) const {
+  add_to_list(variable_of(what, "LD_PRELOAD"), preload_);
+  add_to_list(variable_of(what, "ASAN_OPTIONS"), "verify_asan_link_order=0");
+  variable_of(what, kClockVariable) = guard_.folder() + "/" + name_;
+  const std::string& program = what.command.front();
+  if (is_go_file(program.find('/') == program.npos ? program_path(program) : program))
+    what.command.insert(what.command.begin(), {"/bin/sh", "-c", R"(exec "$0" "$@")"});
+  return what;
+}
+
+const std::vector<pid_t>& SharedClock::launched() {
+  // Each leads its own group until it has been reaped.
+  std::erase_if(launched_, [](pid_t each) { return getpgid(each) != each || parent_of(each) != getpid(); });
+  return launched_;
+}
+
+void SharedClock::advance(Elapsed step) {
+  if (step <= Elapsed(0) || is_full()) throw std::logic_error("the trial's clock cannot advance");
+  skipped_time += step;
+  const Elapsed real_time = std::chrono::system_clock::now().time_since_epoch();
+  file_->steps[file_->step_count] = {real_time.count(), skipped_time.count()};
+  ++file_->step_count;
+  file_->offset = skipped_time.count();
+}
+
+}  // namespace ackboard::trial

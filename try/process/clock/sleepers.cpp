@@ -1,0 +1,280 @@
+// The formats are those of proc(5).
+#include "try/process/clock/sleepers.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+#ifdef __linux__
+#include <sys/syscall.h>
+#endif
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <filesystem>
+#include <fstream>
+
+#include "try/core/net/trial_time.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// A runtime could wait through the C library and still read the time past it, which nothing here would show.
+// So each process of a consumer must be a runtime that the tests cover, a plain tool, or a parent of others.
+constexpr std::array kClockRuntimes{"python", "node", "ruby", "java"};
+constexpr std::array kClockTools{"sh", "dash", "bash", "sleep", "cat", "tee"};
+
+bool is_tested_program(const std::string& name) {
+  const std::string stem = name.substr(0, name.find_first_of("0123456789"));
+  return std::ranges::count(kClockRuntimes, stem) + std::ranges::count(kClockTools, name) > 0;
+}
+
+enum class WaitKind : std::uint8_t { input, timed, poll_with_timeout, other };
+
+// `call` has the number of a system call and its six arguments.
+WaitKind kind_of_wait([[maybe_unused]] const std::vector<std::uint64_t>& call) {
+#ifdef __linux__
+  const auto timed_if = [](bool has_timeout) { return has_timeout ? WaitKind::timed : WaitKind::input; };
+  switch (call.size() < 7 ? -1 : static_cast<long>(call[0])) {
+    case SYS_read:
+    case SYS_readv:
+    case SYS_recvfrom:
+    case SYS_recvmsg:
+    case SYS_accept:
+    case SYS_accept4:
+    case SYS_wait4:
+    case SYS_waitid:
+    case SYS_flock:
+    case SYS_rt_sigsuspend:
+      return WaitKind::input;
+    case SYS_futex:
+    case SYS_epoll_pwait2:
+      return timed_if(call[4] != 0);
+    case SYS_ppoll:
+    case SYS_rt_sigtimedwait:
+      return timed_if(call[3] != 0);
+    case SYS_pselect6:
+      return timed_if(call[5] != 0);
+#ifdef SYS_epoll_wait
+    case SYS_poll:
+      return timed_if(static_cast<int>(call[3]) >= 0);
+    case SYS_epoll_wait:
+#endif
+    case SYS_epoll_pwait:
+      return static_cast<int>(call[4]) >= 0 ? WaitKind::poll_with_timeout : WaitKind::input;
+    case SYS_nanosleep:
+    case SYS_clock_nanosleep:
+      return WaitKind::timed;
+    default:
+      break;
+  }
+#endif
+  return WaitKind::other;
+}
+
+bool is_restarted_call([[maybe_unused]] const std::vector<std::uint64_t>& call) {
+#ifdef __linux__
+  return !call.empty() && call.front() == SYS_restart_syscall;
+#else
+  return false;
+#endif
+}
+
+std::vector<std::uint64_t> numbers_of_call(const std::string& text) {
+  std::vector<std::uint64_t> numbers;
+  const char* next = text.c_str();
+  for (char* end = nullptr;; next = end) {
+    const std::uint64_t number = std::strtoull(next, &end, 0);
+    if (end == next) return numbers;
+    numbers.push_back(number);
+  }
+}
+
+void signal_thread([[maybe_unused]] pid_t process, [[maybe_unused]] pid_t thread,
+                   [[maybe_unused]] int signal) {
+#ifdef __linux__
+  syscall(SYS_tgkill, process, thread, signal);
+#endif
+}
+
+}  // namespace
+
+ProcFile::~ProcFile() {
+  if (descriptor_ >= 0) close(descriptor_);
+}
+
+std::string ProcFile::read() {
+  constexpr int kMostKeptDescriptors = 512;  // the rest of the usual limit is for connections
+  if (descriptor_ < 0) descriptor_ = open(path_.c_str(), O_RDONLY | O_CLOEXEC);
+  std::array<char, 256> bytes{};
+  const ssize_t size = pread(descriptor_, bytes.data(), bytes.size(), 0);
+  if (descriptor_ >= kMostKeptDescriptors) close(std::exchange(descriptor_, -1));
+  return {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
+}
+
+// A child may have left its parent's group, as each of PostgreSQL's does.
+void Sleepers::add_tree(pid_t process, Side side, std::map<pid_t, Process>& found,
+                        std::vector<pid_t>& threads) {
+  const auto known = processes_.find(process);
+  if (!found.emplace(process, known == processes_.end() ? Process{side} : known->second).second) return;
+  std::error_code gone;
+  for (std::filesystem::directory_iterator each("/proc/" + std::to_string(process) + "/task", gone), end;
+       !gone && each != end; each.increment(gone)) {
+    const pid_t thread = std::stoi(each->path().filename());
+    threads.push_back(thread);
+    threads_.try_emplace(thread, process, each->path().string());
+    std::ifstream children(each->path() / "children");
+    for (pid_t child = 0; children >> child;) {
+      found.at(process).has_children = true;
+      add_tree(child, side, found, threads);
+    }
+  }
+}
+
+void Sleepers::find_threads() {
+  std::map<pid_t, Process> found;
+  std::vector<pid_t> threads;
+  for (const pid_t group : consumers_) {
+    for (const pid_t process : processes_of(group)) add_tree(process, Side::consumers, found, threads);
+  }
+  for (const pid_t process : clock_.launched()) add_tree(process, Side::servers, found, threads);
+  processes_ = std::move(found);
+  std::ranges::sort(threads);
+  std::erase_if(threads_, [&](const auto& each) { return !std::ranges::binary_search(threads, each.first); });
+}
+
+void Sleepers::refresh() {
+  const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
+  if (std::exchange(last_id_, last_id) != last_id) find_threads();
+}
+
+bool Sleepers::are_still() {
+  refresh();
+  bool is_still = true;
+  for (auto& [id, thread] : threads_) {
+    const std::string status = thread.status.read();
+    const std::size_t name_end = status.rfind(") ");
+    const char state = name_end == status.npos ? 'X' : status[name_end + 2];
+    if (state == 'R' || state == 'D') {
+      thread.state = state;
+      return false;
+    }
+    // The numbers grow each time that the thread gets a processor.
+    std::string statistics = thread.statistics.read();
+    if (std::exchange(thread.state, state) == state && statistics == thread.last_statistics) continue;
+    thread.last_statistics = std::move(statistics);
+    thread.last_call.clear();
+    if (state != 'T') thread.is_signaled_while_stopped = false;
+    is_still = false;
+  }
+  return is_still;
+}
+
+// The preload maps the clock's file for writing, and the code for Go only for reading.
+void Sleepers::check_process(pid_t id, Process& process) const {
+  const std::string folder = "/proc/" + std::to_string(id);
+  std::error_code hidden;
+  const std::string program = std::filesystem::read_symlink(folder + "/exe", hidden).filename();
+  if (!program.empty() && program == process.program) return;
+  process.program = program;
+  process.is_go = is_go_file(folder + "/exe");
+  bool has_clock = false;
+  std::ifstream maps(folder + "/maps");
+  for (std::string line; !has_clock && std::getline(maps, line);)
+    has_clock = line.ends_with(clock_.name()) && line.find(process.is_go ? " r--s " : " rw-s ") != line.npos;
+  const bool is_server = process.side == Side::servers;
+  process.obstacle.clear();
+  if (is_server && hidden) {
+    process.program = "server";  // of another user; it has our environment
+  } else if (!has_clock) {
+    process.obstacle = process_name(id) + " does not read Ackboard's clock" +
+                       (process.is_go ? " (build a Go program first, and start it directly)" : "");
+  }
+  process.is_tested = is_server || process.is_go || is_tested_program(program);
+}
+
+const ThreadTimers* Sleepers::timers_of(pid_t thread) const {
+  const ThreadTimers& timers = clock_.file().timers_of(thread);
+  return timers.thread == thread ? &timers : nullptr;
+}
+
+// Go's timers end the wait of one thread for the network. Its other timed waits belong to the scheduler.
+void Sleepers::add_unpublished_wait(Thread& thread, const Process& process, Waits& waits) const {
+  if (thread.last_call.empty()) thread.last_call = numbers_of_call(thread.call.read());
+  const WaitKind kind = kind_of_wait(thread.last_call);
+  if (kind == WaitKind::input) return;
+  if (kind == WaitKind::other) {
+    waits.is_blocked = waits.is_blocked || !(process.is_go && is_restarted_call(thread.last_call));
+  } else if (!process.is_go) {
+    waits.obstacle = "a thread of " + process.program + " waits in a way that Ackboard cannot shorten";
+  } else if (kind == WaitKind::poll_with_timeout) {
+    const Millis timeout(static_cast<int>(thread.last_call[4]));
+    waits.first_deadline = std::min(waits.first_deadline, trial_now() + timeout);
+  }
+}
+
+Sleepers::Waits Sleepers::waits() {
+  Waits waits;
+  if (clock_.file().has_kernel_timer) waits.obstacle = "a process uses timerfd or a POSIX timer";
+  pid_t checked = 0;
+  for (auto& [id, thread] : threads_) {
+    if (thread.state != 'S') {
+      waits.is_blocked = waits.is_blocked || thread.state == 't';  // a tracer has stopped it
+      continue;
+    }
+    Process& process = processes_.at(thread.process);
+    const bool has_run = thread.last_call.empty();  // and so it may have executed another program
+    if ((has_run || process.program.empty()) && std::exchange(checked, thread.process) != thread.process)
+      check_process(thread.process, process);
+    if (!process.is_tested && !process.has_children)
+      waits.obstacle = process.program + " is none of Python, Node, Ruby, Go and Java";
+    if (!process.obstacle.empty()) waits.obstacle = process.obstacle;
+    const ThreadTimers* const timers = timers_of(id);
+    const auto add = [&](const SharedTimer& timer) {
+      if (timer.deadline != 0) waits.first_deadline = std::min(waits.first_deadline, Elapsed(timer.deadline));
+    };
+    if (timers != nullptr) add(timers->alarm);
+    if (process.side == Side::consumers && (timers == nullptr || timers->wait.deadline == 0)) {
+      add_unpublished_wait(thread, process, waits);
+    } else {
+      if (process.side == Side::consumers) add(timers->wait);
+      thread.last_call.assign(1, 0);
+    }
+  }
+  return waits;
+}
+
+bool Sleepers::wake(Side side, Elapsed until) {
+  bool has_late_timer = false;
+  const auto is_late = [&](const SharedTimer& timer) {
+    return timer.deadline != 0 && timer.deadline != kNoDeadline && Elapsed(timer.deadline) <= until &&
+           Elapsed(timer.offset) != skipped_time;
+  };
+  for (auto& [id, thread] : threads_) {
+    const ThreadTimers* const timers = timers_of(id);
+    if (timers == nullptr || processes_.at(thread.process).side != side || thread.state == 'X' ||
+        thread.state == 'Z')
+      continue;
+    // An alarm stays published after it has gone off.
+    const bool is_over = timers->alarm.deadline != 0 && Elapsed(timers->alarm.deadline) <= trial_now();
+    if (!is_over && !is_late(timers->wait) && !is_late(timers->alarm)) continue;
+    // A frozen process keeps the signal until it continues.
+    if (thread.state == 'T' && std::exchange(thread.is_signaled_while_stopped, true)) continue;
+    signal_thread(thread.process, id, kClockSignal);
+    has_late_timer = has_late_timer || thread.state != 'T';
+  }
+  return has_late_timer;
+}
+
+// Go uses SIGURG to preempt its own threads, so a program cannot mind another one.
+bool Sleepers::wake_go() {
+  bool has_go = false;
+  for (auto& [id, thread] : threads_) {
+    if (!processes_.at(thread.process).is_go || kind_of_wait(thread.last_call) != WaitKind::poll_with_timeout)
+      continue;
+    signal_thread(thread.process, id, SIGURG);
+    has_go = true;
+  }
+  return has_go;
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,88 @@
+// The threads of a trial's consumers and servers: whether all of them wait, and until when.
+#pragma once
+
+#include <map>
+
+#include "try/process/clock/shared_clock.hpp"
+
+namespace ackboard::trial {
+
+// A file of /proc that is read again and again.
+class ProcFile {
+ public:
+  explicit ProcFile(std::string path) : path_(std::move(path)) {}
+  ~ProcFile();
+  ProcFile(const ProcFile&) = delete;
+  ProcFile& operator=(const ProcFile&) = delete;
+
+  std::string read();  // empty if the thread is gone
+
+ private:
+  std::string path_;
+  int descriptor_ = -1;
+};
+
+class Sleepers {
+ public:
+  enum class Side : std::uint8_t { servers, consumers };
+
+  // Every process that the clock has launched is a server, unless it leads one of these groups.
+  Sleepers(SharedClock& clock, std::vector<pid_t> consumers)
+      : clock_(clock), consumers_(std::move(consumers)) {}
+
+  // Returns true if no thread has run since the last call. One look alone could miss a thread that wakes
+  // another.
+  bool are_still();
+  // Looks for new threads, if this machine has started any.
+  void refresh();
+
+  // What the threads wait for. Call this right after are_still() has returned true.
+  struct Waits {
+    Elapsed first_deadline = Elapsed::max();  // on the trial's clock; a server's housekeeping does not count
+    bool is_blocked = false;                  // a thread waits for something else than time or input
+    std::string obstacle;                     // why time cannot be skipped for this consumer
+  };
+  Waits waits();
+
+  // Signals the threads whose timers are late because of a skip, and are due by `until`. Returns whether
+  // there was one. A timer stays late until its thread has run.
+  bool wake(Side side, Elapsed until);
+  // A Go program publishes no deadline, so it must look at its timers after each skip.
+  bool wake_go();
+
+ private:
+  struct Process {
+    Side side = Side::servers;
+    std::string program{}, obstacle{};
+    bool is_go = false, is_tested = false, has_children = false;
+  };
+  struct Thread {
+    Thread(pid_t owner, const std::string& folder)
+        : process(owner),
+          status(folder + "/stat"),
+          statistics(folder + "/schedstat"),
+          call(folder + "/syscall") {}
+
+    pid_t process;
+    ProcFile status, statistics, call;
+    char state = 0;
+    std::string last_statistics;
+    std::vector<std::uint64_t> last_call;  // its number and arguments; empty if the thread has run since
+    bool is_signaled_while_stopped = false;
+  };
+
+  void find_threads();
+  void add_tree(pid_t process, Side side, std::map<pid_t, Process>& found, std::vector<pid_t>& threads);
+  void check_process(pid_t id, Process& process) const;
+  [[nodiscard]] const ThreadTimers* timers_of(pid_t thread) const;
+  void add_unpublished_wait(Thread& thread, const Process& process, Waits& waits) const;
+
+  SharedClock& clock_;
+  std::vector<pid_t> consumers_;
+  ProcFile load_{"/proc/loadavg"};
+  std::string last_id_;  // of any thread on this machine
+  std::map<pid_t, Process> processes_;
+  std::map<pid_t, Thread> threads_;
+};
+
+}  // namespace ackboard::trial
