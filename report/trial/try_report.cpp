@@ -34,6 +34,10 @@ Json row_json(const trial::TrialRow& row) {
   return json;
 }
 
+const trial::TrialRow& substitute_row(const trial::TrialAnswer& answer, const trial::EquivalentFault& fault) {
+  return *std::ranges::find(answer.rows, fault.substitute, &trial::TrialRow::name);
+}
+
 Json story_json(const trial::TrialRow& row) {
   Json story = Json::array();
   for (const trial::StoryLine& line : row.story) {
@@ -249,10 +253,10 @@ std::string json_of_trial(const TrialReport& report) {
                {"answer", summary_of(answer)}};
   json["faults"] = Json::array();
   for (const trial::TrialRow& row : answer.rows) json["faults"].push_back(row_json(row));
-  for (const auto& [name, substitute, position] : answer.equivalents) {
-    Json fault = row_json(*std::ranges::find(answer.rows, substitute, &trial::TrialRow::name));
-    fault.update({{"fault", name}, {"same_as", substitute}});
-    json["faults"].insert(json["faults"].begin() + position, std::move(fault));
+  for (const trial::EquivalentFault& each : answer.equivalents) {
+    Json fault = row_json(substitute_row(answer, each));
+    fault.update({{"fault", each.name}, {"same_as", each.substitute}});
+    json["faults"].insert(json["faults"].begin() + each.position, std::move(fault));
   }
   json["quick"] = answer.is_quick;
   json["pairs"] = Json::array();
@@ -321,9 +325,13 @@ std::string csv_of_trial(const TrialReport& report) {
             std::string(outcome_name(outcome)) + "," + csv_field(name) + "," + csv_field(printable(found)) +
             "," + std::string(simulated) + "\n";
   };
+  std::vector<std::pair<std::string, const trial::TrialRow*>> faults;
   for (const trial::TrialRow* const row : trial::runs_of(report.answer))
-    add_row(row->outcome, trial::run_name(report.answer, *row), row->found,
-            row->simulated ? outcome_name(*row->simulated) : "");
+    faults.emplace_back(trial::run_name(report.answer, *row), row);
+  for (const trial::EquivalentFault& each : report.answer.equivalents)
+    faults.emplace(faults.begin() + each.position, each.name, &substitute_row(report.answer, each));
+  for (const auto& [name, row] : faults)
+    add_row(row->outcome, name, row->found, row->simulated ? outcome_name(*row->simulated) : "");
   for (const Check& check : unjudged_checks(report.answer))
     add_row(check.conclusion == Conclusion::fail ? trial::Outcome::lost : trial::Outcome::inconclusive,
             check.name, check.message, "");
