@@ -299,6 +299,12 @@ bool is_repeated_by_siblings(const History& history, const Effect& effect, const
   return unrelated == nullptr || !has_named_effect(history, effect, *unrelated, unrelated->jobs.front());
 }
 
+bool has_row_for_each_object(const History& history, const Run& run, const StorePlace& place) {
+  return std::ranges::any_of(
+      activities_of(history, run, {run.jobs.front().id}),
+      [&](const PlaceActivity& each) { return each.place() == place && each.has_row_for_each_object(); });
+}
+
 bool ignores_event_types(const History& history) {
   const Run* const run = unrelated_run(history);
   if (run == nullptr) return false;

@@ -4,6 +4,7 @@
 
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/mails.hpp"
+#include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/coverage.hpp"
 #include "try/core/guess/declines.hpp"
@@ -199,6 +200,11 @@ bool is_clear_repeat(const History& history, const Run& run, const Difference& r
   const ExpectedState& state = *history.baseline.stores;
   const auto& places = repeat.owners.contains(0) ? state.shared : state.own;
   const auto found = places.find(repeat.place);
+  // A copy of an object has its amount too, so only the table's name can say that the row is a credit.
+  if (repeat.column.empty() &&
+      role_of_place(repeat.place, info_at(history, repeat.place), {}) != PlaceRole::business &&
+      has_row_for_each_object(history, run, repeat.place))
+    return false;
   if (repeat.column.empty() && found != places.end() && found->second.counts_rows &&
       (found->second.role == PlaceRole::business
            ? !found->second.is_marker || state.has_one_effect()
