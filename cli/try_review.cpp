@@ -8,7 +8,6 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "report/trial/try_questions.hpp"
-#include "try/model/settings_file.hpp"
 
 namespace ackboard {
 namespace {
@@ -51,6 +50,7 @@ class Interview : private Review {
 
   void judge() {
     options.settings["contract"] = json_line(contract_);
+    saver.save(options.setting("contract"));
     answer = trial::judge_again(options, history, answer);
   }
 
@@ -112,6 +112,7 @@ class Interview : private Review {
     Json& kinds = contract_["accept"][valid_utf8(entry)];
     if (std::find(kinds.begin(), kinds.end(), Json(trial::name_of(kind))) == kinds.end())
       kinds.push_back(trial::name_of(kind));
+    saver.save(json_line(contract_));
   }
 
   void ask(const trial::Question& question) {
@@ -121,6 +122,7 @@ class Interview : private Review {
                                  (has_several ? ", (s)ome of it" : ""),
                              {"yes", "no", "anything", "some"}, suggests_accepting(question) ? 'y' : 'n');
     if (said != 0) contract_.emplace("accept", Json::object());
+    saver.save(json_line(contract_));
     if (said == 'a') {
       for (const Allowance kind : {Allowance::extra, Allowance::different, Allowance::declined})
         accept(trial::PlacePattern{question.place, trial::kAnyRow}.text(), kind);
@@ -145,18 +147,35 @@ class Interview : private Review {
 
 void ask_about_trial(const Review& review, Console& console) { Interview(review, console).run(); }
 
-bool save_review(const std::string& file, const trial::TrialOptions& options, Console& console) {
-  std::vector<std::string> left_out;
-  if (const std::string error = trial::save_reviewed_settings(file, options, left_out); !error.empty()) {
-    report_bad_input(error, "", Format::text, console);
-    console.error << "The contract was: " + printable(options.setting("contract")) + "\n";
-    return false;
-  }
-  console.error << "The file has the settings and the contract. Repeat the trial with: ackboard try "
-                << file_word(file) << '\n';
-  if (!left_out.empty())
-    console.error << "note: the file keeps no new password or token, so give these again each time: "
-                  << printable(listed(left_out)) << '\n';
+ReviewSaver::ReviewSaver(std::string file, trial::TrialOptions given, const std::string& contract,
+                         Console& console)
+    : name_(std::move(file)),
+      file_(name_),
+      given_(std::move(given)),
+      contract_(parsed_json(contract, true)),
+      console_(console) {}
+
+void ReviewSaver::save(const std::string& contract) {
+  const Json answers = parsed_json(contract, true);
+  const bool is_new = std::exchange(contract_, answers) != answers;
+  if (is_new) given_.settings["contract"] = contract;
+  const std::string last_error = std::exchange(last_, file_.save(given_)).error;
+  if (!last_.conflicts.empty())
+    console_.error << "note: the file was changed during the review, and keeps its own " +
+                          printable(listed(last_.conflicts)) + "\n";
+  if (last_.error != last_error && !last_.error.empty())
+    report_bad_input(last_.error, "", Format::text, console_);
+  if (!last_.conflicts.empty() || (!last_.error.empty() && (is_new || last_error.empty())))
+    console_.error << "The contract of this review is: " + printable(json_line(answers)) + "\n";
+}
+
+bool ReviewSaver::report() {
+  if (!last_.error.empty()) return false;
+  console_.error << "The file has the settings and the contract. Repeat the trial with: ackboard try "
+                 << file_word(name_) << '\n';
+  if (!last_.left_out.empty())
+    console_.error << "note: the file keeps no new password or token, so give these again each time: "
+                   << printable(listed(last_.left_out)) << '\n';
   return true;
 }
 

@@ -3,20 +3,41 @@
 #pragma once
 
 #include "cli/console.hpp"
+#include "io/json/json.hpp"
 #include "try/core/history.hpp"
+#include "try/model/settings_file.hpp"
 
 namespace ackboard {
+
+// Saves each answer as soon as it is given, so that no way of ending a review loses one.
+class ReviewSaver {
+ public:
+  // `given` has the options as the user wrote them, and `contract` is the text that its contract stands for.
+  ReviewSaver(std::string file, trial::TrialOptions given, const std::string& contract, Console& console);
+
+  // After an error, this prints the contract, and the next call tries again.
+  void save(const std::string& contract);
+  // Says what was saved. Returns false if the last call of save() failed.
+  bool report();
+
+ private:
+  std::string name_;
+  trial::ReviewedFile file_;
+  trial::TrialOptions given_;
+  Json contract_;
+  Console& console_;
+  trial::ReviewedFile::Result last_;
+};
 
 struct Review {
   trial::TrialOptions& options;  // receives the new contract
   const trial::History& history;
   trial::TrialAnswer& answer;  // is judged again
+  ReviewSaver& saver;
   bool has_terminal = false;
 };
 
 // Without a terminal, this accepts nothing, and adds effects only to a contract that has none.
 void ask_about_trial(const Review& review, Console& console);
-// Returns false after it has reported an error.
-bool save_review(const std::string& file, const trial::TrialOptions& options, Console& console);
 
 }  // namespace ackboard

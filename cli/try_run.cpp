@@ -161,6 +161,7 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
     return report_bad_input("--contract would replace the answers in " + file + ", so leave it out", "",
                             arguments.format, console);
   if (options.setting("contract").empty()) options.settings["contract"] = to_save.settings["contract"] = "{}";
+  ReviewSaver saver(file, to_save, options.setting("contract"), console);
   options.reviews = true;
   options.fails_fast = false;
   trial::History history;
@@ -178,11 +179,8 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
     const bool is_beside =
         fill_standard_output(arguments.reports) || (has_terminal && isatty(STDOUT_FILENO) != 1);
     Console beside = console.with_text_beside();
-    const Json before = parsed_json(options.setting("contract"), true);
-    ask_about_trial({options, history, answer, has_terminal}, is_beside ? beside : console);
-    if (parsed_json(options.setting("contract")) != before)
-      to_save.settings["contract"] = options.setting("contract");
-    is_saved = save_review(file, to_save, console);
+    ask_about_trial({options, history, answer, saver, has_terminal}, is_beside ? beside : console);
+    is_saved = saver.report();
   }
   compare_with_board(answer, board, options);
   const ExitStatus status =

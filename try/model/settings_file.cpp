@@ -1,5 +1,9 @@
 #include "try/model/settings_file.hpp"
 
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
 #include "io/document/node_edit.hpp"
 #include "io/document/try_settings.hpp"
 #include "io/edit/text_edit.hpp"
@@ -39,12 +43,16 @@ std::optional<Node> settings_document(const TrialOptions& options) {
   }
 }
 
-// Keeps the comments, the layout and the spelling of every value that means the same as before.
-std::string updated_settings(const std::string& text, const Node& written, const Node& wanted) {
+TrialOptions stored_options(const std::optional<Node>& written) {
   TrialOptions stored;
   stored.watch = Timeouts::kWatch;
-  read_section(written, stored);
-  const Node meaning = settings_document(stored).value();
+  if (written) read_section(*written, stored);
+  return stored;
+}
+
+// Keeps the comments, the layout and the spelling of every value that means the same as before.
+std::string updated_settings(const std::string& text, const Node& written, const Node& wanted) {
+  const Node meaning = settings_document(stored_options(written)).value();
   const Node& before = node_at(meaning, "try");
   const Node& after = node_at(wanted, "try");
   Node updated = written;
@@ -118,6 +126,59 @@ class SecretFilter {
   Secrets secrets_{given_};
 };
 
+Json member_or_null(const Json& object, const std::string& name) {
+  return object.is_object() && object.contains(name) ? object.at(name) : Json();
+}
+
+// Makes the change from `base` to `ours` in `theirs`. Null stands for a missing member.
+Json merged_settings(const Json& base, const Json& ours, Json theirs, const std::string& path,
+                     std::vector<std::string>& conflicts) {
+  if (ours == base || ours == theirs) return theirs;
+  if (theirs == base) return ours;
+  if (ours.is_object() && (theirs.is_object() || theirs.is_null())) {
+    Json names = ours;
+    if (base.is_object()) names.update(base);
+    for (const auto& each : names.items()) {
+      const std::string& name = each.key();
+      const Json value = merged_settings(member_or_null(base, name), member_or_null(ours, name),
+                                         member_or_null(theirs, name), longer_path(path, name), conflicts);
+      if (!value.is_null()) theirs[name] = value;
+      if (value.is_null() && theirs.is_object()) theirs.erase(name);
+    }
+  } else if (path.starts_with("try.contract.accept") && ours.is_array() &&
+             (theirs.is_array() || theirs.is_null())) {
+    for (const Json& kind : ours) {
+      if (std::count(base.begin(), base.end(), kind) + std::count(theirs.begin(), theirs.end(), kind) == 0)
+        theirs.push_back(kind);
+    }
+  } else {
+    conflicts.push_back(path);
+  }
+  return theirs;
+}
+
+// Keeps two reviews from updating a file at once. The folder is locked, because a write replaces the file.
+class FolderLock {
+ public:
+  explicit FolderLock(const std::string& file)
+      : descriptor_(::open((std::filesystem::path(file).parent_path() / ".").c_str(), O_RDONLY | O_CLOEXEC)) {
+    // A file system without locks, or a lock that another program keeps, must not prevent the update.
+    constexpr int kAttempts = 200, kPauseMicroseconds = 10'000;
+    for (int attempt = 0;
+         attempt < kAttempts && ::flock(descriptor_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+         ++attempt)
+      ::usleep(kPauseMicroseconds);
+  }
+  ~FolderLock() {
+    if (descriptor_ >= 0) ::close(descriptor_);
+  }
+  FolderLock(const FolderLock&) = delete;
+  FolderLock& operator=(const FolderLock&) = delete;
+
+ private:
+  int descriptor_;
+};
+
 }  // namespace
 
 std::string save_settings(const std::string& path, const TrialOptions& options, bool is_input) {
@@ -138,17 +199,33 @@ std::string save_settings(const std::string& path, const TrialOptions& options, 
   return write_whole_file(path, document_text(*wanted), FileKind::trial_settings);
 }
 
-std::string save_reviewed_settings(const std::string& path, const TrialOptions& options,
-                                   std::vector<std::string>& left_out) {
-  const std::string text = as_utf8(read_whole_file(path).value_or(""));
+ReviewedFile::ReviewedFile(std::string path)
+    : path_(std::move(path)),
+      original_(stored_options(parse_document(as_utf8(read_whole_file(path_).value_or(""))).root)),
+      saved_(original_) {}
+
+ReviewedFile::Result ReviewedFile::save(const TrialOptions& options) {
+  Result result;
+  const TrialOptions wanted = SecretFilter(options, original_, result.left_out).options();
+  if (!settings_document(wanted)) return {kNotUtf8, {}, {}};
+  const FolderLock lock(path_);
+  const std::string text = as_utf8(read_whole_file(path_).value_or(""));
   const std::optional<Node> written = parse_document(text).root;
-  TrialOptions stored;
-  if (written) read_section(*written, stored);
-  const std::optional<Node> wanted = settings_document(SecretFilter(options, stored, left_out).options());
-  if (!wanted) return kNotUtf8;
-  const FileKind kind = written && !is_settings_file(text) ? FileKind::scenario : FileKind::trial_settings;
-  const std::string updated = written ? updated_settings(text, *written, *wanted) : document_text(*wanted);
-  return updated == text ? "" : write_whole_file(path, updated, kind, Authorship::edited);
+  const bool is_scenario = written && written->find("board") != nullptr;
+  result.error = why_unwritable(path_, is_scenario ? FileKind::scenario : FileKind::trial_settings);
+  if (!result.error.empty()) return result;
+  Json settings = settings_of(wanted);
+  if (written)
+    settings["try"] =
+        merged_settings(settings_of(saved_).at("try"), settings.at("try"),
+                        settings_of(stored_options(written)).at("try"), "try", result.conflicts);
+  const Node merged = parse_document(settings.dump()).root.value();
+  std::string updated = written ? updated_settings(text, *written, merged) : document_text(merged);
+  if (written && text == document_text(*written))
+    updated = document_text(parse_document(updated).root.value());
+  if (updated != text) result.error = write_whole_file(path_, updated, FileKind::own, Authorship::edited);
+  if (result.error.empty()) saved_ = wanted;
+  return result;
 }
 
 }  // namespace ackboard::trial

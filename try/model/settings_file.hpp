@@ -9,9 +9,26 @@ namespace ackboard::trial {
 // only the changed members are rewritten. Otherwise a handwritten file is refused.
 std::string save_settings(const std::string& path, const TrialOptions& options, bool is_input);
 
-// Saves a file that is meant to be committed, and keeps its comments. It gains no secret: `left_out` receives
-// the options that have one. Returns an error.
-std::string save_reviewed_settings(const std::string& path, const TrialOptions& options,
-                                   std::vector<std::string>& left_out);
+// The file of a review, which is meant to be committed. An editor or another review may change it meanwhile.
+class ReviewedFile {
+ public:
+  struct Result {
+    std::string error;
+    std::vector<std::string> left_out;  // the options that have a new secret
+    std::vector<std::string>
+        conflicts;  // the members that somebody else changed too, and that keep that value
+  };
+
+  // Reads the file as it is before the review.
+  explicit ReviewedFile(std::string path);
+
+  // Applies what has changed in the options since the last call to the file as it is now. Its comments and
+  // its mode stay, and it gains no secret.
+  Result save(const TrialOptions& options);
+
+ private:
+  std::string path_;
+  TrialOptions original_, saved_;
+};
 
 }  // namespace ackboard::trial

@@ -1,7 +1,5 @@
 #include "try/secrets/secrets.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cctype>
@@ -12,9 +10,9 @@
 #include "try/core/database_address.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/url.hpp"
+#include "try/process/env_files.hpp"
 #include "try/secrets/escaped_match.hpp"
-
-extern char** environ;  // NOLINT(readability-redundant-declaration): macOS does not declare it
+#include "try/secrets/value_filter.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -29,13 +27,6 @@ bool is_distinctive(const std::string& value) {
   const bool is_word = value.find_first_not_of("abcdefghijklmnopqrstuvwxyz_ ", 1) == std::string::npos,
              is_number = value.find_first_not_of("0123456789.:-") == std::string::npos;
   return value.size() >= (is_word || is_number ? kShortestPlain : kShortestMixed);
-}
-
-// A contract that lists this value would fail on any other machine.
-bool is_own_host_name(const std::string& value) {
-  std::array<char, 256> name{};
-  return gethostname(name.data(), name.size() - 1) == 0 && name[0] != 0 &&
-         (value == name.data() || value.ends_with('@' + std::string(name.data())));
 }
 
 bool names_file(const std::string& value) {
@@ -141,7 +132,7 @@ void hide_sql_passwords(std::string& output) {
 
 }  // namespace
 
-Secrets::Secrets(const TrialOptions& options) {
+Secrets::Secrets(const TrialOptions& options, EnvFiles files) {
   for (const auto& variable : options.environment) {
     const auto is_its_host = [&](const auto& mock) { return mock.first == variable.second; };
     if (std::ranges::none_of(options.pairs("mock"), is_its_host))
@@ -149,7 +140,7 @@ Secrets::Secrets(const TrialOptions& options) {
   }
   add_variable("WEBHOOK_SECRET", options.setting("secret"));
   add_credentials(database_passwords(DatabaseAddress(options.setting("database"))));
-  add_inherited_variables();
+  for (const auto& [name, value] : given_variables({})) add_inherited_variable(name, value);
   for (const auto& [name, value] : options.settings) {
     if (options.pairs(name).empty()) add_credentials(credentials_in(value));
     for (const auto& pair : options.pairs(name)) add_credentials(credentials_in(pair.second));
@@ -159,6 +150,10 @@ Secrets::Secrets(const TrialOptions& options) {
   add_credentials(private_headers_in(options.setting("headers")));
   add_credentials(random_words_in(options.setting("webhook")));
   add_arguments(options.command);
+  if (files == EnvFiles::read) {  // last, so that a secret of an option keeps its name
+    for (const InheritedVariable& each : env_file_variables(options, given_variables(options)))
+      add_inherited_variable(each.name, each.value);
+  }
   std::ranges::stable_sort(secrets_, std::greater(), [](const Secret& each) { return each.value.size(); });
 }
 
@@ -194,19 +189,15 @@ void Secrets::add_variable(const std::string& name, const std::string& value) {
   add_credentials(credentials_in(value));
 }
 
-// The consumer inherits these variables, and may print them.
-void Secrets::add_inherited_variables() {
-  for (char** entry = environ; *entry != nullptr; ++entry) {
-    const std::string text = *entry, name = text.substr(0, text.find('=')),
-                      value = text.substr(text.find('=') + 1);
-    if (is_secret_name(name) && is_distinctive(value) && !names_file(value)) add_variable(name, value);
-    // These take the variable's name, so that the names in a reproducing command do not depend on them.
-    std::vector<Credential> found = credentials_in(value);
-    for (Credential& each : found) {
-      if (!each.name.empty()) each.name.insert(0, name + "_");
-    }
-    add_credentials(found);
+// The consumer inherits this variable, and may print or store it.
+void Secrets::add_inherited_variable(const std::string& name, const std::string& value) {
+  if (is_secret_name(name) && is_distinctive(value) && !names_file(value)) add_variable(name, value);
+  // These take the variable's name, so that the names in a reproducing command do not depend on them.
+  std::vector<Credential> found = credentials_in(value);
+  for (Credential& each : found) {
+    if (!each.name.empty()) each.name.insert(0, name + "_");
   }
+  add_credentials(found);
 }
 
 void Secrets::add_credentials(const std::vector<Credential>& found) {
@@ -282,7 +273,7 @@ std::string Secrets::shell_word(const std::string& word) const {
 }
 
 std::string without_secrets(const TrialOptions& options, const std::string& text) {
-  return Secrets(options).mask(text, Secrets::Text::quoted);
+  return Secrets(options, Secrets::EnvFiles::skipped).mask(text, Secrets::Text::quoted);
 }
 
 std::string without_secret_literals(std::string code) {
@@ -325,12 +316,10 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   for (auto* const phrases : {&answer.notes, &answer.compared, &answer.ignored})
     std::ranges::for_each(*phrases, hide_evidence);
   for (auto& wrong : answer.wrong_effects) hide_evidence(wrong.second);
+  const ValueFilter filter(options);
   for (ObservedEffect& effect : answer.effects) {
     hide_evidence(effect.text);
-    const std::string entry = effect.entry ? effect.entry->place.name + " " + effect.entry->value : "";
-    if (secrets.mask(entry, Secrets::Text::evidence) != entry ||
-        (effect.entry && is_own_host_name(effect.entry->value)))
-      effect.entry.reset();
+    if (effect.entry && !filter.objection_to(*effect.entry).empty()) effect.entry.reset();
   }
   for (Question& question : answer.questions) {
     for (Question::Case& each : question.cases) std::ranges::for_each(each.evidence, hide_evidence);

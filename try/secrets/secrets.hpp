@@ -13,8 +13,10 @@ inline constexpr const char* kDefaultSigningSecret = "whsec_ackboard";
 
 class Secrets {
  public:
-  // Collects the secrets of the options and of Ackboard's own environment.
-  explicit Secrets(const TrialOptions& options);
+  enum class EnvFiles : std::uint8_t { read, skipped };
+
+  // Collects the secrets of the options, of Ackboard's own environment and of the consumer's .env files.
+  explicit Secrets(const TrialOptions& options, EnvFiles files = EnvFiles::read);
 
   enum class Text : std::uint8_t {
     quoted,    // written by the user or the consumer
@@ -42,7 +44,7 @@ class Secrets {
 
   void add_variable(const std::string& name, const std::string& value);
   void add_arguments(const std::vector<std::string>& words);
-  void add_inherited_variables();
+  void add_inherited_variable(const std::string& name, const std::string& value);
   void add_credentials(const std::vector<Credential>& found);
   void add(Credential secret, Text widest);
   [[nodiscard]] std::string unused_variable(const std::string& name) const;
@@ -51,6 +53,7 @@ class Secrets {
   std::vector<Secret> secrets_;  // the longest value first
 };
 
+// This runs for each line of evidence, so it reads no .env file. hide_secrets() masks their secrets later.
 std::string without_secrets(const TrialOptions& options, const std::string& text);
 // Masks the strings in a line of source code that look random, or follow a name such as "password".
 std::string without_secret_literals(std::string code);

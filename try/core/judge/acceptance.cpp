@@ -129,18 +129,21 @@ bool is_accepted(const History& history, const Deviation& deviation) {
   return is_covered(extra) && is_covered({Allowance::missing, deviation.place});
 }
 
-PlacePattern entry_for(const Deviation& deviation) {
+PlacePattern entry_for(const Deviation& deviation,
+                       const std::function<std::string(const std::string&)>& filter) {
   const auto can_select = [&](const std::string& column) {
     return (deviation.column.empty() || column == deviation.column) &&
            !hides_values(deviation.place, column) && column.find_first_of("[=") == column.npos;
   };
   constexpr std::size_t kMostMarks = 3;
   if (const std::string& key = deviation.row_key; !key.empty())
-    return {deviation.name(),
-            hides_values(deviation.place, key) ? "" : key + "=" + selector_value(deviation.row.at(key))};
+    return {deviation.name(), hides_values(deviation.place, key)
+                                  ? ""
+                                  : key + "=" + selector_value(filter(deviation.row.at(key)))};
   std::vector<std::string> parts;
   for (const std::string& mark : deviation.marks) {
-    const std::string value = deviation.row.contains(mark) ? selector_value(deviation.row.at(mark)) : "null";
+    const std::string value =
+        deviation.row.contains(mark) ? selector_value(filter(deviation.row.at(mark))) : "null";
     // Any short label of an unusual row may be the one that makes it harmless.
     const bool adds_label = deviation.is_unusual && parts.size() < kMostMarks &&
                             deviation.row.contains(mark) && mark.find('.') == mark.npos &&

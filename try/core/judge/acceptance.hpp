@@ -10,7 +10,9 @@ namespace ackboard::trial {
 bool names_place(const History& history, const std::string& pattern, const std::string& name);
 bool covers(const History& history, const Acceptance& entry, const Deviation& deviation);
 bool is_accepted(const History& history, const Deviation& deviation);
-// The narrowest entry that covers the deviation, and shows no secret.
-PlacePattern entry_for(const Deviation& deviation);
+// The narrowest entry that covers the deviation, and shows no secret column. `filter` may put wildcards into
+// each selected value.
+PlacePattern entry_for(const Deviation& deviation,
+                       const std::function<std::string(const std::string&)>& filter = std::identity());
 
 }  // namespace ackboard::trial

@@ -8,6 +8,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/guess/calendar_columns.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/guess/store_comparison.hpp"
 #include "try/core/values.hpp"
@@ -108,8 +109,9 @@ struct EffectWriter {
 
   // An effect that the check of a contract would count in another way is only described.
   void add(const ContractEffect& effect, const std::string& text) const {
-    effects.push_back(
-        {text, contract_effect_error(history, effect).empty() ? std::optional(effect) : std::nullopt});
+    const bool may_be_date = !effect.number && names_calendar_part(effect.place.name);
+    const bool holds = !may_be_date && contract_effect_error(history, effect).empty();
+    effects.push_back({text, holds ? std::optional(effect) : std::nullopt});
   }
 
   [[nodiscard]] bool is_constant(const std::string& column, const std::string& value) const {

@@ -12,7 +12,7 @@
 #include "try/core/judge/contract_coverage.hpp"
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/message_effects.hpp"
-#include "try/secrets/secrets.hpp"
+#include "try/secrets/value_filter.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -60,26 +60,26 @@ class QuestionList {
   }
 
   // Many members of one JSON value differ if it is a copy of another event.
-  [[nodiscard]] std::string entry_text(const Deviation& deviation, const Deviations& all) const {
+  [[nodiscard]] std::string entry_text(const Deviation& deviation, const Deviations& all) {
     constexpr std::ptrdiff_t kMostMembers = 3;
     const std::string parent = deviation.column.substr(0, deviation.column.find('.'));
     std::set<std::string> members;
     for (const Deviation& each : all) {
       if (each.column.starts_with(parent + ".")) members.insert(each.column);
     }
-    if (std::ssize(members) > kMostMembers ||
-        secrets_.mask(deviation.column, Secrets::Text::rendered) != deviation.column)
+    if (std::ssize(members) > kMostMembers || filter().has_secret(deviation.column))
       return deviation.place.name + "." + parent;
-    PlacePattern entry = entry_for(deviation);
-    if (entry.selects_value() && secrets_.mask(entry.selector, Secrets::Text::evidence) != entry.selector)
-      entry.selector = entry.column() + "=*";
-    return entry.text();
+    return entry_for(deviation, [this](const std::string& value) { return filter().as_pattern(value); })
+        .text();
   }
+
+  // The filter reads files, and most trials have no question.
+  const ValueFilter& filter() { return filter_ ? *filter_ : filter_.emplace(options_); }
 
   const TrialOptions& options_;
   const History& history_;
   std::vector<Question>& questions_;
-  Secrets secrets_{options_};
+  std::optional<ValueFilter> filter_;
 };
 
 void note_unmatched_entries(const History& history, Deviations all, bool is_complete, TrialAnswer& answer) {

@@ -1,0 +1,91 @@
+#include "try/secrets/value_filter.hpp"
+
+#include <unistd.h>
+
+#include <array>
+#include <boost/algorithm/string.hpp>
+#include <filesystem>
+
+#include "try/process/environment.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+int current_year() {
+  const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
+  return static_cast<int>(std::chrono::year_month_day(today).year());
+}
+
+bool has_mail_address(const std::string& text) {
+  for (std::size_t at = text.find('@', 1); at != text.npos; at = text.find('@', at + 1)) {
+    if (text[at - 1] != ' ' && boost::is_alnum()(text[at + 1])) return true;
+  }
+  return false;
+}
+
+bool has_year_near(const std::string& text, int year) {
+  std::vector<std::string> numbers;
+  boost::split(numbers, text, !boost::is_digit());
+  return std::ranges::any_of(std::array{year - 1, year, year + 1},
+                             [&](int each) { return std::ranges::count(numbers, std::to_string(each)) > 0; });
+}
+
+}  // namespace
+
+ValueFilter::ValueFilter(const TrialOptions& options) : secrets_(options), year_(current_year()) {
+  constexpr std::size_t kShortestSetting = 4;  // a shorter value equals a variable by chance
+  for (const InheritedVariable& each : inherited_variables(options)) {
+    if (each.value.size() >= kShortestSetting && each.value != "true" && each.value != "false")
+      local_values_.emplace(each.value, "the value of " + each.title());
+  }
+  std::array<char, 256> host{};
+  if (gethostname(host.data(), host.size() - 1) == 0 && host[0] != 0)
+    local_values_[host.data()] = "the host's name";
+  std::error_code unknown;
+  folder_ = std::filesystem::current_path(unknown).filename();
+}
+
+bool ValueFilter::has_secret(const std::string& text) const {
+  return secrets_.mask(text, Secrets::Text::evidence) != text;
+}
+
+std::string ValueFilter::objection_to_name(const std::string& name) const {
+  if (has_secret(name)) return "a secret";
+  if (has_mail_address(name)) return "an e-mail address";
+  return "";
+}
+
+std::string ValueFilter::objection_to_value(const std::string& value) const {
+  constexpr std::size_t kShortestPart = 8;  // a shorter setting is part of another text by chance
+  if (std::string objection = objection_to_name(value); !objection.empty()) return objection;
+  if (!credentials_in(value).empty() || !random_words_in(value).empty()) return "perhaps a secret";
+  for (const auto& [local, origin] : local_values_) {
+    if (value == local || (local.size() >= kShortestPart && boost::contains(value, local))) return origin;
+  }
+  if (!folder_.empty() &&
+      (value == folder_ || (value.starts_with('/') && boost::contains(value + "/", "/" + folder_ + "/"))))
+    return "the folder's name";
+  if (boost::contains(value, "127.0.0.1:") || boost::contains(value, "localhost:")) return "a local address";
+  return has_year_near(value, year_) ? "perhaps the year" : "";
+}
+
+std::string ValueFilter::objection_to(const ContractEffect& effect) const {
+  const PlacePattern& place = effect.place;
+  std::string objection = objection_to_name(place.name);
+  if (objection.empty() && place.selects_value())
+    objection = objection_to_value(place.selector.substr(place.column().size() + 1));
+  return !objection.empty() || effect.number ? objection : objection_to_value(effect.value);
+}
+
+std::string ValueFilter::as_pattern(const std::string& value) const {
+  if (objection_to_value(value).empty()) return value;
+  std::vector<std::string> words;
+  boost::split(words, value, boost::is_any_of(" "));
+  for (std::string& word : words) {
+    if (!objection_to_value(word).empty()) word = "*";
+  }
+  const std::string pattern = boost::join(words, " ");
+  return objection_to_value(pattern).empty() ? pattern : "*";
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,29 @@
+// Decides which observed values a review may write into a contract. That file is committed, so a value must
+// not be private, and must still hold on another machine, in another folder and in another year.
+#pragma once
+
+#include "try/secrets/secrets.hpp"
+
+namespace ackboard::trial {
+
+class ValueFilter {
+ public:
+  explicit ValueFilter(const TrialOptions& options);
+
+  // Why the effect must not be stored, as a phrase such as "a secret". It is empty if the effect may be.
+  [[nodiscard]] std::string objection_to(const ContractEffect& effect) const;
+  // Replaces each word of a selector's value that must not be stored with a wildcard.
+  [[nodiscard]] std::string as_pattern(const std::string& value) const;
+  [[nodiscard]] bool has_secret(const std::string& text) const;
+
+ private:
+  [[nodiscard]] std::string objection_to_name(const std::string& name) const;
+  [[nodiscard]] std::string objection_to_value(const std::string& value) const;
+
+  Secrets secrets_;
+  std::map<std::string, std::string> local_values_;  // each with its origin, such as "the host's name"
+  std::string folder_;
+  int year_;
+};
+
+}  // namespace ackboard::trial
