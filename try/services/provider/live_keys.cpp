@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "try/process/environment.hpp"
+#include "try/process/env_files.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -57,7 +57,10 @@ std::string test_key_advice(const TrialOptions& options, const std::string& outp
 
 std::vector<std::string> live_key_warnings(const TrialOptions& options) {
   std::vector<std::string> warnings;
-  for (const InheritedVariable& each : inherited_variables(options)) {
+  std::vector<InheritedVariable> variables = inherited_variables(options);
+  std::ranges::copy(nearby_env_file_variables(options, given_variables(options)),
+                    std::back_inserter(variables));
+  for (const InheritedVariable& each : variables) {
     if (!each.is_loaded && has_live_key(each.value)) warnings.push_back(live_variable_text(each));
   }
   return warnings;
