@@ -7,6 +7,7 @@
 
 #include "cli/input.hpp"
 #include "cli/progress.hpp"
+#include "cli/try_output.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/json/json.hpp"
 #include "io/text/unit_text.hpp"
@@ -208,7 +209,10 @@ ExitStatus try_boards(const std::vector<std::string>& paths, const trial::TrialO
   if (options.settings["broker"].empty()) {
     broker.emplace(options.interrupted);
     if (interrupted()) return ExitStatus::interrupted;
-    if (!broker->trouble().empty()) return report_bad_input(broker->trouble(), "", Format::text, console);
+    if (!broker->trouble().empty()) {
+      report_ending({trial::TrialEnd::bad_input, broker->trouble(), "", broker->output()}, console);
+      return ExitStatus::bad_input;
+    }
     options.settings["broker"] = trial::url_through(broker->address(), broker->address().port);
   }
   BoardTrials trials(options, console);

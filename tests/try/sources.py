@@ -109,6 +109,31 @@ class KafkaClients(Trials):
 
 
 @needs("node --version")
+@needs("ls /usr/lib/rabbitmq/bin/rabbitmq-server")
+class OwnBroker(Trials):
+    def error(self, status, script="touch started", **variables):
+        trial = subprocess.run([ACKBOARD, "try", "--queue", "payments", "--", "sh", "-c", script],
+                               cwd=self.folder, env={**os.environ, **variables}, capture_output=True, text=True)
+        self.assertEqual(trial.returncode, status, trial.stderr)
+        return trial.stderr
+
+    def test_it_inherits_no_settings(self):
+        self.error(2, LOGS=str(self.folder), RABBITMQ_QUORUM_DIR=str(self.folder / "mine"), ERL_FLAGS="+unknown")
+        self.assertEqual(os.listdir(self.folder), ["started"])
+
+    def test_its_exit_is_reported_with_its_output(self):
+        (self.folder / "erl").write_text("#!/bin/sh\necho no memory; exit 1")
+        (self.folder / "erl").chmod(0o755)
+        error = self.error(4, PATH=f"{self.folder}:{os.environ['PATH']}")
+        self.assertIn("RabbitMQ did not start: it exited", error)
+        self.assertIn("| no memory", error)
+
+    def test_an_exit_during_the_trial_is_reported(self):
+        error = self.error(4, 'kill -KILL "$(cat ackboard*/pid)"; sleep 600', TMPDIR=str(self.folder))
+        self.assertIn("RabbitMQ exited during the trial", error)
+        self.assertIn("Last output", error)
+
+
 class Lambda(Trials):
     def node(self, expected, fault, handler, *words):
         self.check(expected, fault, "--lambda", "lambda_handlers." + handler, *words)

@@ -1,13 +1,18 @@
 #include "try/sources/rabbitmq/own_broker.hpp"
 
+#include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <stdexcept>
 #include <thread>
 
+#include "try/process/blocking_command.hpp"
+#include "try/process/own_server.hpp"
 #include "try/sources/rabbitmq/amqp_client.hpp"
 
 namespace ackboard::trial {
@@ -64,6 +69,8 @@ Launch broker_launch(const std::string& server, const std::string& folder, std::
                       {"RABBITMQ_DIST_PORT", std::to_string(node_port)},
                       {"RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1"},
                       {"RABBITMQ_MNESIA_BASE", folder + "/data"},
+                      {"RABBITMQ_MNESIA_DIR", folder + "/data/node"},
+                      {"RABBITMQ_ADVANCED_CONFIG_FILE", folder + "/none"},
                       {"RABBITMQ_SERVER_CODE_PATH", folder + "/modules"},
                       {"RABBITMQ_LOG_BASE", folder + "/log"},
                       {"RABBITMQ_PID_FILE", folder + "/pid"},
@@ -72,7 +79,7 @@ Launch broker_launch(const std::string& server, const std::string& folder, std::
                       {"RABBITMQ_GENERATED_CONFIG_DIR", folder + "/config"},
                       {"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
                        "-kernel inet_dist_use_interface {127,0,0,1} +S 2:2 +sbwt short +sbwtdio short"}};
-  return what;
+  return without_inherited_settings(what);
 }
 
 // One attempt, in a loop of its own.
@@ -102,21 +109,30 @@ OwnBroker::OwnBroker(const std::function<bool()>& interrupted) {
   const std::uint16_t names_port = free_port(), node_port = free_port();
   Launch names{.command = {}, .environment = {}};
   names.command = {"epmd", "-port", std::to_string(names_port), "-address", "127.0.0.1"};
-  const Launched found = launch(names, guard_);
-  const Launched started =
-      launch(broker_launch(server, guard_.folder(), address_.port, names_port, node_port), guard_);
-  for (const Launched& each : {found, started}) {
-    if (each.fault == 0) groups_.push_back(each.group);
+  Launch broker = broker_launch(server, guard_.folder(), address_.port, names_port, node_port);
+  broker.output = names.output = open(log_.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+  for (const Launch& each : {names, broker}) {
+    const Launched launched = launch(each, guard_);
+    if (launched.fault == 0) {
+      groups_.push_back(launched.group);
+    } else {
+      trouble_ = "cannot start " + each.command.front() + " for RabbitMQ: " + std::strerror(launched.fault);
+    }
   }
-  trouble_ = "cannot start " + server;
-  if (groups_.size() < 2) return;
+  close(broker.output);
+  if (!trouble_.empty()) return;
   const auto end = LoopClock::now() + kMost;
-  while (!trouble_.empty() && LoopClock::now() < end && !interrupted()) {
+  std::string why = "it was interrupted";
+  while (!why.empty() && LoopClock::now() < end && !interrupted() && !has_exited()) {
     std::this_thread::sleep_for(100ms);
-    const std::string why = why_unreachable(address_);
-    trouble_ = why.empty() ? "" : "RabbitMQ did not start: " + why;
+    why = why_unreachable(address_);
   }
+  if (!why.empty()) trouble_ = "the temporary RabbitMQ did not start: " + (has_exited() ? "it exited" : why);
 }
+
+bool OwnBroker::has_exited() const { return std::ranges::any_of(groups_, has_server_exited); }
+
+std::string OwnBroker::output() const { return end_of_file(log_); }
 
 OwnBroker::~OwnBroker() {
   for (const pid_t group : groups_) {

@@ -23,12 +23,14 @@ class OwnBroker {
   // Why there is none: sentences. Empty: it runs.
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
   [[nodiscard]] bool is_installed() const { return is_installed_; }
+  [[nodiscard]] bool has_exited() const;
+  [[nodiscard]] std::string output() const;  // its last lines
   [[nodiscard]] const BrokerAddress& address() const { return address_; }
 
  private:
   ProcessGuard guard_;
   BrokerAddress address_;
-  std::string trouble_;
+  std::string trouble_, log_ = guard_.folder() + "/output";
   bool is_installed_ = false;
   std::vector<pid_t> groups_;  // the broker and what it needs
 };

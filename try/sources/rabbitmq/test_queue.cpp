@@ -26,14 +26,26 @@ TestQueue::TestQueue(const TrialContext& context)
   }
 }
 
+namespace {
+
+Task<> watch_own_broker(const OwnBroker* broker, Loop* loop) {
+  while (loop->is_ok() && !broker->has_exited()) co_await loop->sleep(Timeouts::kPoll);
+  loop->fail(TrialEnd::harness_fault, "the temporary RabbitMQ exited during the trial", broker->output());
+  loop->notify();
+}
+
+}  // namespace
+
 Task<> TestQueue::open() {
   if (options.setting("broker").empty()) {
     const OwnBroker& own = own_broker_.emplace(options.interrupted);
     broker = own.address();
     if (!own.trouble().empty()) {
       if (options.interrupted()) loop.fail(TrialEnd::interrupted);
-      co_return loop.fail(own.is_installed() ? TrialEnd::harness_fault : TrialEnd::bad_input, own.trouble());
+      co_return loop.fail(own.is_installed() ? TrialEnd::harness_fault : TrialEnd::bad_input, own.trouble(),
+                          own.output());
     }
+    loop.spawn(watch_own_broker(&own, &loop));
   }
   const bool is_connected = co_await client.connect(broker);
   if (!is_connected)
@@ -82,7 +94,8 @@ Task<bool> TestQueue::publish(std::vector<OutgoingMessage> messages) {
       options.setting("message").empty() ? TrialEnd::harness_fault : TrialEnd::bad_input,
       "cannot publish to the " +
           (exchange.empty() ? "queue " + name : "exchange " + exchange + " with the routing key " + key) +
-          ": " + client.trouble());
+          ": " + client.trouble(),
+      own_broker_ ? own_broker_->output() : "");
   co_return false;
 }
 
