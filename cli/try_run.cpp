@@ -125,8 +125,9 @@ void report_errors(std::vector<std::string> errors, Format format, Console& cons
 }
 
 void print_input_warnings(const trial::TrialOptions& options, Console& console) {
-  for (const auto check : {trial::live_key_warnings, trial::other_database_warnings,
-                           trial::down_pattern_warnings, trial::payload_warnings}) {
+  for (const auto check :
+       {trial::live_key_warnings, trial::other_database_warnings, trial::kept_variable_warnings,
+        trial::down_migration_warnings, trial::payload_warnings}) {
     for (const std::string& warning : check(options))
       console.error << "warning: " << printable(warning) << '\n';
   }

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "try/core/compare/effects.hpp"
 #include "try/process/external.hpp"
 #include "try/services/provider/fields.hpp"
 #include "try/services/sql/database_kind.hpp"
+#include "try/services/sql/script_command.hpp"
 #include "try/sources/lambda/captured_event.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
 #include "try/sources/message/body.hpp"
@@ -13,7 +13,6 @@
 #include "try/sources/message/properties.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/webhook/senders.hpp"
-#include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -22,11 +21,7 @@ constexpr std::array<std::pair<const char*, const char*>, 3> kOptionsOfOneSource
     {{"function", "lambda"}, {"trigger", "lambda"}, {"topics", "kafka"}}};
 
 std::string plain_sql_error(const TrialOptions& options) {
-  std::vector<EffectCommand> commands = effect_commands(options);
-  for (const char* const option : {"setup", "migrate", "unfinished"})
-    commands.push_back({option, "", options.setting(option)});
-  for (const EffectCommand& command : commands) {
-    if (!is_plain_sql(command.script) && !is_list_of_sql_files(command.script)) continue;
+  for (const EffectCommand& command : sql_options(options)) {
     if (const std::string error = sql_client_error(options); !error.empty())
       return command.title() + " is SQL, which needs " + error;
   }

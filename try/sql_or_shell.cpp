@@ -23,7 +23,7 @@ constexpr std::string_view kSqlWithoutFlags = " truncate set ";
 constexpr std::string_view kSqlUnlessInstalled =
     " alter analyze checkpoint cluster comment commit copy deallocate declare discard drop execute explain "
     "grant "
-    "lock merge notify prepare refresh reindex rename reset revoke rollback show start table vacuum "
+    "lock merge notify prepare refresh reindex rename reset revoke rollback show start table use vacuum "
     "values ";
 
 // Whether the first command has an argument such as -s, +e or --size.

@@ -96,6 +96,13 @@ class Temporary(Trials):
         [data] = (self.folder / "data").read_text().splitlines()
         self.assertFalse(Path(data).exists())
 
+    def test_it_inherits_no_settings_and_its_exit_is_reported_with_its_output(self):
+        migrate = "cp \"$(psql -Atc 'show data_directory')/postmaster.pid\" state"
+        report = self.trial(4, "", "--database", "temporary", "--migrate", migrate,
+                            "--", "sh", "-c", "kill -QUIT $(head -1 state); sleep 600", PGPORT="none")
+        self.assertIn("exited during the trial", report["text"])
+        self.assertIn("immediate shutdown", report["text"])
+
 
 def rows_of(url, query):
     return subprocess.check_output([servers.program("psql"), "-XAtq", url, "-c", query], text=True).split()
@@ -172,6 +179,55 @@ class NoDamage(Trials):
         self.prepare("--database", url, "--migrate", "*/1.sql")
         self.assertEqual(rows_of(url, "table ran"), list("abdd"))
 
+    def test_sql_that_leaves_the_database_is_refused_before_anything_runs(self):
+        other = servers.Site(SERVERS, self.folder / "other")
+        dev, url = other.database("create table orders as select 'mine' id"), self.site.database()
+        (self.folder / "db").mkdir()
+        (self.folder / "db/switch.inc").write_text(f"\n\\connect {other.name}\n")
+        (self.folder / "first.sql").write_text("create table ran ()")
+        for text, place in {
+                f"\\c {other.name}": "line 1 of db/init.sql",
+                f"select E'\\'', $a$ ' $a$, '\\' /* /* */ ' */;\nselect 1; \\c {other.name}": "line 2 of db/init.sql",
+                f"create temp table t (a text); copy t from stdin;\nit's\n\\.\n\\c {dev}": "line 4 of db/init.sql",
+                f"\\c {self.site.name} - - {self.closed_port()}": "line 1 of db/init.sql",
+                "\\ir switch.inc": "line 2 of db/switch.inc", "\\i db/switch.inc": "line 2 of db/switch.inc",
+                "DROP DATABASE IF EXISTS shop_dev;": "line 1 of db/init.sql drops the database shop_dev"}.items():
+            (self.folder / "db/init.sql").write_text(text + "\ndrop table orders;")
+            for words in ("--migrate", "first.sql db"), ("--migrate", "first.sql", "--setup", "db/init.sql"):
+                self.assertIn(place, self.trial(2, "", "--database", url, *words, "--", "true")["answer"])
+        self.assertEqual(rows_of(dev, "table orders") + rows_of(url, "select to_regclass('ran')"), ["mine"])
+
+    def closed_port(self):
+        return servers.reserve_port(self.site)
+
+    def test_sql_that_stays_in_the_database_or_on_a_temporary_server_runs(self):
+        url = self.site.database("create table ran (id text)")
+        (self.folder / "own.sql").write_text(f"\\c {self.site.name};\n\\c - postgres\n-- \\c dev\n"
+                                             "insert into ran values ('\n\\c');\ncopy ran from stdin;\n\\c\n\\.\n")
+        self.prepare("--database", url, "--migrate", "own.sql")
+        self.assertEqual(rows_of(url, "table ran"), ["\\c", "c"])
+        (self.folder / "two.sql").write_text("create database catalog;\n\\c catalog\ncreate table plans ();")
+        self.prepare("--database", "temporary", "--migrate", "two.sql", "--setup", "touch ran")
+        self.assertTrue((self.folder / "ran").exists())
+
+    def test_a_plain_comment_begins_a_down_section_only_if_that_undoes_something(self):
+        url = self.site.database()
+        plans = "create table plans (id text); insert into plans values ('up');"
+        for up, down, undoes in [
+                (plans, "drop table if exists downgrades; create table downgrades ();", False),
+                (plans, "insert into plans values ('down'); create index on plans (id);", False),
+                (plans + "\ndo $$ begin", "delete from plans; end $$;", False),
+                (plans, "drop table plans;", True), (plans, "alter table plans rename to old;", True),
+                (plans, "do $$ begin drop table plans; end $$;", True),
+                (plans + "alter table plans drop id;", "alter table plans add id text;", True)]:
+            (self.folder / "1.sql").write_text(f"-- Upgrade\n{up}\n-- Downgrade\n{down}\n"
+                                               "-- Ledger\ncreate table ledger ()")
+            text = self.trial(2, "", "--database", url, "--migrate", "1.sql", "--", "true")["text"]
+            self.assertNotIn("command failed", text)
+            self.assertEqual("--migrate leaves out 1 down migration: 1.sql from line 3." in text, undoes, down)
+            self.assertEqual(rows_of(url, "select to_regclass('ledger')"), [] if undoes else ["ledger"], down)
+            rows_of(url, "set client_min_messages = error; drop schema public cascade; create schema public")
+
     def test_a_pattern_with_only_down_files_gets_a_warning(self):
         for name in "1.up.sql", "1.down.sql":
             (self.folder / name).write_text("select 1")
@@ -179,6 +235,7 @@ class NoDamage(Trials):
                           "--", "true")["text"]
         self.assertIn("warning: the pattern *.down.sql of --migrate matches only down migrations", text)
         self.assertNotIn("the pattern *.sql", text)
+        self.assertIn("--migrate leaves out 1 down migration: 1.down.sql.", text)
 
 
 @NEEDS_POSTGRES
@@ -200,6 +257,33 @@ class OwnFiles(Trials):
                               "db/*/*/*.sql db/9_a": "6"}.items():
             self.prepare("--database", url, "--migrate", script)
             self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), order, script)
+
+    def test_the_folders_of_prisma_run_as_text(self):
+        for number, name in enumerate(["0_init", "20231201120000_a.sql", "20240115_b", "20240201120000_c"]):
+            self.write(f"prisma/{name}/migration.sql", f"insert into ran values ({number})")
+        url = self.site.database("create table ran (n int)")
+        for script in "prisma", "prisma/*/migration.sql", "@prisma/*":
+            self.prepare("--database", url, "--migrate", script)
+            self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), "0123", script)
+
+    def test_an_error_names_the_command_of_the_migration_tool(self):
+        lock = "create table if not exists orders (id text);\nlock table orders;"
+        self.write("flyway/beforeMigrate.sql", "create schema shop")
+        url = self.site.database()
+        for name, text, advice in [
+                ("goose/1.sql", "-- +goose Up\n" + lock,
+                 """--migrate 'goose -dir goose postgres "$DATABASE_URL" up'"""),
+                ("dbmate/1.sql", "-- migrate:up\n" + lock, "dbmate -u"),
+                ("flyway/V1__a.sql", "create table shop.orders ()", "-locations=filesystem:flyway migrate"),
+                ("prisma/1_a/migration.sql", lock, "npx prisma migrate deploy"),
+                ("changes/a.sql", "--liquibase formatted sql\n--changeset a:1\ncreate table a ()\n"
+                 "--changeset a:2\ncreate table b ()", "liquibase update --changelog-file=changes/a.sql"),
+                ("auth/a.sql", "create table customers (id uuid references auth.users)", "supabase start"),
+                ("plain/a.sql", lock, "give its command to --migrate")]:
+            self.write(name, text)
+            report = self.trial(2, "", "--database", url, "--migrate", name.split("/")[0], "--", "true")
+            self.assertIn(advice, report["answer"])
+            self.assertIn("ERROR", report["text"])
 
     def test_only_the_files_of_setup_are_templates(self):
         self.write("Ann's rows.sql", "insert into ran values (json_build_object('id', '{id}:ORD-1042') #>> '{id}')")
@@ -401,6 +485,32 @@ class MysqlTrials(Trials):
 class Mysql(MysqlTrials):
     def test_a_kill_between_two_commits_loses_a_payment(self):
         self.check_lines("pymysql", "kill after the commit", *self.database)
+
+
+@needs("which mariadb-install-db")
+class MysqlFiles(MysqlTrials):
+    def answer(self, text, option="--migrate"):
+        (self.folder / "init.sql").write_text(text)
+        return self.trial(2, "", *self.database, option, "init.sql", "--", "true")["answer"]
+
+    def test_sql_that_leaves_the_database_is_refused(self):
+        (self.folder / "more.inc").write_text("use dev;")
+        for text in ("USE `dev`;", "use dev\n", "select 'it\\'s'; # it's\nuse dev;", "/*!40000 use dev */;", "\\u dev",
+                     "connect dev", "source more.inc", "delimiter //\nselect 1//use dev//"):
+            self.assertIn("leaves the trial's database", self.answer(text, "--setup"), text)
+        self.assertIn("drops the database dev", self.answer("drop schema dev"))
+        for sql in "select 1; use dev", "use dev; select 1":
+            self.assertIn("line 1 of --setup leaves",
+                          self.trial(2, "", *self.database, "--setup", sql, "--", "true")["answer"])
+
+    def test_other_uses_of_the_word_run(self):
+        self.assertIn("your consumer fails", self.answer(f"USE `{self.site.name}`;\nselect ';\nuse dev' from seen\n"
+                                                         "use index (primary); -- ; use dev\n"))
+
+    def test_an_error_names_the_command_of_goose(self):
+        self.assertIn("goose -dir . mysql", self.answer(
+            "-- +goose Up\n-- +goose StatementBegin\ncreate trigger t before insert on seen for each row\n"
+            "begin set new.id = 1; end;\n-- +goose StatementEnd\n"))
 
 
 @NEEDS_MYSQL

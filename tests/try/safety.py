@@ -195,14 +195,14 @@ class Inherited(InFolder):
             got = self.variables(child)
             address = "127.0.0.1:" + got["PGPORT"]
             self.assertEqual(address == server, child != "consumer")
-            self.assertEqual(got["REDIS_URL"] == "redis://" + redis, child == "migrate")
+            self.assertEqual(got["REDIS_URL"] == "redis://" + redis, child != "consumer")
             rest = f"://shop:p%40ss%2F50%25off@{address}/shop_test"
             right = {**dict.fromkeys(["DATABASE_URL", "DIRECT_URL", "GOOSE"], "postgres" + rest),
                      "ORM": "postgresql+asyncpg" + rest, "ADMIN": f"postgres://admin@{address}/shop_test",
                      "JDBC": f"jdbc:postgresql://{address}/shop_test?user=shop&password=p%40ss%2F50%25off",
                      "PGDATABASE": "shop_test", "PGUSER": "shop", "PGPASSWORD": "p@ss/50%off", "PGHOSTADDR": None,
                      "PGSERVICE": None, "DB_HOST": "127.0.0.1", "DB_PORT": got["PGPORT"], "DB_NAME": "shop_test",
-                     "MINE": dev if child in ("migrate", "consumer") else None, "SECOND": second}
+                     "MINE": dev, "SECOND": second}
             self.assertEqual({name: got.get(name) for name in right}, right, child)
 
     def test_a_second_database_stays_and_gets_one_warning(self):
@@ -234,17 +234,60 @@ class Inherited(InFolder):
                 self.assertEqual(self.variables("migrate")["DIRECT_URL"], url)
                 self.assertNotIn("warning", output)
 
-    def test_setup_and_signal_get_only_the_database_from_env(self):
-        url = f"postgres://{self.silent_server()}/test"
-        given = {"API": "127.0.0.1:{port}", "MODE": "consumer", "PGUSER": "app", "PGOPTIONS": "-c role=app",
-                 "SHOP": "{database}", "SPELLED": url, "DB_NAME": "test"}
-        shell = dict.fromkeys([*given, "REDIS_URL"], "exported")
-        self.trial(2, *HOOK, "--database", url, "--compare", "not *", "--proxy", "redis=" + self.silent_server(),
-                   *(f"--env={name}={value}" for name, value in given.items()), "--setup", "env >setup",
-                   "--start", "true {name}", "--signal", "env >signal # {signal} {name}", **shell)
+    def test_every_command_gets_the_stores_of_env_and_keeps_its_other_variables(self):
+        url, redis = f"postgres://{self.silent_server()}/test", self.silent_server()
+        (self.folder / "ledger").touch()
+        others = {"API": "127.0.0.1:{port}", "MODE": "consumer", "PGUSER": "app", "PGOPTIONS": "-c role=app",
+                  "DB_USER": "app", "DB_POOL_SIZE": "1", "PYTHONPATH": "src/shop", "CACHE_URL": "redis://container"}
+        stores = {"SHOP": "{database}", "SPELLED": url, "DB_NAME": "test", "SHOP_DB": "test", "CARTS": "test.db",
+                  "LEDGER": "ledger", "LOCKS": "redis://{redis}/2", "REDIS_DB": "2", "RAILS_ENV": "test"}
+        shell = dict.fromkeys([*others, *stores, "REDIS_URL"], "exported")
+        options = ("--database", url, "--compare", "not *", "--proxy", "redis=" + redis,
+                   *(f"--env={name}={value}" for name, value in {**others, **stores}.items()))
+        output = self.trial(2, *HOOK, *options, "--setup", "env >setup", "--effects", "env >effects",
+                            "--start", "true {name}", "--signal", "env >signal # {signal} {name}", **shell)
+        right = {**shell, **stores, "SHOP": url, "LOCKS": f"redis://{redis}/2", "REDIS_URL": "redis://" + redis}
         for got in self.variables("setup"), self.variables("signal"):
-            self.assertEqual({name: got[name] for name in shell},
-                             {**shell, "SHOP": url, "SPELLED": url, "DB_NAME": "test"})
+            self.assertEqual({name: got[name] for name in shell}, right)
+        self.assertEqual(re.findall(r"warning: .* gets the variable (\w+) from your shell", output),
+                         ["MODE", "PGOPTIONS", "DB_POOL_SIZE", "CACHE_URL"])
+
+    def test_setup_leaves_the_sqlite_file_of_the_shell_alone(self):
+        for name in "dev.db", "test.db":
+            (self.folder / name).write_text("rows")
+        self.start("--env", "SHOP=test.db", "--setup", ": >$SHOP", SHOP="dev.db")
+        self.assertEqual([self.read("dev.db"), self.read("test.db")], ["rows", ""])
+
+    def test_a_fixed_port_in_env_leads_a_command_to_the_server_of_the_proxy(self):
+        redis, postgres, fixed, fixed_sql = (self.silent_server() for _ in range(4))
+        self.start("--proxy", "redis=" + redis, "--listen", "redis=" + fixed.split(":")[1],
+                   "--database", f"postgres://{postgres}/test", "--listen", "database=" + fixed_sql.split(":")[1],
+                   "--env", f"CACHE=redis://{fixed}/2", "--env", "CACHE_PORT=" + fixed.split(":")[1],
+                   "--env", f"SHOP=postgres://{fixed_sql}/test", "--migrate", "env >migrate; false")
+        got = self.variables("migrate")
+        self.assertEqual([got["CACHE"], got["CACHE_PORT"], got["SHOP"]],
+                         [f"redis://{redis}/2", redis.split(":")[1], f"postgres://{postgres}/test"])
+
+    def test_an_error_names_the_replaced_variables(self):
+        url = f"postgres://{self.silent_server()}/test"
+        options = "--database", url, "--compare", "not *", "--proxy", "redis=" + self.silent_server()
+        (self.folder / ".env").write_text("REDIS_HOST=planted.invalid")
+        for words in (), ("--migrate", "false"), ("--setup", "false"):
+            _, output = self.start(*options, *words, DB_NAME="planted", DATABASE_URL=url)
+            self.assertIn("replaced the inherited DB_NAME, REDIS_HOST in .env to", output)
+            self.assertIn('--env DB_NAME="$DB_NAME" or --env REDIS_HOST=...', output)
+            self.assertNotIn("planted", output)
+        _, output = self.start(*options, "--env", "DB_NAME=catalog", "--env", "REDIS_HOST=cache", DB_NAME="catalog")
+        self.assertNotIn("replaced", output)
+        self.assertEqual(self.variables("consumer")["DB_NAME"], "catalog")
+
+    def test_channel_binding_is_set_only_if_it_would_be_required(self):
+        options = "--database", f"postgres://{self.silent_server()}/test", "--compare", "not *"
+        for line, shell, right in [("", {}, None), ("", {"PGCHANNELBINDING": "require"}, "prefer"),
+                                   ("PGCHANNELBINDING=require", {}, "prefer")]:
+            (self.folder / ".env").write_text(line)
+            self.start(*options, **shell)
+            self.assertEqual(self.variables("consumer").get("PGCHANNELBINDING"), right)
 
     def test_a_command_gets_env_but_not_an_address_of_the_proxy(self):
         self.start("--env", "DATABASE_URL=file:test.db", "--setup", "env >setup", DATABASE_URL="file:dev.db")
@@ -289,6 +332,24 @@ class Inherited(InFolder):
             self.assertIn(f"STRIPE_KEY in {name} contains a live API key", output)
             self.assertTrue(self.start(*words, "--env", "STRIPE_KEY=sk_test_ackboard")[0], name)
             (self.folder / name).unlink()
+
+    def test_a_live_key_in_another_folder_stops_the_trial_or_gets_a_warning(self):
+        root = self.folder
+        (root / ".git").mkdir()
+        (root / "api/src").mkdir(parents=True)
+        (root / "api/src/app.py").touch()
+        (root / "api/.env").write_text("STRIPE_KEY=" + self.KEY)
+        for folder, script, file, starts in [(".", "(cd api && true)", "api/.env", False),
+                                             (".", "true api/src/app.py", "api/.env", False),
+                                             ("api/src", "true", "../.env", False), (".", "true", "api/.env", True)]:
+            self.folder = root / folder
+            started, output = self.start("--setup", script)
+            self.assertEqual(started, starts, script)
+            self.assertIn(f"STRIPE_KEY in {file} contains a live API key", output)
+        self.folder = root / "api/src"
+        (self.folder / ".env").touch()
+        self.assertIn("warning: the variable STRIPE_KEY in ../.env", self.start()[1])
+        self.assertNotIn("live", self.start("--env", "STRIPE_KEY=sk_test_ackboard")[1])
 
     def test_a_live_key_of_another_mode_gets_a_warning(self):
         for name in ".env.production", ".env.example":

@@ -213,7 +213,8 @@ TrialAnswer run_parallel_trial(const TrialOptions& options, const Say& say) {
   try {
     const PreparedDatabase database(options);
     if (database.ending().end != TrialEnd::tried) return database.failed_answer();
-    return ParallelTrial(database.options(), say).run();
+    const TrialAnswer answer = ParallelTrial(database.options(), say).run();
+    return database.has_lost_server() ? database.failed_answer() : answer;
   } catch (const std::exception& error) {
     return answer_of(options, {},
                      {TrialEnd::harness_fault, std::string("internal error: ") + error.what(), "", ""});

@@ -39,7 +39,7 @@ class Runner {
     history_.traits.privileged_program = known_.privileged_program;
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
-    const auto control = script_environment(options, database_of(options), ScriptVariables::database_only);
+    const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
     supervisor_.scripts = {
         [this](const std::string& script) { return script_command(script, options_, guard_.folder()); },
         {control.begin(), control.end()}};
@@ -240,6 +240,7 @@ class Runner {
     for (const auto& service : services_) obstacles += service->obstacles();
     if (const Service* const own = source_->service()) obstacles += own->obstacles();
     obstacles += test_key_advice(options_, error + loop_.ending().output);
+    obstacles += replaced_variables_advice(options_);
     if (!obstacles.empty() && !error.ends_with('.')) error += '.';
     error += obstacles + last_advice_;
   }
@@ -430,10 +431,12 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
   if (database.ending().end != TrialEnd::tried) return database.failed_answer();
   const auto start = std::chrono::steady_clock::now();
   for (Foreknowledge known;;) {
-    const TrialOptions attempt = with_time_left(database.options(), start);
+    TrialOptions attempt = with_time_left(database.options(), start);
+    attempt.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
     Runner runner(attempt, known);
     known = runner.knowledge();
     TrialAnswer answer = runner.execute(record);
+    if (database.has_lost_server()) return database.failed_answer();
     if (const std::string reason = runner.need_for_real_time(); !reason.empty()) {
       options = with_time_left(options, start);
       options.why_real_time = reason;

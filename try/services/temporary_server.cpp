@@ -14,6 +14,7 @@
 
 #include "try/core/timeouts.hpp"
 #include "try/process/blocking_command.hpp"
+#include "try/process/own_server.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -57,7 +58,7 @@ Launch TemporaryServer::as_owner(std::vector<std::string> command) const {
       _exit(126);
     if (chdir(folder_.c_str()) != 0) _exit(126);
   };
-  return what;
+  return without_inherited_settings(what);
 }
 
 void TemporaryServer::fail(const std::string& output) {
@@ -73,18 +74,24 @@ void TemporaryServer::fail(const std::string& output) {
 void TemporaryServer::run(std::vector<std::string> command,
                           const std::function<bool(const std::string&)>& is_ready) {
   Launch server = as_owner(std::move(command));
-  const std::string log = guard_.folder() + "/server.log";
-  server.output = open(log.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  server.output = open(log_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   const Launched launched = launch(server, guard_);
   close(server.output);
   if (launched.fault == 0) server_ = launched.group;
   const auto end = std::chrono::steady_clock::now() + kServerStart;
   while (server_ > 0 && !interrupted_() && std::chrono::steady_clock::now() < end) {
-    if (is_ready(log)) return;
+    if (is_ready(log_)) return;
     if (waitpid(server_, nullptr, WNOHANG) != 0) guard_.forget(std::exchange(server_, -1));
     std::this_thread::sleep_for(Timeouts::kFastPoll);
   }
-  fail(end_of_file(log));
+  fail(end_of_file(log_));
+}
+
+bool TemporaryServer::has_exited() const { return server_ > 0 && has_server_exited(server_); }
+
+Ending TemporaryServer::exit_ending() const {
+  return {TrialEnd::harness_fault, "the temporary " + title_ + " exited during the trial", "",
+          end_of_file(log_)};
 }
 
 // At SIGINT a server saves its data, which can take long.

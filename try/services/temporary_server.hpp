@@ -20,6 +20,9 @@ class TemporaryServer {
 
   // Why there is no server.
   [[nodiscard]] const Ending& ending() const { return ending_; }
+  // Whether it has ended after a successful start, and the error that reports that.
+  [[nodiscard]] bool has_exited() const;
+  [[nodiscard]] Ending exit_ending() const;
 
  protected:
   // `title` follows "the temporary" in an error.
@@ -37,7 +40,7 @@ class TemporaryServer {
   void fail(const std::string& output);
 
   ProcessGuard guard_;
-  std::string title_, folder_ = guard_.folder() + "/server";
+  std::string title_, folder_ = guard_.folder() + "/server", log_ = folder_ + ".log";
   std::function<bool()> interrupted_;
   Ending ending_;
 

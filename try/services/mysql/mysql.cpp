@@ -46,6 +46,7 @@ const DatabaseKind kMysql{
     .client_command = mysql_command,
     .before_statement = " --execute=",
     .before_file = " <",
-    .make = make_mysql_proxy};
+    .make = make_mysql_proxy,
+    .dialect = SqlDialect::mysql};
 
 }  // namespace ackboard::trial

@@ -84,7 +84,11 @@ class PostgresProxy : public SqlProxy {
   void attach(const ConsumerPointer& consumer) override {
     SqlProxy::attach(consumer);
     consumer->variables["PGSSLROOTCERT"] = consumer->variables["NODE_EXTRA_CA_CERTS"] = certificate_;
-    consumer->variables["PGCHANNELBINDING"] = "prefer";
+    // lib/pq refuses this variable with any value, so only a demand that cannot work is replaced.
+    for (const InheritedVariable& each : inherited_variables(options)) {
+      if (each.is_loaded && each.name == "PGCHANNELBINDING" && each.value == "require")
+        consumer->variables[each.name] = "prefer";
+    }
   }
 
   [[nodiscard]] std::string hint() const override {

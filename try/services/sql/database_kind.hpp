@@ -4,6 +4,7 @@
 
 #include "try/core/database_address.hpp"
 #include "try/process/environment.hpp"
+#include "try/services/sql/client_script.hpp"
 
 namespace ackboard::trial {
 
@@ -24,6 +25,7 @@ struct DatabaseKind {
   const char *before_statement, *before_file;  // to give the client another input
   std::unique_ptr<Service> (*make)(const ServiceContext&);
   std::string (*url_error)(const DatabaseAddress& address) = nullptr;  // for the product's own rules
+  SqlDialect dialect = SqlDialect::psql;
 
   [[nodiscard]] std::string statement_command(const DatabaseAddress& address, const std::string& sql) const;
 };

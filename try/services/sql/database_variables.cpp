@@ -229,22 +229,6 @@ std::vector<std::string> other_database_warnings(const TrialOptions& options) {
   return warnings;
 }
 
-bool names_trial_database(const std::string& name, const std::string& value, const TrialOptions& options) {
-  const DatabaseAddress trial = database_of(options), found = database_in(value);
-  const DatabaseKind* const kind = database_kind_of(trial);
-  // Without --database, Ackboard cannot correct an address that only the consumer can use.
-  if (kind == nullptr)
-    return name == "DATABASE_URL" &&
-           (options.setting("start") + options.setting("isolate") + options.setting("listen")).empty();
-  const std::string part = part_named_by(name, *kind);
-  // An exported login may have more rights than the consumer's.
-  if (is_among(part, kUserParts) || is_among(part, kPasswordParts))
-    return std::getenv(name.c_str()) == nullptr;
-  return is_location_part(part) || boost::contains(value, "{database}") ||
-         boost::contains(value, "{database_port}") ||
-         (database_kind_of(found) == kind && location_of(found, *kind) == location_of(trial, *kind));
-}
-
 std::string inherited_database(const TrialOptions& options) {
   for (const InheritedVariable& each : inherited_variables(options)) {
     const auto is_named = [&](const DatabaseKind* kind) { return names_database(each, *kind); };

@@ -12,9 +12,6 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
 // A warning for each inherited URL that stays although it names no test database.
 std::vector<std::string> other_database_warnings(const TrialOptions& options);
 
-// Whether an entry of --env has the address of the trial's database, or a part of it.
-bool names_trial_database(const std::string& name, const std::string& value, const TrialOptions& options);
-
 // The address in the form of `value`, which may be a URL with a driver's scheme.
 std::string address_like(const std::string& value, const DatabaseAddress& address);
 

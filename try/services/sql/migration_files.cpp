@@ -12,27 +12,24 @@
 #include "io/text/shell_words.hpp"
 #include "io/text/spelling.hpp"
 #include "try/process/environment.hpp"
-#include "try/services/sql/sql_text.hpp"
+#include "try/services/sql/down_sections.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-constexpr std::string_view kDownWords = " down downs downgrade undo rollback revert ",
-                           kUpWords = " up ups upgrade ";
 
 // "1_orders.down.sql", "1_orders/down.sql", "revert/orders.sql", and Flyway's "U1__orders.sql".
 bool is_down_file(const std::filesystem::path& file) {
   const std::string stem = file.stem();
   std::istringstream parts(lower_case(file.parent_path().filename().string() + "." + stem));
   for (std::string part; std::getline(parts, part, '.');) {
-    if (is_among(part, kDownWords)) return true;
+    if (is_down_word(part)) return true;
   }
   if (stem.starts_with('U') && stem.find_first_of("0123456789") == 1 && boost::contains(stem, "__"))
     return true;
   // "1-orders-down.sql" needs its counterpart, because "2_add_thumbs_down.sql" migrates forward.
   const std::size_t last = stem.find_last_of("-_");
-  if (last == std::string::npos || !is_among(lower_case(stem.substr(last + 1)), kDownWords)) return false;
+  if (last == std::string::npos || !is_down_word(lower_case(stem.substr(last + 1)))) return false;
   const std::string start = file.parent_path() / stem.substr(0, last);
   return is_there(start + ".sql") || is_there(start + stem[last] + "up.sql") ||
          is_there(start + stem[last] + "upgrade.sql");
@@ -41,7 +38,7 @@ bool is_down_file(const std::filesystem::path& file) {
 // Whether a wildcard of the pattern has matched a folder such as "revert".
 bool is_in_down_folder(const std::filesystem::path& file, const std::string& pattern) {
   return std::any_of(file.begin(), file.end(), [&](const std::filesystem::path& part) {
-    return is_among(lower_case(part.string()), kDownWords) && !boost::contains(pattern, part.string());
+    return is_down_word(lower_case(part.string())) && !boost::contains(pattern, part.string());
   });
 }
 
@@ -62,28 +59,38 @@ std::vector<std::string> expansions_of(const std::string& word, const std::strin
 }
 
 // A folder without SQL stays, so that it is reported.
-std::vector<std::string> sql_files_below(const std::string& path) {
+std::vector<std::string> sql_files_below(const std::string& path, std::vector<std::string>& left_out) {
   std::vector<std::string> files;
   std::error_code error;
   for (std::filesystem::recursive_directory_iterator each(path, error), end; each != end;
        each.increment(error)) {
     const std::string name = each->path().filename();
-    if (name.starts_with('.') || is_among(lower_case(name), kDownWords)) {
+    std::error_code broken_link;
+    const bool is_folder = each->is_directory(broken_link);
+    if (name.starts_with('.') || is_down_word(lower_case(name))) {
       each.disable_recursion_pending();
-    } else if (lower_case(name).ends_with(".sql")) {
+      if (!name.starts_with('.') && is_folder) left_out.push_back(each->path().string() + "/");
+    } else if (lower_case(name).ends_with(".sql") && !is_folder) {
       files.push_back(each->path());
     }
   }
   return files.empty() || error ? std::vector{path} : files;
 }
 
-// Texts in this form sort by the values of their numbers.
+constexpr std::size_t kDigitsOfDate = 8;
+
+// Paths in this form sort by the values of their numbers. A date at the start of a name sorts as text,
+// whatever its length, and after the counters.
 std::string with_padded_numbers(const std::string& text) {
   constexpr std::size_t kDigits = 30;
   std::string padded;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t digits = std::min(text.size(), text.find_first_not_of("0123456789", at)) - at;
-    if (digits > 0) padded.append(kDigits - std::min(digits, kDigits), '0');
+    if (digits >= kDigitsOfDate && (at == 0 || text[at - 1] == '/')) {
+      padded.append(kDigits, '9');
+    } else if (digits > 0) {
+      padded.append(kDigits - std::min(digits, kDigits), '0');
+    }
     padded.append(text, at, std::max<std::size_t>(digits, 1));
     at += std::max<std::size_t>(digits, 1);
   }
@@ -101,7 +108,6 @@ std::string flyway_rank(const std::filesystem::path& file) {
 
 // Dates and padded counters are made to sort as text, also if their lengths differ.
 bool sorts_as_text(const std::filesystem::path& file) {
-  constexpr std::size_t kDigitsOfDate = 8;
   const std::string name = file.filename();
   const std::size_t digits = name.find_first_not_of("0123456789");
   return digits >= kDigitsOfDate || (digits > 1 && name.starts_with('0'));
@@ -119,70 +125,38 @@ void sort_by_version(std::vector<std::string>& files) {
                     [&](const auto& one, const auto& other) { return ranks.at(one) < ranks.at(other); });
 }
 
-struct SectionMarker {
-  std::string direction{};
-  bool is_annotation = false;  // otherwise it may be an ordinary comment
-};
-
-// Reads "-- +goose Down", "-- migrate:down", "# --- !Downs", "-- //@UNDO" and "-- Down Migration".
-SectionMarker section_marker_in(const std::string& line) {
-  const std::size_t start = line.find_first_not_of("-#/= \t\xEF\xBB\xBF");
-  if (start == std::string::npos || std::min(line.find("--"), line.find('#')) > start) return {};
-  const std::string text =
-      boost::trim_right_copy_if(lower_case(line.substr(start)), boost::is_any_of("-= \t\r"));
-  if (text == "create above / drop below") return {"down", true};  // tern
-  std::string first, second;
-  std::istringstream(boost::replace_first_copy(text, ":", ": ")) >> first >> second;
-  const bool names_tool = first.starts_with('+') && std::isalpha(static_cast<unsigned char>(first[1])) != 0;
-  if (names_tool || first == "migrate:") return {second, true};
-  if (text == "up migration" || text == "down migration") return {first, true};
-  if (text.starts_with('!') || text.starts_with('@')) return {text.substr(1), true};
-  return {text};
-}
-
 }  // namespace
 
-std::vector<std::string> sql_files_of(const std::string& list,
-                                      const std::vector<std::pair<std::string, std::string>>& variables) {
+SqlFiles sql_files_of(const std::string& list,
+                      const std::vector<std::pair<std::string, std::string>>& variables) {
   std::string assignments;  // only of the variables that the list uses, because `ps` shows a command
   for (const auto& [name, value] : variables) {
     if (is_exportable(name) && (boost::contains(list, "$" + name) || boost::contains(list, "${" + name)))
       assignments += name + "=" + ackboard::shell_word(value) + "\n";
   }
-  std::vector<std::string> files;
+  SqlFiles files;
   for (const std::string& word : sql_file_words(list)) {
     const bool is_pattern = word.find_first_of("*?[") != std::string::npos;
     std::vector<std::string> found;
     for (const std::string& path : expansions_of(word, assignments)) {
-      std::vector<std::string> below = sql_files_below(path);
+      std::vector<std::string> below = sql_files_below(path, files.left_out);
       std::erase_if(below, [&](const std::string& file) {
-        return (is_pattern || file != path) && is_there(file) &&
-               (is_down_file(file) || (is_pattern && is_in_down_folder(file, word)));
+        const bool is_down = (is_pattern || file != path) && is_there(file) &&
+                             (is_down_file(file) || (is_pattern && is_in_down_folder(file, word)));
+        if (is_down) files.left_out.push_back(file);
+        return is_down;
       });
       sort_by_version(below);
       found.insert(found.end(), below.begin(), below.end());
     }
     if (is_pattern) sort_by_version(found);
-    files.insert(files.end(), found.begin(), found.end());
+    files.paths.insert(files.paths.end(), found.begin(), found.end());
   }
+  std::erase_if(files.left_out,
+                [&](const std::string& file) { return std::ranges::count(files.paths, file) > 0; });
+  sort_by_version(files.left_out);
+  files.left_out.erase(std::unique(files.left_out.begin(), files.left_out.end()), files.left_out.end());
   return files;
-}
-
-std::string without_down_sections(const std::string& sql) {
-  std::string kept;
-  bool has_plain_up = false, is_down = false;
-  std::istringstream lines(sql);
-  for (std::string line; std::getline(lines, line);) {
-    const auto [direction, is_annotation] = section_marker_in(line);
-    if (is_among(direction, kUpWords) && (is_annotation || !is_down)) {
-      has_plain_up = !is_annotation;
-      is_down = false;
-    }
-    if (is_among(direction, kDownWords) && (is_annotation || has_plain_up)) is_down = true;
-    if (!is_down) kept += line;
-    if (!lines.eof()) kept += '\n';
-  }
-  return kept;
 }
 
 }  // namespace ackboard::trial

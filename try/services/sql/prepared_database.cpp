@@ -14,6 +14,8 @@
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_kind.hpp"
+#include "try/services/sql/migration_tools.hpp"
+#include "try/services/sql/other_database.hpp"
 #include "try/services/sql/script_command.hpp"
 #include "try/sql_or_shell.hpp"
 
@@ -67,8 +69,13 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
   if (ending_.end != TrialEnd::tried) return;
   const bool migrates = !options_.setting("migrate").empty();
   if (options_.setting("database") != kTemporaryDatabase) {
+    // Options that were prepared before have been checked, and may have the URL of a temporary server.
+    const bool is_checked = !options_.command_environment.empty();
     use_database();
-    if (migrates && ending_.end == TrialEnd::tried) migrate();
+    if (!is_checked) refuse_other_databases();
+    if (!migrates || ending_.end != TrialEnd::tried) return;
+    migrate();
+    refuse_other_databases();  // the command may have written files
     return;
   }
   // These describe the login of another server, which only a dump may need. The temporary one has neither TLS
@@ -127,8 +134,13 @@ void PreparedDatabase::use_database() {
   const bool is_temporary = server_ || !proxied_servers_.empty();
   if (!is_temporary && !options_.command_environment.empty()) return;
   options_.command_environment = script_environment(
-      options_, database,
-      is_temporary ? ScriptVariables::with_env_and_proxies : ScriptVariables::database_only);
+      options_, database, is_temporary ? ScriptVariables::all_of_env : ScriptVariables::stores_only);
+}
+
+void PreparedDatabase::refuse_other_databases() {
+  if (ending_.end != TrialEnd::tried) return;
+  if (const std::string error = other_database_error(options_); !error.empty())
+    ending_ = {TrialEnd::bad_input, error, "", ""};
 }
 
 void PreparedDatabase::migrate() {
@@ -143,7 +155,7 @@ void PreparedDatabase::migrate() {
   const auto is_late = [&] { return options_.budget.count() > 0 && guards.now() > options_.budget; };
   const ProcessGuard guard;
   TrialOptions own = options_;
-  own.command_environment = script_environment(options_, database, ScriptVariables::with_env_and_proxies);
+  own.command_environment = script_environment(options_, database, ScriptVariables::all_of_env);
   const std::string command = with_dump_sources(script, own);
   const CommandResult result =
       run_to_end({script_command(command, own, guard.folder()), own.command_environment}, guard,
@@ -154,14 +166,23 @@ void PreparedDatabase::migrate() {
     ending_.end = TrialEnd::budget_ended;
   } else if (!result.succeeded) {
     ending_ = {TrialEnd::guest_failed, "the --migrate command failed: " + script, "", result.output};
-    if (!missing_role(ending_).empty())
-      ending_.trouble += ". Create the missing role, or run pg_dump with --no-owner --no-acl";
+    const std::string advice = (missing_role(ending_).empty()
+                                    ? migration_tool_advice(own)
+                                    : " Create the missing role, or run pg_dump with --no-owner --no-acl.") +
+                               replaced_variables_advice(options_);
+    if (!advice.empty()) ending_.trouble += "." + advice;
   }
+}
+
+Ending PreparedDatabase::server_exit() const {
+  if (server_ && server_->has_exited()) return server_->exit_ending();
+  const auto lost = std::ranges::find_if(proxied_servers_, &TemporaryServer::has_exited);
+  return lost == proxied_servers_.end() ? Ending{} : lost->exit_ending();
 }
 
 TrialAnswer PreparedDatabase::failed_answer() const {
   TrialAnswer answer;
-  static_cast<Ending&>(answer) = ending_;
+  static_cast<Ending&>(answer) = has_lost_server() ? server_exit() : ending_;
   answer.source = &source_of(options_);
   hide_secrets(options_, answer);
   return answer;

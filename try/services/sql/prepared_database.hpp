@@ -15,13 +15,17 @@ class PreparedDatabase {
   // The given options, with a checked URL in --database, and the variables for their commands.
   [[nodiscard]] const TrialOptions& options() const { return options_; }
   [[nodiscard]] const Ending& ending() const { return ending_; }
-  // The result of a trial that could not begin.
+  // Whether a temporary server has exited by itself, which makes a trial worthless.
+  [[nodiscard]] bool has_lost_server() const { return server_exit().end != TrialEnd::tried; }
+  // The result of a trial that could not begin, or has lost a server.
   [[nodiscard]] TrialAnswer failed_answer() const;
 
  private:
+  [[nodiscard]] Ending server_exit() const;
   void start_proxied_servers();
   void start_server(std::uint16_t port);
   void use_database();
+  void refuse_other_databases();
   void migrate();
 
   TrialOptions options_;

@@ -7,7 +7,6 @@
 
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
-#include "try/services/sql/migration_files.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
@@ -38,31 +37,23 @@ std::string sql_of_bytes(const std::string& bytes) {
   return is_wide ? as_utf8(bytes) : bytes;
 }
 
-// A dump that selects its own database would fill that one, which may be the original.
-std::string other_database_advice(const std::string& sql, const std::string& database) {
-  const auto has = [&](const std::string& text) { return sql.find(text) != std::string::npos; };
-  if (has("\n\\connect ") && has(" WITH TEMPLATE = template0 "))
-    return "creates a database of its own, which the trial does not use. Run pg_dump without --create (-C)";
-  // mysqldump saves the session's settings in versioned comments, also with --skip-comments or --compact.
-  const std::string use = "\nUSE `", own = use + database + "`";
-  for (std::size_t at = has("/*!40101 SET ") ? sql.find(use) : sql.npos; at != sql.npos;
-       at = sql.find(use, at + 1)) {
-    if (sql.compare(at, own.size(), own) != 0)
-      return "selects a database of its own, which the trial does not use. Run mysqldump without --databases";
-  }
-  return "";
+// Such a dump would fill a database of its own, which may be the original.
+bool is_dump_with_create(const std::string& sql) {
+  return boost::contains(sql, "\n\\connect ") && boost::contains(sql, " WITH TEMPLATE = template0 ");
 }
 
 }  // namespace
 
-SqlFile::SqlFile(std::string path, const std::string& database)
+SqlFile::SqlFile(std::string path, SqlDialect dialect)
     : path_(std::move(path)), bytes_(read_whole_file(path_).value_or("")), error_(archive_advice(path_)) {
   std::error_code missing;
   if (!is_there(path_)) error_ = "does not exist";
   if (std::filesystem::is_directory(path_, missing)) error_ = "has no .sql files, or cannot be read";
   if (error_.empty()) {
-    sql = without_down_sections(sql_of_bytes(bytes_));
-    error_ = other_database_advice(sql, database);
+    static_cast<ForwardSql&>(*this) = without_down_sections(sql_of_bytes(bytes_), dialect);
+    if (is_dump_with_create(sql))
+      error_ =
+          "creates a database of its own, which the trial does not use. Run pg_dump without --create (-C)";
   }
   if (!error_.empty()) error_.insert(0, path_ + " ");
 }

@@ -1,0 +1,25 @@
+// The variables of the commands of options, such as --setup. Every command reaches the stores that the
+// consumer gets.
+#pragma once
+
+#include "try/core/database_address.hpp"
+#include "try/trial.hpp"
+
+namespace ackboard::trial {
+
+// Whether a command also gets the entries of --env that locate no store.
+enum class ScriptVariables : std::uint8_t { stores_only, all_of_env };
+
+// The addresses lead to the real servers, because no proxy or mock listens for a command.
+std::vector<std::pair<std::string, std::string>> script_environment(const TrialOptions& options,
+                                                                    const DatabaseAddress& database,
+                                                                    ScriptVariables scope);
+
+// A warning for each exported variable that a command keeps, although --env gives the consumer another value.
+std::vector<std::string> kept_variable_warnings(const TrialOptions& options);
+
+// Sentences for an error, each after a space: the inherited variables that were given the address of another
+// store, and how to keep them. Empty if there is none.
+std::string replaced_variables_advice(const TrialOptions& options);
+
+}  // namespace ackboard::trial
