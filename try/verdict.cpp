@@ -96,7 +96,7 @@ std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
 }
 
 std::string horizon_sentence(const TrialRow& row) {
-  if (row.horizon == Millis(0) || row.outcome != Outcome::lost) return "";
+  if (row.horizon == Millis(0)) return "";
   return " The work had not recovered after " + recovery_text(row.horizon) + " (--horizon).";
 }
 

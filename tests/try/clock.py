@@ -15,6 +15,7 @@ ACKBOARD = os.path.abspath(sys.argv.pop(1))
 WORKER = Path(__file__).resolve().parent / "guests/timers.py"
 SCHEMA = ("create table jobs (id text, until timestamptz); create table uptime (minute timestamptz primary key);"
           "create table ledger (payment text, at timestamptz default now())")
+ENQUEUE = """psql -c "insert into jobs values ('{id}')" """
 
 
 class Trials(unittest.TestCase):
@@ -24,7 +25,7 @@ class Trials(unittest.TestCase):
     def trial(self, status, habits, *options, job=1, **variables):
         """Kills the worker after it has claimed a job. Returns the verdict or the error, and keeps the notes."""
         command = [ACKBOARD, "try", "--database", "temporary", "--migrate", SCHEMA, "--jobs", str(job), "--watch", "0s",
-                   "--enqueue", "insert into jobs values ('{id}')", "--unfinished", "select id from jobs",
+                   "--enqueue", ENQUEUE, "--unfinished", "select id from jobs",
                    "--contract", "{}", "--fault", f"kill before the 2nd commit of job {job}",
                    "--report", "json=r.json", *options, "--", sys.executable, WORKER, *habits.split()]
         result = subprocess.run(command, cwd=self.folder, text=True, timeout=900, env={**os.environ, **variables},

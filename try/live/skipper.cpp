@@ -9,14 +9,32 @@ namespace {
 
 using std::chrono::microseconds;
 
-// A server ends a long poll only when it runs, so it gets a turn at least this often.
-constexpr Millis kLongestSkip{1'000};
-constexpr microseconds kSkipRetry{50};
+// A server ends a long poll only when it runs, so it gets a turn at least this often. The longer step is
+// below the usual limits for a heartbeat.
+constexpr Millis kLongestSkip{1'000}, kLongestKnownSkip{10'000};
+constexpr microseconds kSkipRetry{100};
+
+// The time after which the queue has twice recovered a job. Before it, there is little to see. A queue that
+// recovers by chance, on one poll of many, has no such time and gets all its polls.
+Elapsed regular_recovery(const History& history) {
+  std::vector<Elapsed> times;
+  for (const Run& run : history.runs) {
+    if (run.end == RunEnd::finished && run.faults.size() == 1 && run.starts_with(FaultAction::kill))
+      times.push_back(run.skipped);
+    if (times.size() >= 2 && times.back() > std::chrono::minutes(5)) {
+      const auto is_alike = [&](Elapsed each) { return std::chrono::abs(each - times.back()) < each / 50; };
+      if (std::ranges::count_if(times, is_alike) >= 2) return times.back();
+    }
+  }
+  return Elapsed(0);
+}
 
 // To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a
 // hundredth of the silence so far keeps the number of steps low.
-Elapsed step_to(Elapsed deadline, Elapsed silence) {
-  return std::min<Elapsed>(std::max(deadline - trial_now(), silence / 100), kLongestSkip);
+Elapsed step_to(Elapsed deadline, Elapsed silence, Elapsed recovery) {
+  const Elapsed longest_pause = silence < recovery - recovery / 20 ? kLongestKnownSkip : kLongestSkip;
+  return std::max(std::min<Elapsed>(deadline - trial_now(), kLongestSkip),
+                  std::min(silence / 100, longest_pause));
 }
 
 }  // namespace
@@ -83,16 +101,11 @@ bool Skipper::is_held(const Run& run) const {
 // A request is a running thread, bytes that wake one, or an event of this loop. If two looks at the threads
 // are equal, and the loop had nothing to do between them, none is under way.
 Task<bool> Skipper::until_still(Sleepers& sleepers, const std::function<bool()>& must_stop) {
-  sleepers.are_still();
-  for (bool was_still = true; !must_stop();) {
+  for (Elapsed pause = kSkipRetry; !must_stop(); pause = std::min<Elapsed>(2 * pause, Timeouts::kCpuSample)) {
+    sleepers.are_still();
     const bool is_loop_idle = co_await loop.yield();
-    const bool is_still = sleepers.are_still();
-    if (is_still && is_loop_idle) co_return !must_stop();
-    // The first look after a thread has run always differs.
-    if (!is_still && !std::exchange(was_still, false)) {
-      co_await loop.changed(kSkipRetry);
-      was_still = true;
-    }
+    if (is_loop_idle && sleepers.are_still()) co_return !must_stop();
+    if (is_loop_idle) co_await loop.changed(pause);
   }
   co_return false;
 }
@@ -100,9 +113,9 @@ Task<bool> Skipper::until_still(Sleepers& sleepers, const std::function<bool()>&
 // Real time goes on after the last step, so each timer that is not yet due needs its correction too.
 Task<> Skipper::wake_all(Sleepers& sleepers) {
   const Elapsed end = loop.now() + Timeouts::kIdleLimit;
-  for (Elapsed pause = 4 * kSkipRetry; loop.now() < end;
+  for (Elapsed pause = 2 * kSkipRetry; loop.now() < end;
        pause = std::min<Elapsed>(2 * pause, Timeouts::kPoll)) {
-    sleepers.refresh();
+    sleepers.are_still();  // it notices the threads that have ended
     const bool has_server = sleepers.wake(Sleepers::Side::servers, Elapsed::max());
     if (!sleepers.wake(Sleepers::Side::consumers, Elapsed::max()) && !has_server) co_return;
     co_await loop.changed(pause);
@@ -123,6 +136,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
   std::vector<pid_t> groups;
   for (const ConsumerPointer& each : supervisor_.all()) groups.push_back(each->group);
   Sleepers sleepers(*clock_, groups);
+  const Elapsed recovery = regular_recovery(history);
   is_skipping_ = true;
   for (;;) {
     const bool is_still = co_await until_still(sleepers, must_stop);
@@ -133,7 +147,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
       continue;
     }
     const Elapsed step =
-        std::min(step_to(waits.first_deadline, trial_now() - last_event_at_), end - trial_now());
+        std::min(step_to(waits.first_deadline, trial_now() - last_event_at_, recovery), end - trial_now());
     if (waits.is_blocked || step <= Elapsed(0)) {
       co_await loop.changed(Timeouts::kExitPoll);
       continue;

@@ -1,6 +1,7 @@
 // The formats are those of proc(5).
 #include "try/process/clock/sleepers.hpp"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <unistd.h>
 #ifdef __linux__
@@ -12,6 +13,7 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
+#include <memory>
 
 #include "try/core/net/trial_time.hpp"
 
@@ -116,13 +118,16 @@ void Sleepers::add_tree(pid_t process, Side side, std::map<pid_t, Process>& foun
                         std::vector<pid_t>& threads) {
   const auto known = processes_.find(process);
   if (!found.emplace(process, known == processes_.end() ? Process{side} : known->second).second) return;
-  std::error_code gone;
-  for (std::filesystem::directory_iterator each("/proc/" + std::to_string(process) + "/task", gone), end;
-       !gone && each != end; each.increment(gone)) {
-    const pid_t thread = std::stoi(each->path().filename());
+  const std::string tasks = "/proc/" + std::to_string(process) + "/task/";
+  const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir(tasks.c_str()), closedir);
+  if (!folder) found.erase(process);
+  while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
+    const pid_t thread = std::atoi(entry->d_name);
+    if (thread == 0) continue;
     threads.push_back(thread);
-    threads_.try_emplace(thread, process, each->path().string());
-    std::ifstream children(each->path() / "children");
+    const auto [place, is_new] = threads_.try_emplace(thread, process, tasks + entry->d_name);
+    if (!is_new && !place->second.last_call.empty()) continue;  // it has not run, so its children are known
+    std::ifstream children(tasks + entry->d_name + "/children");
     for (pid_t child = 0; children >> child;) {
       found.at(process).has_children = true;
       add_tree(child, side, found, threads);
@@ -133,27 +138,28 @@ void Sleepers::add_tree(pid_t process, Side side, std::map<pid_t, Process>& foun
 void Sleepers::find_threads() {
   std::map<pid_t, Process> found;
   std::vector<pid_t> threads;
-  for (const pid_t group : consumers_) {
-    for (const pid_t process : processes_of(group)) add_tree(process, Side::consumers, found, threads);
+  for (const auto& [id, process] : processes_) add_tree(id, process.side, found, threads);
+  if (processes_.empty()) {  // a search of all processes also finds those whose parent has gone
+    for (const pid_t group : consumers_) {
+      for (const pid_t process : processes_of(group)) add_tree(process, Side::consumers, found, threads);
+    }
+    for (const pid_t process : clock_.launched()) add_tree(process, Side::servers, found, threads);
   }
-  for (const pid_t process : clock_.launched()) add_tree(process, Side::servers, found, threads);
   processes_ = std::move(found);
   std::ranges::sort(threads);
   std::erase_if(threads_, [&](const auto& each) { return !std::ranges::binary_search(threads, each.first); });
 }
 
-void Sleepers::refresh() {
-  const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
-  if (std::exchange(last_id_, last_id) != last_id) find_threads();
-}
-
+// Only a thread that has run can have started another one, and then the machine's last ID has changed. That
+// ID is read first, so that a start during the look changes it again.
 bool Sleepers::are_still() {
-  refresh();
-  bool is_still = true;
+  constexpr std::size_t kStateReach = 48;  // the ID, and the name in parentheses
+  const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
+  bool is_still = !threads_.empty();
   for (auto& [id, thread] : threads_) {
     const std::string status = thread.status.read();
-    const std::size_t name_end = status.rfind(") ");
-    const char state = name_end == status.npos ? 'X' : status[name_end + 2];
+    const std::size_t name_end = status.rfind(')', kStateReach);
+    const char state = name_end == status.npos ? 'X' : status.at(name_end + 2);
     if (state == 'R' || state == 'D') {
       thread.state = state;
       return false;
@@ -166,6 +172,7 @@ bool Sleepers::are_still() {
     if (state != 'T') thread.is_signaled_while_stopped = false;
     is_still = false;
   }
+  if (!is_still && std::exchange(last_id_, last_id) != last_id) find_threads();
   return is_still;
 }
 
