@@ -24,6 +24,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_
   target_compile_options(ackboard_clock PRIVATE -O2 -fvisibility=hidden -fno-exceptions -fno-rtti -fno-threadsafe-statics
                                                 -fno-stack-protector -fno-sanitize=all -U_FORTIFY_SOURCE -U_GLIBCXX_ASSERTIONS)
   target_link_options(ackboard_clock PRIVATE -nostdlib -fno-sanitize=all -s)
+  target_link_libraries(ackboard_clock PRIVATE -Wl,--no-as-needed -l:libdl.so.2)  # has dlsym() before glibc 2.34
   ackboard_generate(ackboard_try clock_preload_files embed_files.cmake $<TARGET_FILE:ackboard_clock>)
   target_compile_definitions(ackboard_try PRIVATE ACKBOARD_HAS_CLOCK_PRELOAD)
 endif()

@@ -22,11 +22,11 @@ class Trials(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def trial(self, status, habits, *options, job=1, **variables):
+    def trial(self, status, habits, *options, job=1, commit="2nd", **variables):
         """Kills the worker after it has claimed a job. Returns the verdict or the error, and keeps the notes."""
         command = [ACKBOARD, "try", "--database", "temporary", "--migrate", SCHEMA, "--jobs", str(job), "--watch", "0s",
                    "--enqueue", ENQUEUE, "--unfinished", "select id from jobs",
-                   "--contract", "{}", "--fault", f"kill before the 2nd commit of job {job}",
+                   "--contract", "{}", "--fault", f"kill before the {commit} commit of job {job}",
                    "--report", "json=r.json", *options, "--", sys.executable, WORKER, *habits.split()]
         result = subprocess.run(command, cwd=self.folder, text=True, timeout=900, env={**os.environ, **variables},
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
@@ -73,6 +73,10 @@ class RealTime(Trials):
 
     def test_a_purge_is_no_loss(self):
         self.trial(3, "purges", job=2, LEASE="10 min")
+        self.assertIn("changed the result of a run without faults", self.notes)
+
+    def test_a_purge_hides_no_duplicate(self):
+        self.trial(3, "purges finishes_late", commit="3rd", LEASE="10 min")
         self.assertIn("changed the result of a run without faults", self.notes)
 
     def test_the_user_can_ask_for_real_time(self):

@@ -77,10 +77,10 @@ Task<std::size_t> LateWork::count_missing(const Run& run) {
 }
 
 Task<bool> LateWork::tick(Run& run, Patience& wait, Millis limit) {
-  const Elapsed late_from = loop.now() - wait.elapsed() + Timeouts::kRelaySign;
-  const Elapsed last_query_at = traits.last_query_at;
+  const Millis early = Timeouts::kRelaySign - wait.elapsed();
+  late_from_ = early > Millis(0) ? loop.now() + early : std::min(late_from_, loop.now());
   const bool goes_on = co_await waiter.tick(run, wait, limit);
-  traits.has_relay = traits.has_relay || traits.last_query_at > std::max(late_from, last_query_at);
+  traits.has_relay = traits.has_relay || traits.last_query_at > late_from_;
   co_return goes_on;
 }
 

@@ -33,6 +33,7 @@ class LateWork : private SourceContext {
   int failed_waits_ = 0;        // in a row
   std::set<TrialFault> losing_faults_;  // whose work was awaited in vain, each as a fault of job 1
   Millis longest_delay_{0}, longest_failed_wait_{0};  // in real time
+  Elapsed late_from_{0};                              // a query after this time reveals a relay
   Millis longest_lateness_{0};                        // of an effect, on the trial's clock
 };
 

@@ -160,18 +160,14 @@ Task<> Stages::repeat_if_taken_over(std::size_t& run) {
   if (!gap_of(options, history, history.runs[run]).empty()) co_await repeat(run);
 }
 
-// Skipping wakes the consumer's periodic work, such as a purge. Before a run with a skip counts as anything
-// but a pass, a run without a fault skips as long between two payments.
+// Skipping wakes the consumer's periodic work. A purge could then cause a loss, or erase a duplicate. So a
+// run without a fault skips at least as long between two payments.
 Task<> Stages::control_skipping(const Run& run) {
-  if (!loop.is_ok() || run.skipped <= std::max<Elapsed>(2 * controlled_time_, Timeouts::kLateEffect))
-    co_return;
-  co_await count();
-  const std::optional<TrialRow> row = row_of(options, history, run);
-  if (!row || row->outcome == Outcome::holds) co_return;
-  controlled_time_ = run.skipped;
+  const Millis skipped = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
+  if (!loop.is_ok() || skipped <= std::max<Elapsed>(controlled_time_, Timeouts::kLateEffect)) co_return;
   FaultSchedule schedule{workload_of(WorkloadKind::plain, 1)};
   add_fresh_payment(schedule);
-  schedule.idle_time = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
+  controlled_time_ = schedule.idle_time = std::min(skipped + skipped / 4, waiter.skipper.horizon());
   co_await execute_(schedule, false);
   co_await count();
   if (!loop.is_ok()) co_return;

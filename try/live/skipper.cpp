@@ -124,6 +124,13 @@ Task<> Skipper::wake_all(Sleepers& sleepers) {
 
 Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
   if (!is_on() || is_skipping_ || is_held(run)) co_return co_await loop.sleep(pause);
+  // A purge may now remove what the commands have counted for earlier runs.
+  if (run.skipped > Timeouts::kLateEffect && supervisor_.closed_runs < run.index &&
+      !supervisor_.commands().empty()) {
+    const bool is_counted = co_await supervisor_.count_effects(true);
+    if (is_counted) supervisor_.closed_runs = run.index;
+    co_return co_await loop.sleep(is_counted ? Millis(0) : pause);
+  }
   const std::pair event(run.index, run.progress());
   if (std::exchange(last_event_, event) != event) last_event_at_ = trial_now();
   // The caller looks at the stores between two calls, and must not see the end of the work much too late.
@@ -136,7 +143,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
   std::vector<pid_t> groups;
   for (const ConsumerPointer& each : supervisor_.all()) groups.push_back(each->group);
   Sleepers sleepers(*clock_, groups);
-  const Elapsed recovery = regular_recovery(history);
+  const Elapsed recovery = run.idle_time > Millis(0) ? run.idle_time : regular_recovery(history);
   is_skipping_ = true;
   for (;;) {
     const bool is_still = co_await until_still(sleepers, must_stop);

@@ -327,7 +327,7 @@ Task<bool> Waiter::tick(Run& run, Patience& patience, Millis limit) {
 
 Task<> Waiter::idle_for(Run& run, Millis time, const Condition& is_done) {
   Patience wait = patience(run);
-  const Millis usual = std::max(Timeouts::kLease, options.wait);
+  const Millis usual = wait.skips() ? std::max(Timeouts::kLease, options.wait) : time;
   while (loop.is_ok() && !is_done() && !wait.has_passed(time, usual))
     co_await wait.step(std::min(Timeouts::kRelayPoll, time - wait.elapsed()), time);
 }

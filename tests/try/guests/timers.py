@@ -114,6 +114,10 @@ while True:
         query("update jobs set until = now() + %s where id = %s", os.environ.get("LEASE", "0"), payment)
         if "lock_file" in HABITS:
             open("lock", "w").close()
-        query("insert into ledger (payment) values (%s); delete from jobs where id = %s", payment, payment)
+        if "finishes_late" in HABITS:
+            query("insert into ledger (payment) values (%s)", payment)
+            query("delete from jobs where id = %s", payment)
+        else:
+            query("insert into ledger (payment) values (%s); delete from jobs where id = %s", payment, payment)
     maintain()
     time.sleep(1)

@@ -160,12 +160,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   // If the provider receives both copies and nothing else is counted, a second process changes nothing.
   const bool replica_matters =
       answer.counts_rows || std::ranges::any_of(finished_runs(history), stopped_duplicate);
-  const auto outlives_lease = [](const Run& run) {
-    return run.makes(Move::redeliver) && run.skipped > Elapsed(0) &&
-           run.jobs.at(run.faults.front().moment.job - 1).seen_of_copy.contains(MomentKind::acknowledged);
-  };
-  gap(traits.longest_lease + std::chrono::seconds(1) > Timeouts::kHold &&
-          std::ranges::none_of(finished_runs(history), outlives_lease),
+  gap(traits.longest_lease + std::chrono::seconds(1) > Timeouts::kHold,
       "a handler that outlives its lease (shorten the lease to 5 s)");
   gap(replica_matters && !answer.source->has_queue && !traits.further.has_replica && !traits.replica_fails,
       "duplicates sent to a second process, which an in-memory lock cannot stop (add --replicas 2)");

@@ -1,6 +1,6 @@
 // The library that LD_PRELOAD puts into every process of a trial, so that it reads the trial's clock.
 //
-// It links no library, so that one build loads beside any version of glibc. Each replacement has a name of
+// It names no symbol version, so that one build loads beside any glibc. Each replacement has a name of
 // our own and is exported under the C library's name, which keeps it apart from the declarations in the
 // headers.
 #pragma once
