@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <fstream>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -91,6 +92,24 @@ TEST_CASE("the stored links with entities and outcomes keep their text and still
     }
     CHECK(shared.variant == variants[at]);
     CHECK(std::ranges::count(failing, variants[at]) == 1);
+  }
+}
+
+TEST_CASE("the stored links with statuses keep their text and their results", "[player][links]") {
+  const std::vector<std::string> codes = stored_codes("eb20a547"), variants{"check-then-write", "guarded"};
+  for (std::size_t at = 0; at < variants.size(); ++at) {
+    const SharedScenario shared = decode_scenario(codes.at(at)).shared.value_or(SharedScenario{});
+    CHECK(shared.variant == variants[at]);
+    CHECK(shared.text ==
+          testing::file_text(testing::source_path("tests/compat/eb20a547/in/link-renewal.json")));
+    Driver driver;
+    driver.player.open("https://example.org/play.html#" + codes[at]);
+    std::map<std::string, bool> is_met;
+    for (std::size_t board = 0; board < driver.player.session.boards(); ++board) {
+      const Playback& run = driver.player.session.board(board).playback;
+      is_met[run.variant().name] = run.report().met;
+    }
+    CHECK(is_met.at(variants[at]) == (variants[at] == "guarded"));
   }
 }
 
