@@ -56,6 +56,16 @@ class Model(unittest.TestCase):
         self.assertEqual(verdict(steps, store="sqlite"), "correct")
         self.assertEqual(verdict(steps, store="redis"), "correct")
 
+    def test_a_trial_cannot_inject_an_error_at_a_sqlite_commit(self):
+        def is_beyond_limits(steps, store):
+            return model.is_beyond_limits(handler_with(steps, store=store))
+
+        remembers = transaction(step("claim_in_memory", key="payment"), CLAIM, LEDGER)
+        self.assertTrue(is_beyond_limits(remembers, "sqlite"))
+        self.assertFalse(is_beyond_limits(remembers, "postgres"))
+        self.assertFalse(is_beyond_limits(transaction(CLAIM, LEDGER), "sqlite"))
+        self.assertFalse(is_beyond_limits([CLAIM, LEDGER], "sqlite"))
+
     def test_a_lease_must_expire_and_may_expire_early(self):
         self.assertEqual(verdict([LEASE, CHARGE]), "correct")
         self.assertIn("no progress", verdict([{**LEASE, "expiry": "separate"}, CHARGE]))

@@ -4,8 +4,10 @@
 Each correct handler is reviewed, and then tried again with the contract of that review. A broken handler is tried with
 the contract of its correct original, and is found if it fails at a place that the model can damage.
 
-The exit status is 0 if the trials find at least 98% of the broken handlers, fail no correct one, and pass at least
-90% of the correct ones. The others may be inconclusive. No review may ask about an extra or missing business effect.
+A handler is left out if it breaks only under a fault that docs/limits.md lists, unless its number is given.
+
+The exit status is 0 if the trials find every broken handler, fail no correct one, and pass at least 90% of the
+correct ones. The others may be inconclusive. No review may ask about an extra or missing business effect.
 With --no-contract, any failure of a broken handler counts, and 95% are enough.
 With --quick, only the broken handlers run, and 80% are enough. The reviews are whole trials in either case.
 """
@@ -21,7 +23,7 @@ import trials
 from generated import contracts, deployment, model, population
 from servers import Site
 
-FOUND_PERCENT, FOUND_PERCENT_WITHOUT_CONTRACT, FOUND_PERCENT_QUICKLY, PASSED_PERCENT = 98, 95, 80, 90
+FOUND_PERCENT, FOUND_PERCENT_WITHOUT_CONTRACT, FOUND_PERCENT_QUICKLY, PASSED_PERCENT = 100, 95, 80, 90
 FINISHED = ("pass", "fail", "inconclusive")
 QUEUE = "{queue}"  # stands for the queue in a stored contract, because each trial has another one
 
@@ -189,6 +191,10 @@ def main():
             damage = f". Damaged: {listed(contracts.damaged_names(handler))}" if violation else ""
             print(name_of(arguments, number), describe(handler, violation) + damage, flush=True)
         return 0
+    if not arguments.numbers:
+        left_out = [number for number in numbers if model.is_beyond_limits(handler_of(arguments, number))]
+        print(f"Left out, because a trial cannot inject the fault that breaks them: {listed(map(str, left_out))}.")
+        numbers = [number for number in numbers if number not in left_out]
     if arguments.quick:
         numbers = [number for number in numbers if model.violation(handler_of(arguments, number))]
     # The originals go first, so that few mutants wait for a review. The slow harmless mutants follow them.

@@ -143,8 +143,8 @@ class Search:
         return f"{', then '.join((self.workload.name, *self.faults_before[state]))}: {result}"
 
 
-def violations(handler):
-    searches = [Search(handler, workload) for workload in workloads(handler)]
+def violations(handler, is_limited=False):
+    searches = [Search(handler, workload._replace(is_limited=is_limited)) for workload in workloads(handler)]
     for faults in range(max(search.workload.faults for search in searches) + 1):
         for search in searches:
             if faults <= search.workload.faults:
@@ -154,6 +154,11 @@ def violations(handler):
 def violation(handler):
     """Describes a violation with the fewest faults. Returns None for a correct handler."""
     return next((description for description, _ in violations(handler)), None)
+
+
+def is_beyond_limits(handler):
+    """Whether the handler is broken, but only by faults that a trial cannot inject."""
+    return handler["store"] == "sqlite" and not any(violations(handler, True)) and bool(violation(handler))
 
 
 def damaged_places(handler):

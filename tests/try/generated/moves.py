@@ -6,8 +6,9 @@ from .world import Blocked, World
 
 Event = namedtuple("Event", "payment event account amount is_older", defaults=(999, False))
 # An event that is None is unreadable. One process takes a batch; otherwise two processes take one message each.
-# With `declines`, each charge for the first event is declined.
-Workload = namedtuple("Workload", "name events faults is_batch declines", defaults=(False, False))
+# With `declines`, each charge for the first event is declined. With `is_limited`, there is no fault that a trial
+# cannot inject.
+Workload = namedtuple("Workload", "name events faults is_batch declines is_limited", defaults=(False, False, False))
 # `queue` has the positions of the unacknowledged events. Each of the two `workers` is a Progress, or None.
 State = namedtuple("State", "cells queue workers")
 Error = namedtuple("Error", "kind")
@@ -154,6 +155,9 @@ class Moves:
         before, after = ERRORS[request[0]]
         if request[0] == "store" and world.product == "sqlite":
             after = ()  # There is no response to lose.
+            # docs/limits.md lists these errors.
+            if self.workload.is_limited and (request[1] in ("get", "commit") or state.workers[me].has_acknowledged):
+                before = ()
         if request[0] == "provider":
             yield "an outage at", self.serve(state._replace(cells=state.cells | {(("outage", me), True)}), me)
             before += ("conflict",) * (("key", request[2]) in world.cells)
