@@ -1,4 +1,5 @@
-// The work of a frame with 10,000 messages in flight. The test counts vertices, and only prints the time.
+// The work of a frame with 10,000 messages in flight. A test counts vertices; `./dev bench --frame` prints
+// the time.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -11,8 +12,7 @@
 
 namespace ackboard::frame_time_test {
 
-TEST_CASE("a frame with 10,000 messages on their way draws few vertices for each", "[player][frame][large]") {
-  Driver driver;
+void play_busy_board(Driver& driver) {
   driver.player.ui.records = false;
   driver.player.open_text(R"({
     "version": 1, "name": "busy",
@@ -34,20 +34,30 @@ TEST_CASE("a frame with 10,000 messages on their way draws few vertices for each
   REQUIRE(flights_at(driver.player.session.board(0).flights, driver.player.session.cursor().now()) >= 10'000);
   driver.player.session.cursor().clock().set_speed(0.1);
   driver.player.session.cursor().clock().play();
-  std::vector<double> times;  // of processor time: what else the machine does is not the player's
+}
+
+TEST_CASE("a frame with 10,000 messages on their way draws few vertices for each", "[player][frame][large]") {
+  Driver driver;
+  play_busy_board(driver);
+  driver.frame();
+  // Each message is a square of four vertices. A numbered circle would have dozens.
+  CHECK(ImGui::GetDrawData()->TotalVtxCount > 4 * 10'000);
+  CHECK(ImGui::GetDrawData()->TotalVtxCount < 8 * 10'000);
+}
+
+TEST_CASE("print the median processor time of a frame", "[.frame-time]") {
+  Driver driver;
+  play_busy_board(driver);
+  std::vector<double> times;
   for (int frame = 0; frame < 60; ++frame) {
     const std::clock_t before = std::clock();
     driver.frame();
     times.push_back(static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC);
   }
-  std::sort(times.begin(), times.end());
-  const double middle = times[times.size() / 2];
+  std::ranges::sort(times);
   std::printf("a frame with %zu messages: %.2f ms\n",
               flights_at(driver.player.session.board(0).flights, driver.player.session.cursor().now()),
-              middle * 1e3);
-  // Each message is a square of four vertices. A numbered circle would have dozens.
-  CHECK(ImGui::GetDrawData()->TotalVtxCount > 4 * 10'000);
-  CHECK(ImGui::GetDrawData()->TotalVtxCount < 8 * 10'000);
+              times[times.size() / 2] * 1e3);
 }
 
 }  // namespace ackboard::frame_time_test

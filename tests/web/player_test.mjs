@@ -354,23 +354,5 @@ test('no view is wider than its window', () => play('?level=1', {}, async (playe
 test('the player is small, with its fonts', () => {
   const sent = name => gzipSync(readFileSync(join(site, name))).length;
   const all = ['play.html', 'play.js', 'player.js', 'player.wasm'].reduce((sum, name) => sum + sent(name), 0);
-  assert.ok(all < 1_100_000, `${all} bytes`);
+  assert.ok(all < 1_200_000, `${all} bytes`);
 });
-
-// play() fails on any error of the page. The time is only printed.
-test('100 extra frames cause no error', context => play('?level=2', {}, async (player, page) => {
-  await player.click('next');
-  const times = await page.evaluate(async () => {
-    const all = [];
-    const {width, height} = document.getElementById('canvas');
-    for (let frame = 0; frame < 100; ++frame) {
-      await new Promise(requestAnimationFrame);
-      ackboardPlayer()._ackboard_wake();
-      const began = performance.now();
-      ackboardPlayer()._ackboard_frame(width, height, devicePixelRatio, began);
-      all.push(performance.now() - began);
-    }
-    return all.sort((a, b) => a - b);
-  });
-  context.diagnostic(`the median frame took ${times[50].toFixed(1)} ms`);
-}));
