@@ -6,6 +6,7 @@
 
 namespace ackboard::trial::contract_test {
 
+using end_state_test::passes, end_state_test::too_little, end_state_test::too_much, end_state_test::unpaid;
 using end_state_test::Shop;
 
 Shop shop_with(Shop::Design design, const std::string& accepted = "", const std::string& effects = "") {
@@ -27,7 +28,7 @@ std::string open_entries(const Shop& shop) {
 std::string entries_after(const Shop::Design& design, const std::string& sql,
                           const std::string& accepted = "") {
   Shop shop = shop_with(design, accepted);
-  const bool fails = !shop.after(sql).empty();
+  const bool fails = shop.after(sql) != passes();
   std::string entries = open_entries(shop);
   CHECK(fails == !entries.empty());
   return entries;
@@ -147,7 +148,7 @@ TEST_CASE("a generated word may contain a date by chance", "[contract]") {
   const Shop::Design design{"create table lines(payment, text)", line(kRandomWord)};
   CHECK(entries_after(design, line(word)).empty());
   CHECK(entries_after(design, line(word) + design.handler) == "lines extra");
-  CHECK(Shop(design).after(line(word)).empty());
+  CHECK(Shop(design).after(line(word)) == passes());
 }
 
 TEST_CASE("a generated word may be a number or a Unix time by chance", "[contract]") {
@@ -159,7 +160,7 @@ TEST_CASE("a generated word may be a number or a Unix time by chance", "[contrac
                                 std::to_string(row) + ", " + word + ", 'A' || " + kRandomWord + "));"};
   CHECK(entries_after(design, design.handler).empty());
   CHECK(entries_after(design, design.handler + design.handler) == "lines extra");
-  CHECK(Shop(design).after(design.handler).empty());
+  CHECK(Shop(design).after(design.handler) == passes());
 }
 
 TEST_CASE("a chance date in a run without faults weakens no comparison", "[contract]") {
@@ -199,7 +200,7 @@ TEST_CASE("a write that cannot be compared is inconclusive until it is accepted"
   for (const char* const change : {"x = x + abs(random() % 1000000)", "x = x || hex(randomblob(8))"}) {
     const Shop::Design design = orders(change, "1");
     Shop shop = shop_with(design), accepting = shop_with(design, R"("orders.x": ["unread"])");
-    CHECK(shop.after_repeat().empty());
+    CHECK(shop.after_repeat() == passes());
     CHECK(verdict_line(shop.answer()).starts_with("INCONCLUSIVE: Ackboard could not check orders.x"));
     accepting.after_repeat();
     CHECK(verdict_line(accepting.answer()).starts_with("PASS"));
@@ -212,12 +213,10 @@ TEST_CASE("a write that cannot be compared is inconclusive until it is accepted"
 
 TEST_CASE("a recorded decline does not excuse the changes of a success", "[contract]") {
   Shop shop = shop_with(orders("status = 'paid', x = x + 100"), R"("orders[status=declined]": ["declined"])");
-  CHECK(shop.after_decline("").empty());
-  CHECK(shop.after_decline(set_order("status = 'declined', reason = 'no funds'")).empty());
-  CHECK(shop.after_decline(set_order("status = 'declined', x = x + 100")) ==
-        "payment 1 declined, but written to orders.x");
-  CHECK(shop.after_decline(set_order("status = 'paid'")) ==
-        "payment 1 declined, but written to orders.status");
+  CHECK(shop.after_decline("") == passes());
+  CHECK(shop.after_decline(set_order("status = 'declined', reason = 'no funds'")) == passes());
+  CHECK(shop.after_decline(set_order("status = 'declined', x = x + 100")) == unpaid("orders.x"));
+  CHECK(shop.after_decline(set_order("status = 'paid'")) == unpaid("orders.status"));
 }
 
 TEST_CASE("the run without faults must have the effects of the contract", "[contract]") {
@@ -241,25 +240,25 @@ TEST_CASE("a number that the contract lists as a change must grow with each paym
           "[contract]") {
   const Shop::Design design{"create table wallets(id primary key, n)",
                             "insert or replace into wallets values ('{customer}', 999)"};
-  CHECK(shop_with(design, "", R"("wallets.n": {"is": 999})")
-            .after_related({design.handler, design.handler})
-            .empty());
+  CHECK(
+      shop_with(design, "", R"("wallets.n": {"is": 999})").after_related({design.handler, design.handler}) ==
+      passes());
   CHECK(shop_with(design, "", R"("wallets.n": 999)").after_related({design.handler, design.handler}) ==
-        "wallets.n changed too little (by 999 instead of 1998)");
+        too_little("wallets.n"));
 }
 
 TEST_CASE("a late event may be applied or ignored, but must not undo the newer one", "[contract]") {
   Shop shop = shop_with(orders("status = 'paid'"));
-  CHECK(shop.after_two_events(set_order("status = 'paid', reason = 'was pending'")).empty());
-  CHECK(shop.after_two_events(set_order("status = 'paid'")).empty());
-  CHECK_FALSE(shop.after_two_events(set_order("status = 'pending', reason = 'was pending'")).empty());
+  CHECK(shop.after_two_events(set_order("status = 'paid', reason = 'was pending'")) == passes());
+  CHECK(shop.after_two_events(set_order("status = 'paid'")) == passes());
+  CHECK(shop.after_two_events(set_order("status = 'pending', reason = 'was pending'")) != passes());
 }
 
 TEST_CASE("a wildcard spares the places of the effects, and an unmatched entry is a note", "[contract]") {
-  CHECK(shop_with(outbox(), R"("*": ["extra"])").after_repeat().empty());
+  CHECK(shop_with(outbox(), R"("*": ["extra"])").after_repeat() == passes());
   Shop shop =
       shop_with(outbox(), R"("*": ["extra"], "out*": ["extra"], "outbx": ["extra"])", R"("outbox": 1)");
-  CHECK(shop.after_repeat() == "payment 1 written to outbox twice");
+  CHECK(shop.after_repeat() == too_much("outbox"));
   CHECK(shop.answer().notes.back() ==
         R"(The contract accepts "outbx", but no difference matched that entry. Did you mean "outbox"?)");
 }

@@ -1,4 +1,6 @@
-// The comparison of end states, without any process.
+// The comparison of end states, without any process. state_wording_test.cpp checks its sentences.
+#include <boost/algorithm/string/join.hpp>
+
 #include "tests/try/sqlite_shop.hpp"
 #include "try/core/guess/messages.hpp"
 
@@ -14,20 +16,28 @@ std::string update(const std::string& changes) {
   return "update orders set " + changes + " where id = '{id}';";
 }
 
+// Whether the trial is inconclusive, and its verdict names the place.
+bool has_doubt_about(const Shop& shop, const std::string& place) {
+  return shop.status() == ExitStatus::inconclusive &&
+         verdict_line(shop.answer()).find(place) != std::string::npos;
+}
+
 TEST_CASE("a missing row that only describes what happened is unclear", "[state]") {
   const std::string credit = "insert into credits values ('{id}', 999);";
   Shop shop({"create table credits(id, amount); create table timeline(ref, action)",
              credit + "insert into timeline values ('{id}', 'handled')"});
-  CHECK(shop.after(credit) == "unclear: timeline");
+  CHECK(shop.after(credit) == unclear(Allowance::missing, "timeline"));
 }
 
 TEST_CASE("a row that is missing on the next day never passes", "[state]") {
   const std::string credit = "insert into credits values ('{id}', 999)";
   Shop shop({"create table credits(id, amount)", credit});
-  CHECK(shop.verdict_on_next_day(credit, 1).starts_with("PASS"));
-  CHECK(shop.verdict_on_next_day("", 0) == "FAIL: 1 of 1 single fault causes a missing effect.");
-  CHECK(shop.verdict_on_next_day(credit + "; delete from credits where id = '{id}'", 2) ==
-        "INCONCLUSIVE: on the next day, a payment lacks a change that may have expired.");
+  CHECK(shop.status_on_next_day(credit, 1) == ExitStatus::all_met);
+  CHECK(shop.status_on_next_day("", 0) == ExitStatus::goal_missed);
+  CHECK(shop.row().harms == std::set{Harm::missing_effect});
+  CHECK(shop.status_on_next_day(credit + "; delete from credits where id = '{id}'", 2) ==
+        ExitStatus::inconclusive);
+  CHECK(shop.row().doubt == Doubt::may_have_expired);
 }
 
 TEST_CASE("a period that is extended twice fails, however the time is stored", "[state]") {
@@ -38,8 +48,8 @@ TEST_CASE("a period that is extended twice fails, however the time is stored", "
            {"null", "datetime(coalesce(until, 'now'), '+30 days')"}}) {
     const std::string extend = "update subs set until = " + later + " where id = '{id}'";
     Shop shop({"create table subs(id, until)", extend, "insert into subs values ('{id}', " + start + ")"});
-    CHECK(shop.after(extend).empty());
-    CHECK(shop.after_repeat() == "payment 1 left with the wrong subs.until (by 60 days instead of 30)");
+    CHECK(shop.after(extend) == passes());
+    CHECK(shop.after_repeat() == too_much("subs.until"));
   }
 }
 
@@ -51,17 +61,17 @@ TEST_CASE("the name and the amounts of a table decide whether a repeated row fai
   };
   for (const std::string table : {"credit_events", "BalanceHistory", "event_tickets", "catalog", "pedidos",
                                   "worker_earnings", "payment_history"})
-    CHECK(repeat(table, "credits") == "payment 1 written to " + table + " twice");
+    CHECK(repeat(table, "credits") == too_much(table));
   for (const std::string table : {"audit_log", "shop_auditlog", "WebhookEvent", "payment_attempts",
                                   "wallet_webhookeventtrigger", "outbox", "shop_historicalorder"})
-    CHECK(repeat(table, "amount").empty());
+    CHECK(repeat(table, "amount") == passes());
   for (const std::string table : {"payment_log", "payroll_runs", "carbon_offsets", "payout_batches"})
-    CHECK(repeat(table, "amount") == "unclear: " + table);
-  CHECK(repeat("payment_log", "level").empty());
-  CHECK(repeat("deliveries", "level") == "unclear: deliveries");
-  CHECK(repeat("spuren", "stufe") == "unclear: spuren");
+    CHECK(repeat(table, "amount") == unclear(Allowance::extra, table));
+  CHECK(repeat("payment_log", "level") == passes());
+  CHECK(repeat("deliveries", "level") == unclear(Allowance::extra, "deliveries"));
+  CHECK(repeat("spuren", "stufe") == unclear(Allowance::extra, "spuren"));
   CHECK(Shop({"create table belege(id, betrag)", "insert into belege values ('{id}', 999)"}).after_repeat() ==
-        "payment 1 written to belege twice");  // the event's amount
+        too_much("belege"));  // the event's amount
 }
 
 TEST_CASE("a history that holds the payment's amount under any name is not ignored", "[state]") {
@@ -70,55 +80,46 @@ TEST_CASE("a history that holds the payment's amount under any name is not ignor
                  "insert into payment_history values ('{id}', " + value + ")"})
         .after_repeat();
   };
-  CHECK(repeated("999") == "payment 1 written to payment_history twice");
-  CHECK(repeated("200").empty());
+  CHECK(repeated("999") == too_much("payment_history"));
+  CHECK(repeated("200") == passes());
 }
 
 TEST_CASE("a repeated event is a question, unless every redelivery adds one", "[state]") {
   Shop shop({"create table event(name, data)", "insert into event values ('order_placed', '{id}')"});
-  shop.after_repeat();
-  CHECK(
-      verdict_line(shop.answer()).ends_with("left 2 rows for payment 1 in event in shop.db, instead of 1."));
+  CHECK(shop.after_repeat() == unclear(Allowance::extra, "event"));
+  CHECK(shop.status() == ExitStatus::inconclusive);
   shop.history.runs.back().faults.front().moment.kind = MomentKind::acknowledged;
-  CHECK(verdict_line(shop.answer()).starts_with("PASS"));
+  CHECK(shop.status() == ExitStatus::all_met);
 }
 
 TEST_CASE("a declined booking must not be confirmed, even without the ID of a charge", "[state]") {
   Shop shop({"create table bookings(id, status, charge_id)",
              "insert into bookings values ('{id}', 'confirmed', hex(randomblob(9)))"});
-  CHECK(shop.after_decline("insert into bookings values ('{id}', 'open', null)").empty());
-  CHECK(shop.after_decline("insert into bookings values ('{id}', 'confirmed', null)")
-            .starts_with("payment 1 declined, but"));
+  CHECK(shop.after_decline("insert into bookings values ('{id}', 'open', null)") == passes());
+  CHECK(shop.after_decline("insert into bookings values ('{id}', 'confirmed', null)") == unpaid("bookings"));
 }
 
 TEST_CASE("an unknown counter is unclear, until an option or a named effect decides", "[state]") {
   Shop::Design design{kOrders, update("status = 'paid', deliveries = deliveries + 1"), kNewOrder};
   Shop shop(design);
-  CHECK(shop.after_repeat() == "unclear: orders.deliveries");
-  CHECK(shop.answer().rows.at(0).evidence ==
-        Texts{"orders.deliveries changed by 2 instead of 1",
-              "Changed in orders: id={id}, deliveries=0 -> 2, status=new -> paid"});
+  CHECK(shop.after_repeat() == unclear(Allowance::extra, "orders.deliveries"));
   shop.options.settings["effects"] = "true";
-  CHECK(shop.after_repeat().empty());
-  CHECK(shop.answer().notes.back().ends_with("add --compare \"orders.deliveries\"."));
+  CHECK(shop.after_repeat() == passes());
   design.compare = "not orders.deliveries";
-  CHECK(Shop(design).after_repeat().empty());
+  CHECK(Shop(design).after_repeat() == passes());
   design.compare = "orders.deliveries";
-  CHECK(Shop(design).after_repeat() == "payment 1 left with the wrong orders.deliveries (by 2 instead of 1)");
+  CHECK(Shop(design).after_repeat() == too_much("orders.deliveries"));
   design.compare = "ordres";
-  CHECK(baseline_error(Shop(design).history).ends_with("(did you mean \"orders\"?)"));
+  CHECK_THAT(baseline_error(Shop(design).history), Catch::Contains("\"orders\""));
 }
 
 TEST_CASE("attempts, errors and timestamps may differ, but a status may not", "[state]") {
   const std::string pay = update("status = 'paid', attempts = attempts + 1, updated_at = datetime('now')");
   Shop shop({kOrders + std::string("create table audit(id)"), pay + "insert into audit values ('{id}')",
              kNewOrder});
-  CHECK(shop.after(update("attempts = 3, last_error = 'timeout'") + pay).empty());
-  CHECK(shop.answer().compared == Texts{"at the provider: /charges", "in shop.db: orders (status)"});
-  CHECK(shop.answer().ignored.at(0) == "bookkeeping: audit (faults added or lost rows), orders.attempts");
-  CHECK(shop.after(update("status = 'paying'")) ==
-        R"(payment 1 left with the wrong orders.status ("paying" instead of "paid"))");
-  CHECK(shop.after("") == R"(payment 1 left with the wrong orders.status (no change instead of "paid"))");
+  CHECK(shop.after(update("attempts = 3, last_error = 'timeout'") + pay) == passes());
+  CHECK(shop.after(update("status = 'paying'")) == wrong("orders.status"));
+  CHECK(shop.after("") == too_little("orders.status"));
 }
 
 TEST_CASE("rows that an ORM links by generated IDs are counted", "[state]") {
@@ -130,9 +131,9 @@ TEST_CASE("rows that an ORM links by generated IDs are counted", "[state]") {
       {"create table invoices(id integer primary key, uuid, ref, made_by, made); create table lines(id "
        "integer primary key, invoice_id, cents)",
        invoice + line});
-  CHECK(shop.after(invoice + line).empty());
-  CHECK(shop.after(invoice) == "lines changed too little (new rows: 1 instead of 2)");
-  CHECK(shop.after(invoice + line + line) == "lines changed too much (new rows: 3 instead of 2)");
+  CHECK(shop.after(invoice + line) == passes());
+  CHECK(shop.after(invoice) == too_little("lines"));
+  CHECK(shop.after(invoice + line + line) == too_much("lines"));
 }
 
 TEST_CASE("a shared balance is compared by its change, apart from what a start writes", "[state]") {
@@ -143,9 +144,8 @@ TEST_CASE("a shared balance is compared by its change, apart from what a start w
              .at_start = "insert or ignore into pots values ('shop', 50, null), ('bank', 0, null); insert "
                          "into boots values (1), (2)"});
   CHECK(shop.history.fault_free_runs == 3);
-  CHECK(shop.after(pay + "insert into boots values (1), (2)").empty());
-  CHECK(shop.after_repeat() ==
-        "pots.balance changed too much (up by 29.97 instead of 19.98, down by 29.97 instead of 19.98)");
+  CHECK(shop.after(pay + "insert into boots values (1), (2)") == passes());
+  CHECK(shop.after_repeat() == too_much("pots.balance"));
 }
 
 TEST_CASE("two payments must not continue a running balance from the same row", "[state]") {
@@ -154,17 +154,17 @@ TEST_CASE("two payments must not continue a running balance from the same row", 
            " from ledger";
   };
   Shop shop({"create table ledger(id, amount, balance_after)", entry("999")});
-  CHECK(shop.after_race(entry("999")).empty());
-  CHECK(shop.after_race(entry("0")) == "ledger.balance_after is wrong (the same for two payments)");
+  CHECK(shop.after_race(entry("999")) == passes());
+  CHECK(shop.after_race(entry("0")) == wrong("ledger.balance_after"));
 }
 
 TEST_CASE("two payments must not store the same charge", "[state]") {
   const std::string insert = "insert into orders select '{id}', 'paid', ",
                     own = insert + "'ch_' || hex(randomblob(4))";
   Shop shop({"create table orders(id, status, charge_id)", own});
-  CHECK(shop.after_race(own).empty());
+  CHECK(shop.after_race(own) == passes());
   CHECK(shop.after_race(insert + "charge_id from orders order by rowid desc limit 1") ==
-        "orders.charge_id is wrong (the same for two payments)");
+        wrong("orders.charge_id"));
 }
 
 TEST_CASE("the members of a JSON column are compared separately", "[state]") {
@@ -174,8 +174,8 @@ TEST_CASE("the members of a JSON column are compared separately", "[state]") {
   };
   Shop shop({"create table users(id, data)", add("credits") + add("retries"),
              R"(insert into users values ('{id}', '{"credits": 1, "retries": 0}'))"});
-  CHECK(shop.after(add("credits")).empty());
-  CHECK(shop.after_repeat() == "payment 1 left with the wrong users.data.credits (by 10 instead of 5)");
+  CHECK(shop.after(add("credits")) == passes());
+  CHECK(shop.after_repeat() == too_much("users.data.credits"));
 }
 
 TEST_CASE("an extra row fails only if it repeats the usual one", "[state]") {
@@ -185,23 +185,23 @@ TEST_CASE("an extra row fails only if it repeats the usual one", "[state]") {
   Shop shop(
       {"create table payments(id, status, amount); create table reviews(id); create table failed_jobs(id)",
        row("'paid', 5")});
-  CHECK(shop.after_repeat() == "payment 1 written to payments twice");
-  CHECK(shop.after(row("'paid', 7")) == "payment 1 left with the wrong payments.amount (7 instead of 5)");
-  CHECK(shop.after(row("'failed', 5") + row("'paid', 5")) == "unclear: payments");
-  CHECK(shop.after(row("'paid', 5") + row("'paid', -5") + row("'paid', 5")) == "unclear: payments");
-  CHECK(shop.after(row("'failed', 5") + row("'failed', 5"))
-            .starts_with("payment 1 left with the wrong payments.status"));
-  CHECK(shop.after(row("'paid', 5") + "insert into reviews values ('{id}')") == "unclear: reviews");
-  CHECK(shop.after(row("'paid', 5") + "insert into failed_jobs values ('{id}')").empty());
+  CHECK(shop.after_repeat() == too_much("payments"));
+  CHECK(shop.after(row("'paid', 7")) == too_much("payments.amount"));
+  CHECK(shop.after(row("'failed', 5") + row("'paid', 5")) == unclear(Allowance::extra, "payments"));
+  CHECK(shop.after(row("'paid', 5") + row("'paid', -5") + row("'paid', 5")) ==
+        unclear(Allowance::extra, "payments"));
+  CHECK(shop.after(row("'failed', 5") + row("'failed', 5")) == wrong("payments.status"));
+  CHECK(shop.after(row("'paid', 5") + "insert into reviews values ('{id}')") ==
+        unclear(Allowance::extra, "reviews"));
+  CHECK(shop.after(row("'paid', 5") + "insert into failed_jobs values ('{id}')") == passes());
 }
 
 TEST_CASE("a second event may add its own record, but no shipment", "[state]") {
   const std::string first =
       "insert into vistos values ('evt_{id}'); insert into shipments values ('evt_{id}', '{id}');";
   Shop shop({"create table vistos(id primary key); create table shipments(cause primary key, ref)", first});
-  CHECK(shop.after(first + "insert into vistos values ('evt_2_{id}')").empty());
-  CHECK(shop.after(first + "insert into shipments values ('evt_2_{id}', '{id}')") ==
-        "payment 1 written to shipments twice");
+  CHECK(shop.after(first + "insert into vistos values ('evt_2_{id}')") == passes());
+  CHECK(shop.after(first + "insert into shipments values ('evt_2_{id}', '{id}')") == too_much("shipments"));
 }
 
 TEST_CASE("an allowance is business data, and a total of deliveries may not be", "[state]") {
@@ -212,33 +212,34 @@ TEST_CASE("an allowance is business data, and a total of deliveries may not be",
         .after_repeat();
   };
   for (const std::string column : {"request_credits", "requests_remaining", "token_count"})
-    CHECK(repeat(column).ends_with("(by 2 instead of 1)"));
-  CHECK(repeat("total_deliveries") == "unclear: users.total_deliveries");
+    CHECK(repeat(column) == too_much("users." + column));
+  CHECK(repeat("total_deliveries") == unclear(Allowance::extra, "users.total_deliveries"));
 }
 
 TEST_CASE("business data that changes unevenly without faults prevents a pass", "[state]") {
   const Shop random({"create table pot(balance); insert into pot values (0)",
                      "update pot set balance = balance + {process}"});
-  CHECK(verdict_line(random.answer()).starts_with("INCONCLUSIVE: even without a fault, pot.balance"));
+  CHECK(has_doubt_about(random, "pot.balance"));
   const Shop late({"create table orders(id)", "insert into orders select '{id}' where {process} = 701"});
-  CHECK(verdict_line(late.answer()).starts_with("INCONCLUSIVE: even without a fault, orders"));
+  CHECK(has_doubt_about(late, "orders"));
   const Shop skips_a_run(
       {"create table orders(id); create table pot(balance); insert into pot values (0)",
        "insert into orders values ('{id}'); update pot set balance = balance + 5 where {process} <> 702"});
-  CHECK(verdict_line(skips_a_run.answer()).starts_with("INCONCLUSIVE: even without a fault, pot.balance"));
+  CHECK(has_doubt_about(skips_a_run, "pot.balance"));
 }
 
 TEST_CASE("a natural order that books twice does not excuse a late event", "[state]") {
   const std::string book = "insert into ledger values ('{id}', 499, 'hunter2');";
   Shop shop({"create table ledger(id, amount, api_key)", book});
   shop.after_two_events(book + book);
-  CHECK(shop.after_two_events(book + book) == "payment 1 written to ledger twice");
-  CHECK(shop.answer().rows.at(0).evidence.at(1) == "Added to ledger: amount=499, id={id}");
+  CHECK(shop.after_two_events(book + book) == too_much("ledger"));
+  const std::string evidence = boost::join(shop.row().evidence, " ");
+  CHECK_THAT(evidence, Catch::Contains("499") && !Catch::Contains("hunter2"));
 }
 
 TEST_CASE("a row of an outbox must not be lost", "[state]") {
   CHECK(Shop({"create table outbox(body)", "insert into outbox values ('{id}')"}).after("") ==
-        "payment 1 never written to outbox");
+        too_little("outbox"));
 }
 
 TEST_CASE("a message in an outbox may be repeated, but keeps its type and its price", "[state]") {
@@ -246,16 +247,13 @@ TEST_CASE("a message in an outbox may be repeated, but keeps its type and its pr
     return "insert into outbox values ('{id}', '" + type + "', json_object('amount', " + amount + "));";
   };
   Shop shop({"create table outbox(id, event_type, payload)", message("payout.requested", "899")});
-  CHECK(shop.after_repeat().empty());
-  CHECK(shop.after(message("payout.requested", "999")) ==
-        R"(payment 1 left with the wrong outbox.payload.amount ("999" instead of "899"))");
-  CHECK(shop.after(message("order.failed", "899"))
-            .starts_with("payment 1 left with the wrong outbox.event_type"));
+  CHECK(shop.after_repeat() == passes());
+  CHECK(shop.after(message("payout.requested", "999")) == wrong("outbox.payload.amount"));
+  CHECK(shop.after(message("order.failed", "899")) == wrong("outbox.event_type"));
   CHECK(shop.after(message("payout.requested", "899") + message("payout.requested", "0")) ==
-        "unclear: outbox.payload.amount");
-  CHECK(shop.after_decline(message("order.declined", "899")).empty());
-  CHECK(shop.after_decline(message("payout.requested", "899")) ==
-        "payment 1 declined, but written to outbox as if it were paid");
+        unclear(Allowance::different, "outbox.payload.amount"));
+  CHECK(shop.after_decline(message("order.declined", "899")) == passes());
+  CHECK(shop.after_decline(message("payout.requested", "899")) == unpaid("outbox"));
 }
 
 TEST_CASE("a published message may be repeated, but keeps its price", "[state]") {
@@ -267,7 +265,7 @@ TEST_CASE("a published message may be repeated, but keeps its price", "[state]")
   record_message(job, "payouts", R"({"type": "delayed"})");
   CHECK(wrong_message_terms(history, job, "payouts").empty());
   record_message(job, "payouts", R"({"data": {"amount": 0}})");
-  CHECK(wrong_message_terms(history, job, "payouts") == "amount 0 instead of 9.9");
+  CHECK_THAT(wrong_message_terms(history, job, "payouts"), Catch::Contains("amount"));
 }
 
 TEST_CASE("a row that waits for its lease or its retry is not lost yet", "[state]") {
@@ -278,8 +276,8 @@ TEST_CASE("a row that waits for its lease or its retry is not lost yet", "[state
   Shop shop({"create table outbox(id, status, locked_until, next_attempt_at, claimed_at, updated_at)",
              row("locked_until", "sent", soon)});
   const auto outcome = [&](const std::string& sql) { return shop.after_waiting(sql).outcome; };
-  CHECK(shop.after_waiting(row("locked_until", "sending", soon)).found ==
-        "payment 1 never charged; Ackboard waited 0 s, and outbox.locked_until is still in the future");
+  CHECK(outcome(row("locked_until", "sending", soon)) == Outcome::inconclusive);
+  CHECK_THAT(shop.row().found, Catch::Contains("outbox.locked_until"));
   CHECK(outcome(row("next_attempt_at", "failed", "strftime('%s') + 60")) == Outcome::inconclusive);
   CHECK(outcome(row("locked_until", "new", "datetime('now', '-175 minutes') || '-03'")) ==
         Outcome::inconclusive);
@@ -308,13 +306,13 @@ TEST_CASE("the payments of one customer must end as they do in turn", "[state]")
        "balance_after)",
        add});
   SECTION("a race loses an update") {
-    CHECK(shop.after_related({add, add}).empty());
-    CHECK(shop.after_related({add, add}).empty());
-    CHECK(shop.after_related({add, credit("5")})
-              .ends_with("wallets.balance changed too little (5 instead of 10)"));
+    CHECK(shop.after_related({add, add}) == passes());
+    CHECK(shop.after_related({add, add}) == passes());
+    CHECK(shop.after_related({add, credit("5")}) == too_little("wallets.balance"));
   }
   SECTION("the second payment is skipped") {
-    CHECK(shop.after_related({add, ""}) == "payment 2 never written to ledger");
+    CHECK(shop.after_related({add, ""}) == too_little("ledger"));
+    CHECK(shop.row().broken_jobs == std::vector{2U});
   }
 }
 
@@ -323,11 +321,10 @@ TEST_CASE("a late event may be ignored or applied, but must not undo the newer o
   const std::string notice = "insert into notices values ('{id}', 'wait');",
                     older = update("status = 'pending'") + notice;
   Shop shop({kOrders + std::string("create table notices(id, text)"), pay, kNewOrder});
-  CHECK(shop.after_two_events(older + pay).empty());
-  CHECK(shop.after_two_events(pay).empty());
-  CHECK(shop.after_two_events(pay + notice).empty());
-  CHECK(shop.after_two_events(pay + older) ==
-        R"(payment 1 left with the wrong orders.status ("pending" instead of "paid"))");
+  CHECK(shop.after_two_events(older + pay) == passes());
+  CHECK(shop.after_two_events(pay) == passes());
+  CHECK(shop.after_two_events(pay + notice) == passes());
+  CHECK(shop.after_two_events(pay + older) == wrong("orders.status"));
 }
 
 TEST_CASE("a declined payment fails only with the changes of a success", "[state]") {
@@ -337,12 +334,10 @@ TEST_CASE("a declined payment fails only with the changes of a success", "[state
   Shop shop({kOrders + std::string("create table marks(id primary key); create table items(id, quantity); "
                                    "create table stock(units); insert into stock values (99)"),
              update("status = 'paid'") + record + take, kNewOrder});
-  CHECK(shop.after_decline("").empty());
-  CHECK(shop.after_decline(fail).empty());
-  CHECK(shop.after_decline(update("status = 'paid'")) ==
-        "payment 1 declined, but written to orders.status as if it were paid");
-  CHECK(shop.after_decline(fail + take) ==
-        "payment 1 declined, but written to stock.units as if it were paid");
+  CHECK(shop.after_decline("") == passes());
+  CHECK(shop.after_decline(fail) == passes());
+  CHECK(shop.after_decline(update("status = 'paid'")) == unpaid("orders.status"));
+  CHECK(shop.after_decline(fail + take) == unpaid("stock.units"));
 }
 
 TEST_CASE("a decline that is recorded at each delivery is no success", "[state]") {
@@ -350,17 +345,16 @@ TEST_CASE("a decline that is recorded at each delivery is no success", "[state]"
     return "insert into payments values ('{id}', 999, " + success + ");";
   };
   Shop shop({"create table payments(id, amount, success)", row("1")});
-  CHECK(shop.after_decline(row("0") + row("0")).empty());
-  CHECK(shop.after_decline(row("1") + row("1")).starts_with("payment 1 declined, but written to payments"));
+  CHECK(shop.after_decline(row("0") + row("0")) == passes());
+  CHECK(shop.after_decline(row("1") + row("1")) == unpaid("payments"));
 }
 
 TEST_CASE("a trial that compares nothing, or cannot read a table, does not pass", "[state]") {
   Shop shop({"create table processed_events(id)", "insert into processed_events values ('{id}')"});
   shop.history.stores.unread[{"shop.db", "ledger"}] = kTooLarge;
-  CHECK(verdict_line(shop.answer()).starts_with("INCONCLUSIVE: Ackboard could not read ledger in shop.db"));
+  CHECK(has_doubt_about(shop, "ledger"));
   shop.history.baseline.operations.clear();
-  CHECK(baseline_error(shop.history).find("ignored its changes in processed_events") != std::string::npos);
-  CHECK(baseline_error(shop.history).find("add --compare \"processed_events\"") != std::string::npos);
+  CHECK_THAT(baseline_error(shop.history), Catch::Contains("--compare \"processed_events\""));
 }
 
 TEST_CASE("provider operations are compared with their terms", "[state]") {
@@ -375,15 +369,15 @@ TEST_CASE("provider operations are compared with their terms", "[state]") {
   }
   shop.history.runs.front().jobs.front().charges["/v1/handshake"].emplace_back();  // once for each process
   shop.history.baseline = baseline_of(shop.options, shop.history);
-  const auto found = [&](const std::vector<Values>& sent) {
+  const auto harms = [&](const std::vector<Values>& sent) {
     shop.history.runs.back().jobs.front().charges["/transfers"] = sent;
-    return shop.answer().rows.at(0).found;
+    return shop.row().harms;
   };
   CHECK(baseline_error(shop.history).empty());
-  CHECK(found({second, first}).empty());
-  CHECK(found({first}) == "payment 1 never sent to /transfers (amount 399, to b)");
-  CHECK(found({first, first, second}) == "payment 1 sent to /transfers (amount 600, to a) twice");
-  CHECK(found({first, transfer("a", "399")}) == "payment 1 sent to /transfers wrongly (to a instead of b)");
+  CHECK(harms({second, first}).empty());
+  CHECK(harms({first}) == std::set{Harm::missing_charge});
+  CHECK(harms({first, first, second}) == std::set{Harm::duplicate_charge});
+  CHECK(harms({first, transfer("a", "399")}) == std::set{Harm::wrong_charge});
 }
 
 }  // namespace ackboard::trial::end_state_test

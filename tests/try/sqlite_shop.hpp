@@ -1,13 +1,13 @@
 // Builds the history of a trial from handlers that are SQL on a real SQLite file.
 #pragma once
 
-#include <sqlite3.h>
-
 #include <boost/algorithm/string/replace.hpp>
-#include <ctime>
 
+#include "report/trial/try_report.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "tests/try/run_result.hpp"
+#include "tests/try/shop_database.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/services/sqlite/sqlite_snapshot.hpp"
@@ -17,7 +17,8 @@ namespace ackboard::trial::end_state_test {
 
 using Texts = std::vector<std::string>;
 
-// In the SQL, {id} stands for the payment, {customer} for its account and {process} for a process ID.
+// In the SQL, {id} stands for the payment, {customer} for its account and {process} for a process ID. Each
+// run takes one second.
 class Shop {
  public:
   struct Design {
@@ -25,9 +26,6 @@ class Shop {
   };
 
   explicit Shop(Design design) : design_(std::move(design)) {
-    sqlite3* opened = nullptr;
-    sqlite3_open(folder_.file("shop.db").c_str(), &opened);
-    database_.reset(opened);
     execute("pragma synchronous = off; " + design_.schema, {});
     reader_.add_file(folder_.file("shop.db"));
     options.settings = {{"webhook", "/"}, {"compare", design_.compare}, {"contract", design_.contract}};
@@ -40,23 +38,21 @@ class Shop {
   }
 
   // What a run is found to have done if payment 1 executes this instead of the handler.
-  std::string after(const std::string& sql) {
-    return judged(add_run({sql, design_.handler}), FaultAction::kill);
-  }
-  std::string after_race(const std::string& second) {
+  Result after(const std::string& sql) { return judged(add_run({sql, design_.handler}), FaultAction::kill); }
+  Result after_race(const std::string& second) {
     return judged(add_run({design_.handler, second}), FaultAction::race);
   }
-  std::string after_repeat() { return after(design_.handler + ";" + design_.handler); }
+  Result after_repeat() { return after(design_.handler + ";" + design_.handler); }
 
   // Payment 1 executes this on the next day, with that many commits.
-  std::string verdict_on_next_day(const std::string& sql, std::uint32_t commits) {
+  ExitStatus status_on_next_day(const std::string& sql, std::uint32_t commits) {
     Run& run = add_run({sql, design_.handler});
     run.is_next_day = true;
     run.faults = {{FaultAction::next_day, {MomentKind::charged}}};
     run.hits = 1;
     run.jobs[0].seen[MomentKind::written] = commits;
     history.finished = {run.index};
-    return verdict_line(answer());
+    return status();
   }
 
   // Payment 1 has executed this, and the wait for a relay to charge it has ended.
@@ -68,11 +64,11 @@ class Shop {
     run.jobs[0].charges.clear();
     run.jobs[0].delay = relay_delay(history, run.jobs[0]);
     history.finished = {run.index};
-    return answer().rows.at(0);
+    return row();
   }
 
   // The whole handler follows the charge.
-  std::string after_decline(const std::string& sql) {
+  Result after_decline(const std::string& sql) {
     for (const RowChange& row : history.fault_free().stores.rows) {
       for (const auto& column : row.after)
         history.stores.after["/charges"].columns[row.place].insert(column.first);
@@ -84,14 +80,17 @@ class Shop {
   }
 
   // The first of these runs is the reference of the later ones.
-  std::string after_related(const Texts& handlers) {
+  Result after_related(const Texts& handlers) {
     return with_reference(add_run(handlers, true), FaultAction::related);
   }
-  std::string after_two_events(const std::string& sql) {
+  Result after_two_events(const std::string& sql) {
     return with_reference(add_run({sql}), FaultAction::late_event);
   }
 
   [[nodiscard]] TrialAnswer answer() const { return check_history(options, history); }
+  [[nodiscard]] ExitStatus status() const { return status_of(answer()); }
+  // The judgment of the latest run.
+  [[nodiscard]] TrialRow row() const { return answer().rows.at(0); }
 
   TrialOptions options;
   History history;
@@ -100,17 +99,14 @@ class Shop {
   void execute(std::string sql, const Job& job) {
     boost::replace_all(sql, "{customer}", "cus_" + id_text(job.account == 0 ? job.id : job.account));
     boost::replace_all(sql, "{process}", std::to_string(700 + history.runs.size()));
-    const int status =
-        sqlite3_exec(database_.get(), fill_template(sql, job.id).c_str(), nullptr, nullptr, nullptr);
-    INFO(sql << ": " << sqlite3_errmsg(database_.get()));
-    REQUIRE(status == SQLITE_OK);
+    database_.execute(fill_template(sql, job.id));
   }
 
   Job& add_job(Run& run) {
     Job& job = run.jobs.emplace_back();
     job.run = run.index;
     job.number = static_cast<std::uint32_t>(run.jobs.size());
-    known_.insert(job.id = ids_.take());
+    known_.insert(job.id = next_id_++);
     job.is_settled = true;
     job.seen[MomentKind::written] = job.attempts = 1;
     run.moments.push_back({MomentKind::written, job.number});
@@ -124,7 +120,7 @@ class Shop {
     run.index = history.runs.size() - 1;
     while (run.jobs.size() < handlers.size()) execute(design_.setup, add_job(run));
     if (shares_account) {
-      const JobId account = run.account.emplace().id = ids_.take();
+      const JobId account = run.account.emplace().id = next_id_++;
       known_.insert(account);
       for (Job& job : run.jobs) job.account = account;
     }
@@ -133,30 +129,29 @@ class Shop {
     execute(design_.at_start, {});
     for (const Job& job : run.jobs) execute(handlers[job.number - 1], job);
     reader_.read(end);
-    run.stores = {changes_between(start, end, known_), std::time(nullptr)};
+    run.stores = {changes_between(start, end, known_), database_.unix_time_s++};
     for (const auto& [place, table] : end.tables) history.stores.places[place] = table->info;
     return run;
   }
 
-  std::string with_reference(Run& run, FaultAction action) {
+  Result with_reference(Run& run, FaultAction action) {
     if (reference_ == 0) reference_ = run.index;
     run.reference = reference_;
     return judged(run, action);
   }
 
-  std::string judged(Run& run, FaultAction action) {
+  Result judged(Run& run, FaultAction action) {
     run.faults = {{action, {MomentKind::settled}}};
     run.hits = 1;
     history.finished = {run.index};
-    const TrialRow row = answer().rows.at(0);
-    return row.outcome == Outcome::inconclusive ? "unclear: " + row.unclear.at(0) : row.found;
+    return result_of(history, run, row());
   }
 
   Design design_;
   TemporaryFolder folder_;
-  std::unique_ptr<sqlite3, int (*)(sqlite3*)> database_{nullptr, sqlite3_close};
+  ShopDatabase database_{folder_.file("shop.db")};
   SqliteReader reader_{folder_.file("")};
-  JobIds ids_;
+  JobId next_id_ = static_cast<JobId>(100'000'000 + database_.random() % 399'000'000);
   std::set<JobId> known_;
   std::size_t reference_ = 0;
 };

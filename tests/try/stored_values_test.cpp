@@ -6,7 +6,8 @@
 
 namespace ackboard::trial::stored_values_test {
 
-using end_state_test::Shop;
+using end_state_test::passes, end_state_test::too_little, end_state_test::too_much, end_state_test::unclear;
+using end_state_test::Shop, end_state_test::start_of_shop;
 
 TEST_CASE("a table that starts with the name of a full-text index is compared", "[state]") {
   if (sqlite3_libversion_number() < 3'037'000) SKIP_TEST("SQLite is older than 3.37");
@@ -16,8 +17,8 @@ TEST_CASE("a table that starts with the name of a full-text index is compared", 
     Shop shop({"create virtual table product using fts5(title); create table " + table + "(id, amount)",
                sell + index});
     CHECK(shop.history.stores.places.size() == 1);
-    CHECK(shop.after(sell + index).empty());
-    CHECK(shop.after_repeat() == "payment 1 written to product_sales twice");
+    CHECK(shop.after(sell + index) == passes());
+    CHECK(shop.after_repeat() == too_much("product_sales"));
   }
 }
 
@@ -33,9 +34,9 @@ TEST_CASE("a list is compared by what was added, in any format and at any length
                              shared_list("printf('%.1965c', 'x')", "vouchers || ' gift'")}) {
     INFO(design.handler);
     Shop shop(design);
-    CHECK(shop.after(design.handler).empty());
-    CHECK(shop.after_repeat() == "accounts.vouchers changed too much (new elements: 3 instead of 2)");
-    CHECK(shop.after("") == "accounts.vouchers changed too little (new elements: 1 instead of 2)");
+    CHECK(shop.after(design.handler) == passes());
+    CHECK(shop.after_repeat() == too_much("accounts.vouchers"));
+    CHECK(shop.after("") == too_little("accounts.vouchers"));
   }
 }
 
@@ -44,14 +45,13 @@ TEST_CASE("a list that may log deliveries is compared only on request", "[state]
        {"'c' || hex(randomblob(8))", "'evt_{id}'", "'received'", "'invoice.updated'"}) {
     INFO(entry);
     Shop::Design design = shared_list("'old'", "vouchers || ',' || " + entry);
-    CHECK(Shop(design).after_repeat().empty());
+    CHECK(Shop(design).after_repeat() == passes());
     design.compare = "accounts.vouchers";
-    CHECK(Shop(design).after_repeat() == "accounts.vouchers changed too much (new elements: 3 instead of 2)");
+    CHECK(Shop(design).after_repeat() == too_much("accounts.vouchers"));
   }
   CHECK(Shop({"create table accounts(id primary key, deliveries); insert into accounts values (1, 'old')",
               "update accounts set deliveries = deliveries || ',stripe'"})
-            .after_repeat()
-            .empty());
+            .after_repeat() == passes());
 }
 
 TEST_CASE("a long value shows a change beyond its kept start", "[state]") {
@@ -75,11 +75,11 @@ TEST_CASE("a list may record other events, drop old elements, or log the time", 
   Shop::Design design = shared_list("'old'", "vouchers || ',{id}'");
   design.compare = "accounts.vouchers";
   Shop shop(design);
-  CHECK(shop.after_repeat() == "accounts.vouchers changed too much (new elements: 3 instead of 2)");
-  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id},{id}_2'").empty());
-  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id}_2'").empty());
-  CHECK(shop.after("update accounts set vouchers = '{id}'").empty());
-  CHECK(Shop(shared_list("'old'", "vouchers || ',seen ' || datetime()")).after_repeat().empty());
+  CHECK(shop.after_repeat() == too_much("accounts.vouchers"));
+  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id},{id}_2'") == passes());
+  CHECK(shop.after("update accounts set vouchers = vouchers || ',{id}_2'") == passes());
+  CHECK(shop.after("update accounts set vouchers = '{id}'") == passes());
+  CHECK(Shop(shared_list("'old'", "vouchers || ',seen ' || datetime()")).after_repeat() == passes());
 }
 
 TEST_CASE("a pickle is read as JSON, and a damaged one is not read", "[state]") {
@@ -110,9 +110,8 @@ TEST_CASE("a date that differs on the next day excuses no other value", "[state]
     const auto row = [](const std::string& values) {
       return "insert into plans values ('{id}', " + values + ")";
     };
-    return Shop({"create table plans(id, status, total)", row(usual)})
-        .verdict_on_next_day(row(later), 1)
-        .starts_with("FAIL");
+    return Shop({"create table plans(id, status, total)", row(usual)}).status_on_next_day(row(later), 1) ==
+           ExitStatus::goal_missed;
   };
   CHECK(!fails("'due 2026-12', 5", "'due 2027-01', 5"));
   CHECK(!fails("'due 31.12.2026', 5", "'due 1.1.2027', 5"));
@@ -128,29 +127,27 @@ TEST_CASE("a long number that differs on the next day is excused only if it is a
     const auto credit = [](std::int64_t amount) {
       return "insert into ledger values ('{id}', " + std::to_string(amount) + ")";
     };
-    return Shop({"create table ledger(id, amount)", credit(usual)})
-        .verdict_on_next_day(credit(later), 1)
-        .starts_with("FAIL");
+    return Shop({"create table ledger(id, amount)", credit(usual)}).status_on_next_day(credit(later), 1) ==
+           ExitStatus::goal_missed;
   };
   for (const std::int64_t amount : {1'500, 15'000'000, 20'100'110, 1'900'000'000})
     CHECK(fails(amount, amount / 10 * 9));
   CHECK(!fails(20'261'231, 20'270'101));
   CHECK(!fails(14'032'027, 15'032'027));
-  const std::int64_t now = std::time(nullptr);
+  const std::int64_t now = start_of_shop();
   const auto renew = [](std::int64_t until) {
     return "insert into plans values ('{id}', 'until " + std::to_string(until) + "')";
   };
-  CHECK(!Shop({"create table plans(id, status)", renew(now)})
-             .verdict_on_next_day(renew(now + 86'400), 1)
-             .starts_with("FAIL"));
+  CHECK(Shop({"create table plans(id, status)", renew(now)}).status_on_next_day(renew(now + 86'400), 1) !=
+        ExitStatus::goal_missed);
 }
 
 TEST_CASE("a flag is compared, although its name suggests a time", "[state]") {
   for (const std::string column : {"cancel_at_period_end", "will_cancel"}) {
     const std::string insert = "insert into subscriptions values ('{id}', ";
     Shop shop({"create table subscriptions(id, " + column + ")", insert + "'t')"});
-    CHECK(shop.after(insert + "'t')").empty());
-    CHECK(shop.after(insert + "'f')") == "unclear: subscriptions." + column);
+    CHECK(shop.after(insert + "'t')") == passes());
+    CHECK(shop.after(insert + "'f')") == unclear(Allowance::different, "subscriptions." + column));
   }
 }
 
