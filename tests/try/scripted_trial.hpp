@@ -1,4 +1,5 @@
-// A trial with the real planner, driver and checker, whose consumer is a script and whose clock is fake.
+// A trial with the real planner, stages, driver and checker, whose consumer is a script and whose clock is
+// fake.
 #pragma once
 
 #include <limits>
@@ -6,7 +7,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
 #include "try/drive/driver.hpp"
-#include "try/drive/share.hpp"
+#include "try/drive/stages.hpp"
 #include "try/live/referee.hpp"
 #include "try/services/mock/known_apis.hpp"
 
@@ -28,7 +29,6 @@ class ScriptedTrial : public Source {
   TrialAnswer run() {
     loop.spawn(run_all());
     loop.run_with_fake_clock();
-    history.is_counted = true;
     TrialAnswer answer = check_history(options, history);
     answer.faults = answer.rows.size() + answer.pairs.size();
     add_untested(options, history, answer);
@@ -59,7 +59,8 @@ class ScriptedTrial : public Source {
   Loop loop;
   Recorder recorder{loop};
   History& history = recorder.history;
-  bool memory = false;  // for the script; a new process clears it
+  bool memory = false;         // for the script; a new process clears it
+  bool keeps_process = false;  // a run may take over the process of the run before
 
  private:
   static TrialOptions queue_options() {
@@ -74,12 +75,20 @@ class ScriptedTrial : public Source {
   Task<> redeliver(Job& /*job*/, ConsumerPointer /*paused*/) override { co_return; }
 
   Task<> open(Run& run) override {
+    if (run.is_reused) {
+      process()->run = &run;
+    } else {
+      start_process(run);
+    }
+    co_return;
+  }
+
+  void start_process(Run& run) {
     const auto consumer = std::make_shared<Consumer>();
     consumer->run = &run;
     consumer->group = std::numeric_limits<pid_t>::max();  // above any real process ID
     supervisor_.set_current(consumer);
     memory = false;
-    co_return;
   }
 
   Task<> attempt(Job& job, Form form) {
@@ -104,7 +113,7 @@ class ScriptedTrial : public Source {
       job.is_settled = false;
       for (Referee referee(context_, run); !job.is_settled && referee.goes_on();) {
         co_await attempt(job, message.form);
-        if (process()->is_dead) co_await open(run);
+        if (process()->is_dead) start_process(run);
         referee.gives_up(process(), {"it rejected " + job.name(), Timeouts::kLease - Millis(1)});
       }
     }
@@ -114,17 +123,16 @@ class ScriptedTrial : public Source {
     const FaultSchedule no_faults{workload_of(WorkloadKind::plain, options.jobs_per_run())};
     co_await driver_.execute(recorder.start_run(no_faults));
     history.baseline = baseline_of(options, history);
-    Share* const share = options.share;
-    if (share != nullptr) share->begin(options, history);
-    for (const Stage stage : kStages) {
-      const Plan plan =
-          share != nullptr ? share->plan(stage, options, history) : plan_stage(stage, options, history);
-      for (const FaultSchedule& schedule : plan.schedules) {
-        if (share != nullptr && !share->takes(schedule)) continue;
-        co_await driver_.execute(recorder.start_run(schedule));
-        history.finished.push_back(history.runs.back().index);
-      }
-    }
+    co_await stages_.run_all();
+  }
+
+  Task<> execute(const FaultSchedule& schedule, bool may_reuse) {
+    const Run& last = history.runs.back();
+    const bool reuses = keeps_process && may_reuse && !last.is_baseline() && last.end == RunEnd::finished &&
+                        !process()->is_dead;
+    Run& run = recorder.start_run(schedule);
+    run.is_reused = reuses;
+    co_await driver_.execute(run);
   }
 
   Script script_;
@@ -140,6 +148,9 @@ class ScriptedTrial : public Source {
   LateWork late_work_{context_};
   LateRows late_rows_{context_, false};
   Driver driver_{context_, *this, late_work_, late_rows_};
+  Stages stages_{context_, late_work_, [this](const FaultSchedule& schedule, bool may_reuse) {
+                   return execute(schedule, may_reuse);
+                 }};
 };
 
 }  // namespace ackboard::trial

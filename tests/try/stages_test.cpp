@@ -1,0 +1,74 @@
+// Tests the repeats and confirmations of Stages, with scripts and a fake clock.
+#include "tests/support/catch.hpp"
+#include "tests/try/scripted_trial.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial::stages_test {
+
+Task<bool> correct(ScriptedTrial& trial, Job& job, Form form) {
+  if (form == Form::unreadable) co_return true;
+  const int status = co_await trial.post(job);
+  co_return status == 200 || status == 402;
+}
+
+Task<bool> swallows_errors(ScriptedTrial& trial, Job& job, Form form) {
+  co_await correct(trial, job, form);
+  co_return true;
+}
+
+Task<bool> swallows_errors_when_old(ScriptedTrial& trial, Job& job, Form form) {
+  const bool is_done = co_await correct(trial, job, form);
+  co_return is_done || (trial.recorder.run_of(job).is_reused && job.attempts == 1);
+}
+
+// The first run with faults does not reach its injection point.
+Task<bool> misses_point_once(ScriptedTrial& trial, Job& job, Form form) {
+  if (job.run != 1) co_return co_await correct(trial, job, form);
+  job.charges["/v1/charges"].resize(1);
+  co_return true;
+}
+
+TEST_CASE("stages: a correct consumer passes the same faults in fewer processes") {
+  ScriptedTrial fresh(correct), kept(correct);
+  kept.keeps_process = true;
+  const TrialAnswer answer = kept.run();
+  CHECK((decisive_run(answer) == nullptr && answer.doubts.empty()));
+  CHECK(answer.faults == fresh.run().faults);
+  CHECK(kept.history.runs.size() == fresh.history.runs.size());
+  CHECK(std::ranges::any_of(kept.history.runs, &Run::is_reused));
+}
+
+TEST_CASE("stages: a failure is reported only after a new process has confirmed it") {
+  ScriptedTrial trial(swallows_errors);
+  trial.keeps_process = trial.options.fails_fast = true;
+  trial.options.settings["skip"] = "kill";
+  int failures = 0;
+  trial.options.on_failure = [&](const std::string&) { ++failures; };
+  CHECK(is_failure(trial.run()));
+  CHECK(failures == 1);
+  const std::deque<Run>& runs = trial.history.runs;
+  const Run& confirmation = runs.back();
+  const auto first = std::ranges::find(runs, confirmation.faults, &Run::faults);
+  CHECK((first->is_reused && !confirmation.is_reused));
+  CHECK(std::ranges::count(trial.history.finished, first->index) == 0);
+  CHECK(std::ranges::count(trial.history.finished, confirmation.index) == 1);
+}
+
+TEST_CASE("stages: a failure that a new process does not repeat is a doubt, and ends the reuse") {
+  ScriptedTrial trial(swallows_errors_when_old);
+  trial.keeps_process = true;
+  const TrialAnswer answer = trial.run();
+  CHECK_FALSE(is_failure(answer));
+  CHECK_FALSE(answer.doubts.empty());
+  CHECK_FALSE(trial.history.runs.back().is_reused);
+}
+
+TEST_CASE("stages: a fault that did not hit is repeated") {
+  ScriptedTrial trial(misses_point_once);
+  trial.options.fault = "kill after the charge of job 1";
+  CHECK(trial.run().rows.at(0).outcome == Outcome::holds);
+  REQUIRE(trial.history.runs.size() == 3);
+  CHECK((!trial.history.runs[1].has_hit() && trial.history.runs[2].has_hit()));
+}
+
+}  // namespace ackboard::trial::stages_test
