@@ -8,6 +8,7 @@
 #include "tests/support/temporary_folder.hpp"
 #include "tests/support/this_build.hpp"
 #include "tests/try/programs.hpp"
+#include "try/core/history.hpp"
 #include "try/model/design.hpp"
 #include "try/sources/rabbitmq/own_broker.hpp"
 #include "try/verdict.hpp"
@@ -51,10 +52,22 @@ TEST_CASE("the mended endpoint holds under every fault, at the provider and in i
   options.environment = {{"SHOP_DB", database}};
   options.settings["effects"] = "python3 -c \"import sqlite3; [print(*row) for row in sqlite3.connect('" +
                                 database + "').execute('select id, count(*) from shipments group by id')]\"";
-  const TrialAnswer answer = run_trial(options);
+  History history;
+  const TrialAnswer answer = run_trial(options, &history);
   INFO(answer.trouble << answer.output);
-  CHECK(answer.end == TrialEnd::tried);
-  CHECK(answer.rows.size() + answer.equivalents.size() == 47);
+  REQUIRE(answer.end == TrialEnd::tried);
+  std::set<MomentKind> killed;
+  for (const Moment& point : history.fault_free().moments) {
+    if (point.job != 1 || point_of(point.kind, *answer.source).faults < PointFaults::kill) continue;
+    const std::string kill = fault_name({{FaultAction::kill, point}}, *answer.source);
+    INFO(kill);
+    CHECK(std::ranges::count(answer.rows, kill, &TrialRow::name) +
+              std::ranges::count(answer.equivalents, kill, &EquivalentFault::name) ==
+          1);
+    killed.insert(point.kind);
+  }
+  for (const MomentKind kind : {MomentKind::charged, MomentKind::written, MomentKind::acknowledged})
+    CHECK(killed.contains(kind));
   CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size());
   CHECK(answer.unseen_effects.empty());
 }

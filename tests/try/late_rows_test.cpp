@@ -25,13 +25,17 @@ void check_verdict(const std::string& expected, const std::string& design, const
   CHECK(verdict_line(answer).starts_with(expected));
 }
 
-TEST_CASE("a crash loses the write of a timer, whatever its column holds", "[long][real]") {
+constexpr const char* kCrashAfterAnswer = "kill after the answer of job 1";
+
+TEST_CASE("a crash loses the write of a timer", "[real]") {
   NEEDS(python_with_pika() + " --version");
-  const std::string crash = "kill after the answer of job 1";
-  check_verdict("FAIL", "stock", {}, crash);
-  // These columns may be bookkeeping.
-  check_verdict("INCONCLUSIVE", "timestamp", {}, crash);
-  check_verdict("INCONCLUSIVE", "unnamed_sum", {}, crash);
+  check_verdict("FAIL", "stock", {}, kCrashAfterAnswer);
+}
+
+TEST_CASE("the lost write of a timer is no pass, although its column may be bookkeeping", "[long][real]") {
+  NEEDS(python_with_pika() + " --version");
+  check_verdict("INCONCLUSIVE", "timestamp", {}, kCrashAfterAnswer);
+  check_verdict("INCONCLUSIVE", "unnamed_sum", {}, kCrashAfterAnswer);
 }
 
 TEST_CASE("a crash between two late commits is found", "[long][real]") {
