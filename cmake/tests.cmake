@@ -93,8 +93,17 @@ macro(ackboard_rule tag)
   string(APPEND others "~[${tag}]")
 endmacro()
 
+# ackboard_seeded_test(NAME LABEL FOLDER SEED ARGUMENT...)
+#
+# Runs some tests of a folder again, with another value of Catch::rngSeed(). SEED is a number, or `time`.
+function(ackboard_seeded_test name label folder seed)
+  add_test(NAME "${name}" COMMAND ackboard_${folder}_tests --rng-seed ${seed} ${ARGN})
+  set_tests_properties("${name}" PROPERTIES LABELS ${label} TIMEOUT 900 FAIL_REGULAR_EXPRESSION "No tests ran" ${ackboard_computes})
+endfunction()
+
 # ackboard_script_test(NAME LABEL SCRIPT ARGUMENT...)
 #
+# The label `long` stands for the stage that ackboard_long_label() selects, and `long-STAGE` names a stage.
 # A script that cannot run its test prints "SKIPPED: " and the reason, and exits with status 77.
 function(ackboard_script_test name label script)
   if(label MATCHES "^long$")

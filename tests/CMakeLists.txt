@@ -20,6 +20,12 @@ ackboard_tests(api ackboard_test_session ackboard::ackboard)
 if(ackboard_has_try)
   ackboard_tests(try ackboard_test_session ackboard_try)
   add_dependencies(ackboard_try_tests ackboard)
+  # The seed selects the date in try/sqlite_shop.hpp. Each test also runs alone, with the seed 0.
+  foreach(seed 1 2 3)
+    ackboard_seeded_test("end states on date ${seed}" try try ${seed} --filenames-as-tags
+                         "[#end_state_test],[#stored_values_test],[#contract_test],[#progress_test]")
+  endforeach()
+  ackboard_seeded_test("recordings under a new disguise" long try time "[disguise]")
 endif()
 if(ackboard_has_player)
   ackboard_tests(gui ackboard_player_app)
@@ -132,6 +138,10 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
     ackboard_script_test("other stores: ${part}" long try/other_stores.py $<TARGET_FILE:ackboard> "${PROJECT_SOURCE_DIR}/build/stores" ${part})
   endforeach()
   ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)
+  ackboard_script_test("try judges all known consumers with --quick" long-try-verdicts try/known_trials.py
+                       $<TARGET_FILE:ackboard> --quick)
+  ackboard_script_test("try judges 32 generated consumers" long-try-verdicts try/generated_trials.py
+                       $<TARGET_FILE:ackboard> --count 32)
 endif()
 if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)
   ackboard_script_test("the manual's shell commands run" extended-repository docs/shell_blocks.py "${PROJECT_BINARY_DIR}" quick)

@@ -5,6 +5,9 @@ on:
   schedule:
     - cron: "17 2 * * *"
   workflow_dispatch:
+    inputs:
+      stage:
+        description: One stage to run instead of tonight's, such as try-verdicts
 
 permissions:
   contents: read
@@ -27,4 +30,8 @@ jobs:
         with: {fetch-depth: 0}
       - uses: mamba-org/setup-micromamba@v2
         with: {init-shell: none}
-      - run: ./dev test --nightly
+      - if: ${{ !inputs.stage }}
+        run: ./dev test --nightly
+      - if: ${{ inputs.stage }}
+        run: ./dev test --stage "$STAGE"
+        env: {STAGE: "${{ inputs.stage }}", ACKBOARD_STRICT_SKIPS: 1}

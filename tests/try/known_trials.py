@@ -1,7 +1,6 @@
 #!/usr/bin/python3 -B
 """Runs whole trials on the consumers in known/cases.py, and checks each verdict."""
 import argparse
-import fnmatch
 import re
 import shutil
 import sys
@@ -43,10 +42,13 @@ def mistakes_in(case, verdict, output):
 
 
 def run_case(series, name, site):
-    words, mistakes = deploy(name, site), []
-    for _ in range(CASES[name].trials):
+    case, words, mistakes = CASES[name], deploy(name, site), []
+    if series.arguments.quick and case.is_quick and "--fault" not in words:
+        # Another fault may fail first, so only the verdict is checked.
+        case, words = case._replace(says=(), never_says=()), ["--quick", *words]
+    for _ in range(case.trials):
         result = series.trial(site, ["--verbose", *words])
-        mistakes += mistakes_in(CASES[name], result["verdict"], (site.folder / "output.txt").read_text())
+        mistakes += mistakes_in(case, result["verdict"], (site.folder / "output.txt").read_text())
     return {**result, "is_right": not mistakes, "note": " ".join(mistakes)}
 
 
@@ -54,9 +56,9 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     trials.add_options(parser)
     parser.add_argument("patterns", nargs="*", default=["*"], help="cases, such as inbox:stock_twice or 'lock*'")
+    parser.add_argument("--quick", action="store_true", help="use --quick, unless a case needs a whole trial")
     arguments = parser.parse_intermixed_args()
-    names = dict.fromkeys(name for pattern in arguments.patterns
-                          for name in fnmatch.filter(CASES, pattern) or parser.error(f"no case matches {pattern}"))
+    names = trials.matching(CASES, arguments.patterns, parser)
     with trials.Series(arguments) as series:
         results = series.run_all(names, lambda name, site: run_case(series, name, site))
     wrong = [result["name"] for result in results if not result["is_right"]]

@@ -1,6 +1,7 @@
 """Runs many whole trials side by side, and keeps a result line for each, so that an interrupted series can resume."""
 import argparse
 import concurrent.futures
+import fnmatch
 import json
 import os
 import shlex
@@ -31,6 +32,16 @@ def add_options(parser):
     parser.add_argument("--limit", type=float, default=1200, help="seconds for one trial (default: 1200)")
     parser.add_argument("--options", type=shlex.split, default=[], help="more options for each trial, as one word")
     parser.add_argument("--verbose", action="store_true", help="print each trial's output")
+
+
+def matching(names, patterns, parser):
+    """The names that match a pattern, each once, in the order of the patterns."""
+    return dict.fromkeys(name for pattern in patterns
+                         for name in fnmatch.filter(names, pattern) or parser.error(f"nothing matches {pattern}"))
+
+
+def verdict_of(status):
+    return VERDICTS.get(status, f"status {status}")
 
 
 def require_module(name):
@@ -67,7 +78,7 @@ class Series(Servers):
         if self.is_stopping:
             raise concurrent.futures.CancelledError()
         seconds = time.monotonic() - start
-        verdict = "timeout" if seconds >= self.arguments.limit else VERDICTS.get(status, f"status {status}")
+        verdict = "timeout" if seconds >= self.arguments.limit else verdict_of(status)
         return {"verdict": verdict, "seconds": round(seconds, 1)}
 
     def run_case(self, name, run):

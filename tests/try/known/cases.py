@@ -15,6 +15,7 @@ class Case(NamedTuple):
     says: tuple = ()  # regular expressions that the output must match
     never_says: tuple = ()
     trials: int = 1  # how often the trial runs on the same stores
+    is_quick: bool = True  # whether --quick runs the fault that decides the case
 
 
 def endpoint(handler, *options):
@@ -56,8 +57,8 @@ def beside_endpoint(worker, fault, *options):
             "--worker", "python3 pollers.py " + worker, "--", "python3", "pollers.py", "endpoint", worker)
 
 
-def pair(name, words, **output):
-    return {name: Case(words, PASS), name + ":bug": Case(words, FAIL, **output)}
+def pair(name, words, is_quick=True, **output):
+    return {name: Case(words, PASS, is_quick=is_quick), name + ":bug": Case(words, FAIL, is_quick=is_quick, **output)}
 
 
 REDELIVERY = ("--webhook", "/webhook", "--fault", "cut before the answer of job 1", "--watch", "0s")
@@ -114,7 +115,7 @@ CASES = {
     # The behavior of other systems.
     "gives_up": Case(kafka("gives_up"), PASS),
     **{"gives_up:" + way: Case(kafka("gives_up"), FAIL, says=("outage before",)) for way in ("seek", "loop")},
-    **pair("dated_key", kafka("dated_key"), says=("next day after the charge",)),
+    **pair("dated_key", kafka("dated_key"), is_quick=False, says=("next day after the charge",)),
     **pair("celery_ids", CELERY, says=("charged twice",)),
     "celery_ids:unconfirmed": Case(
         ("--fault", "fail before the charge of job 1, then cut at the publish of job 1", *CELERY), FAIL,
