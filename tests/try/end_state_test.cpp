@@ -86,8 +86,8 @@ TEST_CASE("a history that holds the payment's amount under any name is not ignor
 
 TEST_CASE("a repeated event is a question, unless every redelivery adds one", "[state]") {
   Shop shop({"create table event(name, data)", "insert into event values ('order_placed', '{id}')"});
-  CHECK(shop.after_repeat() == unclear(Allowance::extra, "event"));
-  CHECK(shop.status() == ExitStatus::inconclusive);
+  shop.after_repeat();
+  CHECK(has_doubt_about(shop, "in event"));
   shop.history.runs.back().faults.front().moment.kind = MomentKind::acknowledged;
   CHECK(shop.status() == ExitStatus::all_met);
 }
@@ -96,7 +96,8 @@ TEST_CASE("a declined booking must not be confirmed, even without the ID of a ch
   Shop shop({"create table bookings(id, status, charge_id)",
              "insert into bookings values ('{id}', 'confirmed', hex(randomblob(9)))"});
   CHECK(shop.after_decline("insert into bookings values ('{id}', 'open', null)") == passes());
-  CHECK(shop.after_decline("insert into bookings values ('{id}', 'confirmed', null)") == unpaid("bookings"));
+  CHECK(shop.after_decline("insert into bookings values ('{id}', 'confirmed', null)") ==
+        unpaid("bookings.status"));
 }
 
 TEST_CASE("an unknown counter is unclear, until an option or a named effect decides", "[state]") {
@@ -186,7 +187,7 @@ TEST_CASE("an extra row fails only if it repeats the usual one", "[state]") {
       {"create table payments(id, status, amount); create table reviews(id); create table failed_jobs(id)",
        row("'paid', 5")});
   CHECK(shop.after_repeat() == too_much("payments"));
-  CHECK(shop.after(row("'paid', 7")) == too_much("payments.amount"));
+  CHECK(shop.after(row("'paid', 7")) == wrong("payments.amount"));
   CHECK(shop.after(row("'failed', 5") + row("'paid', 5")) == unclear(Allowance::extra, "payments"));
   CHECK(shop.after(row("'paid', 5") + row("'paid', -5") + row("'paid', 5")) ==
         unclear(Allowance::extra, "payments"));
@@ -308,7 +309,9 @@ TEST_CASE("the payments of one customer must end as they do in turn", "[state]")
   SECTION("a race loses an update") {
     CHECK(shop.after_related({add, add}) == passes());
     CHECK(shop.after_related({add, add}) == passes());
-    CHECK(shop.after_related({add, credit("5")}) == too_little("wallets.balance"));
+    CHECK(shop.after_related({add, credit("5")}) ==
+          Result{Outcome::lost,
+                 {{Allowance::missing, "wallets.balance"}, {Allowance::missing, "ledger.balance_after"}}});
   }
   SECTION("the second payment is skipped") {
     CHECK(shop.after_related({add, ""}) == too_little("ledger"));

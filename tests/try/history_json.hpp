@@ -17,12 +17,8 @@ struct nlohmann::adl_serializer<ackboard::trial::Millis> {
 
 template <>
 struct nlohmann::adl_serializer<std::optional<ackboard::trial::Job>> {
-  static void to_json(json& out, const std::optional<ackboard::trial::Job>& job) {
-    if (job) out = job->id;
-  }
-  static void from_json(const json& in, std::optional<ackboard::trial::Job>& job) {
-    if (!in.is_null()) job.emplace().id = in.get<ackboard::trial::JobId>();
-  }
+  static void to_json(json& out, const std::optional<ackboard::trial::Job>& job);
+  static void from_json(const json& in, std::optional<ackboard::trial::Job>& job);
 };
 
 template <>
@@ -46,22 +42,23 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_v
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RowChange, place, before, after, owner)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreChanges, rows, unix_time_s, late_payments)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(LaterChanges, columns, effects)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after, periodic)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Request, kind, text, key, terms, delivery, faults_before,
+                                                is_in_transaction, took_effect, error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
                                                 is_wanted_later, seen, seen_of_copy, sights, charges,
                                                 messages, lines, counts, states, mails, uncommitted_messages,
                                                 missed, delay, message_terms, put_aside, role, is_withheld,
                                                 account, seeks, is_answered, accepted_mails, charge_fields,
-                                                message_fields)
+                                                message_fields, requests, is_out, due_later)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Run, faults, job_count, pace, index, jobs, moments, exits,
-                                                hits, moments_at_hit, is_stuck, trouble, reused_key,
-                                                awaits_retry, had_ack_timeout, has_lost_replica,
-                                                gave_up_early, totals, absorbed_error, account, gap,
-                                                is_next_day, awaits_rows, waves, target, target_role,
-                                                has_fresh_payment, reference, is_blocked,
-                                                moments_of_first_wave, waited, stores)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
+    Run, faults, job_count, pace, index, jobs, moments, exits, hits, moments_at_hit, is_stuck, trouble,
+    reused_key, awaits_retry, had_ack_timeout, has_lost_replica, gave_up_early, totals, absorbed_error,
+    account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
+    is_blocked, moments_of_first_wave, waited, stores, end, is_reused, is_unconfirmed, is_busy,
+    has_two_processes, shares_account, unusual_wave, idle_time, horizon)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)
@@ -77,7 +74,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     longest_step, work_after_ack, longest_lease, longest_retry, shared_queue, filled_retry_queue, has_proxy,
     watches_sqlite, unseen_effects, other_servers, repeatable_operations, aged_columns, deadline_columns,
     gaps, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files, uncompared,
-    doubts)
+    doubts, unchanged_states, declinable_operations, assumptions, splits_transactions, names_payment_first,
+    uses_redis, is_watch_refused, expiring_keys, unix_server)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 
@@ -89,7 +87,8 @@ inline void remove_defaults(nlohmann::json& value) {
     bool is_default = false;
     if (value.is_object()) {
       const std::string& key = member.key();
-      if (key == "job" || key == "count" || key == "number" || key == "payment" || key == "target") {
+      if (key == "job" || key == "count" || key == "number" || key == "payment" || key == "target" ||
+          key == "delivery") {
         is_default = *member == 1;
       } else if (member->is_boolean()) {
         is_default = member->get<bool>() == (key == "charges_name_jobs" || key == "redelivers");
@@ -113,3 +112,15 @@ inline std::string history_text(const History& history) {
 }
 
 }  // namespace ackboard::trial
+
+inline void nlohmann::adl_serializer<std::optional<ackboard::trial::Job>>::to_json(
+    json& out, const std::optional<ackboard::trial::Job>& job) {
+  if (job) out = *job;
+}
+
+// Older files have only the ID.
+inline void nlohmann::adl_serializer<std::optional<ackboard::trial::Job>>::from_json(
+    const json& in, std::optional<ackboard::trial::Job>& job) {
+  if (in.is_number()) job.emplace().id = in.get<ackboard::trial::JobId>();
+  if (in.is_object()) job = in.get<ackboard::trial::Job>();
+}

@@ -1,17 +1,46 @@
 #!/usr/bin/python3 -B
-"""Records the trials in tests/try/recordings again. It needs ackboard_try_tests beside the command."""
+"""Records trials for tests/try/recordings, each as a shard, and lets ackboard_try_tests convert the shards.
+
+A known consumer is recorded without a contract, in the shortest of a few trials that gives its right verdict.
+"""
 import argparse
 import json
 import shutil
+import string
 import subprocess
 import sys
 from pathlib import Path
 
+import known_trials
 import trials
 from generated import deployment, model, population
+from known.cases import CASES
+from servers import Site
 
 RECORDINGS = Path(__file__).resolve().parent / "recordings"
 SEED, FAMILIES, MEMBERS = 1, range(10), range(4)
+NAMES = [*(f"generated/{family}-{member}" for member in MEMBERS for family in FAMILIES),
+         *("known/" + name for name in CASES)]
+
+
+def record_shard(series, site, words):
+    """Returns the trial's result with the verdict of its shard, and the shard's file if the trial finished."""
+    result = series.trial(site, ["--shard", "1/1", *words])
+    lines = (site.folder / "output.txt").read_text().splitlines(keepends=True)
+    start = next((index for index, line in enumerate(lines) if line.startswith("ackboard try shard ")), None)
+    if start is None:
+        return {**result, "verdict": "no shard"}, None
+    shard = site.folder / "trial.shard"
+    shard.write_text("".join(lines[start:start + 3]))
+    with open(site.folder / "output.txt", "w") as output:
+        merge = subprocess.run([series.arguments.ackboard, "merge", "--verbose", shard], stdout=output, stderr=output)
+    return {**result, "verdict": trials.verdict_of(merge.returncode)}, shard
+
+
+def keep(shard, name):
+    path = RECORDINGS / (name + ".shard")
+    path.parent.mkdir(parents=True, exist_ok=True)
+    shutil.copy(shard, path)
 
 
 def contract_of(handler):
@@ -22,32 +51,73 @@ def contract_of(handler):
     return json.dumps({"accept": accepted})
 
 
-def record(series, script, name, site):
+def record_generated(series, script, name, site):
     family, member = map(int, name.split("-"))
     handler = population.family_member(SEED, family * population.FAMILY_SIZE + member)
-    result = series.trial(site, ["--shard", "1/1", "--contract", contract_of(handler),
-                                 *deployment.deploy(handler, script, site)])
-    lines = (site.folder / "output.txt").read_text().splitlines(keepends=True)
-    start = next((index for index, line in enumerate(lines) if line.startswith("ackboard try shard ")), None)
-    if start is not None:
-        folder = RECORDINGS / f"{family}-{handler['source']}-{handler['store']}"
-        folder.mkdir(parents=True, exist_ok=True)
-        (folder / (f"broken-{member}.shard" if member else "correct.shard")).write_text("".join(lines[start:start + 3]))
-    return {**result, "is_right": start is not None, "note": " + ".join(handler["mutations"])}
+    result, shard = record_shard(series, site,
+                                 ["--contract", contract_of(handler), *deployment.deploy(handler, script, site)])
+    if shard:
+        keep(shard, f"generated/{family}-{handler['source']}-{handler['store']}/"
+             + (f"broken-{member}" if member else "correct"))
+    return {**result, "is_right": bool(shard), "note": " + ".join(handler["mutations"])}
+
+
+def without_fault_option(words):
+    """A shard takes no --fault, so it skips the faults whose names start with another letter instead."""
+    if "--fault" not in words:
+        return words
+    at = words.index("--fault")
+    letters = {fault[0] for fault in words[at + 1].split(", then ")}
+    if words[at + 1].startswith("decline"):
+        letters |= {"f", "r"}  # It is skipped with "fail", and loses its duplicate with "republish".
+    return [*words[:at], "--skip", ",".join(sorted(set(string.ascii_lowercase) - letters)), *words[at + 2:]]
+
+
+def ways_to_record(case):
+    """The options of each attempt, the cheapest first."""
+    jobs = [[]] if "--jobs" in case.words else [["--jobs", "1"], []]
+    return [["--quick", *each] for each in jobs if case.is_quick] + jobs
+
+
+def record_known(series, name, site):
+    case, seconds, folders = CASES[name], 0, []
+    for number, options in enumerate(ways_to_record(case), 1):
+        with Site(series, site.folder / str(number)) as attempt:
+            words = [*options, *without_fault_option(known_trials.deploy(name, attempt))]
+            for _ in range(case.trials):
+                result, shard = record_shard(series, attempt, words)
+                seconds += result["seconds"]
+        folders.append(str(attempt.folder))
+        # Only a bug that the trial has missed can show in a longer one.
+        if result["verdict"] in case.verdicts or "fail" not in case.verdicts:
+            break
+    is_right = result["verdict"] in case.verdicts
+    if is_right:
+        family, _, variant = name.partition(":")
+        keep(shard, f"known/{family}/{variant or 'plain'}")
+    mistakes = known_trials.mistakes_in(case, result["verdict"], (attempt.folder / "output.txt").read_text())
+    return {"verdict": result["verdict"], "seconds": seconds, "is_right": is_right, "folders": folders,
+            "note": " ".join([*options, *mistakes])}
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     trials.add_options(parser)
-    arguments = parser.parse_args()
-    if not arguments.out:
-        shutil.rmtree(RECORDINGS, ignore_errors=True)
+    parser.add_argument("patterns", nargs="+", help="recordings, such as known/inbox:stock_twice or 'generated/*'")
+    parser.add_argument("--keep-shards", action="store_true", help="do not convert them")
+    arguments = parser.parse_intermixed_args()
+    names = trials.matching(NAMES, arguments.patterns, parser)
     with trials.Series(arguments) as series:
         script = deployment.install(series.folder)
-        results = series.run_all([f"{family}-{member}" for member in MEMBERS for family in FAMILIES],
-                                 lambda name, site: record(series, script, name, site))
-    subprocess.run([arguments.ackboard.with_name("ackboard_try_tests"), "[convert]"], check=True)
-    return 0 if all(result["is_right"] for result in results) else 1
+
+        def record(name, site):
+            kind, _, name = name.partition("/")
+            return record_known(series, name, site) if kind == "known" else record_generated(series, script, name, site)
+
+        results = series.run_all(names, record)
+    if not arguments.keep_shards:
+        subprocess.run([arguments.ackboard.with_name("ackboard_try_tests"), "[convert]"], check=True)
+    return 0 if len(results) == len(names) and all(result["is_right"] for result in results) else 1
 
 
 if __name__ == "__main__":

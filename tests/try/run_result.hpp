@@ -34,6 +34,7 @@ inline Result result_of(const History& history, const Run& run, const TrialRow& 
   constexpr std::array kKinds{Allowance::missing, Allowance::extra, Allowance::different, Allowance::extra,
                               Allowance::declined};  // by Difference::Kind
   Result result{row.outcome};
+  if (row.outcome == Outcome::holds) return result;
   TrialRow unused;
   for (const Difference& each : judge_end_state(history, run, unused)) {
     if (is_break(row.outcome) ? each.is_clear : std::ranges::count(row.unclear, each.name()) > 0)
