@@ -66,7 +66,8 @@ class Trials(unittest.TestCase):
 class Effects(Trials):
     def test_a_repeated_comment_fails_and_is_no_charge(self):
         output = self.trial(FAIL, KILL, *MOCK, *caller("plain"),
-                            says=["a duplicate API call", f"sent to {COMMENTS} twice", "at least once", "not isolated"])
+                            says=["a duplicate API call", f"sent to {COMMENTS} twice", "once unless interrupted",
+                                  "not isolated"])
         self.assertNotRegex(output, "(?i)charge|card")
 
     def test_a_key_counts_unless_the_api_has_none(self):

@@ -1,4 +1,5 @@
 // The causes of an effect that happened more than once.
+#include "try/core/compare/mails.hpp"
 #include "try/diagnosis/symptom.hpp"
 
 namespace ackboard::trial {
@@ -29,9 +30,23 @@ Diagnosis diagnosis_of_changed_key(const Symptom& seen) {
           "the payment share."};
 }
 
+Diagnosis unlocked_send(const std::string& what) {
+  return {
+      "Two copies of the payment both send " + what + ", because neither has recorded it yet.",
+      "Take a lock on the payment before you look for the record, and keep it until the record is written."};
+}
+
 // `operation` starts with a host of --mock.
 Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& operation) {
   const std::string cause = "The request to " + operation + " is sent again.";
+  if (seen.answer.repeatable_operations.contains(kOnlyIfInterrupted + operation) &&
+      !seen.has_second_event()) {
+    if (seen.has_two_copies() && (seen.answer.is_one_fault || seen.recognizes_redelivery()))
+      return unlocked_send("the request to " + operation);
+    return {cause,
+            "Record that the request was sent before any other call or mail, and do not send it again on a "
+            "redelivery."};
+  }
   if (seen.answer.repeatable_operations.contains(operation))
     return seen.has_second_event() && seen.recognizes_redelivery()
                ? keyed_by_event()
@@ -43,8 +58,8 @@ Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& op
           "If that API documents an idempotency key, derive it from the payment ID; no other header helps. "
           "Otherwise look for "
           "the result of an earlier request first, under a lock. If a repeat after a crash is acceptable, "
-          "record each request that was sent, and declare the API at-least-once: --mock '" +
-              operation.substr(0, operation.find('/')) + R"(={"effect": "at least once"}'.)"};
+          "record each request that was sent, and allow only that repeat: --mock '" +
+              operation.substr(0, operation.find('/')) + R"(={"effect": "once unless interrupted"}'.)"};
 }
 
 MaybeDiagnosis diagnosis_of_duplicate_request(const Symptom& seen) {
@@ -147,6 +162,11 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
     return Diagnosis{"Your consumer repeats " + seen.effect() + " within one delivery.",
                      atomic_record_fix(seen)};
   }
+  // A redelivery that is not recognized, or a record by event, is the simpler cause.
+  if (seen.harm == Harm::duplicate_mail && seen.has_two_copies() &&
+      (seen.answer.is_one_fault || seen.recognizes_redelivery()) &&
+      (!seen.has_second_event() || seen.passes_with(FaultAction::second_event)))
+    return unlocked_send("the mail");
   if (seen.harm == Harm::duplicate_mail)
     return seen.has_second_event() ? keyed_by_event()
                                    : Diagnosis{"A redelivery sends the mail again.",

@@ -1,4 +1,5 @@
 """Webhook endpoints with different stores: stores.py DESIGN. Most take the payment's ID as the body."""
+import fcntl
 import json
 import os
 import smtplib
@@ -145,10 +146,16 @@ def mail_after_record(order):
 
 
 def mail_before_record(order):
-    with lite() as store:
-        if not store.execute("select 1 from seen where id = ?", (order,)).fetchone():
-            mail(order)
-            marks(store, order)
+    """The lock of the database's folder keeps a concurrent copy waiting."""
+    folder = os.open(os.path.dirname(os.path.abspath(os.environ["SHOP_DB"])), os.O_RDONLY)
+    try:
+        fcntl.flock(folder, fcntl.LOCK_EX)
+        with lite() as store:
+            if not store.execute("select 1 from seen where id = ?", (order,)).fetchone():
+                mail(order)
+                marks(store, order)
+    finally:
+        os.close(folder)
 
 
 def charge(order, key):

@@ -1,5 +1,6 @@
 """Lambda handlers that send mail. Bug: the welcome mail is recorded only after the next step."""
 import contextlib
+import fcntl
 import json
 import os
 import smtplib
@@ -17,10 +18,12 @@ def send(user, subject):
 
 
 def send_once(user, subject, before_record=lambda: None):
-    if not sql("select 1 from processed where id = ?", user + subject):
-        send(user, subject)
-        before_record()
-        sql("insert or ignore into processed values (?)", user + subject)
+    with open(f"{user}-{subject}.lock", "a") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not sql("select 1 from processed where id = ?", user + subject):
+            send(user, subject)
+            before_record()
+            sql("insert or ignore into processed values (?)", user + subject)
 
 
 def welcome(event, next_step):

@@ -27,12 +27,19 @@ bool leaves_mail_behind(const Run& run, const Moment& step, const std::set<std::
          step.kind == MomentKind::charged || (!service.empty() && !consulted.contains(service));
 }
 
+// The points before and after a mail or a request.
+struct SendPoints {
+  MomentKind before, after;
+};
+constexpr SendPoints kMailPoints{MomentKind::mailing, MomentKind::mailed},
+    kRequestPoints{MomentKind::requested, MomentKind::charged};
+
 // The index in Run::moments of the step that should have come after the mail's record, or else their number.
-std::size_t end_of_mail_gap(const Run& run, const Job& job, const AcceptedMail& mail) {
+std::size_t end_of_mail_gap(const Run& run, const Job& job, const AcceptedMail& mail, SendPoints points) {
   std::set<std::string> consulted;
   for (std::size_t index = 0; index < run.moments.size(); ++index) {
     const Moment& step = run.moments[index];
-    if (step.job != job.number) continue;
+    if (step.job != job.number || (index == mail.moments_before && step.kind == points.after)) continue;
     if (index >= mail.moments_before && leaves_mail_behind(run, step, consulted)) return index;
     if (index < mail.moments_before && step.kind != MomentKind::requested)
       consulted.insert(service_at(run, step));
@@ -50,9 +57,36 @@ bool acts_later(const TrialFault& fault, const Job& job) {
   return !(kind.makes(Move::fail) || kind.makes(Move::cut)) || kind.spread != Spread::none;
 }
 
-bool has_fault_in_gap(const Run& run, const Job& job, const AcceptedMail& mail) {
-  const std::size_t end = end_of_mail_gap(run, job, mail);
-  return std::ranges::any_of(run.faults, [&](const TrialFault& fault) {
+// A copy that was turned away or polled, and then sent after all, has waited for the first one's lease to
+// end.
+bool outlasts_lease(const History& history, const Job& job, SendPoints points) {
+  const std::map<MomentKind, std::uint32_t>& usual = fault_free_job(history, job.number).seen;
+  const std::uint32_t sent = count_of(job.seen_of_copy, points.before),
+                      deliveries = std::max(1U, count_of(job.seen_of_copy, MomentKind::delivered));
+  const auto is_polled = [&](const auto& each) {
+    return each.first != MomentKind::connecting && usual.contains(each.first) &&
+           each.second > deliveries * usual.at(each.first);
+  };
+  return sent > 0 && ((deliveries > 1 && sent < deliveries * count_of(usual, points.before)) ||
+                      std::ranges::any_of(job.seen_of_copy, is_polled));
+}
+
+// Whether the fault only runs a second copy of the job beside the first, and interrupts neither. A queue
+// redelivers a message only after it has taken it from the first copy, and a relay can take over from
+// another.
+bool only_adds_copy(const History& history, const Job& job, const TrialFault& fault, SendPoints points) {
+  const Traits& traits = history.traits;
+  const FaultKind& kind = kind_of(fault.action);
+  const bool is_endpoint = traits.further.sends_rivals && !traits.further.republishes;
+  return (kind.makes(Move::send_rival) || (kind.makes(Move::redeliver) && is_endpoint)) &&
+         fault.moment.job == job.number && history.runs[job.run].exits == 0 && !traits.has_relay &&
+         !traits.looks_up_work && !outlasts_lease(history, job, points);
+}
+
+bool has_fault_in_gap(const Run& run, const Job& job, const std::vector<TrialFault>& faults,
+                      const AcceptedMail& mail, SendPoints points) {
+  const std::size_t end = end_of_mail_gap(run, job, mail, points);
+  return std::ranges::any_of(faults, [&](const TrialFault& fault) {
     if (is_extra(fault.action)) return true;  // it has no injection point
     const auto index =
         static_cast<std::size_t>(std::ranges::find(run.moments, fault.moment) - run.moments.begin());
@@ -62,45 +96,87 @@ bool has_fault_in_gap(const Run& run, const Job& job, const AcceptedMail& mail) 
 
 // Whether the consumer takes other steps while it waits for a mail's confirmation, or a relay can publish at
 // any time.
-bool works_beside_mail(const History& history) {
+bool works_beside_mail(const History& history, SendPoints points) {
   if (!history.baseline.destinations.empty() && (history.traits.has_relay || history.traits.looks_up_work))
     return true;
   std::set<std::uint32_t> waiting;
   for (const Moment& step : history.fault_free().moments) {
-    if (step.kind == MomentKind::mailed) waiting.erase(step.job);
+    if (step.kind == points.after) waiting.erase(step.job);
     if (waiting.contains(step.job) && party_at(step.kind) != Party::source) return true;
-    if (step.kind == MomentKind::mailing) waiting.insert(step.job);
+    if (step.kind == points.before) waiting.insert(step.job);
   }
   return false;
 }
 
 // The order of parallel steps is chance, so any fault may come before a mail's record. The exception is an
 // error of another call or mail that the process survives.
-bool may_hit_parallel_gap(const Run& run, const Job& job) {
-  return run.exits > 0 || std::ranges::any_of(run.faults, [&](const TrialFault& fault) {
+bool may_hit_parallel_gap(const Run& run, const Job& job, const std::vector<TrialFault>& faults) {
+  return run.exits > 0 || std::ranges::any_of(faults, [&](const TrialFault& fault) {
            return !is_error(fault.action) || fault.moment.job != job.number ||
                   !leaves_mail_behind(run, fault.moment, {});
          });
 }
 
-}  // namespace
-
-bool repeats_mail_avoidably(const History& history, const Job& job) {
+// `usual` has the number of sends of each form without faults.
+bool repeats_avoidably(const History& history, const Job& job, const std::vector<AcceptedMail>& sends,
+                       const std::map<std::uint32_t, std::uint32_t>& usual, SendPoints points) {
   const Run& run = history.runs[job.run];
   // A burst has no order of steps, and another workload can have other mails.
   if (!run.is_serial() || run.reference != 0) return false;
-  if (works_beside_mail(history) && may_hit_parallel_gap(run, job)) return false;
-  std::map<std::uint32_t, std::ptrdiff_t> sent;
+  std::vector<TrialFault> faults = run.faults;
+  std::erase_if(faults, [&](const TrialFault& each) { return only_adds_copy(history, job, each, points); });
+  if (works_beside_mail(history, points) && may_hit_parallel_gap(run, job, faults)) return false;
+  std::map<std::uint32_t, std::uint32_t> sent;
   std::set<std::uint32_t> excused;
-  for (const AcceptedMail& mail : job.accepted_mails) {
-    std::ptrdiff_t usual = 0;
-    for (const Job& each : history.fault_free().jobs)
-      usual = std::max(usual, std::ranges::count(each.accepted_mails, mail.form, &AcceptedMail::form));
-    if (usual == 0 || excused.contains(mail.form)) continue;
-    if (++sent[mail.form] > usual) return true;
-    if (has_fault_in_gap(run, job, mail)) excused.insert(mail.form);
+  for (const AcceptedMail& mail : sends) {
+    if (count_of(usual, mail.form) == 0 || excused.contains(mail.form)) continue;
+    if (++sent[mail.form] > usual.at(mail.form)) return true;
+    if (has_fault_in_gap(run, job, faults, mail, points)) excused.insert(mail.form);
   }
   return false;
+}
+
+// The steps of a concurrent copy are not among the run's moments, so its requests stand at the last fault.
+std::vector<AcceptedMail> requests_as_mails(const Run& run, const Job& job, const std::string& operation) {
+  std::vector<AcceptedMail> sends;
+  bool is_open = false;
+  for (std::size_t index = 0; index < run.moments.size(); ++index) {
+    const Moment& step = run.moments[index];
+    if (step.job != job.number) continue;
+    if (step.kind == MomentKind::requested) is_open = sight_at(run, step).operation == operation;
+    if (step.kind == MomentKind::charged && std::exchange(is_open, false)) sends.push_back({0, index});
+  }
+  sends.resize(count_of(job.charges, operation), {0, run.moments_at_hit});
+  std::ranges::stable_sort(sends, {}, &AcceptedMail::moments_before);
+  return sends;
+}
+
+}  // namespace
+
+bool may_repeat_request(const History& history, const Job& job, const std::string& operation) {
+  const Run& run = history.runs[job.run];
+  const std::set<std::string>& repeatable = history.traits.repeatable_operations;
+  if (!repeatable.contains(operation) || repeats_finished_job(history, run)) return false;
+  if (!repeatable.contains(kOnlyIfInterrupted + operation)) return true;
+  const std::uint32_t usual = count_of(fault_free_job(history, job.number).charges, operation);
+  // Of several requests to one operation, a fault at one point excuses only the latest.
+  const bool is_single_fault = run.faults.size() == 1 && run.is_serial() && run.reference == 0 &&
+                               (run.makes(Move::kill) || run.makes(Move::cut));
+  if (usual > 1 && is_single_fault && count_of(job.charges, operation) > usual + 1 &&
+      !works_beside_mail(history, kRequestPoints))
+    return false;
+  return !repeats_avoidably(history, job, requests_as_mails(run, job, operation), {{0, usual}},
+                            kRequestPoints);
+}
+
+bool repeats_mail_avoidably(const History& history, const Job& job) {
+  std::map<std::uint32_t, std::uint32_t> usual;
+  for (const Job& each : history.fault_free().jobs) {
+    std::map<std::uint32_t, std::uint32_t> sent;
+    for (const AcceptedMail& mail : each.accepted_mails)
+      usual[mail.form] = std::max(count_of(usual, mail.form), ++sent[mail.form]);
+  }
+  return repeats_avoidably(history, job, job.accepted_mails, usual, kMailPoints);
 }
 
 }  // namespace ackboard::trial

@@ -1,11 +1,18 @@
 // No consumer can send a mail and record that in one step, so a fault in between repeats the mail. A consumer
 // can keep that gap small: it records each mail, or acknowledges the message, before its next call or mail.
+// A lock keeps a concurrent copy out of it. The same holds for an API whose effect is "once unless
+// interrupted".
 #pragma once
 
 #include "try/core/history.hpp"
 
 namespace ackboard::trial {
 
+// Traits::repeatable_operations has such an operation a second time, with this prefix.
+inline constexpr const char* kOnlyIfInterrupted = " interrupted ";
+
+// Whether a response file excuses the job's repeats of this operation.
+bool may_repeat_request(const History& history, const Job& job, const std::string& operation);
 // Whether the job repeated one of its usual mails, although no fault hit that gap.
 bool repeats_mail_avoidably(const History& history, const Job& job);
 

@@ -1,5 +1,7 @@
 #include "try/core/compare/run_comparison.hpp"
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/runs.hpp"
@@ -88,8 +90,9 @@ class RunComparison {
       if (!was_read(place) || (is_shared && standard_.of_start.contains(place))) continue;
       const bool is_known = habits.contains(place);
       const Habit& habit = is_known ? habits.at(place) : unchanged;
-      const PlaceMeasures measures =
+      PlaceMeasures measures =
           run_.reference == 0 ? habit.measures : with_new_columns(habit.measures, facts_at(others, place));
+      if (measures.row_key.empty() && habit.step.changed.empty()) measures.row_key = selected_key(place);
       Subject subject{place, habit, own, tally_of(own, measures, run_.is_next_day),
                       tally_of(facts_at(others, place), measures, false)};
       for (Deviation& each : compare(subject)) {
@@ -102,6 +105,17 @@ class RunComparison {
           found_.push_back(std::move(each));
       }
     }
+  }
+
+  // Where payments change no row, only the contract can say which key tells the rows apart.
+  [[nodiscard]] std::string selected_key(const StorePlace& place) const {
+    for (const Acceptance& entry : standard_.contract.accepted) {
+      const PlacePattern& pattern = entry.place;
+      if (pattern.selects_value() && boost::istarts_with(pattern.name, place.name + ".") &&
+          info_at(history_, place).unique.contains(pattern.column()))
+        return pattern.column();
+    }
+    return "";
   }
 
   // One reference run cannot show which of its own values are generated.
@@ -131,8 +145,7 @@ class RunComparison {
       return is_repeat && !repeats_finished_job(history_, run_) && !repeats_mail_avoidably(history_, job_);
     if (place.store == kRequestStore) {
       if (is_preparation(place.name, history_.baseline.operations)) return !is_row || !each.lacks_usual;
-      return is_repeat && history_.traits.repeatable_operations.contains(place.name) &&
-             !repeats_finished_job(history_, run_);
+      return is_repeat && may_repeat_request(history_, job_, place.name);
     }
     // A lock may be left behind, and may have expired.
     const bool expires = info_at(history_, place).lifetime_s > 0;

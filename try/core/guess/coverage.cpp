@@ -6,6 +6,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/mails.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/core/guess/operations.hpp"
@@ -51,7 +52,10 @@ std::vector<std::string> compared_phrases(const TrialOptions& options, const His
       for (const auto& term : terms) names.insert(term.first);
     }
     operations.push_back(with_details(operation, {names.begin(), names.end()}));
-    if (history.traits.repeatable_operations.contains(operation)) operations.back() += " at least once";
+    const std::set<std::string>& repeatable = history.traits.repeatable_operations;
+    if (repeatable.contains(operation))
+      operations.back() +=
+          repeatable.contains(kOnlyIfInterrupted + operation) ? " once unless interrupted" : " at least once";
   }
   if (!operations.empty())
     phrases.push_back((source_of(options).calls_api ? "API calls: " : "at the provider: ") +

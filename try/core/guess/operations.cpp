@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/mails.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/expected_state.hpp"
 
@@ -128,8 +129,7 @@ std::optional<OperationDifference> compare_operation(const History& history, con
   const Run& run = history.runs[job.run];
   const Executions expected = expected_terms(history, operation);
   Executions actual = compared_executions(history, {&job}, operation);
-  if (history.traits.repeatable_operations.contains(operation) && !repeats_finished_job(history, run))
-    actual = without_repeats(actual, expected);
+  if (may_repeat_request(history, job, operation)) actual = without_repeats(actual, expected);
   if (job.account != 0) {
     if (is_account_operation(operation)) return std::nullopt;
     // A request that names only the customer may have been counted for the wrong payment.

@@ -83,7 +83,8 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
   if (mails > 0)
     notes.push_back("Under " + counted(mails, "fault") +
                     ", your consumer sent a mail more than once. SMTP has no idempotency keys, so that is a "
-                    "failure only if it had finished the payment, or had gone on to another call or mail.");
+                    "failure only if it had finished the payment, had gone on to another call or mail, or "
+                    "ran two copies without a lock.");
   if (!history.baseline.destinations.empty() && !traits.shared_queue.empty())
     notes.push_back("The messages that your consumer published to " + history.baseline.destinations.front() +
                     " remain on your broker. Ackboard purges only the queue " + traits.shared_queue + ".");

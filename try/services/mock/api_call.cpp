@@ -88,7 +88,7 @@ ApiEffect effect_of(const ApiCall& call, const std::string& procedure, std::opti
   if (call.host.is_provider() && !(known == ApiEffect::idempotent && call.has_response()))
     return call.request.is_lookup() ? ApiEffect::none : of_writes;
   if (known ? known == ApiEffect::idempotent : method == "PUT" || method == "PATCH" || method == "DELETE")
-    return !of_host || of_writes == ApiEffect::at_least_once ? ApiEffect::idempotent : of_writes;
+    return !of_host || may_be_repeated(of_writes) ? ApiEffect::idempotent : of_writes;
   if (method == "OPTIONS" || method == "HEAD" || is_graphql_query(call.request)) return ApiEffect::none;
   const ApiEffect usual = method == "GET" ? ApiEffect::none : ApiEffect::once;
   return effect_by_name(call.request.path, procedure).value_or(usual) == ApiEffect::none ? ApiEffect::none

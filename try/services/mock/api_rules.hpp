@@ -16,9 +16,14 @@ namespace ackboard::trial {
 enum class ApiEffect : std::uint8_t {
   none,
   once,
-  at_least_once,  // like a mail
-  idempotent,     // the same request again changes nothing
+  at_least_once,
+  idempotent,               // the same request again changes nothing
+  once_unless_interrupted,  // like a mail
 };
+
+inline bool may_be_repeated(ApiEffect effect) {
+  return effect == ApiEffect::at_least_once || effect == ApiEffect::once_unless_interrupted;
+}
 
 struct MockResponse {
   std::optional<int> status{};

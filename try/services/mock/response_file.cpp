@@ -79,10 +79,12 @@ class ResponseReader {
 
   std::optional<ApiEffect> effect_in(const Node& value) {
     if (value.kind == Node::Kind::boolean) return value.boolean ? ApiEffect::once : ApiEffect::none;
-    const KnownNames names{"none", "once", "at least once", "idempotent"};  // by ApiEffect
+    const KnownNames names{"none", "once", "at least once", "idempotent",
+                           "once unless interrupted"};  // by ApiEffect
     const auto found = std::ranges::find(names, value.text);
     if (found != names.end()) return static_cast<ApiEffect>(found - names.begin());
-    add(value.place, R"(an effect is "none", "once", "at least once" or "idempotent")",
+    add(value.place,
+        R"(an effect is "none", "once", "once unless interrupted", "at least once" or "idempotent")",
         nearest_name(value.text, names));
     return std::nullopt;
   }

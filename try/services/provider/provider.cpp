@@ -3,6 +3,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "try/core/compare/fact.hpp"
+#include "try/core/compare/mails.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
@@ -262,7 +263,9 @@ class MockProvider : public Service, private ServiceContext {
     carry_terms(terms, terms_of_objects_[answer.id]);
     std::vector<Values>& executions = job.charges[call.operation];
     if (call.effect == ApiEffect::idempotent && std::ranges::count(executions, terms) > 0) return;
-    if (call.effect == ApiEffect::at_least_once) traits.repeatable_operations.insert(call.operation);
+    if (may_be_repeated(call.effect)) traits.repeatable_operations.insert(call.operation);
+    if (call.effect == ApiEffect::once_unless_interrupted)
+      traits.repeatable_operations.insert(kOnlyIfInterrupted + call.operation);
     executions.push_back(std::move(terms));
     record_fields(job, call);
     if (executions.size() <=
