@@ -89,13 +89,18 @@ bool matches_pattern(std::string_view pattern, std::string_view text, std::strin
 }
 
 bool PlacePattern::selects(const Values& row) const {
-  if (const std::size_t at = selector.find(" & ");
-      at != selector.npos && selector.find('=', at) != selector.npos)
-    return PlacePattern{"", selector.substr(0, at)}.selects(row) &&
-           PlacePattern{"", selector.substr(at + 3)}.selects(row);
-  const std::string value = selector.substr(selector.find('=') + 1);
   const auto found = row.find(column());
-  return found == row.end() ? value == "null" : matches_pattern(value, found->second);
+  const std::size_t start = selector.find('=') + 1;
+  const auto has_value = [&](std::size_t end) {
+    const std::string value = selector.substr(start, end - start);
+    return found == row.end() ? value == "null" : matches_pattern(value, found->second);
+  };
+  // Each " & " may join two columns, or be a part of the value.
+  for (std::size_t at = selector.find(" & ", start); selector.find('=', at) != selector.npos;
+       at = selector.find(" & ", at + 1)) {
+    if (has_value(at) && PlacePattern{"", selector.substr(at + 3)}.selects(row)) return true;
+  }
+  return has_value(selector.size());
 }
 
 PlacePattern pattern_of(const std::string& text) {

@@ -11,9 +11,10 @@
 namespace ackboard::trial {
 namespace {
 
-int current_year() {
-  const auto today = std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now());
-  return static_cast<int>(std::chrono::year_month_day(today).year());
+constexpr std::string_view kFromPresent = "{now}";
+
+std::chrono::year_month_day date_in_days(int days) {
+  return {std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now()) + std::chrono::days(days)};
 }
 
 bool has_mail_address(const std::string& text) {
@@ -32,12 +33,14 @@ bool has_year_near(const std::string& text, int year) {
 
 }  // namespace
 
-ValueFilter::ValueFilter(const TrialOptions& options) : secrets_(options), year_(current_year()) {
+ValueFilter::ValueFilter(const TrialOptions& options)
+    : secrets_(options), year_(static_cast<int>(date_in_days(0).year())) {
   constexpr std::size_t kShortestSetting = 4;  // a shorter value equals a variable by chance
   for (const InheritedVariable& each : inherited_variables(options)) {
     if (each.value.size() >= kShortestSetting && each.value != "true" && each.value != "false")
       local_values_.emplace(each.value, "the value of " + each.title());
   }
+  for (const auto& each : options.settings) settings_ += each.second + "\n";
   std::array<char, 256> host{};
   if (gethostname(host.data(), host.size() - 1) == 0 && host[0] != 0)
     local_values_[host.data()] = "the host's name";
@@ -69,12 +72,26 @@ std::string ValueFilter::objection_to_value(const std::string& value) const {
   return has_year_near(value, year_) ? "perhaps the year" : "";
 }
 
+// Whether a distance such as "{now}+30d" leads to a date that the message or --setup spells out.
+bool ValueFilter::is_given_date(const std::string& value) const {
+  const int days = static_cast<int>(std::strtol(value.c_str() + kFromPresent.size(), nullptr, 10));
+  return std::ranges::any_of(std::array{days - 1, days, days + 1}, [this](int each) {
+    const std::chrono::year_month_day date = date_in_days(each);
+    const auto two_digits = [](unsigned number) { return std::to_string(100 + number).substr(1); };
+    return boost::contains(settings_, std::to_string(static_cast<int>(date.year())) + "-" +
+                                          two_digits(static_cast<unsigned>(date.month())) + "-" +
+                                          two_digits(static_cast<unsigned>(date.day())));
+  });
+}
+
 std::string ValueFilter::objection_to(const ContractEffect& effect) const {
   const PlacePattern& place = effect.place;
   std::string objection = objection_to_name(place.name);
   if (objection.empty() && place.selects_value())
     objection = objection_to_value(place.selector.substr(place.column().size() + 1));
-  return !objection.empty() || effect.number ? objection : objection_to_value(effect.value);
+  if (!objection.empty() || effect.number) return objection;
+  if (effect.value.starts_with(kFromPresent)) return is_given_date(effect.value) ? "a fixed date" : "";
+  return objection_to_value(effect.value);
 }
 
 std::string ValueFilter::as_pattern(const std::string& value) const {

@@ -19,8 +19,10 @@ class ValueFilter {
  private:
   [[nodiscard]] std::string objection_to_name(const std::string& name) const;
   [[nodiscard]] std::string objection_to_value(const std::string& value) const;
+  [[nodiscard]] bool is_given_date(const std::string& value) const;
 
   Secrets secrets_;
+  std::string settings_;                             // the text of all options
   std::map<std::string, std::string> local_values_;  // each with its origin, such as "the host's name"
   std::string folder_;
   int year_;

@@ -27,15 +27,18 @@ bool names_column(const History& history, const std::string& pattern, const Devi
   return false;
 }
 
+bool usually_gains_rows(const History& history, const StorePlace& place) {
+  const auto adds_rows = [&](const Habits& habits) {
+    return habits.contains(place) && !habits.at(place).step.added.empty();
+  };
+  return adds_rows(history.baseline.standard->own) || adds_rows(history.baseline.standard->shared);
+}
+
 // Where a payment adds rows, "extra" and "missing" for the table mean rows, and no count in a column.
 bool counts_rows_at(const History& history, const Deviation& deviation) {
-  const Standard& standard = *history.baseline.standard;
   const PlaceInfo& info = info_at(history, deviation.place);
-  const auto adds_rows = [&](const Habits& habits) {
-    return habits.contains(deviation.place) && !habits.at(deviation.place).step.added.empty();
-  };
   const bool is_plain_key = info.is_key_value && !info.key.empty() && deviation.column == "value";
-  return !is_plain_key && (adds_rows(standard.own) || adds_rows(standard.shared));
+  return !is_plain_key && usually_gains_rows(history, deviation.place);
 }
 
 // Unless its key names the payment, a new row of another kind may stand where the usual one was lost.
@@ -103,7 +106,8 @@ bool covers(const History& history, const Acceptance& entry, const Deviation& de
     if (deviation.action == kDeletedRow)
       return pattern.selector == kDeletedRow ||
              (pattern.selector == kAnyRow && entry.kinds.contains(Allowance::missing));
-    if (pattern.selector == kNewRow) return deviation.is_unusual;
+    if (pattern.selector == kNewRow)
+      return deviation.is_unusual || !usually_gains_rows(history, deviation.place);
     // A wildcard that was written for other rows must not cover a copy of the only usual one.
     const bool is_too_wide = deviation.is_copy && deviation.marks.empty() && pattern.selects_value() &&
                              boost::contains(pattern.selector, "*");

@@ -11,6 +11,7 @@
 #include "try/core/guess/calendar_columns.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/guess/store_comparison.hpp"
+#include "try/core/judge/time_effects.hpp"
 #include "try/core/values.hpp"
 
 namespace ackboard::trial {
@@ -27,12 +28,17 @@ std::string plain_value(const std::string& text) {
 struct EffectReading {
   bool is_seen = false, is_of_column = false;
   double number = 0;
-  Owners owners;      // of the rows that end with the effect's value
-  std::string other;  // a value that a row has instead
+  Owners owners;           // of the rows that end with the effect's value
+  std::string other;       // a value that a row has instead
+  bool has_moved = false;  // a time has, perhaps for only some of the run's payments
 };
 
+double payments_in(const Fact& fact, const Run& run) {
+  return fact.owner == 0 ? static_cast<double>(run.jobs.size()) : 1;
+}
+
 void add_to_reading(EffectReading& reading, const ContractEffect& effect, const StorePlace& place,
-                    const Fact& fact, const std::string& column) {
+                    const Fact& fact, const std::string& column, double payments) {
   Values row = fact.keys;
   for (const auto& [name, cell] : fact.columns) row[name] = cell.after ? cell.after->text : "null";
   if (effect.place.selects_value() && !effect.place.selects(row)) return;
@@ -47,10 +53,18 @@ void add_to_reading(EffectReading& reading, const ContractEffect& effect, const 
   if (cell == row.end()) return;
   reading.is_seen = reading.is_of_column = true;
   reading.number += net_change({fact}, cell->first);
-  if (plain_value(cell->second) == plain_value(effect.value)) {
+  const std::optional<TimeDistance> wanted = time_distance_in(effect.value);
+  const FactColumn time = fact.columns.contains(cell->first) ? fact.columns.at(cell->first) : FactColumn();
+  const std::optional<TimeDistance> distance =
+      wanted ? distance_of(time, wanted->is_from_old_value, payments) : std::nullopt;
+  reading.has_moved = reading.has_moved || (distance && distance->is_from_old_value);
+  if (plain_value(cell->second) == plain_value(effect.value) ||
+      (wanted && has_distance(time, *wanted, payments))) {
     reading.owners.insert(fact.owner);
   } else {
-    reading.other = hides_values(place, column) ? "another value" : in_quotes(cell->second);
+    reading.other = hides_values(place, column) ? "another value"
+                    : distance                  ? distance->phrase()
+                                                : in_quotes(cell->second);
   }
 }
 
@@ -63,7 +77,8 @@ EffectReading read_effect(const History& history, const ContractEffect& effect, 
     if (!is_whole && !boost::istarts_with(name, place.name + ".")) continue;
     // A Redis key has its value in a column of that name.
     const std::string column = !is_whole ? name.substr(place.name.size() + 1) : effect.number ? "" : "value";
-    for (const Fact& fact : facts) add_to_reading(reading, effect, place, fact, column);
+    for (const Fact& fact : facts)
+      add_to_reading(reading, effect, place, fact, column, payments_in(fact, run));
   }
   return reading;
 }
@@ -77,12 +92,16 @@ std::string absence_text(const History& history, const PlacePattern& place) {
          (nearest.empty() ? "" : " (did you mean " + nearest + "?)");
 }
 
+Owners all_owners(const Run& run) {
+  Owners owners{0};
+  for (const Job& job : run.jobs) owners.insert(job.id);
+  return owners;
+}
+
 std::string contract_effect_error(const History& history, const ContractEffect& effect) {
   const std::string name = effect.place.text();
   for (const Run& run : sample_runs(history)) {
-    Owners owners{0};
-    for (const Job& job : run.jobs) owners.insert(job.id);
-    const EffectReading reading = read_effect(history, effect, run, owners);
+    const EffectReading reading = read_effect(history, effect, run, all_owners(run));
     const double step = reading.number / static_cast<double>(run.jobs.size());
     if (effect.number ? is_same_number(step, *effect.number)
                       : reading.owners.contains(0) || reading.owners.size() == run.jobs.size())
@@ -92,9 +111,10 @@ std::string contract_effect_error(const History& history, const ContractEffect& 
         read_effect(history, effect, history.fault_free(), {0}).owners.contains(0))
       continue;
     if (!reading.is_seen) return absence_text(history, effect.place);
+    const std::optional<TimeDistance> distance = time_distance_in(effect.value);
     if (!effect.number)
       return name + " ends as " + (reading.other.empty() ? "its old value" : reading.other) + " instead of " +
-             in_quotes(effect.value);
+             (distance ? distance->phrase() : in_quotes(effect.value));
     return "one message " +
            (reading.is_of_column ? "changes " + name + " by " : "gives " + name + " a count of ") +
            number_text(step) + " instead of " + number_text(*effect.number);
@@ -102,16 +122,53 @@ std::string contract_effect_error(const History& history, const ContractEffect& 
   return "";
 }
 
+struct MessageEffects {
+  std::vector<ObservedEffect> effects;
+  std::map<std::string, std::string> unstorable;
+};
+
 struct EffectWriter {
   const History& history;
+  const std::vector<std::pair<const Run*, Facts>>& sample_facts;
   const StorePlace& place;
   std::vector<ObservedEffect>& effects;
+  std::map<std::string, std::string>& unstorable;
 
   // An effect that the check of a contract would count in another way is only described.
   void add(const ContractEffect& effect, const std::string& text) const {
-    const bool may_be_date = !effect.number && names_calendar_part(effect.place.name);
+    const bool may_be_date =
+        !effect.number && !time_distance_in(effect.value) && names_calendar_part(effect.place.name);
     const bool holds = !may_be_date && contract_effect_error(history, effect).empty();
+    if (!holds)
+      unstorable[effect.place.text()] =
+          may_be_date ? "perhaps a part of today's date" : "not the same for each payment";
     effects.push_back({text, holds ? std::optional(effect) : std::nullopt});
+  }
+
+  [[nodiscard]] TimeSamples times_in(const std::string& column) const {
+    TimeSamples samples;
+    for (const auto& [run, facts] : sample_facts) {
+      for (const Fact& fact : facts_at(facts, place)) {
+        const auto cell = fact.columns.find(column);
+        if (cell == fact.columns.end()) continue;
+        const std::optional<FactValue>& time = cell->second.after;
+        if (time && time->days && !time->is_present)
+          samples.emplace_back(cell->second, payments_in(fact, *run));
+      }
+    }
+    return samples;
+  }
+
+  // Returns the distance as a phrase. That is empty unless the column has a time other than the present.
+  [[nodiscard]] std::string add_time(const std::string& column) const {
+    const TimeSamples samples = hides_values(place, column) ? TimeSamples() : times_in(column);
+    const std::optional<TimeDistance> distance = proposed_distance(samples);
+    if (!distance) {
+      if (!samples.empty()) unstorable[place.name + "." + column] = "perhaps a fixed date";
+      return "";
+    }
+    add({{place.name + "." + column}, std::nullopt, distance->value()}, "");
+    return distance->phrase();
   }
 
   [[nodiscard]] bool is_constant(const std::string& column, const std::string& value) const {
@@ -121,24 +178,54 @@ struct EffectWriter {
            !hides_values(place, column);
   }
 
-  // The values that the text shows become effects too, because the user confirms them. A 0 may be a duration.
-  [[nodiscard]] std::string add_constants(const PlaceTally& step) const {
-    constexpr std::size_t kMostConstants = 6;
+  // A JSON value with many constant members is a copy of something else, such as the event.
+  [[nodiscard]] std::map<std::string, std::set<std::string>> constants_of(const PlaceTally& step) const {
+    constexpr std::ptrdiff_t kMostMembers = 8;
     std::map<std::string, std::set<std::string>> columns;
+    std::set<std::string> parents;
     for (const auto& each : step.added) {
       for (const auto& [name, value] : each.first) {
-        if (name.find('.') == name.npos && !value.empty() && is_constant(name, value))
-          columns[name].insert(value);
+        if (value.empty() || !is_constant(name, value)) continue;
+        columns[name].insert(value);
+        if (name.find('.') != name.npos) parents.insert(name.substr(0, name.find('.') + 1));
       }
     }
-    std::string text;
-    for (std::size_t shown = 0; const auto& [name, values] : columns) {
-      if (shown++ == kMostConstants) return text + ", ...)";
-      text += (text.empty() ? " (" : ", ") + name + "=" + boost::join(values, "|");
-      if (values.size() == 1 && *values.begin() != "0")
-        add({{place.name + "." + name}, std::nullopt, *values.begin()}, "");
+    for (const std::string& parent : parents) {
+      const auto is_member = [&](const auto& each) { return each.first.starts_with(parent); };
+      if (std::ranges::count_if(columns, is_member) <= kMostMembers) continue;
+      std::erase_if(columns, is_member);
+      unstorable[place.name + "." + parent + "*"] = "too many members";
     }
-    return text.empty() ? text : text + ")";
+    return columns;
+  }
+
+  // The values that the text shows become effects too, because the user confirms them.
+  [[nodiscard]] std::string add_constants(const PlaceTally& step) const {
+    const auto constants = constants_of(step);
+    std::set<std::string> names;
+    for (const auto& each : step.added) {
+      for (const auto& cell : each.first) names.insert(cell.first);
+    }
+    std::vector<std::string> parts;
+    for (const std::string& name : names) {
+      const std::string path = place.name + "." + name;
+      if (!constants.contains(name)) {
+        const bool is_in_copy = unstorable.contains(place.name + "." + name.substr(0, name.find('.')) + ".*");
+        if (const std::string time = is_in_copy ? "" : add_time(name); !time.empty())
+          parts.push_back((name + "=").append(time));
+        continue;
+      }
+      const std::set<std::string>& values = constants.at(name);
+      parts.push_back(name + "=" + boost::join(values, "|"));
+      if (values.size() > 1) {
+        unstorable[path] = "several values";
+      } else if (*values.begin() == "0") {
+        unstorable[path] = "0 may be a duration";
+      } else {
+        add({{path}, std::nullopt, *values.begin()}, "");
+      }
+    }
+    return parts.empty() ? "" : " (" + boost::join(parts, ", ") + ")";
   }
 
   [[nodiscard]] std::string rows_text(double rows) const {
@@ -193,7 +280,11 @@ struct EffectWriter {
 
   void add_value(const std::string& column, const std::string& value) const {
     const std::string name = place.name + "." + column;
-    if (!is_constant(column, value)) return effects.push_back({"changes " + name});
+    if (!is_constant(column, value)) {
+      const std::string time = add_time(column);
+      if (time.empty()) unstorable.emplace(name, "no constant value");
+      return effects.push_back({time.empty() ? "changes " + name : "sets " + name + " to " + time});
+    }
     add({pattern_of(name), std::nullopt, value},
         "sets " + name + " to " + (amount_in(value) || value == "null" ? value : in_quotes(value)));
   }
@@ -220,9 +311,10 @@ struct EffectWriter {
   }
 };
 
-}  // namespace
-
-std::vector<ObservedEffect> observed_effects(const History& history) {
+MessageEffects effects_of_message(const History& history) {
+  std::vector<std::pair<const Run*, Facts>> facts;
+  for (const Run& run : sample_runs(history))
+    facts.emplace_back(&run, facts_of(history, run, all_owners(run), history.baseline.standard->rule));
   std::map<StorePlace, PlaceTally> steps;
   std::set<StorePlace> uneven;
   for (const Habits* const habits : {&history.baseline.standard->own, &history.baseline.standard->shared}) {
@@ -231,16 +323,26 @@ std::vector<ObservedEffect> observed_effects(const History& history) {
       if (habit.unread.contains("")) uneven.insert(place);
     }
   }
-  std::vector<ObservedEffect> effects;
+  MessageEffects all;
   for (const auto& [place, step] : steps) {
     if (is_short_lived(history, place)) continue;
-    EffectWriter writer{history, place, effects};
+    EffectWriter writer{history, facts, place, all.effects, all.unstorable};
     if (!uneven.contains(place)) writer.add_rows(step);
     for (const auto& [name, column] : step.changed) writer.add_update(name, column);
   }
   for (const Deviation& each : history.baseline.standard->uneven(history))
-    effects.push_back({"changes " + each.name() + " unevenly"});
-  return effects;
+    all.effects.push_back({"changes " + each.name() + " unevenly"});
+  return all;
+}
+
+}  // namespace
+
+std::vector<ObservedEffect> observed_effects(const History& history) {
+  return effects_of_message(history).effects;
+}
+
+std::map<std::string, std::string> unstorable_values(const History& history) {
+  return effects_of_message(history).unstorable;
 }
 
 std::map<std::string, std::string> wrong_effects(const History& history) {
@@ -262,7 +364,8 @@ std::map<std::string, std::string> wrong_effects(const History& history) {
 std::size_t absent_effects(const Contract& contract, const History& history, const Job& job) {
   return static_cast<std::size_t>(std::ranges::count_if(contract.effects, [&](const ContractEffect& effect) {
     const EffectReading reading = read_effect(history, effect, history.fault_free(), {job.id, 0});
-    return effect.number ? *effect.number != 0 && reading.number == 0 : reading.owners.empty();
+    return effect.number ? *effect.number != 0 && reading.number == 0
+                         : reading.owners.empty() && !reading.has_moved;
   }));
 }
 

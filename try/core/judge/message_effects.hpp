@@ -6,6 +6,8 @@
 namespace ackboard::trial {
 
 std::vector<ObservedEffect> observed_effects(const History& history);
+// The values among them that a contract cannot hold, each with the reason.
+std::map<std::string, std::string> unstorable_values(const History& history);
 // By the effect's name, what the runs without faults did instead.
 std::map<std::string, std::string> wrong_effects(const History& history);
 // How many of the effects have not begun for this job of the first run.

@@ -7,6 +7,7 @@
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/guessed_state.hpp"
+#include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/acceptance.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_coverage.hpp"
@@ -16,6 +17,31 @@
 
 namespace ackboard::trial {
 namespace {
+
+// The evidence shows a few columns of a few rows. This adds the other texts that say what kind of row
+// differs.
+void add_labels(const Deviation& deviation, std::vector<std::string>& evidence) {
+  constexpr std::size_t kMostLabels = 6, kLongestLabel = 50;
+  std::vector<std::string> columns = deviation.marks, labels;
+  for (const auto& [name, value] : deviation.row) {
+    if (is_label(value) && value.find('{') == value.npos) columns.push_back(name);
+  }
+  std::ranges::stable_sort(columns.begin() + std::ssize(deviation.marks), columns.end(), {},
+                           [](const std::string& name) { return std::ranges::count(name, '.'); });
+  columns.resize(std::min(columns.size(), kMostLabels));
+  for (const std::string& name : columns) {
+    const std::string value = deviation.row.contains(name) ? deviation.row.at(name) : "null";
+    const std::string label = (name + "=").append(value);
+    const auto shows_it = [&](const std::string& line) { return line.find(label) != line.npos; };
+    if (!value.empty() && value.size() <= kLongestLabel && printable(value) == value &&
+        !hides_values(deviation.place, name) && std::ranges::none_of(evidence, shows_it) &&
+        std::ranges::count(labels, label) == 0)
+      labels.push_back(label);
+  }
+  if (!labels.empty())
+    evidence.push_back((deviation.lacks_usual ? "The missing row has " : "The extra row has ") +
+                       listed(labels));
+}
 
 class QuestionList {
  public:
@@ -35,14 +61,20 @@ class QuestionList {
     for (const auto& [place, deviations] : by_place) {
       Question& question = question_for(place.name);
       Differences news;
+      Deviations new_rows;
       for (const Deviation& each : deviations) {
-        if (question.entries[entry_text(each, deviations)].insert(each.kind).second)
-          news.push_back(difference_of(each));
-        if (is_sent(place) || suspects.contains(place) || each.kind == Allowance::missing)
+        const bool is_new = question.entries[covering_entry(each, deviations)].insert(each.kind).second;
+        if (is_new) news.push_back(difference_of(each));
+        if (is_new && each.column.empty()) new_rows.push_back(each);
+        if (is_sent(place) || suspects.contains(place) || each.kind == Allowance::missing ||
+            repeats_only_effect(each))
           question.is_suggested = false;
       }
       const std::string fault = run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
-      if (!news.empty()) question.cases.push_back({fault, evidence_of(options_, history_, run, news)});
+      if (news.empty()) continue;
+      std::vector<std::string> evidence = evidence_of(options_, history_, run, news);
+      for (const Deviation& each : new_rows) add_labels(each, evidence);
+      question.cases.push_back({fault, std::move(evidence)});
     }
   }
 
@@ -57,6 +89,23 @@ class QuestionList {
   Question& question_for(const std::string& place) {
     const auto found = std::ranges::find(questions_, place, &Question::place);
     return found != questions_.end() ? *found : questions_.emplace_back(Question{place});
+  }
+
+  [[nodiscard]] bool repeats_only_effect(const Deviation& deviation) const {
+    const auto is_its_place = [&](const auto& habit) { return habit.first == deviation.place; };
+    const Standard& standard = *history_.baseline.standard;
+    return deviation.is_copy && std::ranges::all_of(standard.own, is_its_place) &&
+           std::ranges::all_of(standard.shared, is_its_place);
+  }
+
+  // The narrowest entry can miss: its text may read differently, or a wildcard may make it too wide.
+  std::string covering_entry(const Deviation& deviation, const Deviations& all) {
+    const std::string &place = deviation.place.name, narrowest = entry_text(deviation, all);
+    for (const std::string& each : {narrowest, deviation.name(), PlacePattern{place, deviation.action}.text(),
+                                    PlacePattern{place, kAnyRow}.text()}) {
+      if (covers(history_, {pattern_of(valid_utf8(each)), {deviation.kind}}, deviation)) return each;
+    }
+    return narrowest;
   }
 
   // Many members of one JSON value differ if it is a copy of another event.
@@ -137,8 +186,8 @@ void add_questions(const TrialOptions& options, const History& history, const st
           "If no second event type grants the purchase again, accept that as \"each type\".";
   }
   // A trial that stopped early has not met every difference.
-  const bool is_complete =
-      options.fault.empty() && std::ranges::none_of(runs_of(answer), is_break, &TrialRow::outcome);
+  const bool is_complete = options.fault.empty() && options.share == nullptr &&
+                           std::ranges::none_of(runs_of(answer), is_break, &TrialRow::outcome);
   if (!history.baseline.standard->contract.accepted.empty())
     note_unmatched_entries(history, unjudged, is_complete, answer);
 }
