@@ -8,16 +8,38 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "report/trial/try_questions.hpp"
+#include "try/core/judge/message_effects.hpp"
+#include "try/secrets/value_filter.hpp"
 
 namespace ackboard {
 namespace {
+
+// Returns the first letter of one of the words, or 0 at the end of the input.
+char read_choice(const std::string& prompt, const std::vector<std::string>& words, char suggested,
+                 Console& console) {
+  for (std::string line; console.in;) {
+    console.out << prompt << " [" << suggested << "] " << std::flush;
+    if (!std::getline(console.in, line)) break;
+    line = boost::to_lower_copy(boost::trim_copy(line));
+    if (line.empty()) return suggested;
+    if (std::ranges::any_of(words, [&](const std::string& word) { return word.starts_with(line); }))
+      return line.front();
+  }
+  return 0;
+}
 
 class Interview : private Review {
  public:
   Interview(const Review& review, Console& console) : Review(review), console_(console) {}
 
-  void run() {
+  bool run_for_effects() {
     const bool are_effects_right = confirm_effects();
+    conclude(are_effects_right);
+    return are_effects_right;
+  }
+
+  void run() {
+    const bool are_effects_right = (has_terminal && !has_other_effects()) || confirm_effects();
     judge();  // an effect can raise a question about a customer's second payment
     for (std::size_t number = 0; const trial::Question& question : answer.questions) {
       console_.out << "\nQuestion " << ++number << " of " << answer.questions.size() << ": "
@@ -26,26 +48,47 @@ class Interview : private Review {
       if (question.is_suggested)
         console_.out
             << "  Only its name suggests that this is harmless. Check that nothing acts on these rows.\n";
-      if (has_terminal) {
-        ask(question);
-      } else {
-        console_.out << "  Suggested answer: "
-                     << (suggests_accepting(question) ? "accept it" : "do not accept it") << '\n';
-      }
+      if (has_terminal) ask(question);
     }
     if (!has_terminal && !answer.questions.empty())
       console_.out << "\nWithout a terminal, nothing is accepted. Add the entries of harmless differences to "
                       "the file.\n";
+    conclude(are_effects_right);
+  }
+
+ private:
+  void conclude(bool are_effects_right) {
     console_.out << '\n';
     judge();
     if (!are_effects_right && answer.wrong_effects.empty())
       answer.wrong_effects["effects"] = "one message does not do what you expect";
   }
 
- private:
-  // Any answer creates "accept". After that, each open question may have been answered with "no".
-  [[nodiscard]] bool suggests_accepting(const trial::Question& question) const {
-    return question.is_suggested && is_first_review_;
+  [[nodiscard]] bool has_other_effects() const {
+    const Json seen = effects_json(answer), stored = contract_.value("effects", Json::object());
+    for (const auto& each : seen.items()) {
+      if (!stored.contains(each.key())) return true;
+    }
+    return !answer.wrong_effects.empty();
+  }
+
+  void show_unstorable_values() {
+    std::map<std::string, std::string> reasons = trial::unstorable_values(history);
+    const trial::ValueFilter filter(options);
+    for (const trial::ObservedEffect& each : trial::observed_effects(history)) {
+      if (const std::string reason = each.entry ? filter.objection_to(*each.entry) : "";
+          each.entry && !reason.empty())
+        reasons[each.entry->place.text()] = reason;
+    }
+    const Json stored = contract_.value("effects", Json::object());
+    std::vector<std::string> phrases;
+    for (const auto& [name, reason] : reasons) {
+      if (!stored.contains(name)) phrases.push_back((name + " (").append(reason).append(")"));
+    }
+    if (!phrases.empty())
+      console_.out << paragraph("",
+                                "The contract will not hold the value of " + printable(listed(phrases)) + ".",
+                                console_.out_style.columns);
   }
 
   void judge() {
@@ -54,18 +97,10 @@ class Interview : private Review {
     answer = trial::judge_again(options, history, answer);
   }
 
-  // Returns the first letter of one of the words, or 0 at the end of the input.
   char choice(const std::string& prompt, const std::vector<std::string>& words, char suggested) {
-    for (std::string line; has_terminal;) {
-      console_.out << prompt << " [" << suggested << "] " << std::flush;
-      has_terminal = static_cast<bool>(std::getline(console_.in, line));
-      if (!has_terminal) break;
-      line = boost::to_lower_copy(boost::trim_copy(line));
-      if (line.empty()) return suggested;
-      if (std::ranges::any_of(words, [&](const std::string& word) { return word.starts_with(line); }))
-        return line.front();
-    }
-    return 0;
+    const char said = has_terminal ? read_choice(prompt, words, suggested, console_) : '\0';
+    has_terminal = said != 0;
+    return said;
   }
 
   bool confirm_effects() {
@@ -73,6 +108,7 @@ class Interview : private Review {
     console_.out << kEffectsTitle << ":\n";
     for (const std::string& each : effect_phrases(answer))
       console_.out << paragraph("  - ", printable(each), console_.out_style.columns);
+    show_unstorable_values();
     for (const auto& wrong : answer.wrong_effects)
       console_.out << paragraph("The contract differs: ", printable(wrong.second) + ".",
                                 console_.out_style.columns);
@@ -120,9 +156,7 @@ class Interview : private Review {
     const bool has_several = question.entries.size() > 1 || question.entries.begin()->second.size() > 1;
     const char said = choice(std::string("Is that harmless? (y)es, (n)o, (a)nything but losses") +
                                  (has_several ? ", (s)ome of it" : ""),
-                             {"yes", "no", "anything", "some"}, suggests_accepting(question) ? 'y' : 'n');
-    if (said != 0) contract_.emplace("accept", Json::object());
-    saver.save(json_line(contract_));
+                             {"yes", "no", "anything", "some"}, 'n');
     if (said == 'a') {
       for (const Allowance kind : {Allowance::extra, Allowance::different, Allowance::declined})
         accept(trial::PlacePattern{question.place, trial::kAnyRow}.text(), kind);
@@ -140,10 +174,17 @@ class Interview : private Review {
 
   Console& console_;
   Json contract_ = json_of(parse_document(options.setting("contract")).root.value());
-  bool is_first_review_ = !contract_.contains("accept");
 };
 
 }  // namespace
+
+bool ask_about_effects(const Review& review, Console& console) {
+  return Interview(review, console).run_for_effects();
+}
+
+bool agrees_to(const std::string& question, Console& console) {
+  return read_choice("\n" + question + " (y)es, (n)o", {"yes", "no"}, 'n', console) == 'y';
+}
 
 void ask_about_trial(const Review& review, Console& console) { Interview(review, console).run(); }
 

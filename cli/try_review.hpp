@@ -37,7 +37,13 @@ struct Review {
   bool has_terminal = false;
 };
 
-// Without a terminal, this accepts nothing, and adds effects only to a contract that has none.
+// Asks whether the effects of a trial without faults are right. If they are not, the answer becomes a
+// failure.
+bool ask_about_effects(const Review& review, Console& console);
+// Without a terminal, this accepts nothing, and adds effects only to a contract that has none. At a terminal,
+// it asks about effects only if they differ from the confirmed ones.
 void ask_about_trial(const Review& review, Console& console);
+// Enter and the end of the input mean no.
+bool agrees_to(const std::string& question, Console& console);
 
 }  // namespace ackboard

@@ -20,10 +20,12 @@
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/division/parallel.hpp"
+#include "try/division/review_shares.hpp"
 #include "try/division/shard_file.hpp"
 #include "try/model/settings_file.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
+#include "try/services/sql/database.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/script_command.hpp"
 #include "try/shorthands.hpp"
@@ -148,6 +150,98 @@ std::string review_command(const TryArguments& arguments, const trial::TrialOpti
   return words.substr(0, words.size() - 1) + (command == " --" ? "" : command);
 }
 
+// The trials of one review. At a terminal, a short one for the effects comes first.
+class ReviewTrials {
+ public:
+  ReviewTrials(const TryArguments& arguments, trial::TrialOptions& options, ReviewSaver& saver,
+               Console& console, const Console& plain)
+      : options_(options),
+        saver_(saver),
+        console_(console),
+        // The questions must reach the person who answers them.
+        has_terminal_(&plain.in == &std::cin && isatty(STDIN_FILENO) == 1 &&
+                      (isatty(STDOUT_FILENO) == 1 || isatty(STDERR_FILENO) == 1)),
+        has_reports_on_output_(fill_standard_output(arguments.reports)) {}
+
+  // Returns an answer if the review ends here.
+  std::optional<trial::TrialAnswer> confirm_effects() {
+    if (!has_terminal_) return std::nullopt;
+    trial::EffectsShare share;
+    trial::History history;
+    trial::TrialAnswer answer = run(&share, history);
+    // The whole trial turns wrong effects and a slow restart into a verdict.
+    if (!can_be_reviewed(history, answer))
+      return answer.end != trial::TrialEnd::interrupted &&
+                     answer.wrong_effects.size() + answer.doubts.size() > 0
+                 ? std::nullopt
+                 : std::optional(answer);
+    has_asked_ = true;
+    return ask_about_effects({options_, history, answer, saver_, true}, questions()) ? std::nullopt
+                                                                                     : std::optional(answer);
+  }
+
+  trial::TrialAnswer review_faults() {
+    trial::History history;
+    trial::TrialAnswer answer = run(failures_ ? &*failures_ : nullptr, history);
+    if (can_be_reviewed(history, answer)) {
+      has_asked_ = true;
+      options_.share = failures_ ? &*failures_ : nullptr;
+      ask_about_trial({options_, history, answer, saver_, has_terminal_}, questions());
+      options_.share = nullptr;
+    }
+    if (failures_)
+      answer.doubts["only the faults that had failed were run again"] =
+          "Run all faults, because a change can break others.";
+    return answer;
+  }
+
+  // Asks whether another trial follows, and chooses its faults.
+  bool goes_on(const trial::TrialAnswer& answer) {
+    if (!has_terminal_ || has_reports_on_output_ || answer.end != trial::TrialEnd::tried) return false;
+    const bool was_partial = failures_.has_value();
+    const std::size_t failed = failures_.emplace(answer).failures();
+    if (failed == 0 || !options_.fault.empty()) failures_.reset();
+    if (failed > 0)
+      return agrees_to(
+          "Change your consumer. Then rerun only the " + counted(failed, "fault") + " that failed?",
+          questions());
+    return was_partial && agrees_to("Run all faults now?", questions());
+  }
+
+  [[nodiscard]] bool has_asked() const { return has_asked_; }
+
+ private:
+  static bool can_be_reviewed(const trial::History& history, const trial::TrialAnswer& answer) {
+    return history.is_counted &&
+           (answer.end == trial::TrialEnd::tried || answer.end == trial::TrialEnd::budget_ended);
+  }
+
+  trial::TrialAnswer run(trial::Share* share, trial::History& history) {
+    trial::TrialOptions options = options_;
+    options.share = share;
+    // A migration may fail if it runs twice, and only a temporary server is new in each trial.
+    const bool has_new_server = options.setting("database") == trial::kTemporaryDatabase ||
+                                options.setting("proxy").find("=temporary") != std::string::npos;
+    if (std::exchange(has_migrated_, true) && !has_new_server) options.settings.erase("migrate");
+    return with_trial_progress(options, console_,
+                               [&](const trial::TrialOptions& shown, ProgressLine& /*line*/) {
+                                 const InterruptWatch watch(kTrialStopTime);
+                                 return trial::run_trial(shown, &history);
+                               });
+  }
+
+  Console& questions() {
+    return has_reports_on_output_ || (has_terminal_ && isatty(STDOUT_FILENO) != 1) ? beside_ : console_;
+  }
+
+  trial::TrialOptions& options_;
+  ReviewSaver& saver_;
+  Console& console_;
+  Console beside_ = console_.with_text_beside();
+  bool has_terminal_, has_reports_on_output_, has_asked_ = false, has_migrated_ = false;
+  std::optional<trial::FailuresShare> failures_;
+};
+
 ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options, trial::TrialOptions to_save,
                       TrialBoard& board, MaskedConsole& masked, Console& plain) {
   Console& console = masked.console();
@@ -165,29 +259,17 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
   ReviewSaver saver(file, to_save, options.setting("contract"), console);
   options.reviews = true;
   options.fails_fast = false;
-  trial::History history;
-  trial::TrialAnswer answer =
-      with_trial_progress(options, console, [&](const trial::TrialOptions& shown, ProgressLine& /*line*/) {
-        const InterruptWatch watch(kTrialStopTime);
-        return trial::run_trial(shown, &history);
-      });
-  bool is_saved = true;
-  if (history.is_counted &&
-      (answer.end == trial::TrialEnd::tried || answer.end == trial::TrialEnd::budget_ended)) {
-    // The questions must reach the person who answers them.
-    const bool has_terminal = &plain.in == &std::cin && isatty(STDIN_FILENO) == 1 &&
-                              (isatty(STDOUT_FILENO) == 1 || isatty(STDERR_FILENO) == 1);
-    const bool is_beside =
-        fill_standard_output(arguments.reports) || (has_terminal && isatty(STDOUT_FILENO) != 1);
-    Console beside = console.with_text_beside();
-    ask_about_trial({options, history, answer, saver, has_terminal}, is_beside ? beside : console);
-    is_saved = saver.report();
+  ReviewTrials trials(arguments, options, saver, console, plain);
+  for (std::optional<trial::TrialAnswer> early = trials.confirm_effects();;) {
+    trial::TrialAnswer answer = early ? *early : trials.review_faults();
+    const bool is_saved = !trials.has_asked() || saver.report();
+    compare_with_board(answer, board, options);
+    const ExitStatus status =
+        report_trial(arguments, {answer, board, options, status_of(answer), consumer_file(options, board)},
+                     masked, plain.out);
+    if (early || !trials.goes_on(answer))
+      return is_saved ? status : worse(status, ExitStatus::internal_fault);
   }
-  compare_with_board(answer, board, options);
-  const ExitStatus status =
-      report_trial(arguments, {answer, board, options, status_of(answer), consumer_file(options, board)},
-                   masked, plain.out);
-  return is_saved ? status : worse(status, ExitStatus::internal_fault);
 }
 
 }  // namespace

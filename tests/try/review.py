@@ -97,7 +97,7 @@ class Review(InFolder):
             "effects": {"audit_log": 1, "orders": 1, "orders.status": "paid", "print_runs": 1},
             "accept": {"audit_log": ["extra"]}})
         self.assertNotIn("Review it", self.trial(0, "trial.json"))
-        self.trial(1, "--review", "trial.json", answers="\n\n", BUG="1")  # Enter does not overturn the "no"
+        self.trial(1, "--review", "trial.json", answers="\n\n", BUG="1")  # Enter accepts no difference
         self.file.write_text(self.file.read_text().replace('"accept": {', '"accept": { // mine\n'))
         self.trial(0, "--review", "trial.json", answers="\nany\n", BUG="1")
         self.assertIn("// mine", self.file.read_text())

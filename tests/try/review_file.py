@@ -43,7 +43,7 @@ sqlite3.connect("shop.db").executescript("".join(f"create table if not exists {e
 HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Hook).serve_forever()
 '''
 SETTINGS = {"webhook": "/w", "jobs": 1, "watch": "0 s", "command": [sys.executable, "-S", "consumer.py"]}
-ENVIRONMENT = {**os.environ, "ACKBOARD_NO_PROGRESS": "1"}
+ENVIRONMENT = {**os.environ, "ACKBOARD_NO_PROGRESS": "1", "NO_COLOR": "1"}
 
 
 class InProject(unittest.TestCase):
@@ -181,6 +181,107 @@ class Reports(InProject):
         self.assertTrue(any("same_as" in each for each in faults))
         self.assertEqual([(row["fault"], row["verdict"]) for row in rows[:len(faults)]],
                          [(each["fault"], each["outcome"]) for each in faults])
+
+
+class Questions(InProject):
+    def test_enter_accepts_nothing_and_the_only_effect_gets_no_hint(self):
+        self.consumer("audit_log (id)", "ledger (id)", first=["insert into ledger values (:order)"],
+                      always=["insert into audit_log values (:order)"])
+        self.assertIn("Only its name suggests", self.review(1, "", "", ""))
+        self.assertNotIn("accept", self.stored()["contract"])
+        self.settings()
+        self.consumer("room_messages (id)", always=["insert into room_messages values (:order)"])
+        self.assertNotIn("suggest", self.trial(1, "--review", "trial.json").lower())
+
+    def test_a_question_shows_what_kind_of_row_was_repeated(self):
+        self.consumer("event (id, a_amount, b_amount, c_amount, d_amount, e_amount, f_amount, name)",
+                      always=["insert into event values (:order, 2, 3, 4, 5, 6, 7, 'order_placed')"])
+        self.assertRegex(self.trial(1, "--review", "trial.json"), "Question 1 of 1: .*name=order_placed.* Entry for")
+
+    def test_wrong_effects_end_the_review_before_any_fault(self):
+        self.consumer("ledger (id)", first=["insert into ledger values (:order)"],
+                      again=["insert into ledger values ('redelivered')"])
+        self.assertIn("one message does not do what you expect", self.review(1, "n"))
+        self.assertNotIn(b"redelivered", (self.folder / "shop.db").read_bytes())
+
+    def test_a_rerun_takes_only_the_faults_that_failed_and_is_no_pass(self):
+        def mend():
+            self.consumer("ledger (id)", first=["insert into ledger values (:order)"])
+            return "y"
+
+        self.consumer("ledger (id)", always=["insert into ledger values (:order)"])
+        # The fix has a new effect, which the review asks about. The second failure is the burst.
+        output = self.review(3, "y", "n", mend, "y", "", options=(
+            "--skip", "kill,fail,twin,second event,late event,early event,replay,related,race", "--report", "json=r"))
+        self.assertIn("INCONCLUSIVE: only the faults that had failed were run again", output)
+        rerun = [each["fault"] for each in json.loads((self.folder / "r").read_text())["faults"]]
+        self.assertEqual(rerun, [REDELIVERY[1]])
+        self.assertRegex(output, "1 of 2 single faults causes.* rerun only the 2 faults that failed")
+
+
+class Effects(InProject):
+    def permits(self, period, fee):
+        self.consumer("permits (id, ends, exact, terms, born, free)", first=[
+            f"insert into permits values (:order, date('now', '{period}'), datetime('now', '+7 days'),"
+            f" json_object('fee', {fee}), date('now', '-400 days'), 0)"])
+
+    def test_the_contract_holds_a_distance_and_a_member_and_marks_the_rest(self):
+        self.permits("+30 days", 1500)
+        output = self.review(0, "y")
+        self.assertIn("ends=30 days ahead", output)
+        self.assertIn("not hold the value of permits.born (perhaps a fixed date) and permits.free (0 may be", output)
+        self.assertEqual(self.stored()["contract"]["effects"], {
+            "permits": 1, "permits.ends": "{now}+30d", "permits.exact": "{now}+7d", "permits.terms.fee": {"is": 1500},
+            "seen": 1})
+        self.permits("+1 month", 1500)
+        self.trial(0, "trial.json")
+        self.permits("-30 days", 0)
+        output = self.trial(1, "trial.json")
+        self.assertIn("permits.ends ends as 30 days ago instead of 30 days ahead", output)
+        self.assertIn('permits.terms.fee ends as "0" instead of "1500"', output)
+
+    def test_an_extension_counts_from_the_old_date(self):
+        def extend(period):
+            self.consumer("plan as select date('now', '+100 days') as ends",
+                          first=[f"update plan set ends = date(ends, '{period}')"])
+
+        extend("+14 days")
+        self.assertIn("sets plan.ends to 14 days later", self.review(0, "y"))
+        self.assertEqual(self.stored()["contract"]["effects"]["plan.ends"], "{old}+14d")
+        extend("+13 days")
+        self.assertIn("13 days later instead of 14 days later", self.trial(1, "trial.json"))
+
+    def test_a_date_of_the_options_is_no_distance(self):
+        ends = str(datetime.date.today() + datetime.timedelta(40))
+        self.settings(objects={"payment_intent": {"description": ends}})
+        self.consumer("permits (id, ends)", first=["insert into permits values (:order, :description)"])
+        self.assertIn("permits.ends (a fixed date)", self.review(0, "y"))
+        self.assertEqual(self.stored()["contract"]["effects"], {"permits": 1, "seen": 1})
+
+
+class Entries(InProject):
+    def setUp(self):
+        super().setUp()
+        self.consumer("notes (id, text)", "alerts (id)", "counters (name primary key, value)",
+                      always=["insert or ignore into counters values ('retries', 0), ('copies', 0), ('sales', 0)"],
+                      first=["insert into notes values (:order, 'first')"],
+                      again=["insert into notes values (:order, 'seen & n=two')", "insert into alerts values (:order)",
+                             "update counters set value = value + 1 where name in ('retries', 'copies')"])
+        self.trial(1, "trial.json", "--contract", "{}")  # This creates the counters.
+
+    def accept(self, *entries):
+        self.settings(contract={"accept": {each: ["extra"] for each in entries}})
+
+    def test_each_proposed_entry_covers_its_difference(self):
+        self.review(0, "y", "y", "y", "y")
+        self.assertNotIn("no difference matched", self.trial(0, "trial.json"))
+
+    def test_the_documented_forms_match_and_cover_nothing_else(self):
+        others = "alerts[new]", "notes[text=seen & n=two]", "counters.value[name=retries]"
+        self.accept(*others, "counters.value[name=copies]")
+        self.trial(0, "trial.json")
+        self.accept(*others, "counters.value[name=sales]")
+        self.assertIn("counters.value changed", self.trial(1, "trial.json"))
 
 
 if __name__ == "__main__":
