@@ -209,6 +209,10 @@ class NoDamage(Trials):
         (self.folder / "two.sql").write_text("create database catalog;\n\\c catalog\ncreate table plans ();")
         self.prepare("--database", "temporary", "--migrate", "two.sql", "--setup", "touch ran")
         self.assertTrue((self.folder / "ran").exists())
+        for target in url, f"catalog postgres 127.0.0.1 {self.closed_port()}":
+            (self.folder / "two.sql").write_text(f"\\c {target}\ndrop table ran;")
+            report = self.trial(2, "", "--database", "temporary", "--migrate", "two.sql", "--", "true")
+            self.assertIn("line 1 of two.sql leaves", report["answer"])
 
     def test_a_plain_comment_begins_a_down_section_only_if_that_undoes_something(self):
         url = self.site.database()
@@ -219,6 +223,9 @@ class NoDamage(Trials):
                 (plans + "\ndo $$ begin", "delete from plans; end $$;", False),
                 (plans, "drop table plans;", True), (plans, "alter table plans rename to old;", True),
                 (plans, "do $$ begin drop table plans; end $$;", True),
+                (plans, "do $$ begin raise exception 'irreversible'; end $$;", True),
+                (plans + "alter table plans drop constraint if exists k;", "create unique index k on plans (id);",
+                 True),
                 (plans + "alter table plans drop id;", "alter table plans add id text;", True)]:
             (self.folder / "1.sql").write_text(f"-- Upgrade\n{up}\n-- Downgrade\n{down}\n"
                                                "-- Ledger\ncreate table ledger ()")
@@ -259,12 +266,13 @@ class OwnFiles(Trials):
             self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), order, script)
 
     def test_the_folders_of_prisma_run_as_text(self):
-        for number, name in enumerate(["0_init", "20231201120000_a.sql", "20240115_b", "20240201120000_c"]):
+        for number, name in enumerate(["00000000000000_setup", "1_init", "20231201120000_a.sql", "20240115_b",
+                                       "20240201120000_c"]):
             self.write(f"prisma/{name}/migration.sql", f"insert into ran values ({number})")
         url = self.site.database("create table ran (n int)")
         for script in "prisma", "prisma/*/migration.sql", "@prisma/*":
             self.prepare("--database", url, "--migrate", script)
-            self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), "0123", script)
+            self.assertEqual("".join(rows_of(url, "table ran; truncate ran")), "01234", script)
 
     def test_an_error_names_the_command_of_the_migration_tool(self):
         lock = "create table if not exists orders (id text);\nlock table orders;"

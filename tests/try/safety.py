@@ -238,9 +238,11 @@ class Inherited(InFolder):
         url, redis = f"postgres://{self.silent_server()}/test", self.silent_server()
         (self.folder / "ledger").touch()
         others = {"API": "127.0.0.1:{port}", "MODE": "consumer", "PGUSER": "app", "PGOPTIONS": "-c role=app",
-                  "DB_USER": "app", "DB_POOL_SIZE": "1", "PYTHONPATH": "src/shop", "CACHE_URL": "redis://container"}
+                  "DB_USER": "app", "DB_POOL_SIZE": "1", "PYTHONPATH": "src/shop", "CACHE_URL": "redis://container",
+                  "CACHE_HOST": "container", "CACHE_PORT": "6379"}
         stores = {"SHOP": "{database}", "SPELLED": url, "DB_NAME": "test", "SHOP_DB": "test", "CARTS": "test.db",
-                  "LEDGER": "ledger", "LOCKS": "redis://{redis}/2", "REDIS_DB": "2", "RAILS_ENV": "test"}
+                  "LEDGER": "ledger", "LOCKS": "redis://{redis}/2", "REDIS_DB": "2", "RAILS_ENV": "test",
+                  "FLASK_CONFIG": "testing"}
         shell = dict.fromkeys([*others, *stores, "REDIS_URL"], "exported")
         options = ("--database", url, "--compare", "not *", "--proxy", "redis=" + redis,
                    *(f"--env={name}={value}" for name, value in {**others, **stores}.items()))
@@ -250,7 +252,7 @@ class Inherited(InFolder):
         for got in self.variables("setup"), self.variables("signal"):
             self.assertEqual({name: got[name] for name in shell}, right)
         self.assertEqual(re.findall(r"warning: .* gets the variable (\w+) from your shell", output),
-                         ["MODE", "PGOPTIONS", "DB_POOL_SIZE", "CACHE_URL"])
+                         ["MODE", "PGOPTIONS", "DB_POOL_SIZE", "CACHE_URL", "CACHE_HOST", "CACHE_PORT"])
 
     def test_setup_leaves_the_sqlite_file_of_the_shell_alone(self):
         for name in "dev.db", "test.db":

@@ -108,7 +108,6 @@ class KafkaClients(Trials):
         self.check(LOST, "slow kill before the charge", *words, "auto-commit")
 
 
-@needs("node --version")
 @needs("ls /usr/lib/rabbitmq/bin/rabbitmq-server")
 class OwnBroker(Trials):
     def error(self, status, script="touch started", **variables):
@@ -134,6 +133,7 @@ class OwnBroker(Trials):
         self.assertIn("Last output", error)
 
 
+@needs("node --version")
 class Lambda(Trials):
     def node(self, expected, fault, handler, *words):
         self.check(expected, fault, "--lambda", "lambda_handlers." + handler, *words)

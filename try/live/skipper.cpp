@@ -105,7 +105,7 @@ Task<bool> Skipper::until_still(Sleepers& sleepers, const std::function<bool()>&
     sleepers.are_still();
     const bool is_loop_idle = co_await loop.yield();
     if (is_loop_idle && sleepers.are_still()) co_return !must_stop();
-    if (is_loop_idle) co_await loop.changed(pause);
+    co_await loop.changed(pause);
   }
   co_return false;
 }

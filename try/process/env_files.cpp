@@ -40,13 +40,16 @@ bool is_env_file(const std::filesystem::path& path) {
          ending != ".sample" && ending != ".template";
 }
 
-// python-dotenv and others load the first .env that they find in a folder or above it.
-std::string nearest_env_file() {
+// python-dotenv and others load the first .env that they find in a folder or above it. The second result is
+// false for a file outside the repository, which is less likely to be meant for this program.
+std::pair<std::string, bool> nearest_env_file() {
   std::error_code error;
   std::filesystem::path way;
+  bool is_inside = true;
   for (std::filesystem::path folder = std::filesystem::current_path(error);; folder = folder.parent_path()) {
-    if (std::filesystem::is_regular_file(folder / ".env", error)) return way / ".env";
-    if (!folder.has_relative_path()) return ".env";
+    if (std::filesystem::is_regular_file(folder / ".env", error)) return {way / ".env", is_inside};
+    if (!folder.has_relative_path()) return {".env", true};
+    is_inside = is_inside && !is_there(folder / ".git");
     way /= "..";
   }
 }
@@ -81,7 +84,7 @@ std::map<std::string, bool> env_files(const TrialOptions& options, const Variabl
     files[file] = true;
     for (const std::filesystem::path& folder : folders) files[folder / file] = true;
   }
-  files[nearest_env_file()] = true;
+  files.insert(nearest_env_file());
   for (const auto& [name, value] : given) words.push_back(value);  // such as DOTENV_CONFIG_PATH
   for (const std::string& word : words) {
     if (is_env_file(word)) files[std::filesystem::path(word).lexically_normal()] = true;

@@ -70,7 +70,8 @@ SchemaChange change_of(const ScriptPart& part) {
   const std::string text = lower_case(part.text);
   const bool may_remove = std::ranges::any_of(std::array{"drop", "delete", "remove", "truncate"},
                                               [&](const char* word) { return boost::contains(text, word); });
-  return {may_remove && is_among(verb, " do call select with ") ? changes : none};
+  const bool is_opaque = verb == "do" && !boost::contains(text, "create") && !boost::contains(text, "insert");
+  return {is_opaque || (may_remove && is_among(verb, " do call select with ")) ? changes : none};
 }
 
 // The last change of each object, without those that only add rows or columns to an object that is there.
@@ -94,16 +95,21 @@ bool undoes_something(std::string_view earlier, std::string_view section, const 
   const LastChanges before = last_changes_in(earlier, dialect);
   std::set<std::string> created;
   std::vector<SchemaChange> all;
+  bool restores = false;  // an index or a trigger has a name of its own, and names its table later
   read_script(section, dialect, [&](const ScriptPart& part) {
     const SchemaChange& change = all.emplace_back(change_of(part));
     if (change.kind == creates || change.kind == replaces) created.insert(change.object);
+    for (const std::string& word : part.words) {
+      const auto found = before.find(lower_case(word));
+      restores = restores || (change.kind == creates && found != before.end() && found->second == removes);
+    }
   });
-  return std::ranges::any_of(all, [&](const SchemaChange& change) {
-    const auto found = before.find(change.object);
-    const bool is_destructive = change.kind == removes || change.kind == changes;
-    if (found == before.end()) return is_destructive && !created.contains(change.object);
-    return is_destructive || change.kind == replaces || found->second == removes || marker == "down";
-  });
+  return restores || std::ranges::any_of(all, [&](const SchemaChange& change) {
+           const auto found = before.find(change.object);
+           const bool is_destructive = change.kind == removes || change.kind == changes;
+           if (found == before.end()) return is_destructive && !created.contains(change.object);
+           return is_destructive || change.kind == replaces || found->second == removes || marker == "down";
+         });
 }
 
 std::set<std::size_t> lines_with_comments(const std::string& sql, SqlDialect dialect) {

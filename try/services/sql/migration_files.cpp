@@ -86,7 +86,7 @@ std::string with_padded_numbers(const std::string& text) {
   std::string padded;
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t digits = std::min(text.size(), text.find_first_not_of("0123456789", at)) - at;
-    if (digits >= kDigitsOfDate && (at == 0 || text[at - 1] == '/')) {
+    if (digits >= kDigitsOfDate && text[at] != '0' && (at == 0 || text[at - 1] == '/')) {
       padded.append(kDigits, '9');
     } else if (digits > 0) {
       padded.append(kDigits - std::min(digits, kDigits), '0');

@@ -1,5 +1,6 @@
 #include "try/services/sql/other_database.hpp"
 
+#include <array>
 #include <boost/algorithm/string.hpp>
 #include <cstdlib>
 #include <filesystem>
@@ -18,8 +19,8 @@ namespace {
 
 class DatabaseGuard {
  public:
-  DatabaseGuard(std::string database, SqlDialect dialect)
-      : database_(std::move(database)), dialect_(dialect) {}
+  DatabaseGuard(std::string database, SqlDialect dialect, bool is_temporary)
+      : database_(std::move(database)), dialect_(dialect), is_temporary_(is_temporary) {}
 
   // `folder` is the one from which \ir finds its files.
   void check(const std::string& sql, const std::string& title, const std::filesystem::path& folder) {
@@ -71,6 +72,10 @@ class DatabaseGuard {
     const std::string& name = words[1];
     if (words.size() > 3 && std::count(words.begin() + 3, words.end(), "-") < std::ssize(words) - 3)
       return false;
+    if (is_temporary_)
+      return std::ranges::none_of(std::array{"://", "host", "port", "service"}, [&](const char* part) {
+        return boost::contains(name, part) && name.find_first_of(":=") != name.npos;
+      });
     return name == database_ || name == "-" || name == ":DBNAME" ||
            (keeps_server && boost::erase_all_copy(name, "'") == "dbname=" + database_);
   }
@@ -91,7 +96,8 @@ class DatabaseGuard {
       return at < words.size() && boost::iequals(words[at], word);
     };
     const std::size_t noun = is_at(0, "drop") ? 1 : is_at(0, "create") && is_at(2, "replace") ? 3 : 0;
-    if (noun == 0 || !(is_at(noun, "database") || (dialect_ == SqlDialect::mysql && is_at(noun, "schema"))))
+    if (is_temporary_ || noun == 0 ||
+        !(is_at(noun, "database") || (dialect_ == SqlDialect::mysql && is_at(noun, "schema"))))
       return "";
     const std::size_t at = noun + (is_at(noun + 1, "if") ? 3 : 1);
     if (at >= words.size() || words[at] == database_ || is_test_database(words[at])) return "";
@@ -100,16 +106,17 @@ class DatabaseGuard {
 
   std::string database_, error_;
   SqlDialect dialect_;
+  bool is_temporary_;
   std::set<std::filesystem::path> seen_;
 };
 
 }  // namespace
 
-std::string other_database_error(const TrialOptions& options) {
+std::string other_database_error(const TrialOptions& options, bool is_temporary) {
   const DatabaseAddress database = database_of(options);
   const DatabaseKind* const kind = database_kind_of(database);
   if (kind == nullptr) return "";
-  DatabaseGuard guard(database.name, kind->dialect);
+  DatabaseGuard guard(database.name, kind->dialect, is_temporary);
   for (const EffectCommand& command : sql_options(options)) {
     if (is_plain_sql(command.script))
       guard.check(without_down_sections(command.script, kind->dialect).sql, command.title(), "");

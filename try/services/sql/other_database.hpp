@@ -7,6 +7,7 @@ namespace ackboard::trial {
 
 // Reads the SQL and the files of every option, and the files that they include. Returns an error with the
 // place that switches to another database or drops one, or an empty string.
-std::string other_database_error(const TrialOptions& options);
+// On a temporary server, only a switch to another server is an error.
+std::string other_database_error(const TrialOptions& options, bool is_temporary);
 
 }  // namespace ackboard::trial

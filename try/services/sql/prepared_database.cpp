@@ -91,6 +91,7 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
   for (std::set<std::string> roles; roles.size() <= kMostRoles;) {
     server_.emplace(kTemporaryName, options_.interrupted, roles);
     start_server(fixed != 0 ? fixed : free_port());
+    refuse_other_databases();
     if (migrates && ending_.end == TrialEnd::tried) migrate();
     const std::string role = missing_role(ending_);
     if (role.empty() || !is_list_of_sql_files(options_.setting("migrate")) || !roles.insert(role).second)
@@ -139,7 +140,7 @@ void PreparedDatabase::use_database() {
 
 void PreparedDatabase::refuse_other_databases() {
   if (ending_.end != TrialEnd::tried) return;
-  if (const std::string error = other_database_error(options_); !error.empty())
+  if (const std::string error = other_database_error(options_, server_.has_value()); !error.empty())
     ending_ = {TrialEnd::bad_input, error, "", ""};
 }
 

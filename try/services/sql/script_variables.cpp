@@ -38,7 +38,7 @@ bool is_login_variable(const std::string& name) {
 // These have paths, but configure the consumer's runtime.
 bool is_runtime_variable(const std::string& name) {
   static const std::regex runtime(
-      R"((LD|DYLD|LC|GEM|JAVA)_.*|(PYTHON|RUBY)[A-Z]+|NODE_(PATH|OPTIONS)|(CLASS)?PATH|TZ|LANG)");
+      R"((LD|DYLD|LC|GEM|JAVA)_.*|(PYTHON|RUBY)[A-Z]+|NODE_(PATH|OPTIONS)|(CLASS)?PATH|HOME|TZ|LANG)");
   return std::regex_match(name, runtime);
 }
 
@@ -66,6 +66,11 @@ bool has_name_of_address(const std::string& name) {
 // A container has host names and folders of its own.
 bool is_only_for_container(const std::string& name, const std::string& value, const TrialOptions& options) {
   if (options.setting("start").empty() || boost::contains(value, "{")) return false;
+  // A port belongs to its host. With the shell's host, it would name a third server.
+  for (const auto& [other, other_value] : options.environment) {
+    if (name.ends_with("PORT") && other == name.substr(0, name.size() - 4) + "HOST")
+      return is_only_for_container(other, other_value, options);
+  }
   const std::string host = last_word_of(name).starts_with("HOST") ? value : DatabaseAddress(value).host;
   if (host.empty()) return value.starts_with('/') && !is_there(std::filesystem::path(value).parent_path());
   return !is_loopback(host) && std::ranges::count(options.allowed_hosts, host) == 0;
@@ -83,7 +88,8 @@ bool locates_store(const std::string& name, const std::string& value, const Vari
   if (is_only_for_consumer(name, value) || is_only_for_container(name, value, options)) return false;
   const auto old = exported.find(name);
   if (is_login_variable(name)) return old == exported.end();
-  return has_name_of_address(name) || has_form_of_address(value) ||
+  // A value such as "testing" selects a configuration, whatever its variable is called.
+  return boost::istarts_with(value, "test") || has_name_of_address(name) || has_form_of_address(value) ||
          (old != exported.end() && has_form_of_address(old->second));
 }
 
@@ -214,7 +220,7 @@ std::string replaced_variables_advice(const TrialOptions& options) {
   }
   return " Ackboard replaced the inherited " + boost::join(titles, ", ") +
          " to reach the trial's stores. To keep one that names a second store, add " +
-         boost::join(flags, " or ") + ".";
+         boost::join(flags, " or ") + ". Your consumer and the commands can then write to that store.";
 }
 
 }  // namespace ackboard::trial
