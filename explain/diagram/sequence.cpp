@@ -257,6 +257,7 @@ std::string marked_text(const SequenceRow& row) {
 
 std::vector<std::string> numbered_steps(const Sequence& sequence) {
   std::vector<std::string> lines;
+  lines.reserve(sequence.steps.size());
   for (const SequenceStep& step : sequence.steps)
     lines.push_back(std::to_string(lines.size() + 1) + ". " + step.text);
   return lines;

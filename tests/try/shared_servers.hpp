@@ -10,6 +10,7 @@
 class LentServer {
  public:
   explicit LentServer(const std::string& what)
+      // NOLINTNEXTLINE(bugprone-command-processor): the command is our own
       : lender_(popen(("exec '" ACKBOARD_SOURCE_DIR "/tests/try/servers.py' lend " + what).c_str(), "re")) {
     if (lender_ == nullptr) return;
     for (int byte = std::fgetc(lender_); byte != EOF && byte != '\n'; byte = std::fgetc(lender_))

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/text/unit_text.hpp"
+#include "try/process/clock/sleepers.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -6,9 +6,11 @@
 
 #include "try/core/net/trial_time.hpp"
 #include "try/live/supervisor.hpp"
-#include "try/process/clock/sleepers.hpp"
+#include "try/process/clock/shared_clock.hpp"
 
 namespace ackboard::trial {
+
+class Sleepers;
 
 // Why a trial with these options cannot skip time, or an empty string.
 std::string obstacle_to_skipping(const TrialOptions& options);

@@ -180,8 +180,8 @@ void PrivateNetwork::start_loopback() {
 void PrivateNetwork::try_entering() {
   for (std::size_t i = 0; const char* const name : {"user", "net", "mnt"}) {
     const std::string path = "/proc/" + std::to_string(keeper_) + "/ns/" + name;
-    if ((namespaces_.at(i++) = open(path.c_str(), O_RDONLY | O_CLOEXEC)) < 0)
-      return fail("open a namespace", errno);
+    const int opened = namespaces_.at(i++) = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    if (opened < 0) return fail("open a namespace", errno);
   }
   const pid_t child = fork_while_others_sleep();
   if (child == 0) {

@@ -161,7 +161,8 @@ std::vector<Credential> credentials_in(std::string_view text) {
     const auto at = static_cast<std::size_t>(word.data() - text.data());
     const auto add = [&](std::string_view name, std::string_view value) {
       if (value.empty()) return;
-      found.push_back({std::string(name), std::string(value), std::string(word.data(), value.data())});
+      const auto size = static_cast<std::size_t>(value.data() - word.data());
+      found.push_back({std::string(name), std::string(value), std::string(text.substr(at, size))});
     };
     // In "://user:password@", the user is not the name of a value.
     if (is_secret_name(word) && !text.substr(0, at).ends_with("//"))

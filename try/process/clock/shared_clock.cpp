@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <csignal>
+#include <algorithm>
 #include <fstream>
 #include <random>
 #include <stdexcept>
@@ -26,9 +26,9 @@ SharedClock* current_clock = nullptr;
 
 // The value that the new process would get, which can then be changed.
 std::string& variable_of(Launch& what, const std::string& name) {
-  for (auto each = what.environment.rbegin(); each != what.environment.rend(); ++each) {
-    if (each->first == name) return each->second;
-  }
+  const auto given = std::find_if(what.environment.rbegin(), what.environment.rend(),
+                                  [&](const auto& each) { return each.first == name; });
+  if (given != what.environment.rend()) return given->second;
   const char* const inherited = std::getenv(name.c_str());
   return what.environment.emplace_back(name, inherited == nullptr ? "" : inherited).second;
 }

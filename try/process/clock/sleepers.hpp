@@ -33,8 +33,6 @@ class Sleepers {
   // Returns true if no thread has run since the last call. One look alone could miss a thread that wakes
   // another.
   bool are_still();
-  // Looks for new threads, if this machine has started any.
-  void refresh();
 
   // What the threads wait for. Call this right after are_still() has returned true.
   struct Waits {

@@ -46,6 +46,7 @@ SchemaChange change_of(const ScriptPart& part) {
   using enum SchemaChange::Kind;
   if (part.kind == ScriptPart::Kind::command) return {changes};  // it may include a file
   std::vector<std::string> words;
+  words.reserve(part.words.size());
   for (const std::string& word : part.words) words.push_back(lower_case(word));
   if (words.empty()) return {};
   const auto has = [&](std::string_view list) {

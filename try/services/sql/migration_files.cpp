@@ -46,6 +46,7 @@ bool is_in_down_folder(const std::filesystem::path& file, const std::string& pat
 std::vector<std::string> expansions_of(const std::string& word, const std::string& assignments) {
   if (ackboard::shell_word(word) == word) return {word};
   const std::string command = "exec 2>/dev/null\n" + assignments + "printf '%s\\0' " + word;
+  // NOLINTNEXTLINE(bugprone-command-processor): the user wrote this word for a shell
   std::FILE* const shell = popen(command.c_str(), "r");
   if (shell == nullptr) return {word};
   std::vector<std::string> files;
