@@ -84,7 +84,7 @@ void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
   if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts)
     lasting_[job.id] = {connection.error,         kind.spread,
                         fault.moment.kind,        job.sights.back().operation,
-                        job.attempts - job.seeks, trial_now() + Timeouts::kOutage};
+                        job.attempts - job.seeks, loop.now_with_skips() + Timeouts::kOutage};
 }
 
 bool Injector::has_lasting_error(const Job& job) const {
@@ -93,7 +93,8 @@ bool Injector::has_lasting_error(const Job& job) const {
   if (found == lasting_.end()) return false;
   const LastingError& error = found->second;
   return error.spread == Spread::all_attempts ||
-         (error.delivery == job.attempts - job.seeks && job.seeks <= kMostSeeks && trial_now() < error.end);
+         (error.delivery == job.attempts - job.seeks && job.seeks <= kMostSeeks &&
+          loop.now_with_skips() < error.end);
 }
 
 const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) const {

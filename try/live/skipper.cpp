@@ -123,7 +123,7 @@ Task<> Skipper::wake_all(Sleepers& sleepers) {
   }
 }
 
-Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
+Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   if (!is_on() || is_skipping_ || is_held(run)) co_return co_await loop.sleep(pause);
   // A purge may now remove what the commands have counted for earlier runs.
   if (run.skipped > Timeouts::kLateEffect && supervisor_.closed_runs < run.index &&
@@ -135,7 +135,8 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
   const std::pair event(run.index, run.progress());
   if (std::exchange(last_event_, event) != event) last_event_at_ = trial_now();
   // The caller looks at the stores between two calls, and must not see the end of the work much too late.
-  end = std::min(end, trial_now() + std::max<Elapsed>(pause, (trial_now() - last_event_at_) / 2));
+  const Elapsed end =
+      trial_now() + std::min(most, std::max<Elapsed>(pause, (trial_now() - last_event_at_) / 2));
   const Elapsed real_end = loop.now() + 2 * pause, before = skipped_time;
   const std::function<bool()> must_stop = [&] {
     return loop.now() >= real_end || trial_now() >= end || run.progress() != event.second || is_held(run) ||
@@ -177,7 +178,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed end) {
 }
 
 void Patience::restart() {
-  start_ = trial_now();
+  start_ = context_.loop.now_with_skips();
   last_skip_at_ = context_.loop.now();
 }
 
@@ -188,7 +189,7 @@ void Patience::learn_recovery() const {
 Task<> Patience::step(Millis pause, Millis limit) {
   const Elapsed before = skipped_time;
   if (skips()) {
-    co_await skipper_.pass(run_, pause, start_ + std::max(limit, elapsed() + pause));
+    co_await skipper_.pass(run_, pause, std::max(limit - elapsed(), pause));
   } else {
     co_await context_.loop.sleep(pause);
   }

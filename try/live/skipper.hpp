@@ -4,7 +4,6 @@
 // Loop::now() stays on real time, and so does everything that the fault-free runs measure.
 #pragma once
 
-#include "try/core/net/trial_time.hpp"
 #include "try/live/supervisor.hpp"
 #include "try/process/clock/shared_clock.hpp"
 
@@ -44,8 +43,9 @@ class Skipper : private TrialContext {
   [[nodiscard]] bool must_restart() const { return must_restart_; }
   [[nodiscard]] Millis horizon() const { return horizon_; }
 
-  // Takes about `pause` of real time, or less if the run has an event or the trial's clock reaches `end`.
-  Task<> pass(Run& run, Millis pause, Elapsed end);
+  // Takes about `pause` of real time, or less if the run has an event or `most` has passed on the trial's
+  // clock.
+  Task<> pass(Run& run, Millis pause, Elapsed most);
 
   bool has_verdict = false;    // a failure is confirmed, so later runs need not wait until the horizon
   Millis longest_recovery{0};  // on the trial's clock
@@ -74,7 +74,9 @@ class Patience {
   void restart();
   // Call this when the work has come.
   void learn_recovery() const;
-  [[nodiscard]] Millis elapsed() const { return trial_since(start_); }
+  [[nodiscard]] Millis elapsed() const {
+    return std::chrono::floor<Millis>(context_.loop.now_with_skips() - start_);
+  }
   [[nodiscard]] bool skips() const {
     return run_.index >= context_.history.fault_free_runs && skipper_.is_on();
   }
@@ -92,7 +94,7 @@ class Patience {
   TrialContext context_;
   Skipper& skipper_;
   Run& run_;
-  Elapsed start_ = trial_now(), last_skip_at_ = context_.loop.now();
+  Elapsed start_ = context_.loop.now_with_skips(), last_skip_at_ = context_.loop.now();
 };
 
 }  // namespace ackboard::trial

@@ -334,9 +334,10 @@ Task<> Waiter::idle_for(Run& run, Millis time, const Condition& is_done) {
 
 Task<> Waiter::warm_up_queue(Run& run) {
   const Elapsed real_end = loop.now() + (traits.sees_commits ? Timeouts::kQueueWarmUp : Millis(0));
-  const Elapsed end = trial_now() + Timeouts::kSkippedWarmUp, limit = loop.now() + Timeouts::kProgress;
-  while (loop.is_ok() && trial_now() < end && loop.now() < (skipper.is_on() ? limit : real_end))
-    co_await skipper.pass(run, Timeouts::kPoll, end);
+  const Elapsed end = loop.now_with_skips() + Timeouts::kSkippedWarmUp,
+                limit = loop.now() + Timeouts::kProgress;
+  while (loop.is_ok() && loop.now_with_skips() < end && loop.now() < (skipper.is_on() ? limit : real_end))
+    co_await skipper.pass(run, Timeouts::kPoll, end - loop.now_with_skips());
 }
 
 bool Waiter::may_wait_for_lease(const Job& job) const {

@@ -8,7 +8,7 @@
 
 #include <boost/asio.hpp>
 
-#include "try/core/timeouts.hpp"
+#include "try/core/net/trial_time.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -27,6 +27,7 @@ class Loop {
  public:
   asio::io_context& io() { return io_; }
   [[nodiscard]] Elapsed now() const { return fake_now_ ? *fake_now_ : LoopClock::now() - start_; }
+  [[nodiscard]] Elapsed now_with_skips() const { return now() + skipped_time; }
   [[nodiscard]] Millis since(Elapsed time) const { return std::chrono::duration_cast<Millis>(now() - time); }
 
   // Ends the trial early. Only the first reason is kept, because it causes the others.
