@@ -29,6 +29,7 @@ Node command_report(const std::string& command, const std::string& file, const s
   const std::string line = "'" + std::string(kCommandPath) + "' " + command + " '" + file + "' " + options +
                            " --format json 2>/dev/null";
   INFO(line);
+  // NOLINTNEXTLINE(bugprone-command-processor): the command is our own
   FILE* pipe = ::popen(line.c_str(), "r");
   REQUIRE(pipe != nullptr);
   std::string output;
@@ -291,6 +292,7 @@ TEST_CASE("the page of a level shows its balance, refund or scan", "[player][rec
     const std::string line = "'" + std::string(kCommandPath) + "' page '" +
                              std::string(source_path("levels/data/" + level + ".json")) + "' --variant " +
                              variant + " --single '" + file + "' >/dev/null 2>&1";
+    // NOLINTNEXTLINE(bugprone-command-processor): the command is our own
     REQUIRE(std::system(line.c_str()) == 0);
     return read_whole_file(file).value_or("");
   };

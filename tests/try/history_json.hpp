@@ -73,9 +73,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,
     longest_step, work_after_ack, longest_lease, longest_retry, shared_queue, filled_retry_queue, has_proxy,
     watches_sqlite, unseen_effects, other_servers, repeatable_operations, aged_columns, deadline_columns,
-    gaps, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files, uncompared,
-    doubts, unchanged_states, declinable_operations, assumptions, splits_transactions, names_payment_first,
-    uses_redis, is_watch_refused, expiring_keys, unix_server)
+    gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files,
+    uncompared, doubts, unchanged_states, declinable_operations, assumptions, splits_transactions,
+    names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

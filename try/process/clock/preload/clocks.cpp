@@ -149,26 +149,29 @@ REPLACE(time_t, time, (time_t * copy)) {
 }
 
 // Programs that were built before glibc 2.33 call the forms with a version number.
-#define REPLACE_STATUS(suffix)                                                                             \
-  REPLACE(int, stat##suffix, (const char* path, struct stat* status)) {                                    \
-    return status_at(AT_FDCWD, path, status, 0);                                                           \
-  }                                                                                                        \
-  REPLACE(int, lstat##suffix, (const char* path, struct stat* status)) {                                   \
-    return status_at(AT_FDCWD, path, status, AT_SYMLINK_NOFOLLOW);                                         \
-  }                                                                                                        \
-  REPLACE(int, fstat##suffix, (int file, struct stat* status)) { return status_of(file, status); }         \
-  REPLACE(int, fstatat##suffix, (int folder, const char* path, struct stat* status, int flags)) {          \
-    return status_at(folder, path, status, flags);                                                         \
-  }                                                                                                        \
-  REPLACE(int, __xstat##suffix, (int, const char* path, struct stat* status)) {                            \
-    return status_at(AT_FDCWD, path, status, 0);                                                           \
-  }                                                                                                        \
-  REPLACE(int, __lxstat##suffix, (int, const char* path, struct stat* status)) {                           \
-    return status_at(AT_FDCWD, path, status, AT_SYMLINK_NOFOLLOW);                                         \
-  }                                                                                                        \
-  REPLACE(int, __fxstat##suffix, (int, int file, struct stat* status)) { return status_of(file, status); } \
-  REPLACE(int, __fxstatat##suffix, (int, int folder, const char* path, struct stat* status, int flags)) {  \
-    return status_at(folder, path, status, flags);                                                         \
+#define REPLACE_STATUS(suffix)                                                                     \
+  REPLACE(int, stat##suffix, (const char* path, struct stat* status)) {                            \
+    return status_at(AT_FDCWD, path, status, 0);                                                   \
+  }                                                                                                \
+  REPLACE(int, lstat##suffix, (const char* path, struct stat* status)) {                           \
+    return status_at(AT_FDCWD, path, status, AT_SYMLINK_NOFOLLOW);                                 \
+  }                                                                                                \
+  REPLACE(int, fstat##suffix, (int file, struct stat* status)) { return status_of(file, status); } \
+  REPLACE(int, fstatat##suffix, (int folder, const char* path, struct stat* status, int flags)) {  \
+    return status_at(folder, path, status, flags);                                                 \
+  }                                                                                                \
+  REPLACE_INTERNAL(int, xstat##suffix, (int, const char* path, struct stat* status)) {             \
+    return status_at(AT_FDCWD, path, status, 0);                                                   \
+  }                                                                                                \
+  REPLACE_INTERNAL(int, lxstat##suffix, (int, const char* path, struct stat* status)) {            \
+    return status_at(AT_FDCWD, path, status, AT_SYMLINK_NOFOLLOW);                                 \
+  }                                                                                                \
+  REPLACE_INTERNAL(int, fxstat##suffix, (int, int file, struct stat* status)) {                    \
+    return status_of(file, status);                                                                \
+  }                                                                                                \
+  REPLACE_INTERNAL(int, fxstatat##suffix,                                                          \
+                   (int, int folder, const char* path, struct stat* status, int flags)) {          \
+    return status_at(folder, path, status, flags);                                                 \
   }
 REPLACE_STATUS()
 REPLACE_STATUS(64)

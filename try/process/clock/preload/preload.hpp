@@ -21,6 +21,11 @@
   [[gnu::visibility("default")]] result replace_##name parameters asm(#name); \
   result replace_##name parameters
 
+// Defines the C function `__name`.
+#define REPLACE_INTERNAL(result, name, parameters)                                 \
+  [[gnu::visibility("default")]] result replace_##name parameters asm("__" #name); \
+  result replace_##name parameters
+
 // The function that `name` would be without this library.
 #define NEXT(name)                                             \
   ([] {                                                        \

@@ -111,12 +111,12 @@ REPLACE(int, ppoll, (pollfd * files, nfds_t count, const timespec* timeout, cons
 }
 
 // With _FORTIFY_SOURCE, programs call these two instead.
-REPLACE(int, __poll_chk, (pollfd * files, nfds_t count, int timeout, std::size_t)) {
+REPLACE_INTERNAL(int, poll_chk, (pollfd * files, nfds_t count, int timeout, std::size_t)) {
   return replace_poll(files, count, timeout);
 }
 
-REPLACE(int, __ppoll_chk,
-        (pollfd * files, nfds_t count, const timespec* timeout, const sigset_t* mask, std::size_t)) {
+REPLACE_INTERNAL(int, ppoll_chk,
+                 (pollfd * files, nfds_t count, const timespec* timeout, const sigset_t* mask, std::size_t)) {
   return replace_ppoll(files, count, timeout, mask);
 }
 
