@@ -35,7 +35,7 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
         return "Shorten the retry delay to less than 30 s for the trial.";
       return "Shorten the queue's retry delay and locks for the trial, or outlast them, such as with --wait "
              "3min." +
-             std::string(answer.sees_commits || answer.store == TrialAnswer::Store::redis
+             std::string(answer.queue_library == "BullMQ" || answer.queue_library == "pg-boss"
                              ? " For BullMQ and pg-boss, leave out --unfinished, so that Ackboard ends the "
                                "locks itself."
                              : "");

@@ -211,6 +211,15 @@ enum class Durability : std::uint8_t {
   read,         // nothing, and it takes no lock
 };
 
+// What a step has to do with a queue in a store. The last two members are known only in the first run.
+struct QueueStep {
+  bool is_of_library = false;       // a queue library sent the request, for its own data
+  bool is_deferred = false;         // Redis executes it with the rest of its transaction
+  bool stores_job = false;          // it writes the job's payload
+  bool moves_job = false;           // the job is taken, finished or handed on here
+  std::optional<bool> holds_job{};  // whether a store has the job as unfinished
+};
+
 // What the guest did with a job while nothing was wrong, in order.
 struct Sight {
   MomentKind kind = MomentKind::delivered;
@@ -218,6 +227,7 @@ struct Sight {
   std::string key{};        // of a charge, with {id} or {number} where it names the job; empty: none
   Durability durability = Durability::lasting;
   bool is_of_start = false;  // a restarted process sent it before it was ready
+  QueueStep queue{};
 };
 
 enum class TrialEnd : std::uint8_t {
@@ -300,6 +310,7 @@ struct TrialAnswer : Ending {
   bool repeats_mails = false;                   // after a fault where no consumer could avoid it
   bool changes_keys = false;                    // a redelivered payment got another idempotency key
   bool asks_again = false;                      // a call that was cut off is repeated without a new delivery
+  std::string queue_library{};                  // of --enqueue or --worker, if it is known
   std::string advice_on_loss{};                 // for the consumer's client library, if that is known
   std::vector<LocatedRun> located_runs;         // for judge_again(); their secrets are not masked
 

@@ -43,6 +43,10 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"decline",
      "[Declines](try-failures.md#messages-that-cannot-succeed) every attempt at the charge, by default with "
      "402."},
+    {"overlap",
+     "Pauses a worker at its first write for a job, lets a second worker pass that write, and then lets both "
+     "go on.",
+     "`--enqueue`, and a claim that your own code makes."},
     {"deadlock",
      "Fails a statement that can wait for a lock. MySQL returns 1213 and rolls back the transaction; "
      "PostgreSQL returns 40P01 and aborts it.",

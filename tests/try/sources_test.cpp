@@ -85,7 +85,7 @@ TEST_CASE("the sources --sqs and --enqueue refuse options that cannot work") {
   other_store.add_pair("proxy", "mysql=" + closed);
   CHECK(mentions(result_of(other_store), "a queue in this store needs --unfinished"));
   Settings settings{{"enqueue", "true {id}"}, {"database", "postgres://" + closed + "/test"}};
-  CHECK(mentions(error_with(settings), "no queue of BullMQ or pg-boss holds"));
+  CHECK(mentions(error_with(settings), "no store that Ackboard reads holds"));
   settings["unfinished"] = "echo job 14";
   CHECK(mentions(error_with(settings), "the queue is not empty"));
   settings["unfinished"] = "true";

@@ -60,12 +60,31 @@ struct LaterChanges {
   std::set<std::string> effects;  // the names of --effect and --state; that of --effects is empty
 };
 
+// A library of known_queues.jsonc in one store.
+struct FoundQueue {
+  std::size_t library = 0;
+  std::string store, variable;  // the latter is the text for {} in its names
+
+  friend auto operator<=>(const FoundQueue&, const FoundQueue&) = default;  // NOLINT(*-use-nullptr)
+};
+
+// What its queue's rows say about a job at the end of a run.
+enum class QueueFate : std::uint8_t { none, waiting, taken, given_up };
+struct PlaceInQueue {
+  QueueFate fate = QueueFate::none;
+  std::string place{};
+};
+
 // What the snapshots of all runs have shown.
 struct StoreCatalog {
   std::map<StorePlace, PlaceInfo> places;
   std::map<StorePlace, std::string> unread;   // with the reason; the name is empty for a whole store
   std::map<std::string, LaterChanges> after;  // by provider operation
   std::set<StorePlace> periodic;              // time alone changes their shared rows, and no payment does
+  std::set<FoundQueue> queue_libraries;
+  std::string queue_library;           // the name of the one that has the jobs
+  std::set<std::string> queue_places;  // their changes were left out of the runs
+  std::set<std::string> job_lookups;   // the queries that returned a job which they did not name
 
   // A proxied request writes the place, and no commit is visible. An empty name stands for the whole store.
   void note_request_write(const StorePlace& place) { after[kProxiedRequest].columns[place]; }

@@ -239,6 +239,13 @@ constexpr std::array kFaultKinds{
               .error = ErrorKind::deadlock,
               .skipped_with = FaultAction::fail,
               .needs_clear_harm = true},
+    FaultKind{.action = FaultAction::overlap,
+              .words = {"overlap", "two workers inside one job", " was paused ",
+                        ", and it continued while a second process was working on the same payment"},
+              .stage = Stage::races,
+              .moves = {Move::redeliver},
+              .skipped_with = FaultAction::twin,
+              .interleaves = true},
 };
 
 constexpr bool is_indexed_by_action() {

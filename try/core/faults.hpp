@@ -66,6 +66,7 @@ struct FaultKind {
   std::optional<FaultAction> reference{};     // its run shows the right end state
   std::optional<FaultAction> skipped_with{};  // --skip of that fault also covers this one
   bool needs_clear_harm = false;  // without a contract, an unclear difference is only a stated guess
+  bool interleaves = false;       // the first copy continues while the second is inside the job
 
   [[nodiscard]] constexpr bool makes(Move move) const { return moves[0] == move || moves[1] == move; }
   [[nodiscard]] constexpr bool has_moves() const { return moves[0] != Move::none; }

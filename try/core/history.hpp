@@ -66,6 +66,7 @@ struct Job {
   std::string delay;                   // why a relay may have been right to wait at that time
   std::string due_later;               // the evidence that its queue will run it after the horizon
   std::vector<std::string> put_aside;  // the destinations from which it may still return
+  PlaceInQueue in_queue;
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
   [[nodiscard]] bool can_succeed() const { return role == JobRole::usual || role == JobRole::fresh; }

@@ -102,6 +102,7 @@ enum class FaultAction : std::uint8_t {
   unrelated_event,
   sibling_events,
   deadlock,
+  overlap,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.

@@ -1,5 +1,7 @@
 #include "try/core/popped_jobs.hpp"
 
+#include <algorithm>
+
 namespace ackboard::trial {
 
 bool is_destructive_pop(const std::string& request) {
@@ -13,12 +15,39 @@ bool was_popped(const Job& job) {
   });
 }
 
-// The responses to a push and to its pop can come in either order, so each cut of a response counts.
-bool may_lose_popped_job(const History& history, const TrialFault& fault) {
+bool is_stored_during_work(const std::vector<Sight>& sights) {
+  const auto pop = std::ranges::find_if(sights, is_destructive_pop, &Sight::operation);
+  const auto last = std::find_if(sights.rbegin(), std::make_reverse_iterator(pop), [](const Sight& each) {
+    return !each.queue.is_of_library && !is_unnamed_step(each.kind) && party_at(each.kind) != Party::source;
+  });
+  return last.base() != pop && last->queue.holds_job == true;
+}
+
+// Where the first run shows nothing, only a library's own requests can lie between the pop and the next
+// write.
+bool is_popped_at(const History& history, const Moment& moment) {
+  const std::vector<Job>& jobs = history.fault_free().jobs;
+  if (!was_popped(jobs.back())) return false;
+  if (!is_stored_during_work(jobs.back().sights) || party_at(moment.kind) == Party::source) return true;
+  std::uint32_t count = 0;
+  for (const Sight& sight : jobs.at(std::min<std::size_t>(moment.job, jobs.size()) - 1).sights) {
+    if (sight.kind == moment.kind && ++count == moment.count) return sight.queue.holds_job != true;
+  }
+  return party_at(moment.kind) == party_at(MomentKind::called);
+}
+
+// The responses to a push and to its pop can come in either order, so each cut of a response counts. Among
+// several jobs, any one may have been popped just before a kill.
+bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, const TrialFault& fault) {
   const FaultKind& kind = kind_of(fault.action);
-  return was_popped(history.fault_free().jobs.back()) &&
-         (kind.makes(Move::kill) || kind.makes(Move::kill_child) ||
-          (kind.makes(Move::cut) && fault.moment.kind == MomentKind::called));
+  const Job& usual = history.fault_free().jobs.back();
+  const bool kills = kind.makes(Move::kill) || kind.makes(Move::kill_child);
+  if (kills && (schedule.pace != Pace::serial || schedule.has_batch())) return was_popped(usual);
+  const bool has_library =
+      std::ranges::any_of(usual.sights, [](const Sight& each) { return each.queue.is_of_library; });
+  const bool cuts = kind.makes(Move::cut) && (fault.moment.kind == MomentKind::called ||
+                                              (has_library && fault.moment.kind == MomentKind::calling));
+  return (kills || cuts) && is_popped_at(history, fault.moment);
 }
 
 }  // namespace ackboard::trial

@@ -1,4 +1,5 @@
-// A pop from Redis is a delivery and its acknowledgment in one, so a crash loses the job.
+// A pop from Redis is a delivery and its acknowledgment in one, so a crash loses the job unless the worker
+// has stored it again.
 #pragma once
 
 #include "try/core/history.hpp"
@@ -8,7 +9,11 @@ namespace ackboard::trial {
 // The request starts with its command, as in "BRPOP to redis".
 bool is_destructive_pop(const std::string& request);
 bool was_popped(const Job& job);
+// Whether a store holds a popped job while the application works on it. These are the steps of one job.
+bool is_stored_during_work(const std::vector<Sight>& sights);
+// Whether the job of the fault-free run had been popped at this point, and was in no store.
+bool is_popped_at(const History& history, const Moment& moment);
 // Whether the fault can lose a job that the consumer takes with a pop. "--skip pop" leaves these out.
-bool may_lose_popped_job(const History& history, const TrialFault& fault);
+bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, const TrialFault& fault);
 
 }  // namespace ackboard::trial

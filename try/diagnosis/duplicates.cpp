@@ -157,6 +157,10 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
         "accept that with --review. If your endpoint never receives both types, or only one has your "
         "metadata, add --skip \"second event type\"."};
   if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
+  if (seen.has(FaultAction::overlap) && seen.row.faults.size() == 1 && seen.is_in_store())
+    return Diagnosis{"Two workers both take the job, because its claim does not check that it is still free.",
+                     "Claim the job with one conditional write, and go on only if that changed it. In SQL, "
+                     "use UPDATE ... WHERE, or SELECT ... FOR UPDATE SKIP LOCKED in the same transaction."};
   if (seen.was_interrupted() && !seen.shows(Clue::second_copy)) {
     if (seen.harm == Harm::duplicate_mail || seen.makes(Move::kill)) return std::nullopt;
     return Diagnosis{"Your consumer repeats " + seen.effect() + " within one delivery.",
@@ -193,6 +197,10 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
                          " shows only that the payment has begun, and nothing stops a repeat of " +
                          seen.effect() + ".",
                      atomic_record_fix(seen)};
+  if (!seen.answer.queue_library.empty() && !seen.answer.source->has_queue)
+    return Diagnosis{"No atomic check stops a second copy of the payment.",
+                     "Deduplicate in the task too, because " + seen.answer.queue_library +
+                         " can run it twice. " + atomic_record_fix(seen)};
   return Diagnosis{"No atomic check stops a second copy of the payment.", atomic_record_fix(seen)};
 }
 

@@ -1,6 +1,7 @@
 // The causes of a payment that was interrupted and never finished.
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "try/core/known_queues.hpp"
 #include "try/core/popped_jobs.hpp"
 #include "try/diagnosis/symptom.hpp"
 
@@ -28,11 +29,16 @@ std::string advice_on_loss(const TrialAnswer& answer) {
   return answer.advice_on_loss.empty() ? std::string(answer.source->advice_on_loss) : answer.advice_on_loss;
 }
 
+// The wording of the consumer's queue library, if it has one for this kind of advice.
+std::string in_own_terms(const TrialAnswer& answer, const std::string& kind, const std::string& otherwise) {
+  const std::string own = queue_advice(
+      answer.queue_library.empty() && answer.uses_celery ? "Celery" : answer.queue_library, kind);
+  return own.empty() ? otherwise : own;
+}
+
 Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
   return {"The message is acknowledged before the work is done.",
-          answer.uses_celery
-              ? "In Celery, set acks_late and task_reject_on_worker_lost, and make the task idempotent."
-              : advice_on_loss(answer)};
+          in_own_terms(answer, "early_ack", advice_on_loss(answer))};
 }
 
 MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
@@ -66,13 +72,13 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
 
 // The last delivery got an error, and none followed.
 Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
-  const std::string retry(seen.answer.source->advice_on_error);
+  const std::string retry =
+      in_own_terms(seen.answer, "retry", std::string(seen.answer.source->advice_on_error));
   if (seen.answer.uses_celery && seen.ends_at(MomentKind::published))
     return {"The task is acknowledged, although the message that it published was lost.",
             "Check that broker_transport_options has confirm_publish, which Celery leaves off by default."};
   if (seen.answer.uses_celery && !seen.shows(Clue::retried_error))
-    return {"Celery does not retry a task that raises an error.",
-            "Set autoretry_for on the task, or call self.retry()."};
+    return {"Celery does not retry a task that raises an error.", retry};
   if (seen.ends_at(MomentKind::aws_item))
     return {"A failed item of an AWS request is not sent again.",
             "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "
@@ -170,7 +176,7 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
   if (seen.shows(Clue::failed_job))
     return Diagnosis{
         "The job in " + seen.text_of(Clue::failed_job) + " has failed, and its queue does not retry it.",
-        "Allow the job more attempts, with a delay: attempts in BullMQ, or retryLimit in pg-boss."};
+        in_own_terms(seen.answer, "retry", "Allow the job more attempts, with a delay.")};
   if (seen.shows(Clue::pending_row))
     return Diagnosis{
         "The payment's row in " + seen.text_of(Clue::pending_row) +
@@ -194,6 +200,11 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
 
 // Whether a crash or a reset hit a job that Redis had already removed from its list.
 bool loses_popped_job(const Symptom& seen) {
+  const bool is_stored = is_stored_during_work(seen.answer.sights);
+  if (is_stored || !seen.answer.queue_library.empty())
+    return seen.shows(Clue::unstored_job) &&
+           (seen.makes(Move::kill) || seen.makes(Move::kill_child) || seen.makes(Move::terminate) ||
+            (seen.makes(Move::cut) && !seen.row.request.empty()));
   if (seen.makes(Move::cut)) return seen.ends_at(MomentKind::called) && is_destructive_pop(seen.row.request);
   if (!seen.makes(Move::kill) && !seen.makes(Move::kill_child) && !seen.makes(Move::terminate)) return false;
   const auto pops_job = [&](const StoryLine& line) {
@@ -205,6 +216,36 @@ bool loses_popped_job(const Symptom& seen) {
   return std::ranges::any_of(seen.answer.sights, is_destructive_pop, &Sight::operation) &&
          std::none_of(fault, seen.row.story.end(), pops_job) &&
          (std::any_of(seen.row.story.begin(), fault, pops_job) || seen.shows(Clue::fault_after_ack));
+}
+
+Diagnosis diagnosis_of_pop(const TrialAnswer& answer) {
+  const std::string library = answer.queue_library.empty() ? "Your worker" : answer.queue_library;
+  const std::string plain =
+      "Keep the job in Redis until it is done: take it with BLMOVE, and requeue the jobs of a dead worker. "
+      "If you accept this loss, as Sidekiq's default fetch does, add --skip pop.";
+  if (is_stored_during_work(answer.sights))
+    return {library +
+                " pops the job from Redis, and stores it again only with its next request. That window is " +
+                (answer.queue_library.empty() ? "short." : library + "'s own."),
+            in_own_terms(answer, "pop", plain)};
+  return {answer.queue_library.empty() ? "A pop removes the job from Redis before its work is done."
+                                       : library + " removes the job from Redis before its work is done.",
+          in_own_terms(answer, "early_ack", plain)};
+}
+
+// The queue's rows show the job as taken, although no worker has it.
+MaybeDiagnosis diagnosis_of_taken_job(const Symptom& seen) {
+  if (!seen.shows(Clue::taken_job) || !seen.was_interrupted()) return std::nullopt;
+  const std::string job =
+      "the job in " + seen.text_of(Clue::taken_job) + " claimed, and nothing takes it up again.";
+  if (seen.makes(Move::kill) || seen.makes(Move::kill_child) || seen.makes(Move::terminate))
+    return Diagnosis{
+        "A worker that ends leaves " + job,
+        in_own_terms(seen.answer, "rescue",
+                     "Give each claim a lease, and take a job again when its lease has expired.")};
+  return Diagnosis{"An error leaves " + job,
+                   in_own_terms(seen.answer, "rescue",
+                                "Release the job after an error, or give each claim a lease that expires.")};
 }
 
 }  // namespace
@@ -233,13 +274,15 @@ MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen) {
 }
 
 MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
+  if (seen.shows(Clue::early_job))
+    return Diagnosis{
+        "The job is enqueued before its transaction commits, so a quick worker does not find the rows.",
+        in_own_terms(seen.answer, "on_commit",
+                     "Enqueue the job after the commit, or write it to an outbox in the same transaction.")};
+  if (MaybeDiagnosis known = diagnosis_of_taken_job(seen)) return known;
   if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
     return diagnosis_of_stuck_payment(seen);
-  if (loses_popped_job(seen))
-    return Diagnosis{
-        "A pop removes the job from Redis before its work is done.",
-        "Keep the job in Redis until it is done: take it with BLMOVE, and requeue the jobs of a dead worker. "
-        "If you accept this loss, as Sidekiq's default fetch does, add --skip pop."};
+  if (loses_popped_job(seen)) return diagnosis_of_pop(seen.answer);
   if (MaybeDiagnosis known = diagnosis_of_leftover(seen)) return known;
   if (!seen.was_interrupted()) {
     if (MaybeDiagnosis known = diagnosis_of_conflict(seen)) return known;
@@ -255,7 +298,8 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   const FaultKind& last = kind_of(seen.row.faults.back().action);
   const bool is_error = (last.makes(Move::fail) || last.makes(Move::cut) || last.makes(Move::delay)) &&
                         !seen.ends_at(MomentKind::delivered);
-  if (acknowledges_early(seen.answer) && !(is_error && seen.answer.uses_celery))
+  const bool is_kept = is_stored_during_work(seen.answer.sights);
+  if (acknowledges_early(seen.answer) && !is_kept && !(is_error && seen.answer.uses_celery))
     return acknowledged_too_early(seen.answer);
   // A client may send its request again after a reset, and then find its own mark.
   const bool is_resent =

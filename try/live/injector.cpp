@@ -75,7 +75,12 @@ bool Injector::is_step_of_start(MomentKind point, Consumer& consumer) {
 
 void Injector::learn_from_baseline(MomentKind point, const Job& job, const Connection& connection) {
   const Consumer& consumer = *connection.consumer;
-  if (!consumer.run->is_watched && job.seen.size() > 1)
+  // A library's poll can come long before the job.
+  const bool has_begun =
+      options.setting("enqueue").empty() || std::ranges::any_of(job.sights, [](const Sight& each) {
+        return !each.queue.is_of_library || !is_unnamed_step(each.kind);
+      });
+  if (!consumer.run->is_watched && job.seen.size() > 1 && has_begun)
     traits.longest_step =
         std::max(traits.longest_step, loop.since(std::max(job.last_seen_at, consumer.start.ended_at)));
   if (point_of(point, kind_).faults == PointFaults::kill_child && source_->is_from_child(connection))
@@ -104,9 +109,11 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   if (takes_over_in_race(*job, consumer)) co_await yield_to_paused(*job);
   supervisor_.trace_output(run);
   if (run.is_duplicating) {  // the event may belong to either copy, so it is no injection point
+    const bool yields = waits_for_first_copy(point, *job, consumer);
     ++job->seen_of_copy[point];
     trace(run, {point, job->number, 1}, *connection, request, detail, true);
-    co_return true;
+    if (yields) co_await yield_to_first_copy(run);
+    co_return !yields || !consumer.is_dead;
   }
   const Moment moment{point, job->number, ++job->seen[point]};
   if (run.is_baseline()) learn_from_baseline(point, *job, *connection);

@@ -55,6 +55,8 @@ class Injector : private TrialContext {
   Task<> race(Job& job, ConsumerPointer paused);
   [[nodiscard]] bool takes_over_in_race(const Job& job, const Consumer& consumer) const;
   Task<> yield_to_paused(Job& job);
+  [[nodiscard]] bool waits_for_first_copy(MomentKind point, const Job& job, const Consumer& consumer) const;
+  Task<> yield_to_first_copy(Run& run);
   Task<> terminate(ConsumerPointer consumer);
   Task<> stall(Run& run, ConnectionPointer connection);
   Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);

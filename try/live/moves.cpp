@@ -176,6 +176,24 @@ Task<> Injector::yield_to_paused(Job& job) {
   if (paused) co_await waiter_.until_idle(paused, waiter_.blocked_window(), Timeouts::kIdleLimit, is_done);
 }
 
+// The second worker has made the write at which the first is paused, and is about to take its next step.
+bool Injector::waits_for_first_copy(MomentKind point, const Job& job, const Consumer& consumer) const {
+  const Run& run = history.runs[job.run];
+  if (run.hits == 0 || &consumer == last_hit().get()) return false;
+  const auto& [action, moment] = run.faults[run.hits - 1];
+  return kind_of(action).interleaves && moment.job == job.number && job.seen_of_copy.contains(moment.kind) &&
+         point != MomentKind::committing && party_at(point) != Party::source &&
+         !point_of(point, kind_).is_inbound;
+}
+
+// The source ends the first copy's pause when the second worker rests.
+Task<> Injector::yield_to_first_copy(Run& run) {
+  const ConsumerPointer first = last_hit();
+  announce(run, "Ackboard pauses the second copy here until the first has gone on.");
+  while (run.is_duplicating && loop.is_ok()) co_await loop.changed(Timeouts::kFastPoll);
+  if (first) co_await waiter_.until_idle(first, waiter_.blocked_window(), Timeouts::kIdleLimit);
+}
+
 Task<> Injector::stall(Run& run, ConnectionPointer connection) {
   announce(run, "The provider delays its response.");
   run.is_stalled = true;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/live/file_use.hpp"
+#include "try/live/queue_watch.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -52,10 +53,20 @@ Task<> EffectProbe::mark_http_request(MomentKind point, Job& job) {
   discount_pause(job, loop.now() - start);
 }
 
+Task<> EffectProbe::follow_job(Job& job) {
+  const Elapsed start = loop.now();
+  const bool was_probing = std::exchange(supervisor_.is_probing, true);
+  co_await supervisor_.stores.queue().at_step(job);
+  if (was_probing) co_return;
+  supervisor_.is_probing = false;
+  discount_pause(job, loop.now() - start);
+}
+
 Task<> EffectProbe::at(MomentKind point, Job& job) {
   const Run& run = history.fault_free();
   if (history.runs.size() == 1 && http_writes_.needs_snapshot(job.sights.back()))
     co_await mark_http_request(point, job);
+  if (history.runs.size() == 1 && supervisor_.stores.queue().exists()) co_await follow_job(job);
   // An endpoint may go on with its start until it takes the first step for the payment.
   const bool ends_start = run.moments.size() == 2 && run.moments.front().kind == MomentKind::delivered &&
                           !source_of(options).has_queue && !point_of(point, source_of(options)).is_inbound &&

@@ -28,6 +28,7 @@ class EffectProbe : private TrialContext {
   [[nodiscard]] Readings readings_of(const Job& job) const;
   Task<> mark_request(Job& job);
   Task<> mark_http_request(MomentKind point, Job& job);
+  Task<> follow_job(Job& job);
   void compare(const Job& job, bool is_explained);
 
   Supervisor& supervisor_;

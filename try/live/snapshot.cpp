@@ -4,6 +4,7 @@
 #include <boost/crc.hpp>
 #include <nlohmann/json.hpp>
 
+#include "try/core/base64.hpp"
 #include "try/core/elements.hpp"
 
 namespace ackboard::trial {
@@ -114,13 +115,26 @@ RowChange shortened_change(const StorePlace& place, Values old_row, Values new_r
   return {place, std::move(old_row), std::move(new_row), owner};
 }
 
+// The decoded words of a text that are long enough to hold a payment's ID in Base64.
+std::string decoded_words(std::string_view text) {
+  constexpr std::string_view kLetters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  constexpr std::size_t kShortestWord = 12;
+  std::string bytes;
+  for (std::size_t start = 0, end = 0; start < text.size(); start = end + 1) {
+    end = std::min(text.find_first_not_of(kLetters, start), text.size());
+    if (end - start >= kShortestWord) (bytes += bytes_of_base64(text.substr(start, end - start))) += ' ';
+  }
+  return bytes;
+}
+
 class TableDifference {
  public:
   TableDifference(const StorePlace& place, const Table& before, const Table& after,
-                  const std::set<JobId>& known)
+                  const std::set<JobId>& known, IdSearch search)
       : place_(place),
         info_(after.rows == 0 ? before.info : after.info),
         known_(known),
+        search_(search),
         is_one_row_(before.rows == 1 && after.rows == 1),
         before_(before),
         after_(after) {}
@@ -150,7 +164,7 @@ class TableDifference {
     std::set<JobId> in_unique, in_any;
     for (const auto& [column, value] : row) {
       const bool is_unique = info_.unique.contains(column);
-      find_id(value, [&](JobId id) {
+      find_id(search_ == IdSearch::in_text ? value : value + " " + decoded_words(value), [&](JobId id) {
         if (known_.contains(id)) (is_unique ? in_unique : in_any).insert(id);
         return false;
       });
@@ -205,6 +219,7 @@ class TableDifference {
   const StorePlace& place_;
   const PlaceInfo& info_;
   const std::set<JobId>& known_;
+  IdSearch search_;
   bool is_one_row_;
   const Table &before_, &after_;
   std::vector<Values> removed_, added_;
@@ -221,7 +236,8 @@ void Snapshot::add(const StorePlace& place, TableWriter& writer) {
 }
 
 std::vector<RowChange> changes_between(const Snapshot& before, const Snapshot& after,
-                                       const std::set<JobId>& known, std::set<StorePlace>* skipped) {
+                                       const std::set<JobId>& known, std::set<StorePlace>* skipped,
+                                       IdSearch search) {
   Tables old = before.tables, now = after.tables;
   for (const auto& each : after.initial) {
     if (!before.initial.contains(each.first)) old.insert(each);
@@ -232,7 +248,7 @@ std::vector<RowChange> changes_between(const Snapshot& before, const Snapshot& a
   for (const auto& [place, table] : now) {
     const auto& earlier = old.emplace(place, empty).first->second;
     if (earlier == table || before.lacks(place) || after.lacks(place)) continue;
-    const bool is_complete = TableDifference(place, *earlier, *table, known).append_to(changes);
+    const bool is_complete = TableDifference(place, *earlier, *table, known, search).append_to(changes);
     if (!is_complete && skipped != nullptr) skipped->insert(place);
   }
   return changes;

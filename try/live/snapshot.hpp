@@ -11,7 +11,8 @@ using Tables = std::map<StorePlace, std::shared_ptr<const Table>>;
 struct Snapshot {
   Tables tables;
   Tables initial;  // for a store that was discovered during a run: its contents before the first write
-  std::map<StorePlace, std::string> unread;  // with the reason; the name is empty for a whole store
+  std::map<StorePlace, std::string> unread;     // with the reason; the name is empty for a whole store
+  std::map<StorePlace, std::string> databases;  // of Redis
 
   void add(const StorePlace& place, TableWriter& writer);
   [[nodiscard]] bool lacks(const StorePlace& place) const {
@@ -19,9 +20,12 @@ struct Snapshot {
   }
 };
 
+enum class IdSearch : std::uint8_t { in_text, also_in_base64 };
+
 // The rows that differ, in the places that both snapshots could read. A row's owner is one of `known`.
 // A place with too many of them is left out, and added to `skipped`.
 std::vector<RowChange> changes_between(const Snapshot& before, const Snapshot& after,
-                                       const std::set<JobId>& known, std::set<StorePlace>* skipped = nullptr);
+                                       const std::set<JobId>& known, std::set<StorePlace>* skipped = nullptr,
+                                       IdSearch search = IdSearch::in_text);
 
 }  // namespace ackboard::trial

@@ -6,6 +6,7 @@
 #include "try/core/guess/names.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/values.hpp"
+#include "try/live/queue_watch.hpp"
 #include "try/live/service.hpp"
 
 namespace ackboard::trial {
@@ -66,14 +67,21 @@ void append_change(std::vector<RowChange>& rows, const RowChange& change) {
 
 }  // namespace
 
+StoreWatch::StoreWatch(const TrialContext& context)
+    : TrialContext(context), queue_(std::make_shared<QueueWatch>(context, *this)) {}
+
 Task<Snapshot> StoreWatch::read() {
+  if (CompareRule(options.setting("compare")).ignores_everything()) co_return Snapshot();
+  co_return co_await read_all();
+}
+
+Task<Snapshot> StoreWatch::read_all() {
   while (is_reading_) co_await loop.sleep(Millis(1));  // each store has one session
   is_reading_ = true;
   Snapshot snapshot;
-  if (!CompareRule(options.setting("compare")).ignores_everything()) {
-    for (Service* const service : services_) co_await service->read_store(snapshot);
-  }
+  for (Service* const service : services_) co_await service->read_store(snapshot);
   is_reading_ = false;
+  queue_->recognize(snapshot);
   co_return snapshot;
 }
 
@@ -107,6 +115,8 @@ Task<> StoreWatch::update() {
       (is_late && !is_shared ? late_ : run_->stores.rows).push_back(std::move(change));
   }
   record_catalog();
+  queue_->separate(*run_, last_);
+  queue_->remove_queue_state(late_);
 }
 
 Task<bool> StoreWatch::end(bool may_fail) {
@@ -128,7 +138,9 @@ Task<bool> StoreWatch::end(bool may_fail) {
   for (const auto& [operation, snapshot] : std::exchange(marks_, {})) {
     if (operation == kFirstDelivery && snapshot.unread != last_.unread) continue;
     if (operation == kFirstDelivery) history.stores.after[operation];
-    for (const RowChange& change : changes_between(snapshot, last_, known_)) {
+    RowChanges changes = changes_between(snapshot, last_, known_);
+    queue_->remove_queue_state(changes);
+    for (const RowChange& change : changes) {
       std::set<std::string>& columns = history.stores.after[operation].columns[change.place];
       for (const auto& column : change.after) {
         if (std::ranges::find(change.before, column) == change.before.end()) columns.insert(column.first);
@@ -176,7 +188,8 @@ void StoreWatch::record_late_changes() {
   for (const RowChange& change : late_) {
     Run& earlier = history.runs[run_of_id_.at(change.owner)];
     if (was_delayed(earlier, change.owner)) finished_late.insert(change.owner);
-    if (run_->is_next_day) continue;
+    // Work that has missed the horizon is lost, although the restart for a later run may set it off.
+    if (run_->is_next_day || earlier.end == RunEnd::horizon) continue;
     const bool is_awaited = was_unfinished(earlier, change.owner);
     if (change.after.empty()) {
       history.stores.places[change.place].is_drained = true;

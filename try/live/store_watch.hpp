@@ -6,11 +6,12 @@
 
 namespace ackboard::trial {
 
+class QueueWatch;
 class Service;
 
 class StoreWatch : private TrialContext {
  public:
-  explicit StoreWatch(const TrialContext& context) : TrialContext(context) {}
+  explicit StoreWatch(const TrialContext& context);
   void add(Service& service) { services_.push_back(&service); }
 
   // Call this after the last --setup of the run, because every later change counts as the consumer's.
@@ -26,6 +27,11 @@ class StoreWatch : private TrialContext {
   Task<std::optional<std::string>> run_sql(std::string script);
   Task<bool> has_lock_wait();
   Task<Snapshot> read();
+  // Reads the stores also if --compare ignores them.
+  Task<Snapshot> read_all();
+  [[nodiscard]] const Snapshot& at_start() const { return start_; }
+  [[nodiscard]] const std::set<JobId>& known_ids() const { return known_; }
+  QueueWatch& queue() { return *queue_; }
   // A server does not count as unread while all its writes show in the other stores.
   void set_covered(const std::string& server, bool is_covered) { covered_[{server, ""}] = is_covered; }
 
@@ -43,6 +49,7 @@ class StoreWatch : private TrialContext {
   std::set<StorePlace> skipped_;  // this run has changed too many of their rows
   std::shared_ptr<RowValues::Pool> cells_ = std::make_shared<RowValues::Pool>();  // of all finished runs
   std::map<StorePlace, bool> covered_;
+  std::shared_ptr<QueueWatch> queue_;
   bool is_reading_ = false;
 };
 

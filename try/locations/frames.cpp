@@ -15,6 +15,15 @@ bool is_library_frame(const CodeLine& frame) {
       [&](const char* folder) { return ("/" + frame.file).find(folder) != std::string::npos; });
 }
 
+// "shop" for "node_modules/shop/worker.js". It is empty outside of node_modules.
+std::string package_of(const std::string& path) {
+  constexpr std::string_view kFolder = "node_modules/";
+  const std::size_t at = path.rfind(kFolder);
+  if (at == path.npos) return "";
+  const std::string rest = path.substr(at + kFolder.size());
+  return rest.substr(0, rest.find('/', rest.starts_with('@') ? rest.find('/') + 1 : 0));
+}
+
 bool is_sql_step(MomentKind kind) {
   return kind == MomentKind::queried || kind == MomentKind::unnamed_query || kind == MomentKind::committing;
 }
@@ -56,7 +65,8 @@ bool names_table(const std::string& code, const std::string& table) {
 
 class FrameChooser {
  public:
-  FrameChooser(const std::vector<LocatedRun>& runs, const SourceReader& source_at) : source_at_(source_at) {
+  FrameChooser(const std::vector<LocatedRun>& runs, const SourceReader& source_at, std::string package)
+      : source_at_(source_at), package_(std::move(package)) {
     for (const LocatedRun& run : runs) {
       for (const StoryLine& line : run.story) {
         if (line.moment && !line.request.empty()) count(line.moment->kind, line);
@@ -68,6 +78,14 @@ class FrameChooser {
     constexpr std::size_t kMostShown = 6;
     const std::string subject = subject_of_step(kind, line.request), table = is_sql_step(kind) ? subject : "";
     CodeLocation frames = line.location;
+    // An application that is installed as a package sends its calls itself. Its SQL comes from a line that
+    // names the table.
+    if (table.empty() && !package_.empty() && std::ranges::all_of(frames, is_library_frame)) {
+      const auto inside =
+          std::ranges::find(frames, package_, [](const CodeLine& each) { return package_of(each.file); });
+      if (inside != frames.end())
+        return {inside, inside + std::min(frames.end() - inside, std::ptrdiff_t{kMostShown})};
+    }
     const std::optional<CodeLine> own = own_frame(frames, table),
                                   inner = library_frame(frames, subject, table, own);
     if (!inner) std::erase_if(frames, is_library_frame);
@@ -123,14 +141,20 @@ class FrameChooser {
   }
 
   const SourceReader& source_at_;
+  std::string package_;  // of the command's script
   std::map<CodeLine, Use> uses_;
   std::set<std::string> subjects_;
 };
 
 }  // namespace
 
-void choose_frames(std::vector<LocatedRun>& runs, const SourceReader& source_at) {
-  FrameChooser chooser(runs, source_at);
+void choose_frames(std::vector<LocatedRun>& runs, const SourceReader& source_at,
+                   const std::vector<std::string>& command) {
+  std::string package;
+  for (const std::string& word : command) {
+    if (!package_of(word).empty()) package = package_of(word);
+  }
+  FrameChooser chooser(runs, source_at, package);
   for (LocatedRun& run : runs) {
     for (StoryLine& line : run.story) {
       if (line.moment && !line.location.empty()) line.location = chooser.choose(line.moment->kind, line);

@@ -9,6 +9,7 @@ namespace ackboard::trial {
 using SourceReader = std::function<std::string(const CodeLine&)>;
 
 // Replaces each whole stack with that frame and its callers.
-void choose_frames(std::vector<LocatedRun>& runs, const SourceReader& source_at);
+void choose_frames(std::vector<LocatedRun>& runs, const SourceReader& source_at,
+                   const std::vector<std::string>& command = {});
 
 }  // namespace ackboard::trial

@@ -128,7 +128,8 @@ std::string Locator::advice_on_missing_lines() const {
 std::vector<LocatedRun> Locator::runs() const {
   std::vector<LocatedRun> chosen = runs_;
   SourceLines sources;
-  choose_frames(chosen, [&](const CodeLine& frame) { return sources.around(frame); });
+  choose_frames(
+      chosen, [&](const CodeLine& frame) { return sources.around(frame); }, options.command);
   std::string advice = advice_on_missing_lines();
   for (const LocatedRun& run : chosen) {
     for (const StoryLine& line : run.story) {

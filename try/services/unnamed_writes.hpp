@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "try/core/history.hpp"
+#include "try/core/net/trial_time.hpp"
 
 namespace ackboard::trial {
 
@@ -18,12 +19,22 @@ inline bool has_named_late_step(const Job& job) {
          last->kind != MomentKind::acknowledged;
 }
 
+// Call this for a response that hands the job to the consumer. A library reads a job several times for one
+// attempt, and --enqueue has counted the first.
+inline void count_delivery(const Run& run, Job& job, bool is_of_library) {
+  const bool follows_attempt =
+      run.hits > 0 && !job.sights.empty() && !job.is_settled &&
+      (!job.sights.back().queue.is_of_library || run.moments.size() == run.moments_at_hit);
+  if (!is_of_library || (follows_attempt && !is_extra(run.faults[run.hits - 1].action))) ++job.attempts;
+}
+
 class UnnamedWrites {
  public:
   struct Write {
     std::string form;           // the request without its values
     bool may_be_setup = false;  // if it comes once at the start, it is no poll
     bool may_be_claim = false;  // it can follow the payment's last step by a whole polling interval
+    bool is_of_library = false;
   };
 
   UnnamedWrites(const TrialOptions& options, Traits& traits)
@@ -45,7 +56,19 @@ class UnnamedWrites {
     if (idle != idle_.end() && (idle->second.is_routine || (may_be_starting && idle->second.is_early)))
       return nullptr;
     const bool is_near = follows_named_step(*job, now);
+    // A library also writes on timers that are too slow to show before the first payment.
+    if (write.is_of_library)
+      return is_near || (has_stored_queue_ && run.hits == 0 && !is_taken(*job)) ? job : nullptr;
+    if (!is_near && is_heartbeat(*job, write.form)) return nullptr;
     return !job->is_settled || is_near || (has_worker_ && write.may_be_claim) ? job : nullptr;
+  }
+
+  // Counts a write that names no payment. It is a heartbeat if it keeps coming while one job waits in a
+  // queue.
+  bool is_heartbeat(const Job& job, const std::string& form) {
+    constexpr std::size_t kMostRepeats = 8;
+    if (std::exchange(waiting_job_, job.id) != job.id || repeats_.size() > kMostPlaces) repeats_.clear();
+    return (has_stored_queue_ || has_worker_) && ++repeats_[form] > kMostRepeats;
   }
 
   // Adds a place to Traits::uncompared. The write must name a payment.
@@ -80,6 +103,10 @@ class UnnamedWrites {
     std::set<std::uint32_t> payments;
   };
 
+  static bool is_taken(const Job& job) {
+    return !std::ranges::all_of(job.sights, is_unnamed_step, &Sight::kind);
+  }
+
   // An endpoint and its worker do their setup at different times.
   void note_idle_write(const Run& run, const Write& write, Elapsed now) {
     const Millis longest_setup = (has_worker_ ? Timeouts::kBlockedInBaseline : Timeouts::kWarmUp) / 2;
@@ -94,9 +121,12 @@ class UnnamedWrites {
   // make a consumer seem to work after its acknowledgment either.
   bool follows_named_step(const Job& job, Elapsed now) {
     if (job.sights.empty() ||
-        !(is_unnamed_step(job.sights.back().kind) || is_sqlite_write(job.sights.back().kind)))
-      named_step_at_ = job.last_seen_at;
-    if (has_worker_ || has_stored_queue_) return now - named_step_at_ < Timeouts::kBlockedInBaseline;
+        !(is_unnamed_step(job.sights.back().kind) || is_sqlite_write(job.sights.back().kind))) {
+      if (std::exchange(named_step_at_, job.last_seen_at) != job.last_seen_at)
+        skipped_at_step_ = skipped_time;
+    }
+    if (has_worker_ || has_stored_queue_)
+      return now - named_step_at_ + skipped_time - skipped_at_step_ < Timeouts::kBlockedInBaseline;
     return has_named_late_step(job) && now - named_step_at_ < Timeouts::kWarmUp;
   }
 
@@ -106,11 +136,10 @@ class UnnamedWrites {
       const auto& [form, place] = write;
       const auto idle = idle_.find(form);
       // Each payment may have one such write on a timer.
-      const bool is_heartbeat =
-          idle != idle_.end() &&
-          (idle->second.is_early ? idle->second.is_routine || idle->second.late_count > 0
-                                 : idle->second.late_count > run.jobs.size());
-      if (!is_heartbeat && suspect.payments.size() == run.jobs.size() &&
+      const bool is_periodic = idle != idle_.end() &&
+                               (idle->second.is_early ? idle->second.is_routine || idle->second.late_count > 0
+                                                      : idle->second.late_count > run.jobs.size());
+      if (!is_periodic && suspect.payments.size() == run.jobs.size() &&
           traits_.uncompared.emplace(place, suspect.reason).second)
         suspected_.insert(place);
     }
@@ -118,7 +147,9 @@ class UnnamedWrites {
 
   Traits& traits_;
   bool has_stored_queue_, has_worker_;
-  Elapsed named_step_at_{0};
+  Elapsed named_step_at_{0}, skipped_at_step_{0};
+  JobId waiting_job_ = 0;
+  std::map<std::string, std::size_t> repeats_;                       // by form, for that job
   std::map<std::string, IdleWrite> idle_;                            // by form
   std::map<std::pair<std::string, std::string>, Suspect> suspects_;  // by form and place
   std::set<std::string> suspected_;  // the places that record_unnamed() has added

@@ -6,6 +6,7 @@
 
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/word_pattern.hpp"
+#include "try/core/known_queues.hpp"
 #include "try/core/values.hpp"
 
 namespace ackboard::trial {
@@ -203,10 +204,7 @@ class FactReader {
 
 }  // namespace
 
-bool belongs_to_library(const StorePlace& place) {
-  return std::ranges::any_of(std::array{"pgboss.", "bullmq.", "bull:", "_kombu.", "celery-*"},
-                             [&](const char* prefix) { return place.name.starts_with(prefix); });
-}
+bool belongs_to_library(const StorePlace& place) { return is_default_queue_name(place.name); }
 
 Facts facts_of(const History& history, const Run& run, const Owners& owners, const CompareRule& rule) {
   FactReader reader(run, owners, rule);

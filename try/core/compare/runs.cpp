@@ -31,7 +31,10 @@ bool has_concurrent_run(const History& history) {
 
 bool works_after_ack(const History& history) {
   const auto is_late = [](const Job& job) {
-    return job.sights.empty() || job.sights.back().kind != MomentKind::settled;
+    // A queue library tidies up after it has finished a job.
+    const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(),
+                                   [](const Sight& each) { return !each.queue.is_of_library; });
+    return last == job.sights.rend() || last->kind != MomentKind::settled;
   };
   return history.traits.rows_come_late || std::ranges::any_of(history.fault_free().jobs, is_late);
 }

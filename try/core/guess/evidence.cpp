@@ -9,6 +9,7 @@
 #include "try/core/guess/evidence_lines.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/core/guess/operations.hpp"
+#include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -65,6 +66,7 @@ class EvidenceFinder {
     if (row_.harms.contains(Harm::unpaid_effect) || row_.clues.contains(Clue::other_message) ||
         (row_.harms.contains(Harm::wrong_charge) && job_.attempts == 1))
       return;
+    inspect_queue();
     find_leftovers();
     if (!differences.empty() && adds_other_amount(differences.front())) row_.clues.erase(Clue::kept_record);
     inspect_deliveries();
@@ -223,6 +225,40 @@ class EvidenceFinder {
     if (run_.end == RunEnd::exit_limit) row_.clues[Clue::no_start] = "keeps exiting";
   }
 
+  // Whether the job went into another store between a write and its commit.
+  [[nodiscard]] bool adds_job_before_commit() const {
+    bool is_open = false, has_added = false;
+    for (const Sight& sight : history_.baseline.sights) {
+      if (sight.kind == MomentKind::settled) break;
+      if (sight.kind == MomentKind::committed && !sight.queue.is_of_library && has_added) return true;
+      if (sight.kind == MomentKind::committed && !sight.queue.is_of_library) is_open = false;
+      is_open = is_open || (sight.kind == MomentKind::queried && !sight.queue.is_of_library &&
+                            sight.durability != Durability::read);
+      const bool is_push = sight.kind == MomentKind::called && boost::contains(sight.operation, "PUSH ");
+      const bool is_stored =
+          sight.queue.stores_job && (sight.kind == MomentKind::called || sight.kind == MomentKind::committed);
+      has_added = has_added || (is_open && (is_push || is_stored));
+    }
+    return false;
+  }
+
+  void inspect_queue() {
+    const auto& [fate, place] = job_.in_queue;
+    if (fate == QueueFate::given_up) row_.clues[Clue::failed_job] = place;
+    if (fate == QueueFate::taken) row_.clues[Clue::taken_job] = place;
+    if (fate == QueueFate::given_up || fate == QueueFate::taken)
+      lines_.show("Left in " + place + ": the job, as " +
+                  (fate == QueueFate::taken ? "taken by a worker" : "failed"));
+    if (run_.faults.empty()) return;
+    if (fate == QueueFate::none && is_popped_at(history_, run_.faults.back().moment))
+      row_.clues[Clue::unstored_job];
+    const bool is_delayed =
+        run_.is_serial() && !run_.needs_restart() && !run_.makes(Move::fail) && !run_.makes(Move::cut);
+    if (is_delayed && kind_of(run_.faults.back().action).has_moves() && !options_.setting("worker").empty() &&
+        adds_job_before_commit())
+      row_.clues[Clue::early_job];
+  }
+
   // Under a contract, a row that only records the decline is a difference too.
   void inspect_decline(Differences differences) {
     if (row_.is_acceptable) {
@@ -290,11 +326,27 @@ class EvidenceFinder {
       row_.clues[Clue::other_store];
   }
 
+  // An endpoint's record cannot stop a job that its worker runs again.
+  [[nodiscard]] bool is_written_before_job(const StorePlace& place) const {
+    if (options_.setting("worker").empty()) return false;
+    const std::vector<Sight>& sights = history_.baseline.sights;
+    const auto added = std::ranges::find_if(sights, [](const Sight& each) { return each.queue.stores_job; });
+    const auto is_write = [&](const Sight& each) {
+      return each.durability != Durability::read && writes_to({Request::Kind::write, each.operation}, place);
+    };
+    return added != sights.end() && std::any_of(sights.begin(), added, is_write) &&
+           std::none_of(added, sights.end(), is_write);
+  }
+
   // What the consumer already does against duplicates.
   void find_guards() {
     const ChangeSum actual = sum_of_changes(run_, {job_.id});
     for (const RowChange& row : run_.stores.rows) {
       if (row.owner != job_.id || differing_.contains(row.place) || !row.before.empty()) continue;
+      if (is_written_before_job(row.place) &&
+          !std::ranges::all_of(differing_,
+                               [this](const StorePlace& each) { return is_written_before_job(each); }))
+        continue;
       const bool is_once = sum_at(actual, row.place).added == sum_at(usual_, row.place).added;
       if (is_record(row) && is_once && is_intent(row)) {
         row_.clues.emplace(Clue::intent_row, row.place.name);
@@ -331,7 +383,10 @@ class EvidenceFinder {
     if (has_word(row.place.name, " pgboss ") && row.after.contains("state") &&
         row.after.at("state") == "failed")
       return Clue::failed_job;
-    if (job_.is_settled && may_have_relay(history_) &&
+    // A queue library's polls are no sign of a relay.
+    const bool only_library_polls = !history_.stores.queue_library.empty() && !works_after_ack(history_) &&
+                                    !history_.traits.looks_up_work;
+    if (job_.is_settled && may_have_relay(history_) && !only_library_polls &&
         (names_queue(row.place.name) || is_pending ||
          (history_.traits.looks_up_work && is_unlike_usual(row))))
       return Clue::pending_row;

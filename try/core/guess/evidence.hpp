@@ -49,6 +49,9 @@ enum class Clue : std::uint8_t {
   ends_at_replay,        // the redelivery's last request got the stored response of its key; the operation
   effect_before_charge,  // what a declined payment has left was done before its charge
   unlike_success,        // what it has left is not what a paid one leaves
+  taken_job,             // its queue still shows the payment's job as taken by a worker; the place
+  unstored_job,          // the fault hit a job that had been popped, and was in no store
+  early_job,             // the job was added inside a transaction, and the fault delayed the commit
 };
 
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.

@@ -1,6 +1,7 @@
 #include "try/core/judge/checker.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/compare/effects.hpp"
@@ -163,6 +164,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
                                  history.traits.unchanged_states.end());
   answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
   answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
+  answer.queue_library = history.stores.queue_library;
   answer.advice_on_loss = history.traits.advice_on_loss;
   answer.repeatable_operations = history.traits.repeatable_operations;
   answer.auto_ack = history.traits.auto_ack;
@@ -211,6 +213,8 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   add_notes(options, history, answer);
   answer.recovery = recovery_sentences(history, *answer.source);
   (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);
+  if (!history.stores.queue_places.empty())
+    answer.ignored.push_back("the queue's own state: " + boost::join(history.stores.queue_places, ", "));
   if (history.has_contract) check_compare_entries(history, answer);
   if (history.baseline.standard &&
       (history.has_contract || std::ranges::none_of(runs_of(answer), is_break, &TrialRow::outcome)))

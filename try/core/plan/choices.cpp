@@ -109,6 +109,17 @@ bool Choices::can_send_rival(const FaultKind& kind) const {
   return kind.workload == WorkloadKind::older_alone || can_.renames_duplicates;
 }
 
+// A worker that has selected a job takes it with its first write. A library's claim is atomic.
+bool Choices::is_claim(const Point& point) const {
+  if (!is_enqueued_ || !runs_twice_ || point.moment.job != 1 || !history.stores.queue_libraries.empty())
+    return false;
+  for (const Point& each : points_of(history.fault_free())) {
+    if (each.moment.kind == MomentKind::connecting || each.durability == Durability::read) continue;
+    return each.moment == point.moment && !point_of(each.moment.kind, source).is_inbound;
+  }
+  return false;
+}
+
 bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) const {
   const InjectionPoint& at = point_of(point.moment.kind, source);
   switch (move) {
@@ -125,6 +136,8 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
     case Move::delay:
       return at.kind == MomentKind::charged && options.wait > Millis(0);
     case Move::redeliver:  // a queue always redelivers to a second process
+      if (kind.interleaves && !is_claim(point)) return false;
+      if (is_enqueued_ && is_popped_at(history, point.moment)) return false;  // no second worker can get it
       return can_pause_at(at) && can_.redelivers && (kind.processes == Processes::one || can_.has_replica);
     case Move::send_rival:
       return can_pause_at(at) && can_send_rival(kind);
@@ -143,7 +156,7 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
       return at.faults >= PointFaults::duplicate && can_.commits_on_timer;
     case Move::shift_clock:
       return (at.kind == MomentKind::charged || at.kind == MomentKind::acknowledged) && can_.shifts_clock &&
-             can_.redelivers;
+             can_.redelivers && !(is_enqueued_ && is_popped_at(history, point.moment));
   }
   return false;
 }
@@ -176,7 +189,7 @@ std::string Choices::name_of(const FaultSchedule& schedule) const {
 bool Choices::is_skipped(const FaultSchedule& schedule) const {
   if (options.setting("skip").empty()) return false;
   if (is_in_skip_list(options, name_of(schedule))) return true;
-  const auto loses_job = [this](const TrialFault& each) { return may_lose_popped_job(history, each); };
+  const auto loses_job = [&](const TrialFault& each) { return may_lose_popped_job(history, schedule, each); };
   if (is_in_skip_list(options, "pop") && std::ranges::any_of(schedule.faults, loses_job)) return true;
   return schedule.pace != Pace::saturated &&
          std::ranges::any_of(schedule.faults,

@@ -37,12 +37,13 @@ class Choices {
  private:
   // Whether the source can send a message again that the consumer has acknowledged.
   [[nodiscard]] bool can_repeat() const;
+  [[nodiscard]] bool is_claim(const Point& point) const;
   [[nodiscard]] bool can_make(Move move, const FaultKind& kind, const Point& point) const;
   [[nodiscard]] bool can_fail(const FaultKind& kind, const Point& point) const;
   [[nodiscard]] bool can_send_rival(const FaultKind& kind) const;
 
   const FurtherFaults& can_;
-  bool runs_twice_;
+  bool runs_twice_, is_enqueued_ = !options.setting("enqueue").empty();
 };
 
 // The three sources of candidates.

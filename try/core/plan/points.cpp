@@ -12,7 +12,7 @@ namespace {
 auto steps_taken_by(const Job& job) {
   std::multiset<std::tuple<MomentKind, std::string, bool, bool>> steps;
   for (const Sight& sight : job.sights) {
-    if (sight.kind != MomentKind::connecting)
+    if (sight.kind != MomentKind::connecting && !sight.queue.is_of_library)
       steps.emplace(sight.kind, sight.operation, sight.key.empty(), sight.key.find('{') == std::string::npos);
   }
   return steps;
@@ -56,6 +56,31 @@ bool may_depend_on_process_age(const History& history) {
   return jobs.size() < 2 || std::ranges::any_of(jobs.front().sights, has_other_key) ||
          std::ranges::any_of(
              jobs, [&](const Job& each) { return steps_taken_by(each) != steps_taken_by(jobs.front()); });
+}
+
+bool is_left_to_library(const History& history, const TrialFault& fault) {
+  const FaultKind& kind = kind_of(fault.action);
+  const Run& run = history.fault_free();
+  if (!kind.has_moves() || kind.hits_first_point_only || fault.moment.job > run.jobs.size()) return false;
+  const std::vector<Sight>& sights = run.jobs[fault.moment.job - 1].sights;
+  std::uint32_t count = 0;
+  const auto at = std::ranges::find_if(sights, [&](const Sight& each) {
+    return each.kind == fault.moment.kind && ++count == fault.moment.count;
+  });
+  if (at == sights.end() || !at->queue.is_of_library) return false;
+  // The application may be the one that adds a job, between two of its own steps.
+  const auto is_own = [](const Sight& each) {
+    return !each.queue.is_of_library && party_at(each.kind) != Party::source;
+  };
+  const auto has_come = [&](MomentKind point) {
+    return std::ranges::count(sights.begin(), at, point, &Sight::kind) > 0;
+  };
+  const bool is_in_handler = has_come(MomentKind::delivered) && !has_come(MomentKind::settled);
+  const bool is_between = !has_come(MomentKind::settled) && std::any_of(sights.begin(), at, is_own) &&
+                          std::any_of(at, sights.end(), is_own);
+  if (at->queue.stores_job && (is_in_handler || is_between)) return false;
+  return !at->queue.moves_job || (fault.action != FaultAction::kill && fault.action != FaultAction::cut &&
+                                  fault.action != FaultAction::fail);
 }
 
 bool follows_write(const InjectionPoint& point) {

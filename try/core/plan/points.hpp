@@ -21,6 +21,9 @@ std::vector<Point> points_of(const Run& run);
 bool is_one_time_point(const History& history, const Moment& moment);
 // Whether an earlier payment of the run took the same steps as this one.
 bool repeats_earlier_payment(const Run& run, std::uint32_t payment);
+// Whether a default trial leaves the fault out because it would only test a queue library. A library's
+// requests get crashes and errors where the job is taken, finished or handed on.
+bool is_left_to_library(const History& history, const TrialFault& fault);
 // Whether a service has executed a request at this point, and the consumer does not know that yet.
 bool follows_write(const InjectionPoint& point);
 // Whether the job's step before this one only read something.

@@ -68,6 +68,8 @@ class Singles {
   }
 
   [[nodiscard]] bool is_wanted(const TrialFault& fault) const {
+    if (choices_.options.setting("exhaustive").empty() && is_left_to_library(choices_.history, fault))
+      return false;
     return has_reference(kind_of(fault.action)) && is_new_case(fault) && !is_thinned(fault);
   }
 
@@ -94,6 +96,7 @@ class Singles {
   // Earlier runs can show that a fault would only repeat one of them.
   [[nodiscard]] bool is_new_case(const TrialFault& fault) const {
     const FaultKind& kind = kind_of(fault.action);
+    if (kind.interleaves) return true;
     if (kind.rival == Form::older) return !older_points_.empty();
     if (kind.spread == Spread::retries) return retries_within_delivery(fault.moment);
     // At its commit, the first copy has the row locks that it lacks between a read and the next query.

@@ -30,7 +30,7 @@ constexpr std::array kMissingWorkloads{
                     "an unreadable message between good ones"}};
 
 struct Omissions {
-  std::size_t pairs = 0, all_pairs = 0, on_later_payments = 0;
+  std::size_t pairs = 0, all_pairs = 0, on_later_payments = 0, of_library = 0;
   std::vector<std::string> kinds;  // that were due and got no run
 };
 
@@ -50,6 +50,11 @@ Omissions omissions_of(const Choices& choices) {
       if (substitute || (choices.options.is_quick && !is_quick && stage != Stage::pairs)) continue;
       const FaultKind& kind = kind_of(schedule.faults.front().action);
       if (stage == Stage::pairs) ++omitted.pairs;
+      if (stage != Stage::pairs && !is_default &&
+          is_left_to_library(choices.history, schedule.faults.front())) {
+        ++omitted.of_library;
+        continue;
+      }
       if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited ||
            kind.error == ErrorKind::deadlock) &&
           stage != Stage::pairs && !is_default)
@@ -73,6 +78,9 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   std::vector<std::string>& gaps = answer.not_tested;
   if (choices.options.is_quick)
     gaps.emplace_back("crashes at other points and among many payments, and SIGTERM (remove --quick)");
+  if (omitted.of_library > 0)
+    answer.add_standing_limit(counted(omitted.of_library, "fault") +
+                              " among the queue library's own requests (add --exhaustive)");
   if (omitted.on_later_payments > 0)
     answer.add_standing_limit(counted(omitted.on_later_payments, "fault") +
                               " on payments that repeat the steps of an earlier one (add --exhaustive)");

@@ -110,6 +110,7 @@ Task<> RedisReader::read_keys(std::string database, std::vector<std::string> key
   if (!requests.empty()) co_await connection_.send(requests);
   for (const std::size_t i : readable) {
     TableWriter& table = tables.try_emplace(redis_key_form(keys[i]), row_file_).first->second;
+    database_of_[redis_key_form(keys[i])] = database;
     co_await read_key(database, keys[i], types[i], table);
     if (tables.size() > kMostOpenTables && table.rows() < kFewRows) table.flush();
   }
@@ -142,6 +143,7 @@ Task<> RedisReader::read_all(Writers& tables) {
   bytes_ = 0;
   watched_fields_.clear();
   tables.clear();
+  database_of_.clear();
   if (!connection_.is_open()) {
     co_await connection_.open(url_.host, url_.port.value_or(0));
     const std::vector<Command> login(login_.empty() ? 0 : 1, login_);
@@ -170,7 +172,10 @@ Task<> RedisReader::read(Snapshot& snapshot) {
     co_return;
   }
   for (const std::string& form : of_modules_) snapshot.unread[{name_, form}] = "its type belongs to a module";
-  for (auto& [form, table] : tables) snapshot.add({name_, form}, table);
+  for (auto& [form, table] : tables) {
+    snapshot.add({name_, form}, table);
+    snapshot.databases[{name_, form}] = database_of_[form];
+  }
 }
 
 // Before 7.4, Redis responds to HPTTL with an error, and no field can expire.

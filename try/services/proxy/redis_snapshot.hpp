@@ -43,7 +43,8 @@ class RedisReader {
   StoreConnection connection_;
   Command login_;
   std::set<std::string> databases_;
-  std::set<std::string> of_modules_;  // the forms of keys with a type such as RedisJSON
+  std::set<std::string> of_modules_;                // the forms of keys with a type such as RedisJSON
+  std::map<std::string, std::string> database_of_;  // by the form of a key
   JobId watched_id_ = 0;
   std::vector<Field> watched_fields_;  // the hash fields of this snapshot that name that payment
   std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();

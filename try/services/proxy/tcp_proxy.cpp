@@ -10,6 +10,7 @@
 #include <ctime>
 
 #include "io/text/quoted_text.hpp"
+#include "try/core/known_queues.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/popped_jobs.hpp"
@@ -198,6 +199,7 @@ struct ProxyLink {
   std::deque<Request> unanswered;
   Job* uncommitted = nullptr;      // named on this connection since its last commit
   Job* queued_in_multi = nullptr;  // the job of the open transaction's unnamed writes
+  bool is_multi_of_library = false, multi_stores_job = false;
   std::string database = "0";
 };
 using ProxyLinkPointer = std::shared_ptr<ProxyLink>;
@@ -255,7 +257,7 @@ class AnyProxy : public Service, private ServiceContext {
       link.target.speaks_redis = true;
       link.target.reader.observe(command, words);
     }
-    if (request.job == nullptr) return;
+    if (request.job == nullptr || request.sight.queue.is_of_library) return;
     // A long script would hide its keys.
     if (command == "EVAL" && words.size() > 1) std::rotate(words.begin() + 1, words.begin() + 2, words.end());
     const bool reads =
@@ -351,9 +353,36 @@ class AnyProxy : public Service, private ServiceContext {
     return databases;
   }
 
+  // A script belongs to a library only if all its keys do.
+  QueueStep queue_step_of(ProxyLink& link, std::string_view request, const std::string& command) {
+    if (history.stores.queue_libraries.empty()) return {};
+    if (command == "EXEC")
+      return {.is_of_library = link.is_multi_of_library, .stores_job = link.multi_stores_job};
+    if (command == "MULTI") {
+      link.is_multi_of_library = true;
+      link.multi_stores_job = false;
+      return {};
+    }
+    const std::vector<std::string> words = resp_words(request);
+    const bool is_script = command.starts_with("EVAL") || command.starts_with("FCALL");
+    const std::size_t first = is_script ? 3 : 1,
+                      count = is_script && words.size() > 2 ? std::strtoul(words[2].c_str(), nullptr, 10) : 1;
+    QueueStep step{.is_of_library = first < words.size() && count > 0, .is_deferred = link.is_in_multi};
+    for (std::size_t i = first; i < words.size() && i - first < count; ++i) {
+      if (!words[i].empty() && !library_of(history.stores, {link.target.name, redis_key_form(words[i])}))
+        step.is_of_library = false;
+    }
+    step.stores_job =
+        step.is_of_library && !is_resp_read(command) && recorder.job_named_in(request) != nullptr;
+    link.is_multi_of_library = link.is_multi_of_library && step.is_of_library;
+    link.multi_stores_job = link.multi_stores_job || step.stores_job;
+    if (step.is_deferred) step.stores_job = false;
+    return step;
+  }
+
   // Records a write that cannot be compared or reached, and returns the job of a write that names none.
   Job* follow_redis_write(ProxyLink& link, std::string_view request, const std::string& command,
-                          bool has_point) {
+                          bool has_point, bool is_of_library) {
     constexpr const char* kReason = "Ackboard does not read that database of Redis";
     const std::vector<std::string> words = resp_words(request),
                                    databases = databases_of(link, words, command);
@@ -363,11 +392,11 @@ class AnyProxy : public Service, private ServiceContext {
     Run& run = *link.client->consumer->run;
     const bool is_named = recorder.job_named_in(request) != nullptr;
     const UnnamedWrites::Write write{link.target.name + " " + command_form(words, command),
-                                     may_initialize(words, command)};
+                                     may_initialize(words, command), false, is_of_library};
     Job* const job = is_named ? nullptr : unnamed_.job_of(run, write, loop.now());
     if (job != nullptr) link.queued_in_multi = job;
     const std::string key = redis_key_form(command_key(words, command));
-    if (key.starts_with("bull:")) return job;
+    if (is_of_library || is_default_queue_name(key)) return job;
     for (const std::string& database : databases) {
       if (link.target.reader.reads(database)) continue;
       const std::string place = link.target.name + (database == "?" ? ".other" : ".db" + database);
@@ -401,11 +430,10 @@ class AnyProxy : public Service, private ServiceContext {
 
   // Returns a PTTL command for each argument that names a job. A transaction would queue them, so they follow
   // it.
-  std::string expiry_probes(ProxyLink& link, std::string_view request, const std::string& command) {
+  std::string expiry_probes(ProxyLink& link, std::string_view request) {
     for (const std::string& word : resp_words(request)) {
       if (recorder.job_named_in(word) != nullptr) link.unprobed_keys.insert(word);
     }
-    link.is_in_multi = command == "MULTI" || (link.is_in_multi && command != "EXEC" && command != "DISCARD");
     std::string probes;
     if (link.is_in_multi) return probes;
     for (const std::string& key : std::exchange(link.unprobed_keys, {})) {
@@ -455,7 +483,11 @@ class AnyProxy : public Service, private ServiceContext {
       request.sight.durability = Durability::read;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
     if (link->is_redis) {
-      request.queued_job = follow_redis_write(*link, bytes, command, request.job != nullptr);
+      request.sight.queue = queue_step_of(*link, bytes, command);
+      link->is_in_multi =
+          command == "MULTI" || (link->is_in_multi && command != "EXEC" && command != "DISCARD");
+      request.queued_job = follow_redis_write(*link, bytes, command, request.job != nullptr,
+                                              request.sight.queue.is_of_library);
     } else if (!continues && request.job == nullptr) {
       request.queued_job = queued_job_of(*link, bytes);
     }
@@ -471,8 +503,7 @@ class AnyProxy : public Service, private ServiceContext {
     if (!may_pass) co_return false;
     if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
     if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
-    if (link->is_redis && link->client->consumer->run->is_baseline())
-      bytes += expiry_probes(*link, bytes, command);
+    if (link->is_redis && link->client->consumer->run->is_baseline()) bytes += expiry_probes(*link, bytes);
     if (link->is_mongo) co_await link->target.mongo->before_command(link->mongo_command, *link->client);
     co_return co_await write_bytes(link->server, bytes);
   }
@@ -506,7 +537,16 @@ class AnyProxy : public Service, private ServiceContext {
     if (named == nullptr || named->run != link.client->consumer->run->index) return request;
     request.job = named;
     if (request.shown.empty()) request.shown = request.sight.operation;
-    if (unnamed_.has_stored_queue()) ++named->attempts;  // this is the queue's delivery
+    // A blocking pop can be older than the sign by which its library was recognized.
+    if (const std::vector<std::string> words = resp_words(response);
+        is_destructive_pop(request.sight.operation)) {
+      request.sight.queue.is_of_library =
+          request.sight.queue.is_of_library ||
+          (!words.empty() && library_of(history.stores, {link.target.name, redis_key_form(words.front())}));
+      request.sight.queue.moves_job = true;
+    }
+    if (unnamed_.has_stored_queue())
+      count_delivery(recorder.run_of(*named), *named, request.sight.queue.is_of_library);
     return request;
   }
 

@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/string.hpp>
 
+#include "try/core/known_queues.hpp"
 #include "try/core/net/address.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/sql/database_variables.hpp"
@@ -9,7 +10,23 @@
 namespace ackboard::trial {
 namespace {
 
-bool is_table_of_queue_library(const TableName& name) { return is_among(name.schema, " pgboss bullmq "); }
+constexpr std::size_t kMostJobLookups = 20;
+
+bool is_table_of_queue_library(const TableName& name) { return is_default_queue_name(name.schema + "."); }
+
+// The words of a text that can name a table or a function, also with their schemas.
+std::set<std::string> names_in_sql(const std::string& sql) {
+  std::set<std::string> names;
+  for (const SqlTokens& words : statements_of(sql)) {
+    for (std::size_t i = 0; i < words.size(); ++i) {
+      if (words[i].front() == '\'') continue;
+      names.insert(boost::erase_all_copy(words[i], "\""));
+      if (i >= 2 && words[i - 1] == ".")
+        names.insert(boost::erase_all_copy(words[i - 2] + "." + words[i], "\""));
+    }
+  }
+  return names;
+}
 
 void take_injected_error(Connection& client, std::size_t offset, SqlPassage& passage) {
   const ServiceError* const error = std::exchange(client.error, {});
@@ -131,6 +148,7 @@ Job* SqlProxy::job_in(const std::string& text) {
 // A write that names no job, as with a hashed ID, belongs to the job in progress unless it is routine.
 Job* SqlProxy::job_of_query(const SqlLink& link, const std::string& sql) {
   if (link.job != nullptr) return link.job;
+  if (link.is_library_upkeep) return nullptr;
   Job* const current = link.run().current();
   const bool is_routine = routine_queries_.contains(sql) || early_writes_.contains(sql);
   return current != nullptr && current->is_in_progress() && !is_routine ? current : nullptr;
@@ -140,13 +158,16 @@ Job* SqlProxy::job_of_query(const SqlLink& link, const std::string& sql) {
 // would create injection points that never recur.
 Job* SqlProxy::job_of_commit(const SqlLink& link) {
   if (link.job != nullptr) return link.job;
+  if (link.has_library_step && !link.has_own_step && !link.has_job_step) return nullptr;
   Job* const current = link.run().current();
   const std::string& last_write = link.transaction().last_write();
   if (link.transaction().has_changed_rows()) {
     // A write that recurs before the first job is a heartbeat, or the maintenance of a job queue.
     if (current == nullptr && link.run().is_baseline() && !link.run().is_watched)
       early_writes_.insert(last_write);
-    return early_writes_.count(last_write) > 1 ? nullptr : current;
+    const bool is_heartbeat = current != nullptr && !link.has_job_step && unnamed_.has_stored_queue() &&
+                              unnamed_.is_heartbeat(*current, "commit " + without_values(last_write));
+    return early_writes_.count(last_write) > 1 || is_heartbeat ? nullptr : current;
   }
   const bool is_in_progress = current != nullptr && current->is_in_progress();
   if (!is_in_progress && link.run().is_baseline()) routine_queries_.insert(last_write);
@@ -179,11 +200,39 @@ void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& qu
   if (commits_in_block(sql)) doubt_commits();
 }
 
+// A statement that also names a table of the application is the application's.
+void SqlProxy::note_library(SqlLink& link, const std::string& sql, bool writes_job) {
+  const StoreCatalog& stores = history.stores;
+  bool is_of_library = false, touches_jobs = false;
+  const std::set<std::string> names =
+      stores.queue_libraries.empty() ? std::set<std::string>() : names_in_sql(sql);
+  for (const FoundQueue& queue : stores.queue_libraries) {
+    if (std::ranges::count(options.pairs("proxy"), queue.store, &std::pair<std::string, std::string>::first) >
+        0)
+      continue;
+    for (const std::string& name : names) {
+      const std::optional<LibraryPlace> place = library_of(stores, {queue.store, name});
+      is_of_library = is_of_library || place;
+      touches_jobs = touches_jobs || (place && place->has_jobs);
+    }
+  }
+  is_of_library = is_of_library && std::ranges::none_of(stores.places, [&](const auto& each) {
+                    return !each.second.is_key_value &&
+                           names.contains(boost::to_lower_copy(each.first.name)) &&
+                           !library_of(stores, each.first);
+                  });
+  link.statement = {.is_of_library = is_of_library, .stores_job = is_of_library && writes_job};
+  link.is_library_upkeep = is_of_library && !touches_jobs;
+  (is_of_library ? link.has_library_step : link.has_own_step) = true;
+}
+
 Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, std::string values) {
   Job* const named = job_in(values + " " + sql);
   if (named != nullptr) link->job = named;
   const Query query = read_query(sql);
   note_query(*link, sql, query);
+  if (query.reads || query.writes || query.writes_unseen)
+    note_library(*link, sql, named != nullptr && (query.writes || query.writes_unseen));
   if (!sql.empty()) {
     const Job* const current = link->run().current();
     const bool is_for_job = named != nullptr || (current != nullptr && current->is_in_progress() &&
@@ -196,6 +245,8 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   // A read that names no job may come from a relay, at any time.
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
   Job* const unnamed_job = job_of_unnamed_write(*link, sql, query);
+  link->has_job_step =
+      link->has_job_step || unnamed_job != nullptr || (is_event && job_of_query(*link, sql) != nullptr);
   record_outside_writes(*link, sql, query);
   SqlPassage passage;
   if (is_event) passage = co_await pass_query(link, sql);
@@ -206,11 +257,12 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
 
 // Returns nullptr if the statement needs no point of its own, as during a delivery.
 Job* SqlProxy::job_of_unnamed_write(const SqlLink& link, const std::string& sql, const Query& query) {
-  if (link.job != nullptr || !(query.writes || query.writes_unseen)) return nullptr;
+  if (link.job != nullptr || link.is_library_upkeep || !(query.writes || query.writes_unseen)) return nullptr;
   const UnnamedWrites::Write write{
       .form = without_values(sql),
       .may_be_setup = statement_name(sql).starts_with("insert") && !query.writes_unseen,
-      .may_be_claim = true};
+      .may_be_claim = true,
+      .is_of_library = link.statement.is_of_library};
   Job* const job = unnamed_.job_of(link.run(), write, loop.now());
   const bool is_worker = unnamed_.has_worker() || source_of(options).has_queue;
   return is_worker && job_of_query(link, sql) == nullptr ? job : nullptr;
@@ -223,7 +275,7 @@ void SqlProxy::record_outside_writes(SqlLink& link, const std::string& sql, cons
       link.database = boost::erase_all_copy(statement.back(), "\"");
     std::vector<TableName> names = written_tables(statement);
     if (names.empty() && query.writes_unseen && read_query(boost::join(statement, " ")).writes_unseen &&
-        !boost::icontains(sql, "pgboss.") && !boost::icontains(sql, "bullmq."))
+        std::ranges::none_of(names_in_sql(sql), is_default_queue_name))
       names.push_back({"", "(function)"});
     for (const TableName& name : names) {
       const std::string place = outside_place(link, name);
@@ -248,7 +300,8 @@ void SqlProxy::record_unreached_commit(const SqlLink& link) {
 
 // A duplicate at a worker's claim makes two processes race for the row that both have selected.
 Task<SqlPassage> SqlProxy::pass_unnamed_write(SqlLinkPointer link, std::string sql, Job* job) {
-  const Sight sight{MomentKind::unnamed_query, without_values(sql)};
+  const Sight sight{
+      .kind = MomentKind::unnamed_query, .operation = without_values(sql), .queue = link->statement};
   const std::string detail = ": " + statement_summary(sql);
   SqlPassage passage;
   passage.is_open = co_await injector.at(sight.kind, job, link->client, &sight, detail);
@@ -294,9 +347,9 @@ Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
   if (job != nullptr && !starts.empty())
     traits.gaps.insert("races between the transactions of one query string");
   starts.insert(starts.begin(), 0);
-  const Sight sight{MomentKind::queried, without_values(sql), "", durability_of(sql)};
+  const Sight sight{MomentKind::queried, without_values(sql), "", durability_of(sql), false, link->statement};
   const std::string detail = ": " + statement_summary(sql);
-  if (job != nullptr) {
+  if (job != nullptr && !link->statement.is_of_library) {
     const Query query = read_query(sql);
     Request request{query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read,
                     without_long_strings(sql)};
@@ -319,7 +372,9 @@ Task<SqlPassage> SqlProxy::pass_commit(MomentKind point, SqlLinkPointer link) {
   Job* const job = job_of_commit(*link);
   if (job == nullptr && !asks) record_unreached_commit(*link);
   SqlPassage passage;
-  passage.is_open = co_await injector.at(point, job, link->client, nullptr, detail);
+  Sight sight{point};
+  if (link->has_library_step && !link->has_own_step) sight.queue = link->statement;
+  passage.is_open = co_await injector.at(point, job, link->client, &sight, detail);
   if (asks) take_injected_error(*link->client, 0, passage);
   co_return passage;
 }
@@ -328,7 +383,12 @@ Job* SqlProxy::note_row(SqlLink& link, const std::string& values) {
   Job* const found = recorder.job_named_in(values);
   if (found == nullptr) return nullptr;
   const bool is_of_run = found->run == link.run().index, has_queue = unnamed_.has_stored_queue();
-  if (link.job == nullptr && is_of_run && has_queue) ++found->attempts;  // this is the queue's delivery
+  if (link.job == nullptr && is_of_run && has_queue) {
+    if (!link.has_job_step || !link.statement.is_of_library)
+      count_delivery(link.run(), *found, link.statement.is_of_library);
+    if (link.run().is_baseline() && history.stores.job_lookups.size() < kMostJobLookups)
+      history.stores.job_lookups.insert(link.lookup);
+  }
   if (link.job == nullptr && (found == link.run().current() || !found->missed.empty())) {
     link.job = found;
     if (!has_queue) finding_lookups_.insert(link.lookup);
@@ -355,7 +415,9 @@ void SqlProxy::note_error(const SqlLink& link, const std::string& message) {
 
 void SqlProxy::note_end_of_response(SqlLink& link) {
   link.last_query = {};
-  if (link.transaction().is_idle()) link.job = nullptr;
+  if (!link.transaction().is_idle()) return;
+  link.job = nullptr;
+  link.has_library_step = link.has_own_step = link.has_job_step = false;
 }
 
 // Unless the library always sends two BEGINs, two handlers share the connection, and each one commits or

@@ -25,9 +25,13 @@ struct SqlLink {
   std::pair<Job*, std::size_t> last_query;  // its place in Job::requests, until it has its response
   std::string last_sql;                     // in the fault-free run, if it was sent during a job
   bool last_sql_names_job = false;
-  std::string lookup;                            // its last statement without values, if that named no job
-  std::string database;                          // that the session uses, in lower case
-  Job* job = nullptr;                            // whose ID this transaction named last
+  std::string lookup;     // its last statement without values, if that named no job
+  std::string database;   // that the session uses, in lower case
+  Job* job = nullptr;     // whose ID this transaction named last
+  QueueStep statement{};  // its last one that used rows
+  // Of this transaction: whether it has statements of a library, of the application, and for a job.
+  bool has_library_step = false, has_own_step = false, has_job_step = false;
+  bool is_library_upkeep = false;                // its last statement is a library's, and touches no job
   Job* opened_for = client->consumer->last_job;  // a guess, until the first query confirms it
 };
 using SqlLinkPointer = std::shared_ptr<SqlLink>;
@@ -100,6 +104,7 @@ class SqlProxy : public Service, protected ServiceContext {
   Job* job_of_query(const SqlLink& link, const std::string& sql);
   Job* job_of_commit(const SqlLink& link);
   void note_query(SqlLink& link, const std::string& sql, const Query& query);
+  void note_library(SqlLink& link, const std::string& sql, bool writes_job);
   void note_lookup(SqlLink& link, const std::string& sql);
   [[nodiscard]] Durability durability_of(const std::string& sql) const;
 

@@ -57,6 +57,14 @@ class EnqueueSource : public Source, private SourceContext {
     co_await waiter.retire_all();
   }
 
+  [[nodiscard]] std::string hint() const override { return queue_.hint(); }
+
+  // A library's worker holds nothing of a job that its queue has finished.
+  [[nodiscard]] bool can_keep_processes() const override { return !history.stores.queue_library.empty(); }
+  Task<bool> is_clean_after(const Run& run) override {
+    co_return run.unsettled() == nullptr && !supervisor.runs_two();
+  }
+
   void attach(const ConsumerPointer& /*consumer*/) override {}
 
   Task<> open(Run& run) override {
@@ -182,6 +190,7 @@ class EnqueueSource : public Source, private SourceContext {
   Task<> enqueue(Job& job, Form form) {
     const std::string payload = shell_word(payload_of(options, job, form));
     ++job.attempts;
+    supervisor.stores.queue().count_enqueue(job);
     job.is_settled = false;
     recorder.run_of(job).last_delivered = job.number;
     recorder.trace(recorder.run_of(job), "Ackboard adds " + job.name() + " to the queue.");
@@ -197,6 +206,7 @@ class EnqueueSource : public Source, private SourceContext {
     const bool is_first = run.is_baseline() && jobs.front()->number == 1;
     const bool freezes = consumer && (is_first || jobs.size() > 1);
     if (freezes) supervisor.send_signal(*consumer, SIGSTOP);
+    if (is_first) co_await supervisor.stores.queue().before_first_enqueue();
     for (const Message& message : group) {
       Job& job = run.job_of(message);
       if (loop.is_ok() && !job.is_sent_early) co_await enqueue(job, message.form);
@@ -258,7 +268,9 @@ class EnqueueSource : public Source, private SourceContext {
       const std::string trouble = "the queue still holds " + jobs.front()->name();
       if (consumer && wait.has_reached_horizon()) {
         const bool has_recipe = co_await try_recipe(run);
-        if (!has_recipe) co_return referee.stop_at_horizon(trouble);
+        bool has_given_up = false;
+        if (!has_recipe) has_given_up = co_await queue_.reach_horizon(jobs);
+        if (!has_recipe && !has_given_up) co_return referee.stop_at_horizon(trouble);
         wait.restart();
       }
       const Backlog backlog{.trouble = trouble,

@@ -12,9 +12,9 @@ struct Enqueue {
                  "substituted, and the payload in $PAYLOAD."},
       OptionSpec{
           "unfinished", "COMMAND",
-          "Shell command that prints the payments that this queue still holds (not for BullMQ or pg-boss)",
+          "Shell command that prints the payments that this queue still holds (default: read its store)",
           "A shell command that prints the IDs or payloads of all jobs that are waiting, delayed or "
-          "active. BullMQ and pg-boss do not need it."}};
+          "active. Without it, Ackboard reads the queue's keys or tables."}};
   static const SourceKind kKind;
 };
 

@@ -1,4 +1,4 @@
-// The consumer's queue in its store. The command --unfinished lists its jobs, or else a known library's does.
+// The consumer's queue in its store. The command --unfinished lists its jobs, or else their rows show them.
 #pragma once
 
 #include "try/live/source.hpp"
@@ -15,22 +15,36 @@ class StoredQueue : private SourceContext {
   // Finds the queue that holds the trial's first job. Fails the trial if there is none, or if it has other
   // jobs.
   Task<> find(const Job& first);
-  // Those of the jobs that the queue still holds.
+  // Those of the jobs that the queue still has to do. Without --unfinished, this starts no program. It may
+  // wait for the worker to rest, if only that can show a job's end.
   Task<std::vector<Job*>> unfinished(std::vector<Job*> jobs);
-  // Times out the active jobs without waiting for the queue's timers. It does nothing with --unfinished.
+  // Records which of the jobs are visibly due later. Returns true if one now counts as given up, because it
+  // rests in a state that no run without faults has shown.
+  Task<bool> reach_horizon(std::vector<Job*> jobs);
+  // Times out the run's active jobs without waiting for the queue's timers, if a command for that is known.
+  // It does nothing with --unfinished.
   Task<> expire(Run& run);
-  [[nodiscard]] bool has_recipe() const { return library_.has_value(); }
-  [[nodiscard]] bool keeps_dropped_jobs() const { return library_ && !library_->renews_locks; }
+  [[nodiscard]] bool has_recipe() const { return !library_.expire.empty(); }
+  [[nodiscard]] bool keeps_dropped_jobs() const { return !library_.renews_locks; }
   // Whether a job that a frozen worker has claimed could time out. That needs a time in a store.
   Task<bool> may_have_lease(const Run& run);
+  [[nodiscard]] std::string hint() const;
 
  private:
-  [[nodiscard]] std::string lines_of_queue(const std::string& listing) const;
-  Task<std::optional<std::string>> run_script(std::string script);
+  Task<std::vector<Job*>> read_unfinished(std::vector<Job*> jobs);
+  [[nodiscard]] bool is_open(const Job& job);
+  [[nodiscard]] bool may_be_in_transit(const Job& job) const;
+  [[nodiscard]] std::optional<Millis> rest_for(const Job& job) const;
+  Task<bool> learn_end(const Job& job);
+  void accept_end(const Job& job);
 
   const std::string command_ = options.setting("unfinished");
-  std::optional<QueueLibrary> library_;
-  std::string name_;  // in the library's listing
+  QueueWatch& watch_ = supervisor.stores.queue();
+  QueueLibrary library_;  // of the first queue; it has no name if that is inferred
+  std::string first_queue_;
+  std::set<std::string> idle_queues_;     // they keep a job even without a fault, as for a reminder
+  std::map<JobId, Elapsed> given_up_at_;  // on the trial's clock
+  std::set<JobId> outwaited_;
 };
 
 }  // namespace ackboard::trial

@@ -12,13 +12,10 @@ Task<> WorkerQueue::start() {
   if (!exists()) co_return;
   traits.has_relay = true;
   traits.gaps.emplace("a crash of only the endpoint or only the worker, and a payment after a declined one");
-  const std::string command = options.setting("unfinished");
-  if (command.empty()) libraries_ = possible_libraries(options);
-  if (!command.empty()) libraries_.push_back(QueueLibrary{"", command, "", true});
 }
 
 Task<> WorkerQueue::finish() {
-  if (exists() && !has_seen_payment_ && traits.gave_up_waiting)
+  if (exists() && !has_seen_payment_ && history.stores.queue_libraries.empty() && traits.gave_up_waiting)
     traits.notes.insert(
         "Ackboard found no payment in a queue that it can read, so a job that waits for a long lock or retry "
         "delay counts as lost. List the worker's jobs with --unfinished, or raise --wait.");
@@ -30,36 +27,48 @@ Task<> WorkerQueue::until_ready(Run& run) {
   if (!exists() || !consumer) co_return;
   co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kSubscribe);
   if (!run.is_baseline() || consumer->is_dead) co_return;
-  // By now the processes have created their queue, so a listing that fails is that of another library.
-  std::vector<QueueLibrary> working;
-  for (const QueueLibrary& library : libraries_) {
-    const bool is_built_in = !library.name.empty();
-    const std::optional<std::string> output =
-        co_await supervisor.run_command("unfinished", library.list, is_built_in);
-    if (output) working.push_back(library);
-  }
-  libraries_ = std::move(working);
+  if (!command_.empty()) co_await supervisor.run_command("unfinished", command_);
   co_await waiter.warm_up_queue(run);
 }
 
-Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::list() {
+Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::list(Run& run) {
   std::vector<QueuedJob> jobs;
-  for (const QueueLibrary& library : libraries_) {
-    const std::optional<std::string> output = co_await supervisor.run_command("unfinished", library.list);
+  if (!command_.empty()) {
+    const std::optional<std::string> output = co_await supervisor.run_command("unfinished", command_);
     std::istringstream lines(output.value_or(""));
     for (std::string line; std::getline(lines, line);) {
-      const std::string queue = library.name.empty() ? "" : line.substr(0, line.find('\t'));
-      if (!line.empty()) jobs.push_back(QueuedJob{&library, queue, recorder.job_named_in(line)});
+      Job* const job = recorder.job_named_in(line);
+      if (job != nullptr && job->run == run.index)
+        jobs.push_back(QueuedJob{std::make_shared<QueueLibrary>(), "", job});
+    }
+    co_return jobs;
+  }
+  // An inferred queue may be a table of the application, so it is worth only a wait that takes no real time.
+  const bool awaits_inferred = run.hits > 0 && waiter.patience(run).skips() &&
+                               (run.needs_restart() || run.makes(Move::fail) || run.makes(Move::cut));
+  if (history.stores.queue_libraries.empty() && !awaits_inferred) co_return jobs;
+  QueueWatch& watch = supervisor.stores.queue();
+  co_await watch.read();
+  for (Job& job : run.jobs) {
+    for (const QueueEntry& entry : watch.entries_of(job)) {
+      if (entry.is_open() && (entry.library != nullptr || (awaits_inferred && !outwaited_.contains(job.id))))
+        jobs.push_back(
+            QueuedJob{std::make_shared<QueueLibrary>(library_for(entry, watch, options)), entry.queue, &job});
     }
   }
   co_return jobs;
 }
 
-Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::held_for(const Run& run) {
-  std::vector<QueuedJob> held = co_await list();
+// A job is in no store while a library such as Celery moves it, so an empty queue is read again.
+Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::held_for(Run& run) {
+  std::vector<QueuedJob> held = co_await list(run);
+  const ConsumerPointer consumer = supervisor.current();
+  if (held.empty() && consumer && traits.uses_redis && !history.stores.queue_libraries.empty()) {
+    co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
+    held = co_await list(run);
+  }
   std::erase_if(held, [&](const QueuedJob& each) {
-    return each.job == nullptr || each.job->run != run.index || !each.job->can_succeed() ||
-           ignored_queues_.contains(each.queue);
+    return !each.job->can_succeed() || ignored_queues_.contains(each.queue);
   });
   has_seen_payment_ = has_seen_payment_ || !held.empty();
   co_return held;
@@ -68,19 +77,20 @@ Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::held_for(const Run& run) 
 Task<> WorkerQueue::expire(Run& run, std::vector<QueuedJob> jobs) {
   std::set<std::string> scripts;
   for (const QueuedJob& each : jobs) {
-    if (!each.library->expire.empty())
-      scripts.insert("QUEUE=" + shell_word(each.queue) + "; " + each.library->expire);
+    if (!each.library->expire.empty()) scripts.insert(each.library->expire);
   }
   for (const std::string& script : scripts) co_await supervisor.run_command("worker", script);
   if (!scripts.empty()) recorder.trace(run, "Ackboard lets the queue's active jobs time out.");
 }
 
 Task<ConsumerPointer> WorkerQueue::running(Run& run) {
-  const ConsumerPointer last = libraries_.empty() ? nullptr : supervisor.current();
+  const ConsumerPointer last = !exists() || !command_.empty() || history.stores.queue_libraries.empty()
+                                   ? nullptr
+                                   : supervisor.current();
   if (last) co_await supervisor.until_stopped(last);
   if (last && last->is_dead && !run.is_baseline() && !waiter.patience(run).skips()) {
     co_await supervisor.until_gone(last);
-    const std::vector<QueuedJob> jobs = co_await list();
+    const std::vector<QueuedJob> jobs = co_await list(run);
     co_await expire(run, jobs);
   }
   co_return co_await supervisor.running(run);
@@ -142,12 +152,23 @@ Task<> WorkerQueue::until_drained(Run& run) {
     }
     const ConsumerPointer consumer = co_await running(run);
     if (!consumer) co_return;
+    const Millis usual = run.is_baseline() ? std::max(Timeouts::kProgress, options.wait) : patience_;
+    const auto is_inferred = [&](const QueuedJob& each) {
+      return command_.empty() && each.library->name.empty();
+    };
+    if (wait.is_over(usual) && std::ranges::all_of(held, is_inferred)) {
+      for (const QueuedJob& each : held) outwaited_.insert(each.job->id);
+      co_return;
+    }
     if (wait.has_reached_horizon()) {
-      for (const QueuedJob& each : held) each.job->is_settled = false;
+      co_await supervisor.stores.queue().read();
+      for (const QueuedJob& each : held) {
+        each.job->is_settled = false;
+        each.job->due_later = supervisor.stores.queue().due_later(*each.job);
+      }
       co_return Referee(*this, run)
           .stop_at_horizon("the worker's queue still holds " + held.front().job->name());
     }
-    const Millis usual = run.is_baseline() ? std::max(Timeouts::kProgress, options.wait) : patience_;
     if (wait.is_over(usual)) co_return give_up(run, held);
     co_await wait.step(Timeouts::kPoll, wait.limit(usual));
   }

@@ -22,19 +22,20 @@ class WorkerQueue : private SourceContext {
 
  private:
   struct QueuedJob {
-    const QueueLibrary* library;
+    std::shared_ptr<const QueueLibrary> library;
     std::string queue;
-    Job* job;  // nullptr if it names no payment
+    Job* job;
   };
 
-  Task<std::vector<QueuedJob>> list();
-  Task<std::vector<QueuedJob>> held_for(const Run& run);
+  Task<std::vector<QueuedJob>> list(Run& run);
+  Task<std::vector<QueuedJob>> held_for(Run& run);
   Task<> expire(Run& run, std::vector<QueuedJob> jobs);
   Task<> until_first_work(const Run& run);
   void give_up(Run& run, const std::vector<QueuedJob>& held);
 
-  std::vector<QueueLibrary> libraries_;
+  const std::string command_ = options.setting("unfinished");
   std::set<std::string> ignored_queues_;  // they keep a payment even without a fault, as for a reminder
+  std::set<JobId> outwaited_;             // their rows in an inferred queue never came to look finished
   bool has_seen_payment_ = false;
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
 };

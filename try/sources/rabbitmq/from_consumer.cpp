@@ -129,10 +129,13 @@ Task<bool> AmqpProxy::publish(AmqpLinkPointer link, const Frame& frame) {
 void AmqpProxy::count_message(const AmqpMessage& message) {
   Job* const job = recorder.job_named_in(message.content);
   if (job == nullptr) return;
-  record_message(*job, message.destination, message.content);
-  const auto is_usual = [&](const Job& usual) { return usual.messages.contains(message.destination); };
-  if (std::ranges::none_of(history.fault_free().jobs, is_usual))
-    job->put_aside.push_back(message.destination);
+  const auto has_message = [&](const Job& usual) { return usual.messages.contains(message.destination); };
+  const bool is_usual = job->run == 0 || std::ranges::any_of(history.fault_free().jobs, has_message);
+  if (!is_usual) job->put_aside.push_back(message.destination);
+  // A message to the consumer's own queue is a retry, and no effect.
+  const bool is_retry = message.destination == destination_of("", queue_.name) ||
+                        message.destination == destination_of(queue_.name, queue_.name);
+  if (is_usual || !is_retry) record_message(*job, message.destination, message.content);
 }
 
 // In a transaction, the commit is the injection point of each publish and acknowledgment before it.

@@ -1,0 +1,153 @@
+// What the rows of a queue say about a job, for known libraries and for inferred queues.
+#include "try/core/guess/queue_state.hpp"
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "try/core/plan/points.hpp"
+#include "try/core/popped_jobs.hpp"
+
+namespace ackboard::trial::queue_state_test {
+namespace {
+
+constexpr JobId kFirst = 111'111'111, kLater = 222'222'222;
+
+RowChange row(const std::string& place, JobId owner, Values values, Values before = {}) {
+  return {{"store", place}, std::move(before), std::move(values), owner};
+}
+
+struct Queue {
+  StoreCatalog stores;
+  QueueState state{stores};
+
+  void has_places(const std::vector<std::string>& names) {
+    std::vector<StorePlace> places;
+    places.reserve(names.size());
+    for (const std::string& name : names) places.push_back({"store", name});
+    recognize_queues(places, stores);
+  }
+  [[nodiscard]] bool owns(const std::string& name) const {
+    return library_of(stores, {"store", name}).has_value();
+  }
+  [[nodiscard]] bool is_open(const RowChanges& rows) const {
+    return std::ranges::any_of(state.entries_of(kLater, rows), &QueueEntry::is_open);
+  }
+  [[nodiscard]] std::size_t left_of(RowChanges rows, std::size_t times) const {
+    state.remove_enqueued(rows, {{kLater, times}}, [](const StorePlace&) { return false; });
+    return rows.size();
+  }
+};
+
+Sight step(MomentKind kind, const std::string& operation, QueueStep queue) {
+  return {.kind = kind, .operation = operation, .queue = queue};
+}
+
+History history_with(const std::vector<Sight>& sights) {
+  History history;
+  history.runs.emplace_back().jobs.emplace_back().sights = sights;
+  return history;
+}
+
+}  // namespace
+
+TEST_CASE_METHOD(Queue, "a library owns its names only after its signs, and none of the application's") {
+  has_places({"retry", "queue:default", "shop:credits", "driver_job"});
+  CHECK(stores.queue_libraries.empty());
+  has_places({"shop:bull:hooks:meta", "shop:bull:hooks:id", "shop:bull:hooks:events", "jobs.river_job"});
+  CHECK(owns("shop:bull:hooks:*"));
+  CHECK(owns("jobs.river_leader"));
+  CHECK_FALSE(owns("shop:credits"));
+  CHECK_FALSE(owns("retry"));
+}
+
+TEST_CASE_METHOD(Queue, "a library's job is open until each of its queues has finished it or given it up") {
+  has_places({"rq:queues"});
+  const auto job = [](const char* status) {
+    return row("rq:job:*", kLater, {{"key", "rq:job:a1"}, {"status", status}});
+  };
+  CHECK(is_open({job("started")}));
+  CHECK(is_open({job("finished"), job("queued")}));
+  CHECK_FALSE(is_open({job("finished"), job("failed")}));
+  const RowChanges later{job("scheduled"),
+                         row("rq:scheduled:default", 0, {{"member", "a1"}, {"value", "1800009000"}})};
+  CHECK(state.due_at(kLater, later, 1'800'000'000) == 1'800'009'000);
+  CHECK_FALSE(state.due_at(kLater, later, 1'800'010'000));
+}
+
+TEST_CASE_METHOD(
+    Queue, "an unknown queue that keeps its jobs is finished at its usual status, whatever the attempts") {
+  const auto job = [](JobId id, const char* phase, const char* attempts) {
+    return row("work", id,
+               {{"payment", id_text(id)},
+                {"phase", phase},
+                {"attempts", attempts},
+                {"id", id == kFirst ? "1" : "2"}});
+  };
+  state.learn_enqueued(kFirst, {job(kFirst, "0", "0")});
+  state.learn_finished(kFirst, {job(kFirst, "2", "1")});
+  CHECK(state.can_tell_finished());
+  CHECK_FALSE(state.is_taken(state.entries_of(kLater, {job(kLater, "0", "0")}).at(0)));
+  CHECK(is_open({job(kLater, "0", "1")}));
+  CHECK(is_open({job(kLater, "1", "1")}));
+  CHECK_FALSE(is_open({job(kLater, "2", "3")}));
+  // The row may be the effect, so only the copy of a second --enqueue goes.
+  CHECK(left_of({job(kLater, "2", "1"), job(kLater, "2", "1")}, 2) == 1);
+  CHECK(left_of({job(kLater, "2", "1"), job(kLater, "2", "1")}, 1) == 2);
+  CHECK(left_of({job(kLater, "2", "1")}, 2) == 1);
+}
+
+TEST_CASE_METHOD(Queue, "a row that an unknown queue would have deleted is an open job, and no effect") {
+  const auto job = [](JobId id, const char* taken) {
+    return row("exports", id, {{"id", id_text(id)}, {"taken", taken}});
+  };
+  state.learn_enqueued(kFirst, {job(kFirst, "f")});
+  state.learn_finished(kFirst, {row("files", kFirst, {{"id", id_text(kFirst)}})});
+  const RowChanges rows{job(kLater, "t"), row("files", kLater, {{"id", id_text(kLater)}})};
+  REQUIRE(state.entries_of(kLater, rows).size() == 1);
+  CHECK(state.is_taken(state.entries_of(kLater, rows).front()));
+  CHECK(left_of(rows, 1) == 1);
+}
+
+TEST_CASE_METHOD(Queue, "a number that equals the job's key is a position only if the job's query reads it") {
+  stores.places[{"store", "feed"}].key = {"n"};
+  const auto entry = [](JobId id, const char* number) {
+    return row("feed", id, {{"n", number}, {"payment", id_text(id)}});
+  };
+  const auto at = [](const char* place, const char* number) {
+    return row(place, 0, {{"seq", number}}, {{"seq", "0"}});
+  };
+  state.learn_enqueued(kFirst, {entry(kFirst, "1")});
+  const RowChanges finished{entry(kFirst, "1"), at("reader", "1"), at("sales", "1")};
+  state.learn_finished(kFirst, finished);
+  CHECK_FALSE(state.can_tell_finished());
+  stores.job_lookups = {"select n, payment from feed, reader where n > seq"};
+  state.learn_finished(kFirst, finished);
+  CHECK(state.side_places() == std::set<StorePlace>{{"store", "reader"}});
+  CHECK(is_open({entry(kLater, "10"), at("reader", "9")}));
+  CHECK_FALSE(is_open({entry(kLater, "10"), at("reader", "10")}));
+}
+
+TEST_CASE("a pop loses a job only while no store has it") {
+  const Sight pop = step(MomentKind::called, "BRPOP to redis", {.is_of_library = true, .holds_job = false});
+  const Sight store = step(MomentKind::called, "EXEC to redis", {.is_of_library = true, .holds_job = true});
+  const History late = history_with({pop, store, step(MomentKind::committing, "", {.holds_job = true})});
+  CHECK(is_popped_at(late, {MomentKind::called}));
+  CHECK_FALSE(is_popped_at(late, {MomentKind::called, 1, 2}));
+  CHECK_FALSE(is_popped_at(late, {MomentKind::committing}));
+  const History early = history_with({pop, store, step(MomentKind::committing, "", {.holds_job = false})});
+  CHECK(is_popped_at(early, {MomentKind::committing}));
+}
+
+TEST_CASE("a library's requests get faults only where they move the job") {
+  const History history =
+      history_with({step(MomentKind::called, "", {.is_of_library = true, .moves_job = true}),
+                    step(MomentKind::called, "", {.is_of_library = true}), step(MomentKind::called, "", {})});
+  const auto is_left = [&](FaultAction action, std::uint32_t count) {
+    return is_left_to_library(history, {action, {MomentKind::called, 1, count}});
+  };
+  CHECK_FALSE(is_left(FaultAction::kill, 1));
+  CHECK(is_left(FaultAction::race, 1));
+  CHECK(is_left(FaultAction::kill, 2));
+  CHECK_FALSE(is_left(FaultAction::race, 3));
+}
+
+}  // namespace ackboard::trial::queue_state_test

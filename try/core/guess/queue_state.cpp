@@ -1,0 +1,340 @@
+#include "try/core/guess/queue_state.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "try/core/guess/names.hpp"
+#include "try/core/values.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using EntryStatus = QueueEntry::Status;
+
+std::string cell_or_empty(const RowValues& row, const std::string& column) {
+  return row.contains(column) ? row.at(column) : "";
+}
+
+bool is_new_row_of(const RowChange& row, JobId job) { return row.owner == job && !row.after.empty(); }
+
+// A word or a small number can be a state. Anything else is an ID, a time or data.
+bool can_be_state(const std::string& value) {
+  constexpr std::size_t kLongestWord = 32;
+  return value.size() <= 2 ||
+         (value.size() <= kLongestWord && value.find_first_of("0123456789") == value.npos);
+}
+
+bool names_state(const std::string& column) {
+  return column.find('.') == column.npos && has_word(column, " status state ");
+}
+
+bool fits_one_of(const RowValues& row, const std::vector<Values>& patterns) {
+  return std::ranges::any_of(patterns, [&](const Values& pattern) {
+    return std::ranges::all_of(pattern, [&](const auto& cell) {
+      return row.contains(cell.first) && matches_pattern(cell.second, row.at(cell.first));
+    });
+  });
+}
+
+std::optional<QueueEntry> library_entry(const RowChange& row, const LibraryPlace& place) {
+  const KnownQueue& library = *place.library;
+  if (!place.has_jobs || !std::ranges::all_of(library.job, [&](const std::string& column) {
+        return row.after.contains(column);
+      }))
+    return std::nullopt;
+  QueueEntry entry{row, EntryStatus::pending, &library, row.place.name};
+  if (fits_one_of(row.after, library.done)) entry.status = EntryStatus::done;
+  if (fits_one_of(row.after, library.given_up)) entry.status = EntryStatus::given_up;
+  for (const std::string& column : library.queue) entry.queue += " " + cell_or_empty(row.after, column);
+  return entry;
+}
+
+// A Redis key with the payment's ID is a lock or a record of the application, unless --enqueue wrote it.
+bool has_payment_in_key(const RowChange& row) {
+  return boost::contains(cell_or_empty(row.after, "key"), std::to_string(row.owner));
+}
+
+// "arq" for "arq:job:*", and "job" for "jobs" and "job_events".
+std::string name_space_of(const std::string& name) {
+  const std::string word = name.substr(0, name.find_first_of(":._"));
+  return word.ends_with('s') ? word.substr(0, word.size() - 1) : word;
+}
+
+// The value of a column, or of a member of a JSON text that was not split into columns.
+std::string member_in(const RowValues& row, const std::string& name) {
+  if (row.contains(name)) return row.at(name);
+  const std::string start = '"' + name + "\":\"";
+  for (const auto& [column, value] : row) {
+    if (column.ends_with("." + name)) return value;
+    const std::size_t at = value.find(start);
+    if (at != value.npos)
+      return value.substr(at + start.size(), value.find('"', at + start.size()) - at - start.size());
+  }
+  return "";
+}
+
+}  // namespace
+
+QueueState::Marks QueueState::marks_of(const RowChange& row) const {
+  const Values& first = homes_.at(row.place).first;
+  const auto info = stores_.places.find(row.place);
+  Marks marks;
+  for (const auto& [column, value] : row.after) {
+    const auto old = first.find(column);
+    if (old != first.end() && old->second == value) continue;
+    const ColumnRole role = role_of_column(row.place, column);
+    const bool is_id = role == ColumnRole::identifier ||
+                       (info != stores_.places.end() && info->second.unique.contains(column));
+    const bool varies = is_id || role == ColumnRole::bookkeeping || has_word(column, " count ct ");
+    if (can_be_state(value) && (!varies || names_state(column))) {
+      marks[column] = value;
+    } else if (old == first.end()) {
+      marks[column] = "*";
+    }
+  }
+  for (const auto& each : first) {
+    if (!row.after.contains(each.first)) marks[each.first] = std::nullopt;
+  }
+  if (std::ranges::any_of(marks, [](const auto& each) { return names_state(each.first); }))
+    std::erase_if(marks, [](const auto& each) { return !names_state(each.first); });
+  return marks;
+}
+
+void QueueState::learn_enqueued(JobId job, const RowChanges& rows) {
+  first_job_ = job;
+  learn_step(job, rows);
+  for (const RowChange& row : rows) {
+    if (is_new_row_of(row, job) && row.before.empty() && homes_.contains(row.place))
+      ++homes_[row.place].enqueued;
+  }
+}
+
+void QueueState::learn_step(JobId job, const RowChanges& rows) {
+  std::set<StorePlace> places;
+  for (const RowChange& row : rows) {
+    if (!is_new_row_of(row, job) || library_of(stores_, row.place)) continue;
+    places.insert(row.place);
+    Home& home = homes_.try_emplace(row.place, Home{row.after.copy()}).first->second;
+    home.unfinished.insert(marks_of(row));
+    if (home.enqueued > 0) learn_side_places(row, rows);
+    if (job == first_job_ && home.enqueued == 1 && row.after.copy() != home.first) home.is_touched = true;
+    if (job == first_job_ && home.enqueued > 1) home.is_touched = home.is_touched || !marks_of(row).empty();
+  }
+  for (auto& [place, home] : homes_) {
+    if (job == first_job_ && home.enqueued > 0) home.is_emptied = !places.contains(place);
+  }
+  std::map<std::string, std::size_t> open;
+  for (const QueueEntry& entry : entries_of(job, rows)) {
+    has_library_job_ = has_library_job_ || entry.library != nullptr;
+    if (entry.is_open()) ++open[entry.queue];
+    if (!entry.is_open()) served_.insert(entry.queue);
+  }
+  for (const auto& [queue, count] : std::exchange(open_entries_[job], open)) {
+    if (open[queue] < count) served_.insert(queue);
+  }
+}
+
+void QueueState::learn_finished(JobId job, const RowChanges& rows) {
+  learn_step(job, rows);
+  for (auto& [place, home] : homes_) {
+    home.is_emptied = true;
+    for (const RowChange& row : rows) {
+      if (!is_new_row_of(row, job) || row.place != place) continue;
+      home.is_emptied = false;
+      home.finished.insert(marks_of(row));
+      if (home.enqueued == 1 && !home.is_touched) learn_cursor(row, rows);
+    }
+  }
+}
+
+void QueueState::forget_finished() {
+  for (auto& each : homes_) each.second.finished.clear();
+}
+
+// A table of the application can have the job's ID too, so the place must also be named like the queue.
+void QueueState::learn_side_places(const RowChange& entry, const RowChanges& rows) {
+  constexpr std::size_t kShortestId = 16;
+  const auto info = stores_.places.find(entry.place);
+  if (info == stores_.places.end() || info->second.key.empty()) return;
+  std::string id =
+      cell_or_empty(entry.after, entry.after.contains("member") ? "member" : info->second.key.front());
+  id.erase(0, id.rfind(':') + 1);
+  const auto has_id = [&](const auto& cell) {
+    return id.size() >= kShortestId
+               ? boost::contains(cell.second, id)
+               : cell.second == id && boost::iends_with(cell.first, "id") && cell.first.size() > 2;
+  };
+  for (const RowChange& row : rows) {
+    const auto is_amount = [&](const auto& cell) {
+      return role_of_column(row.place, cell.first) == ColumnRole::amount;
+    };
+    if (row.owner == 0 && !id.empty() && !homes_.contains(row.place) &&
+        row.place.store == entry.place.store &&
+        name_space_of(row.place.name) == name_space_of(entry.place.name) &&
+        std::ranges::any_of(row.after, has_id) && std::ranges::none_of(row.after, is_amount) &&
+        role_of_place(row.place, {}, {}) != PlaceRole::business)
+      side_places_.insert(row.place);
+  }
+}
+
+// A counter of the application can equal the key too, so the query that finds a job must read the column.
+void QueueState::learn_cursor(const RowChange& entry, const RowChanges& rows) {
+  const auto info = stores_.places.find(entry.place);
+  if (info == stores_.places.end() || info->second.key.size() != 1) return;
+  const std::string& key = info->second.key.front();
+  for (const RowChange& row : rows) {
+    std::vector<std::string> changed;
+    for (const auto& [column, value] : row.after) {
+      if (cell_or_empty(row.before, column) != value && !names_moment(column)) changed.push_back(column);
+    }
+    const auto reads_both = [&](const std::string& sql) {
+      return boost::icontains(sql, entry.place.name) && boost::icontains(sql, row.place.name) &&
+             boost::icontains(sql, changed.front());
+    };
+    if (row.owner != 0 || row.before.empty() || changed.size() != 1 ||
+        !amount_in(row.after.at(changed.front())) ||
+        row.after.at(changed.front()) != cell_or_empty(entry.after, key) ||
+        std::ranges::none_of(stores_.job_lookups, reads_both))
+      continue;
+    cursor_ = {row.place, entry.place, changed.front(), key};
+    side_places_.insert(row.place);
+  }
+}
+
+// Beside a library's job, the other rows are the application's.
+bool QueueState::holds_jobs(const Home& home) const {
+  if (has_library_job_) return false;
+  if (home.enqueued > 0 || home.is_emptied) return true;
+  return first_job_ == 0 && !home.finished.empty() && !home.finished.contains({});
+}
+
+std::optional<EntryStatus> QueueState::inferred_status(const RowChange& row, const RowChanges& all) const {
+  const auto found = homes_.find(row.place);
+  const auto info = stores_.places.find(row.place);
+  const bool is_key = info != stores_.places.end() && info->second.is_key_value;
+  if (is_key && has_payment_in_key(row) && (found == homes_.end() || found->second.enqueued == 0))
+    return std::nullopt;
+  // Only a fault puts a job into the list of retries.
+  if (found == homes_.end()) {
+    const bool is_beside_queue = std::ranges::none_of(homes_, [&](const auto& each) {
+      return each.second.enqueued > 0 && each.first.store != row.place.store;
+    });
+    return is_key && is_beside_queue && !has_library_job_ ? std::optional(EntryStatus::unusual)
+                                                          : std::nullopt;
+  }
+  const Home& home = found->second;
+  if (!holds_jobs(home)) return std::nullopt;
+  if (cursor_ && cursor_->of == row.place) {
+    const bool is_passed = std::ranges::any_of(all, [&](const RowChange& each) {
+      return each.place == cursor_->place && amount_in(cell_or_empty(each.after, cursor_->column)) >=
+                                                 amount_in(cell_or_empty(row.after, cursor_->key));
+    });
+    return is_passed ? EntryStatus::done : EntryStatus::pending;
+  }
+  const auto has_mark = [&](const auto& mark) {
+    const auto& [column, value] = mark;
+    return value ? row.after.contains(column) && (*value == "*" || *value == row.after.at(column))
+                 : !row.after.contains(column);
+  };
+  if (std::ranges::any_of(home.finished,
+                          [&](const Marks& marks) { return std::ranges::all_of(marks, has_mark); }))
+    return EntryStatus::done;
+  const Marks marks = marks_of(row);
+  const auto is_usual = [&](const auto& mark) {
+    return mark.second == "*" || std::ranges::any_of(home.unfinished, [&](const Marks& seen) {
+             return seen.contains(mark.first) && seen.at(mark.first) == mark.second;
+           });
+  };
+  // The words of another payload are unusual too, but only in a state do they say anything.
+  const bool has_new_state = std::ranges::any_of(
+      marks, [&](const auto& each) { return names_state(each.first) && !is_usual(each); });
+  return has_new_state ? EntryStatus::unusual : EntryStatus::pending;
+}
+
+QueueEntries QueueState::entries_of(JobId job, const RowChanges& rows) const {
+  QueueEntries entries;
+  for (const RowChange& row : rows) {
+    if (!is_new_row_of(row, job)) continue;
+    if (const std::optional<LibraryPlace> place = library_of(stores_, row.place)) {
+      if (std::optional<QueueEntry> entry = library_entry(row, *place)) entries.push_back(std::move(*entry));
+    } else if (const std::optional<EntryStatus> status = inferred_status(row, rows)) {
+      entries.push_back({row, *status, nullptr, row.place.name});
+    }
+  }
+  return entries;
+}
+
+bool QueueState::can_tell_finished() const {
+  bool has_entries = false;
+  for (const auto& [place, home] : homes_) {
+    if (home.enqueued == 0 || has_library_job_) continue;
+    if (home.is_emptied || !home.finished.contains({}) || (cursor_ && cursor_->of == place)) return true;
+    has_entries = true;
+  }
+  return !has_entries;
+}
+
+bool QueueState::looks_unfinished(const QueueEntry& entry) {
+  return std::ranges::any_of(entry.row.after, [](const auto& cell) {
+    return names_state(cell.first) &&
+           (means_pending(cell.second) ||
+            has_word(cell.second,
+                     " running doing active executing working progress claimed locked ready available "
+                     "scheduled todo enqueued "));
+  });
+}
+
+bool QueueState::is_taken(const QueueEntry& entry) const {
+  if (entry.library == nullptr) return homes_.contains(entry.row.place) && !marks_of(entry.row).empty();
+  return std::ranges::any_of(entry.row.after, [](const auto& cell) {
+    return names_state(cell.first) && has_word(cell.second, " running doing active started ");
+  });
+}
+
+std::optional<std::int64_t> QueueState::due_at(JobId job, const RowChanges& rows, std::int64_t now_s) const {
+  std::vector<std::string> times;
+  for (const QueueEntry& entry : entries_of(job, rows)) {
+    if (!entry.is_open()) continue;
+    if (entry.library == nullptr) {
+      for (const auto& cell : entry.row.after) times.push_back(cell.second);
+      continue;
+    }
+    for (const std::string& name : entry.library->due) times.push_back(member_in(entry.row.after, name));
+    for (const RowChange& row : rows) {
+      const auto is_schedule = [&](const std::string& pattern) {
+        return matches_pattern(pattern, row.place.name);
+      };
+      if (std::ranges::any_of(entry.library->schedules, is_schedule) &&
+          cell_or_empty(entry.row.after, "key").ends_with(":" + cell_or_empty(row.after, "member")))
+        times.push_back(cell_or_empty(row.after, "value"));
+    }
+  }
+  std::int64_t latest = now_s;
+  for (const std::string& text : times)
+    latest = std::max(latest, static_cast<std::int64_t>(time_in(text, now_s).value_or(0)));
+  return latest > now_s ? std::optional(latest) : std::nullopt;
+}
+
+// Of a row that the consumer changes, only the copies go: the row itself can be the effect, as an order is.
+void QueueState::remove_enqueued(RowChanges& rows, const std::map<JobId, std::size_t>& times,
+                                 const std::function<bool(const StorePlace&)>& is_kept) const {
+  std::map<std::pair<StorePlace, JobId>, std::size_t> present, removed;
+  for (const RowChange& row : rows) present[{row.place, row.owner}] += row.before.empty() ? 1U : 0U;
+  std::erase_if(rows, [&](const RowChange& row) {
+    const auto found = homes_.find(row.place);
+    if (found == homes_.end() || found->second.enqueued == 0 || !row.before.empty()) return false;
+    const Home& home = found->second;
+    if (!times.contains(row.owner)) return row.owner == 0 && home.is_emptied && !is_kept(row.place);
+    const bool shows_work =
+        is_kept(row.place) || (!home.is_emptied && (home.is_touched || !marks_of(row).empty()));
+    const std::size_t all = home.enqueued * times.at(row.owner), there = present.at({row.place, row.owner});
+    // A unique index may have kept --enqueue from adding a copy.
+    const std::size_t most = shows_work ? std::min(all, std::max(there, home.enqueued)) - home.enqueued : all;
+    std::size_t& count = removed[{row.place, row.owner}];
+    if (count >= most) return false;
+    ++count;
+    return true;
+  });
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,95 @@
+// Reads from a job's rows whether its queue still has to do it. For a known library, its data says so. For
+// any other queue, a job is finished when its rows look as they do after a run without faults.
+#pragma once
+
+#include <functional>
+
+#include "try/core/history.hpp"
+#include "try/core/known_queues.hpp"
+
+namespace ackboard::trial {
+
+using RowChanges = std::vector<RowChange>;  // since the start of a run
+
+// One copy of a job in a queue.
+struct QueueEntry {
+  enum class Status : std::uint8_t {
+    pending,
+    unusual,  // no run without faults had such a row, so it may wait for a retry or be given up
+    done,
+    given_up,
+  };
+  RowChange row;
+  Status status = Status::pending;
+  const KnownQueue* library = nullptr;
+  std::string queue{};  // its place, with the names of its queue and its kind
+
+  [[nodiscard]] bool is_open() const { return status == Status::pending || status == Status::unusual; }
+};
+using QueueEntries = std::vector<QueueEntry>;
+
+class QueueState {
+ public:
+  explicit QueueState(const StoreCatalog& stores) : stores_(stores) {}
+
+  // These three learn from the runs without faults. The first takes what the first --enqueue wrote.
+  void learn_enqueued(JobId job, const RowChanges& rows);
+  void learn_step(JobId job, const RowChanges& rows);
+  void learn_finished(JobId job, const RowChanges& rows);
+  void forget_finished();
+
+  [[nodiscard]] QueueEntries entries_of(JobId job, const RowChanges& rows) const;
+  // Whether the rows of an inferred queue have shown how a finished job differs from a new one.
+  [[nodiscard]] bool can_tell_finished() const;
+  // Whether a word such as "running" is the status of an inferred entry.
+  [[nodiscard]] static bool looks_unfinished(const QueueEntry& entry);
+  // Whether an entry is no longer as it was added.
+  [[nodiscard]] bool is_taken(const QueueEntry& entry) const;
+  // Whether a job has left this queue without a fault.
+  [[nodiscard]] bool is_served(const std::string& queue) const { return served_.contains(queue); }
+  // The latest time of a next attempt that the job's open entries show.
+  [[nodiscard]] std::optional<std::int64_t> due_at(JobId job, const RowChanges& rows,
+                                                   std::int64_t now_s) const;
+
+  // Removes the rows that --enqueue wrote and that show no work of the consumer. `times` says how often it
+  // ran for each payment. Rows for which `is_kept` is true stay.
+  void remove_enqueued(RowChanges& rows, const std::map<JobId, std::size_t>& times,
+                       const std::function<bool(const StorePlace&)>& is_kept) const;
+  // Places that seem to belong to an inferred queue, although they hold no job.
+  [[nodiscard]] const std::set<StorePlace>& side_places() const { return side_places_; }
+
+ private:
+  using Marks =
+      std::map<std::string, std::optional<std::string>>;  // no value: the column is null; "*": it is not
+  struct Home {
+    Values first;                // the first version of a row that names a payment
+    std::size_t enqueued = 0;    // the rows that --enqueue adds for each payment
+    std::set<Marks> finished{};  // how each row of a finished job differs from the first
+    std::set<Marks> unfinished{};
+    bool is_emptied = false;  // a finished job has no row here
+    bool is_touched = false;  // the consumer changes the rows of the first payment
+  };
+  // A shared row with the key of the last finished job, as a reader of a log keeps it.
+  struct Cursor {
+    StorePlace place, of;
+    std::string column, key;
+  };
+
+  [[nodiscard]] bool holds_jobs(const Home& home) const;
+  [[nodiscard]] std::optional<QueueEntry::Status> inferred_status(const RowChange& row,
+                                                                  const RowChanges& all) const;
+  [[nodiscard]] Marks marks_of(const RowChange& row) const;
+  void learn_side_places(const RowChange& entry, const RowChanges& rows);
+  void learn_cursor(const RowChange& entry, const RowChanges& rows);
+
+  const StoreCatalog& stores_;
+  JobId first_job_ = 0;  // 0 without --enqueue
+  bool has_library_job_ = false;
+  std::map<StorePlace, Home> homes_;
+  std::optional<Cursor> cursor_;
+  std::map<JobId, std::map<std::string, std::size_t>> open_entries_;  // by queue, at the job's last step
+  std::set<std::string> served_;
+  std::set<StorePlace> side_places_;
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,182 @@
+#include "try/live/queue_watch.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
+
+#include "try/core/judge/recovery.hpp"
+#include "try/core/net/trial_time.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+bool is_response(MomentKind kind) {
+  return kind == MomentKind::called || kind == MomentKind::unnamed_called || kind == MomentKind::committed ||
+         kind == MomentKind::written;
+}
+
+// Marks the response that showed a move of the job, and the last request of each kind that led to it.
+void mark_move(std::vector<Sight>& sights, std::size_t response) {
+  std::set<MomentKind> marked;
+  for (std::size_t index = response + 1; index-- > 0 && sights[index].queue.is_of_library;) {
+    Sight& sight = sights[index];
+    const MomentKind kind = sight.kind == MomentKind::unnamed_calling ? MomentKind::calling : sight.kind;
+    if (index != response && is_response(kind) && !sight.queue.is_deferred) break;
+    if (index == response || (!is_response(kind) && marked.insert(kind).second)) sight.queue.moves_job = true;
+  }
+}
+
+}  // namespace
+
+QueueWatch::QueueWatch(const TrialContext& context, StoreWatch& stores)
+    : TrialContext(context), stores_(stores) {
+  read_contract(options.setting("contract"), contract_);
+}
+
+void QueueWatch::recognize(const Snapshot& snapshot) {
+  if (!exists_) return;
+  std::vector<StorePlace> places;
+  places.reserve(snapshot.tables.size());
+  for (const auto& each : snapshot.tables) places.push_back(each.first);
+  recognize_queues(places, history.stores);
+}
+
+void QueueWatch::use(Snapshot snapshot, Snapshot before) {
+  before.unread.clear();
+  last_ = std::move(snapshot);
+  for (const auto& [place, table] : last_.tables) history.stores.places.try_emplace(place, table->info);
+  rows_ = changes_between(before, last_, stores_.known_ids(), nullptr, IdSearch::also_in_base64);
+}
+
+Task<bool> QueueWatch::read() {
+  Snapshot snapshot = co_await stores_.read_all();
+  use(std::move(snapshot), stores_.at_start());
+  co_return std::ranges::none_of(last_.unread, [this](const auto& each) {
+    const StorePlace& place = each.first;
+    return place.name.empty() ? std::ranges::count(history.stores.places, place.store,
+                                                   [](const auto& known) { return known.first.store; }) > 0
+                              : state_.is_served(place.name) || library_of(history.stores, place).has_value();
+  });
+}
+
+std::string QueueWatch::due_later(const Job& job) const {
+  const std::int64_t now = trial_unix_time();
+  const std::optional<std::int64_t> due = state_.due_at(job.id, rows_, now);
+  return due ? "its queue will run it " + recovery_text(std::chrono::seconds(*due - now)) + " after that"
+             : "";
+}
+
+QueueEntries QueueWatch::entries_of_nobody() const {
+  QueueEntries entries = state_.entries_of(
+      0, changes_between({}, last_, stores_.known_ids(), nullptr, IdSearch::also_in_base64));
+  std::erase_if(entries, [](const QueueEntry& each) { return each.library == nullptr || !each.is_open(); });
+  return entries;
+}
+
+std::string QueueWatch::database_of(const StorePlace& place) const {
+  return last_.databases.contains(place) ? last_.databases.at(place) : "0";
+}
+
+Task<> QueueWatch::before_first_enqueue() { before_enqueue_ = co_await stores_.read_all(); }
+
+Task<> QueueWatch::after_first_enqueue(const Job& job) {
+  Snapshot snapshot = co_await stores_.read_all();
+  use(std::move(snapshot), std::exchange(before_enqueue_, {}));
+  state_.learn_enqueued(job.id, rows_);
+  summaries_[job.id] = summary_of(job);
+}
+
+std::multiset<std::string> QueueWatch::summary_of(const Job& job) const {
+  std::multiset<std::string> summary;
+  for (const QueueEntry& entry : entries_of(job))
+    summary.insert(entry.queue + (!entry.is_open() ? " closed" : state_.is_taken(entry) ? " taken" : ""));
+  return summary;
+}
+
+// Of a library's steps, only a response can follow a change. The others have the state of the step before.
+Task<> QueueWatch::at_step(Job& job) {
+  const std::size_t index = job.sights.size() - 1;
+  const Sight sight = job.sights[index];
+  const bool may_have_changed = is_response(sight.kind) && !sight.queue.is_deferred;
+  if (index > 0) job.sights[index].queue.holds_job = job.sights[index - 1].queue.holds_job;
+  if (index > 0 && !may_have_changed && sight.queue.is_of_library) co_return;
+  const Elapsed start = loop.now();
+  bool is_read = false;
+  if (spent_ < Timeouts::kProbes) is_read = co_await read();
+  spent_ += loop.now() - start;
+  // Without a reading, any step may have moved the job.
+  bool has_moved = true;
+  job.sights[index].queue.holds_job.reset();
+  if (is_read) {
+    state_.learn_step(job.id, rows_);
+    job.sights[index].queue.holds_job = std::ranges::any_of(entries_of(job), &QueueEntry::is_open);
+    has_moved = std::exchange(summaries_[job.id], summary_of(job)) != summary_of(job);
+  }
+  if (may_have_changed && (has_moved || index == 0)) mark_move(job.sights, index);
+}
+
+bool QueueWatch::is_named_by_user(const StorePlace& place) const {
+  const auto names_place = [&](const std::string& name) {
+    return boost::iequals(name, place.name) || boost::istarts_with(name, place.name + ".");
+  };
+  return rule_.says(place.name).value_or(false) ||
+         std::ranges::any_of(
+             rule_.entries(),
+             [&](const auto& each) { return each.is_compared && names_place(each.pattern); }) ||
+         std::ranges::any_of(contract_.effects,
+                             [&](const ContractEffect& each) { return names_place(each.place.name); });
+}
+
+void QueueWatch::record_fate(Job& job) {
+  job.in_queue = {};
+  for (const QueueEntry& entry : entries_of(job)) {
+    if (entry.library != nullptr) history.stores.queue_library = entry.library->name;
+    const QueueFate fate = entry.status == QueueEntry::Status::given_up ? QueueFate::given_up
+                           : entry.is_open() && state_.is_taken(entry)  ? QueueFate::taken
+                           : entry.is_open()                            ? QueueFate::waiting
+                                                                        : QueueFate::none;
+    if (fate > job.in_queue.fate) job.in_queue = {fate, entry.row.place.name};
+  }
+}
+
+void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
+  if (!exists_) return;
+  if (!rule_.ignores_everything()) use(snapshot, stores_.at_start());
+  // The end of the first run is the best evidence, because a slow job can look finished earlier.
+  if (run.is_baseline() && run.end == RunEnd::finished) state_.forget_finished();
+  for (Job& job : run.jobs) {
+    if (run.is_baseline()) state_.learn_step(job.id, rows_);
+    if (run.is_baseline() && run.end == RunEnd::finished) learn_finished(job);
+    record_fate(job);
+  }
+  const auto places_of = [](const RowChanges& rows) {
+    std::set<StorePlace> places;
+    for (const RowChange& row : rows) places.insert(row.place);
+    return places;
+  };
+  const std::set<StorePlace> changed = places_of(run.stores.rows);
+  state_.remove_enqueued(run.stores.rows, enqueues_,
+                         [this](const StorePlace& place) { return is_named_by_user(place); });
+  remove_queue_state(run.stores.rows);
+  const std::set<StorePlace> left = places_of(run.stores.rows);
+  for (const StorePlace& place : changed) {
+    if (!left.contains(place) && run.end != RunEnd::undecided) history.stores.queue_places.insert(place.name);
+  }
+}
+
+// A contract allows no guess, so a review asks about the places that only seem to be the queue's.
+void QueueWatch::remove_queue_state(RowChanges& rows) {
+  std::erase_if(rows, [this](const RowChange& row) {
+    if (!exists_ || is_named_by_user(row.place)) return false;
+    if (const std::optional<LibraryPlace> place = library_of(history.stores, row.place)) {
+      if (history.stores.queue_library.empty()) history.stores.queue_library = place->library->name;
+      return true;
+    }
+    if (history.has_contract || !state_.side_places().contains(row.place) || rule_.says(row.place.name))
+      return false;
+    traits.assumptions[row.place.name + " is the state of your queue"] =
+        "If it holds an effect, add --compare \"" + row.place.name + "\".";
+    return true;
+  });
+}
+
+}  // namespace ackboard::trial
