@@ -140,6 +140,12 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Aws Mongo Supabase)
     ackboard_script_test("other stores: ${part}" long try/other_stores.py $<TARGET_FILE:ackboard> "${PROJECT_SOURCE_DIR}/build/stores" ${part})
   endforeach()
+  ackboard_script_test("try runs a killed Celery task again" extended-try try/job_workers.py $<TARGET_FILE:ackboard>
+                       "${PROJECT_SOURCE_DIR}/build/workers" Sample)
+  foreach(library Celery Dramatiq RQ Procrastinate River Asynq BullMQ PgBoss Sidekiq)
+    ackboard_script_test("job workers: ${library}" long try/job_workers.py $<TARGET_FILE:ackboard>
+                         "${PROJECT_SOURCE_DIR}/build/workers" ${library})
+  endforeach()
   ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges all known consumers with --quick" long-try-verdicts try/known_trials.py
                        $<TARGET_FILE:ackboard> --quick)

@@ -20,6 +20,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 NOT_SHELL = {"console", "cmake", "cpp", "html", "js", "json", "jsonc", "mermaid", "python", "text", "yaml"}
 DATABASE = "postgres://postgres@127.0.0.1/shop_test"
+OTHERWISE_TESTED = {ROOT / "docs/try-workers.md"}  # tests/try/job_workers.py runs its commands
 
 
 @dataclass
@@ -126,7 +127,8 @@ def passes(case, commands, build):
 
 def main(build, suite, only=""):
     pages = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")])
-    commands = [command for page in pages for command in commands_in(page.read_text())]
+    commands = [command for page in pages if page not in OTHERWISE_TESTED
+                for command in commands_in(page.read_text())]
     for command in commands:
         if sum(bool(re.search(case.pattern, command)) for case in CASES) != 1:
             sys.exit(f"Exactly one case in {__file__} must match: {command}")

@@ -1,0 +1,107 @@
+#!/usr/bin/python3 -B
+"""Runs the manual's command for each job library: job_workers.py ACKBOARD FOLDER [TEST...]
+
+Each worker has its library's default timers. job_workers/install.sh fills FOLDER; the class Sample needs nothing there.
+"""
+import os
+import re
+import shlex
+import subprocess
+import sys
+import time
+import unittest
+from pathlib import Path
+
+from suite import main, needs
+
+ACKBOARD, INSTALLED = Path(sys.argv.pop(1)).resolve(), Path(sys.argv.pop(1)).resolve()
+WORKERS = Path(__file__).resolve().with_suffix("")
+PAGE = WORKERS.parents[2] / "docs/try-workers.md"
+PASS, FAIL = 0, 1
+
+
+def command_of(library):
+    section = PAGE.read_text().partition(f"\n### {library}\n")[2]
+    return shlex.split(re.search(r"```sh\n(.*?)```", section, re.DOTALL)[1].replace("\\\n", ""))
+
+
+class Trials(unittest.TestCase):
+    path = f"{INSTALLED}/venv/bin:{INSTALLED}/bin"
+
+    def trial(self, library, status, pattern, *options, **variables):
+        environment = dict(os.environ, PATH=f"{self.path}:{os.environ['PATH']}", NODE_PATH=f"{INSTALLED}/node_modules",
+                           PYTHONPATH=".", PYTHONDONTWRITEBYTECODE="1", **variables)
+        began = time.monotonic()
+        result = subprocess.run([ACKBOARD, "try", "--jobs", "1", *options, *command_of(library)[2:]], cwd=WORKERS,
+                                env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        print(f"==== {self.id()}: {time.monotonic() - began:.0f} s\n{result.stdout}", flush=True)
+        self.assertEqual(result.returncode, status)
+        self.assertRegex(" ".join(result.stdout.split()), pattern)
+
+
+@needs("/usr/bin/python3 -c 'import celery, psycopg, redis' && which redis-server")
+class Sample(Trials):
+    path = "/usr/bin"
+
+    def test_a_killed_celery_task_runs_again(self):
+        self.trial("Celery", FAIL, "ledger twice", "--fault", "kill after the commit of job 1", BROKEN="1")
+
+
+class Library:
+    """A subclass is named after its heading in the manual, unless it sets `library`."""
+
+    library = None
+    # A fault after which the library runs a job again that has done its work.
+    repeat = "kill after the commit of job 1"
+
+    def test_a_correct_worker_passes(self):
+        self.trial(self.library or type(self).__name__, PASS, "PASS: ", "--quick")
+
+    def test_a_worker_without_deduplication_fails(self):
+        self.trial(self.library or type(self).__name__, FAIL, "ledger twice", "--fault", self.repeat, BROKEN="1")
+
+
+@needs(f"ls '{INSTALLED}/installed'")
+class Installed(Trials):
+    pass
+
+
+class Celery(Library, Installed):
+    pass
+
+
+class Dramatiq(Library, Installed):
+    pass
+
+
+class RQ(Library, Installed):
+    pass
+
+
+class Procrastinate(Library, Installed):
+    repeat = "kill after the 2nd commit of job 1"  # the first one takes the job
+
+
+class River(Library, Installed):
+    repeat = "kill after the 2nd commit of job 1"
+
+
+class Asynq(Library, Installed):
+    library = "asynq"
+
+
+class BullMQ(Library, Installed):
+    pass
+
+
+class PgBoss(Library, Installed):
+    library, repeat = "pg-boss", "kill after the 2nd commit of job 1"
+
+
+@needs("which sidekiq && ruby -rpg -e ''")
+class Sidekiq(Library, Trials):
+    repeat = "cut after the commit of job 1"
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,26 @@
+"""Procrastinate. With a payment as its argument, this adds a job."""
+import os
+import sys
+
+import procrastinate
+
+from credit import credit
+
+app = procrastinate.App(connector=procrastinate.PsycopgConnector(conninfo=os.environ["DATABASE_URL"]))
+
+
+@app.task(name="pay", retry=True)
+def pay(payment):
+    credit(payment)
+
+
+@app.periodic(cron="*/10 * * * *")
+@app.task(name="rescue")
+async def rescue(timestamp):
+    for orphan in await app.job_manager.get_stalled_jobs():
+        await app.job_manager.retry_job(orphan)
+
+
+if __name__ == "__main__":
+    with app.open():
+        pay.defer(payment=sys.argv[1])
