@@ -1,8 +1,7 @@
 // What the rows of a queue say about a job, for known libraries and for inferred queues.
 #include "try/core/guess/queue_state.hpp"
 
-#include <catch2/catch_test_macros.hpp>
-
+#include "tests/support/catch.hpp"
 #include "try/core/plan/points.hpp"
 #include "try/core/popped_jobs.hpp"
 

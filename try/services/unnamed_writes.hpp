@@ -22,9 +22,9 @@ inline bool has_named_late_step(const Job& job) {
 // Call this for a response that hands the job to the consumer. A library reads a job several times for one
 // attempt, and --enqueue has counted the first.
 inline void count_delivery(const Run& run, Job& job, bool is_of_library) {
-  const bool follows_attempt =
-      run.hits > 0 && !job.sights.empty() && !job.is_settled &&
-      (!job.sights.back().queue.is_of_library || run.moments.size() == run.moments_at_hit);
+  const bool has_worked = !job.requests.empty() && job.requests.back().delivery == job.attempts;
+  const bool follows_attempt = run.hits > 0 && !job.sights.empty() && !job.is_settled &&
+                               (has_worked || run.moments.size() == run.moments_at_hit);
   if (!is_of_library || (follows_attempt && !is_extra(run.faults[run.hits - 1].action))) ++job.attempts;
 }
 

@@ -87,7 +87,8 @@ bool StoredQueue::is_open(const Job& job) {
   // A dead letter counts only if a worker takes it soon.
   const bool is_dead =
       has_entry_with(entries, QueueEntry::Status::given_up) &&
-      trial_since(given_up_at_.try_emplace(job.id, trial_now()).first->second) > Timeouts::kLateEffect;
+      loop.now_with_skips() - given_up_at_.try_emplace(job.id, loop.now_with_skips()).first->second >
+          Timeouts::kLateEffect;
   // Only an interrupted job can wait for a retry. Another may end in a state such as "duplicate".
   const bool may_retry = job.can_succeed() && !outwaited_.contains(job.id) &&
                          !std::ranges::all_of(run.faults, is_extra, &TrialFault::action);
