@@ -114,6 +114,15 @@ class Interview : private Review {
                                 console_.out_style.columns);
     const Json seen = effects_json(answer), stored = contract_.value("effects", Json::object());
     const bool differs = !answer.wrong_effects.empty();
+    std::vector<std::string> news;
+    for (const auto& each : seen.items()) {
+      if (!stored.contains(each.key())) news.push_back(each.key());
+    }
+    // The user may have deleted them from the file on purpose.
+    if (!stored.empty() && !news.empty())
+      console_.out << paragraph("",
+                                "Yes adds these effects to the contract: " + printable(listed(news)) + ".",
+                                console_.out_style.columns);
     const char said = choice(
         differs ? "Change the contract to this? (y)es, (n)o" : "Is that right and complete? (y)es, (n)o",
         {"yes", "no"}, differs ? 'n' : 'y');
@@ -129,9 +138,7 @@ class Interview : private Review {
     for (const auto& wrong : answer.wrong_effects) {
       if (said == 'y' && !seen.contains(wrong.first)) effects.erase(wrong.first);
     }
-    std::vector<std::string> news;
     for (const auto& each : seen.items()) {
-      if (!stored.contains(each.key())) news.push_back(each.key());
       if (!stored.contains(each.key()) || answer.wrong_effects.contains(each.key()))
         effects[each.key()] = each.value();
     }

@@ -221,7 +221,8 @@ class ReviewTrials {
     options.share = share;
     // A migration may fail if it runs twice, and only a temporary server is new in each trial.
     const bool has_new_server = options.setting("database") == trial::kTemporaryDatabase ||
-                                options.setting("proxy").find("=temporary") != std::string::npos;
+                                (options.setting("database").empty() &&
+                                 options.setting("proxy").find("=temporary") != std::string::npos);
     if (std::exchange(has_migrated_, true) && !has_new_server) options.settings.erase("migrate");
     return with_trial_progress(options, console_,
                                [&](const trial::TrialOptions& shown, ProgressLine& /*line*/) {

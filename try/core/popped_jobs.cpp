@@ -3,6 +3,16 @@
 #include <algorithm>
 
 namespace ackboard::trial {
+namespace {
+
+// A job can begin in a database, and move to a list later. Steps at the list itself can come in either order.
+bool precedes_pop(const std::vector<Sight>& sights, const Moment& moment) {
+  const auto pop = std::ranges::find_if(sights, is_destructive_pop, &Sight::operation);
+  return party_at(moment.kind) != Party::source && party_at(moment.kind) != party_at(MomentKind::called) &&
+         std::ranges::count(sights.begin(), pop, moment.kind, &Sight::kind) >= moment.count;
+}
+
+}  // namespace
 
 bool is_destructive_pop(const std::string& request) {
   const std::string command = request.substr(0, request.find(' '));
@@ -28,6 +38,7 @@ bool is_stored_during_work(const std::vector<Sight>& sights) {
 bool is_popped_at(const History& history, const Moment& moment) {
   const std::vector<Job>& jobs = history.fault_free().jobs;
   if (!was_popped(jobs.back())) return false;
+  if (precedes_pop(jobs.back().sights, moment)) return false;
   if (!is_stored_during_work(jobs.back().sights) || party_at(moment.kind) == Party::source) return true;
   std::uint32_t count = 0;
   for (const Sight& sight : jobs.at(std::min<std::size_t>(moment.job, jobs.size()) - 1).sights) {

@@ -17,8 +17,9 @@ bool is_response(MomentKind kind) {
 // Marks the response that showed a move of the job, and the last request of each kind that led to it.
 void mark_move(std::vector<Sight>& sights, std::size_t response) {
   std::set<MomentKind> marked;
-  for (std::size_t index = response + 1; index-- > 0 && sights[index].queue.is_of_library;) {
+  for (std::size_t index = response + 1; index-- > 0;) {
     Sight& sight = sights[index];
+    if (!sight.queue.is_of_library) break;
     const MomentKind kind = sight.kind == MomentKind::unnamed_calling ? MomentKind::calling : sight.kind;
     if (index != response && is_response(kind) && !sight.queue.is_deferred) break;
     if (index == response || (!is_response(kind) && marked.insert(kind).second)) sight.queue.moves_job = true;
@@ -36,7 +37,11 @@ void QueueWatch::recognize(const Snapshot& snapshot) {
   if (!exists_) return;
   std::vector<StorePlace> places;
   places.reserve(snapshot.tables.size());
-  for (const auto& each : snapshot.tables) places.push_back(each.first);
+  // A library's tables have a prefix or a schema. One that is called "queues" is the application's.
+  for (const auto& [place, table] : snapshot.tables) {
+    if (table->info.is_key_value || place.name.find_first_of("_.") != std::string::npos)
+      places.push_back(place);
+  }
   recognize_queues(places, history.stores);
 }
 

@@ -95,7 +95,11 @@ std::string ValueFilter::objection_to(const ContractEffect& effect) const {
 }
 
 std::string ValueFilter::as_pattern(const std::string& value) const {
-  if (objection_to_value(value).empty()) return value;
+  // A star would select every row, so a label such as "debug" stays even if a variable has that value.
+  constexpr std::size_t kLongestLabel = 12;
+  const bool is_label = value.size() <= kLongestLabel && boost::all(value, boost::is_lower()) &&
+                        value != folder_ && objection_to_name(value).empty();
+  if (is_label || objection_to_value(value).empty()) return value;
   std::vector<std::string> words;
   boost::split(words, value, boost::is_any_of(" "));
   for (std::string& word : words) {

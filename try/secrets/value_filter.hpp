@@ -15,9 +15,9 @@ class ValueFilter {
   // Replaces each word of a selector's value that must not be stored with a wildcard.
   [[nodiscard]] std::string as_pattern(const std::string& value) const;
   [[nodiscard]] bool has_secret(const std::string& text) const;
+  [[nodiscard]] std::string objection_to_name(const std::string& name) const;
 
  private:
-  [[nodiscard]] std::string objection_to_name(const std::string& name) const;
   [[nodiscard]] std::string objection_to_value(const std::string& value) const;
   [[nodiscard]] bool is_given_date(const std::string& value) const;
 

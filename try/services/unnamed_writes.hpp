@@ -57,8 +57,9 @@ class UnnamedWrites {
       return nullptr;
     const bool is_near = follows_named_step(*job, now);
     // A library also writes on timers that are too slow to show before the first payment.
+    const bool may_fetch = has_stored_queue_ || (has_worker_ && write.may_be_claim);
     if (write.is_of_library)
-      return is_near || (has_stored_queue_ && run.hits == 0 && !is_taken(*job)) ? job : nullptr;
+      return is_near || (may_fetch && run.hits == 0 && !is_taken(*job)) ? job : nullptr;
     if (!is_near && is_heartbeat(*job, write.form)) return nullptr;
     return !job->is_settled || is_near || (has_worker_ && write.may_be_claim) ? job : nullptr;
   }

@@ -63,9 +63,10 @@ bool outlasts_lease(const History& history, const Job& job, SendPoints points) {
   const std::map<MomentKind, std::uint32_t>& usual = fault_free_job(history, job.number).seen;
   const std::uint32_t sent = count_of(job.seen_of_copy, points.before),
                       deliveries = std::max(1U, count_of(job.seen_of_copy, MomentKind::delivered));
+  constexpr std::uint32_t kExtraSteps = 2;  // a copy may look at the first one's record without waiting
   const auto is_polled = [&](const auto& each) {
     return each.first != MomentKind::connecting && usual.contains(each.first) &&
-           each.second > deliveries * usual.at(each.first);
+           each.second > deliveries * usual.at(each.first) + kExtraSteps;
   };
   return sent > 0 && ((deliveries > 1 && sent < deliveries * count_of(usual, points.before)) ||
                       std::ranges::any_of(job.seen_of_copy, is_polled));

@@ -319,11 +319,17 @@ std::optional<std::int64_t> QueueState::due_at(JobId job, const RowChanges& rows
 void QueueState::remove_enqueued(RowChanges& rows, const std::map<JobId, std::size_t>& times,
                                  const std::function<bool(const StorePlace&)>& is_kept) const {
   std::map<std::pair<StorePlace, JobId>, std::size_t> present, removed;
-  for (const RowChange& row : rows) present[{row.place, row.owner}] += row.before.empty() ? 1U : 0U;
+  // Where the enqueued row stays as it is, any other row is one that the consumer has added.
+  const auto may_be_enqueued = [&](const RowChange& row) {
+    const auto home = homes_.find(row.place);
+    return row.before.empty() && home != homes_.end() && home->second.enqueued > 0 &&
+           (!home->second.finished.contains({}) || home->second.finished.size() == 1 ||
+            marks_of(row).empty());
+  };
+  for (const RowChange& row : rows) present[{row.place, row.owner}] += may_be_enqueued(row) ? 1U : 0U;
   std::erase_if(rows, [&](const RowChange& row) {
-    const auto found = homes_.find(row.place);
-    if (found == homes_.end() || found->second.enqueued == 0 || !row.before.empty()) return false;
-    const Home& home = found->second;
+    if (!may_be_enqueued(row)) return false;
+    const Home& home = homes_.at(row.place);
     if (!times.contains(row.owner)) return row.owner == 0 && home.is_emptied && !is_kept(row.place);
     const bool shows_work =
         is_kept(row.place) || (!home.is_emptied && (home.is_touched || !marks_of(row).empty()));

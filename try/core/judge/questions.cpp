@@ -100,7 +100,8 @@ class QuestionList {
 
   // The narrowest entry can miss: its text may read differently, or a wildcard may make it too wide.
   std::string covering_entry(const Deviation& deviation, const Deviations& all) {
-    const std::string &place = deviation.place.name, narrowest = entry_text(deviation, all);
+    const std::string& place = deviation.place.name;
+    std::string narrowest = entry_text(deviation, all);
     for (const std::string& each : {narrowest, deviation.name(), PlacePattern{place, deviation.action}.text(),
                                     PlacePattern{place, kAnyRow}.text()}) {
       if (covers(history_, {pattern_of(valid_utf8(each)), {deviation.kind}}, deviation)) return each;
@@ -116,7 +117,8 @@ class QuestionList {
     for (const Deviation& each : all) {
       if (each.column.starts_with(parent + ".")) members.insert(each.column);
     }
-    if (std::ssize(members) > kMostMembers || filter().has_secret(deviation.column))
+    if (std::ssize(members) > kMostMembers || filter().has_secret(deviation.column) ||
+        !filter().objection_to_name(deviation.column).empty())
       return deviation.place.name + "." + parent;
     return entry_for(deviation, [this](const std::string& value) { return filter().as_pattern(value); })
         .text();

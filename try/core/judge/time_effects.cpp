@@ -67,7 +67,7 @@ bool has_distance(const FactColumn& column, const TimeDistance& wanted, double p
 }
 
 std::optional<TimeDistance> proposed_distance(const TimeSamples& samples) {
-  constexpr double kYear = 365.25, kSummerTimeDays = 0.05;
+  constexpr double kYear = 365.25, kLongestPeriod = 11 * kYear, kSummerTimeDays = 0.05;
   if (samples.empty()) return std::nullopt;
   const auto& [column, payments] = samples.back();
   const std::optional<TimeDistance> from_now = distance_of(column, false, payments),
@@ -82,8 +82,8 @@ std::optional<TimeDistance> proposed_distance(const TimeSamples& samples) {
   // A serial number may lie among the Unix times, but hardly whole days from the present.
   if (column.after->number && varies && std::abs(column.after->days.value_or(0) - days) > kSummerTimeDays)
     return std::nullopt;
-  const bool is_period =
-      days > 0 && (days < kYear || is_same_shift(days, std::round(days / kYear) * kYear, 1));
+  const bool is_period = days > 0 && days < kLongestPeriod &&
+                         (days < kYear || is_same_shift(days, std::round(days / kYear) * kYear, 1));
   return varies || (is_period && may_be_rounded(*column.after)) ? from_now : std::nullopt;
 }
 

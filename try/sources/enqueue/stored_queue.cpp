@@ -145,7 +145,8 @@ void StoredQueue::accept_end(const Job& job) {
     idle_queues_.insert(entry.queue);
     traits.gaps.insert("the jobs that wait in " + entry.queue + ", which no worker took");
   }
-  watch_.learn_finished(job);
+  // Only the end of the first run corrects what a slow job has taught.
+  if (job.run == 0) watch_.learn_finished(job);
   if (!watch_.state().can_tell_finished())
     loop.refuse("the rows that --enqueue wrote do not show that " + job.name() +
                 " is finished, so this queue " + kNeedsUnfinished);
@@ -223,7 +224,8 @@ Task<bool> StoredQueue::may_have_lease(const Run& run) {
       if (time_in(column.second, run.stores.unix_time_s)) co_return true;
     }
   }
-  co_return watch_.rows().empty();
+  const bool has_no_rows = watch_.rows().empty();
+  co_return has_no_rows;
 }
 
 Task<> StoredQueue::expire(Run& run) {
