@@ -144,13 +144,14 @@ class Values(InProject):
     def test_the_file_gains_nothing_private_or_local(self):
         (self.folder / ".env").write_text("GATEWAY_API_KEY=madeUpGateway81\nSHOP=north-branch\n")
         self.consumer("ledger (id, login, other, shop, contact, amount)", "invoices (id, fiscal, month, origin, state)",
-                      "notes (id, text)",
+                      "notes (id, text, book)",
                       first=["insert into ledger values (:order, :GATEWAY_API_KEY, 'sk_test_' || 'madeUpAbcdefgh',"
                              " :SHOP, 'ann@shop.example', 999)",
                              "insert into invoices values (:order, 0 + strftime('%Y'), 0 + strftime('%m'), :folder,"
                              " 'open')",
-                             "insert into notes values (:order, 'first')"],
-                      again=["insert into notes values (:order, 'tell ann@shop.example about ' || :GATEWAY_API_KEY)"])
+                             "insert into notes values (:order, 'first', 'FY' || substr(strftime('%Y'), 3))"],
+                      again=["insert into notes values (:order, 'tell ann@shop.example about ' || :GATEWAY_API_KEY,"
+                             " 'FY' || substr(strftime('%Y'), 3))"])
         self.assertNotIn("madeUpGateway81", self.review(0, "y", "y"))
         self.assertEqual(self.stored()["contract"], {
             "effects": {"invoices": 1, "invoices.state": "open", "ledger": 1, "ledger.amount": {"is": 999}, "notes": 1,

@@ -27,8 +27,12 @@ bool has_mail_address(const std::string& text) {
 bool has_year_near(const std::string& text, int year) {
   std::vector<std::string> numbers;
   boost::split(numbers, text, !boost::is_digit());
-  return std::ranges::any_of(std::array{year - 1, year, year + 1},
-                             [&](int each) { return std::ranges::count(numbers, std::to_string(each)) > 0; });
+  const bool is_text = numbers.size() > 1;  // as in FY27
+  return std::ranges::any_of(std::array{year - 1, year, year + 1}, [&](int each) {
+    const std::string digits = std::to_string(each);
+    return std::ranges::count(numbers, digits) > 0 ||
+           (is_text && std::ranges::count(numbers, digits.substr(2)) > 0);
+  });
 }
 
 }  // namespace
