@@ -9,7 +9,7 @@ namespace ackboard::testing::waits_test {
 
 TEST_CASE("the table of waits has the durations that a trial uses") {
   using trial::Timeouts;
-  const std::string page = file_text(source_path("docs/try-failures.md"));
+  const std::string page = file_text(source_path("docs/try-time.md"));
   const std::size_t start = page.find("| Ackboard waits for |");
   REQUIRE(start != std::string::npos);
   const std::string table = page.substr(start, page.find("\n\n", start) - start);
