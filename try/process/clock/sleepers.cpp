@@ -122,7 +122,7 @@ void Sleepers::add_tree(pid_t process, Side side, std::map<pid_t, Process>& foun
   const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir(tasks.c_str()), closedir);
   if (!folder) found.erase(process);
   while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
-    const pid_t thread = std::atoi(entry->d_name);
+    const auto thread = static_cast<pid_t>(std::strtol(entry->d_name, nullptr, 10));
     if (thread == 0) continue;
     threads.push_back(thread);
     const auto [place, is_new] = threads_.try_emplace(thread, process, tasks + entry->d_name);

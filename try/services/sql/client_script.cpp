@@ -194,8 +194,8 @@ class ScriptReader {
     const char first = rest_.front();
     const bool is_quoted_name = first == (is_mysql_ ? '`' : '"');
     const std::string_view token = take(token_size(is_quoted_name || first == '\'' || first == '"'));
-    statement_.text = {statement_.text.data(),
-                       static_cast<std::size_t>(rest_.data() - statement_.text.data())};
+    const char* const start = statement_.text.data();
+    statement_.text = {start, static_cast<std::size_t>(rest_.data() - start)};
     if (first == '(') ++depth_;
     if (first == ')' && depth_ > 0) --depth_;
     std::vector<std::string>& words = statement_.words;

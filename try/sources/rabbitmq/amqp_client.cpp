@@ -154,12 +154,12 @@ Task<bool> AmqpClient::bind_to_new_exchange(std::string queue, std::string excha
   co_return response.has_value();
 }
 
-Task<std::optional<QueueState>> AmqpClient::look_at(std::string queue) {
+Task<std::optional<QueueCounts>> AmqpClient::look_at(std::string queue) {
   const auto declared = co_await declare_as(queue, kOnlyAsks);
   if (!declared) co_return std::nullopt;
   FieldReader counts(std::string_view(declared->payload).substr(4));
   counts.short_text();
-  QueueState state;
+  QueueCounts state;
   state.messages = counts.number(4);
   state.consumers = counts.number(4);
   co_return state;

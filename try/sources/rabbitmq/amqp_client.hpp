@@ -18,7 +18,7 @@ struct OutgoingMessage {
   std::string body;
 };
 
-struct QueueState {
+struct QueueCounts {
   std::uint64_t messages = 0, consumers = 0;
 };
 
@@ -31,7 +31,7 @@ class AmqpClient {
   [[nodiscard]] const std::string& trouble() const { return trouble_; }
 
   // Nothing: there is no such queue.
-  Task<std::optional<QueueState>> look_at(std::string queue);
+  Task<std::optional<QueueCounts>> look_at(std::string queue);
   // Makes a durable queue.
   Task<bool> declare(std::string queue);
   // Takes a name that one client at a time can have, until it is gone. False: somebody else has it.

@@ -126,7 +126,7 @@ class RabbitMqSource : public Source, private SourceContext {
     if (run.has_hopeless_job() || run.had_ack_timeout || std::ranges::any_of(run.jobs, may_return))
       co_return false;
     co_await proxy_.until_quiet();
-    const std::optional<QueueState> state = co_await queue_.client.look_at(queue_.name);
+    const std::optional<QueueCounts> state = co_await queue_.client.look_at(queue_.name);
     const std::vector<ConsumerPointer> consumers = supervisor.all();
     const auto is_at_rest = [this](const ConsumerPointer& each) { return proxy_.is_at_rest(*each); };
     // With several subscriptions in one process, the broker's turn would decide which process gets a job.

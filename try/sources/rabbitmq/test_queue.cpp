@@ -61,7 +61,7 @@ Task<bool> TestQueue::verify(ConsumerPointer consumer) {
   // A second subscriber waits for the result of the first.
   while (is_checked_ && !is_ours_ && loop.is_ok() && !consumer->is_dead) co_await loop.changed();
   if (std::exchange(is_checked_, true)) co_return is_ours_;
-  const std::optional<QueueState> state = co_await client.look_at(name);
+  const std::optional<QueueCounts> state = co_await client.look_at(name);
   if (state && state->messages > 0)
     loop.refuse("the queue " + name + " is not empty: it has " + counted(state->messages, "message") +
                 ". Ackboard never touches messages that it did not send, so use a test queue. To remove "
@@ -112,7 +112,7 @@ void TestQueue::learn_declaration(const std::string& queue, const std::string& d
 
 Task<std::string> TestQueue::filled_retry_queue() {
   for (const std::string& queue : retry_queues) {
-    const std::optional<QueueState> state = co_await client.look_at(queue);
+    const std::optional<QueueCounts> state = co_await client.look_at(queue);
     if (state && state->messages > 0) co_return queue;
   }
   co_return std::string();
