@@ -5,6 +5,7 @@
 #include <ostream>
 
 #include "cli/input.hpp"
+#include "cli/try_option_files.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
 #include "report/trial/try_questions.hpp"
@@ -215,6 +216,28 @@ void ReviewSaver::save(const std::string& contract) {
     report_bad_input(last_.error, "", Format::text, console_);
   if (!last_.conflicts.empty() || (!last_.error.empty() && (is_new || last_error.empty())))
     console_.error << "The contract of this review is: " + printable(json_line(answers)) + "\n";
+}
+
+bool ReviewSaver::reload(trial::TrialOptions& options) {
+  if (!last_.error.empty()) return true;  // the file lacks some answers
+  std::vector<Problem> problems;
+  const std::string stored = file_.reread_contract(problems).value_or("");
+  trial::TrialOptions read;
+  read.settings["contract"] = stored.empty() ? "{}" : stored;
+  trial::TrialOptions as_given = read;
+  std::string error = read_option_files(read, as_given, console_);
+  trial::Contract contract;
+  if (error.empty() && problems.empty()) problems = trial::read_contract(read.setting("contract"), contract);
+  if (!problems.empty())
+    error = name_ + ", " + place_text(problems.front().place) + ": " + problems.front().message;
+  if (!error.empty()) {
+    report_bad_input(error, problems.empty() ? "" : problems.front().nearest, Format::text, console_);
+    return false;
+  }
+  given_.settings["contract"] = as_given.setting("contract");
+  options.settings["contract"] = read.setting("contract");
+  contract_ = parsed_json(read.setting("contract"), true);
+  return true;
 }
 
 bool ReviewSaver::report() {

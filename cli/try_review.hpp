@@ -17,6 +17,8 @@ class ReviewSaver {
 
   // After an error, this prints the contract, and the next call tries again.
   void save(const std::string& contract);
+  // Gives the options the contract that the user may have edited. Returns false after reporting its errors.
+  bool reload(trial::TrialOptions& options);
   // Says what was saved. Returns false if the last call of save() failed.
   bool report();
 

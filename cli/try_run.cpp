@@ -201,11 +201,14 @@ class ReviewTrials {
     const bool was_partial = failures_.has_value();
     const std::size_t failed = failures_.emplace(answer).failures();
     if (failed == 0 || !options_.fault.empty()) failures_.reset();
-    if (failed > 0)
-      return agrees_to(
-          "Change your consumer. Then rerun only the " + counted(failed, "fault") + " that failed?",
-          questions());
-    return was_partial && agrees_to("Run all faults now?", questions());
+    if (failed == 0 && !was_partial) return false;
+    const std::string question = failed == 0 ? "Run all faults now?"
+                                             : "Change your consumer or its contract. Then rerun only the " +
+                                                   counted(failed, "fault") + " that failed?";
+    while (agrees_to(question, questions())) {
+      if (!has_asked_ || saver_.reload(options_)) return true;
+    }
+    return false;
   }
 
   [[nodiscard]] bool has_asked() const { return has_asked_; }

@@ -219,6 +219,16 @@ class Questions(InProject):
         self.assertEqual(rerun, [REDELIVERY[1]])
         self.assertRegex(output, "1 of 2 single faults causes.* rerun only the 2 faults that failed")
 
+    def test_a_rerun_uses_the_edited_contract(self):
+        def accept(kind):
+            self.settings(contract=self.stored()["contract"] | {"accept": {"visits": [kind]}})
+            return "y"
+
+        self.consumer("visits (id)", always=["insert into visits values (:order)"])
+        output = self.review(0, "y", "n", lambda: accept("extr"), lambda: accept("extra"))
+        self.assertRegex(output, 'trial.json, .*id you mean "extra"')
+        self.assertEqual(self.stored()["contract"], {"effects": {"visits": 1}, "accept": {"visits": ["extra"]}})
+
 
 class Effects(InProject):
     def permits(self, period, fee):

@@ -9,6 +9,7 @@
 #include "io/edit/text_edit.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
+#include "io/text/quoted_text.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
@@ -203,6 +204,15 @@ ReviewedFile::ReviewedFile(std::string path)
     : path_(std::move(path)),
       original_(stored_options(parse_document(as_utf8(read_whole_file(path_).value_or(""))).root)),
       saved_(original_) {}
+
+std::optional<std::string> ReviewedFile::reread_contract(std::vector<Problem>& problems) {
+  const auto document = parse_document(as_utf8(read_whole_file(path_).value_or("")));
+  TrialOptions stored;
+  problems =
+      document.root && document.problems.empty() ? read_section(*document.root, stored) : document.problems;
+  if (!problems.empty()) return std::nullopt;
+  return saved_.settings["contract"] = stored.setting("contract");
+}
 
 ReviewedFile::Result ReviewedFile::save(const TrialOptions& options) {
   Result result;

@@ -1,7 +1,7 @@
 // A settings file has the member "try" of a scenario, and no board.
 #pragma once
 
-#include "try/trial.hpp"
+#include "try/model/section.hpp"
 
 namespace ackboard::trial {
 
@@ -25,6 +25,9 @@ class ReviewedFile {
   // Applies what has changed in the options since the last call to the file as it is now. Its comments and
   // its mode stay, and it gains no secret.
   Result save(const TrialOptions& options);
+  // Returns the contract that the file has now, on which the next save() then builds. Returns nothing if the
+  // file has an error.
+  std::optional<std::string> reread_contract(std::vector<Problem>& problems);
 
  private:
   std::string path_;
