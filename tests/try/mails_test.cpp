@@ -57,6 +57,25 @@ TEST_CASE("a parallel mail may be repeated after a crash, but not after the erro
   CHECK(is_avoidable("ABc!ABcw", FaultAction::fail, true));
 }
 
+TEST_CASE("a copy that arrives after the end of a lease may repeat a mail") {
+  const auto is_avoidable_with = [](Millis lease, Millis arrival, MomentKind first_step) {
+    History history;
+    history.traits.further.sends_rivals = true;
+    history.traits.longest_lease = lease;
+    add_run(history, "wA", FaultAction::replica);
+    add_run(history, "w!AA", FaultAction::replica);
+    Run& run = history.runs.back();
+    run.story = {{Millis(0), ""}, {Millis(0), "", StoryLine::Kind::fault}, {arrival, ""}};
+    run.story.front().moment = run.story.back().moment = Moment{first_step};
+    run.jobs.front().seen_of_copy = {{MomentKind::delivered, 1}, {MomentKind::mailing, 1}};
+    return repeats_mail_avoidably(history, run.jobs.front());
+  };
+  CHECK(!is_avoidable_with(Millis(1'000), Millis(1'500), MomentKind::written));
+  CHECK(is_avoidable_with(Millis(1'000), Millis(20), MomentKind::written));
+  CHECK(is_avoidable_with(Millis(0), Millis(1'500), MomentKind::written));
+  CHECK(is_avoidable_with(Millis(1'000), Millis(1'500), MomentKind::queried));
+}
+
 TEST_CASE("a mail is recognized by its recipients and its subject, without IDs") {
   const auto form = [](const std::string& to, const std::string& subject, const std::string& body) {
     return mail_form("RCPT TO:<" + to + "@example.test>\r\n\r\nSubject: " + subject + "\r\n\r\n" + body);

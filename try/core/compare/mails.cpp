@@ -72,6 +72,26 @@ bool outlasts_lease(const History& history, const Job& job, SendPoints points) {
                       std::ranges::any_of(job.seen_of_copy, is_polled));
 }
 
+// A copy can be so slow to begin, as when its process first loads the handler, that it finds the lease of the
+// first copy already ended. Other runs have shown how long that lease is.
+bool arrives_after_lease(const History& history, const Job& job, SendPoints points) {
+  const std::vector<StoryLine>& story = history.runs[job.run].story;
+  const auto is_step = [&](const StoryLine& line) {
+    return line.moment && line.moment->job == job.number && party_at(line.moment->kind) != Party::source;
+  };
+  const auto may_take_lease = [&](const StoryLine& line) {
+    constexpr std::array kWrites{MomentKind::committed, MomentKind::written, MomentKind::called};
+    return is_step(line) && line.moment && std::ranges::count(kWrites, line.moment->kind) > 0 &&
+           !line.is_read;
+  };
+  const auto pause = std::ranges::find(story, StoryLine::Kind::fault, &StoryLine::kind);
+  const auto claim = std::find_if(story.begin(), pause, may_take_lease),
+             arrival = std::find_if(pause, story.end(), is_step);
+  const Millis lease = history.traits.longest_lease;
+  return lease > Millis(0) && job.seen_of_copy.contains(points.before) && claim != pause &&
+         arrival != story.end() && arrival->at - pause->at >= lease;
+}
+
 // Whether the fault only runs a second copy of the job beside the first, and interrupts neither. A queue
 // redelivers a message only after it has taken it from the first copy, and a relay can take over from
 // another.
@@ -81,7 +101,8 @@ bool only_adds_copy(const History& history, const Job& job, const TrialFault& fa
   const bool is_endpoint = traits.further.sends_rivals && !traits.further.republishes;
   return (kind.makes(Move::send_rival) || (kind.makes(Move::redeliver) && is_endpoint)) &&
          fault.moment.job == job.number && history.runs[job.run].exits == 0 && !traits.has_relay &&
-         !traits.looks_up_work && !outlasts_lease(history, job, points);
+         !traits.looks_up_work && !outlasts_lease(history, job, points) &&
+         !arrives_after_lease(history, job, points);
 }
 
 bool has_fault_in_gap(const Run& run, const Job& job, const std::vector<TrialFault>& faults,
