@@ -15,6 +15,8 @@ MaybeDiagnosis diagnosis_of_transaction(const Symptom& seen) {
     return Diagnosis{"BEGIN, the writes and COMMIT of a payment do not have one connection to themselves.",
                      "Give each handler its own connection from BEGIN to COMMIT. A call such as pool.query() "
                      "can use another connection each time."};
+  // A transaction helps only where it is rolled back.
+  if (seen.is_duplicate() && seen.repeats_after_redelivery()) return std::nullopt;
   if (seen.shows(Clue::outside_transaction) && !seen.shows(Clue::pending_row) &&
       (seen.is_duplicate() || seen.row.was_redelivered))
     return Diagnosis{"Your consumer makes " + seen.effect() + " outside the payment's transaction.",

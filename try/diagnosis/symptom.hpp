@@ -61,6 +61,13 @@ struct Symptom {
              other.outcome == Outcome::holds;
     });
   }
+  // Whether the redelivery of a finished payment repeats the same change.
+  [[nodiscard]] bool repeats_after_redelivery() const {
+    return std::ranges::any_of(answer.rows, [this](const TrialRow& other) {
+      return other.faults.front().moment.kind == MomentKind::acknowledged &&
+             other.outcome == Outcome::twice && Symptom{answer, other, harm}.effect() == effect();
+    });
+  }
   // Whether this action does no harm at the same point, or anywhere if it has no point.
   [[nodiscard]] bool passes_with(FaultAction action) const {
     return std::ranges::any_of(answer.rows, [&](const TrialRow& other) {

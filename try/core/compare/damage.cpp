@@ -5,13 +5,18 @@
 namespace ackboard::trial {
 namespace {
 
-Damage damage_of(const Difference& difference, bool is_of_payment) {
+// After an older event, a value that looks unchanged may have been written and then set back.
+bool may_be_set_back(const Difference& difference, const Run& run) {
+  return run.reference != 0 && !run.account && !run.is_reference() && !difference.column.empty();
+}
+
+Damage damage_of(const Difference& difference, const Run& run, bool is_of_payment) {
   using Kind = Difference::Kind;
   const bool is_more =
       difference.kind == Kind::repeated || (difference.kind == Kind::extra && difference.column.empty());
-  const Harm harm = is_more                            ? Harm::duplicate_effect
-                    : difference.kind == Kind::missing ? Harm::missing_effect
-                                                       : Harm::wrong_state;
+  const bool is_lost =
+      difference.kind == Kind::missing && !(is_of_payment && may_be_set_back(difference, run));
+  const Harm harm = is_more ? Harm::duplicate_effect : is_lost ? Harm::missing_effect : Harm::wrong_state;
   const std::string name = difference.name(),
                     values = difference.values.size() > 120 ? "see the rows" : difference.values;
   if (difference.kind == Kind::unpaid)
@@ -57,7 +62,7 @@ void add_store_damage(Damages& all, const Differences& differences, const Run& r
     if (!each.is_clear || (lacks_charge && each.kind != Difference::Kind::repeated)) continue;
     if (!named[job].insert(each.place).second) continue;
     if (named[job].size() <= kMostPlaces) {
-      add_damage(all, damage_of(each, job != nullptr), job);
+      add_damage(all, damage_of(each, run, job != nullptr), job);
     } else {
       all.back().further_places.insert(each.place.name);
     }

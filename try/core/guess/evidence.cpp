@@ -120,8 +120,13 @@ class EvidenceFinder {
     const bool has_transaction = std::ranges::any_of(job_.requests, [](const Request& each) {
       return each.kind == Request::Kind::write && each.is_in_transaction;
     });
+    const bool commits_all_twice =
+        difference.kind == Difference::Kind::repeated &&
+        count_of(job_.seen, MomentKind::committed) + count_of(job_.seen_of_copy, MomentKind::committed) >=
+            2 * std::max(1U, count_of(history_.fault_free().jobs.back().seen, MomentKind::committed));
     for (Request request : job_.requests) {
-      if (writes_to(request, difference.place) && has_transaction && !request.is_in_transaction)
+      if (writes_to(request, difference.place) && has_transaction && !commits_all_twice &&
+          !request.is_in_transaction)
         row_.clues[Clue::outside_transaction];
       request.kind = Request::Kind::write;  // a read can lock the row
       if (!writes_to(request, difference.place)) continue;
