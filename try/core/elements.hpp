@@ -7,7 +7,7 @@
 
 namespace ackboard::trial {
 
-// A recorded change keeps at most this much of a value.
+// A recorded change keeps at most this much of a value, apart from the elements that a list gains.
 inline constexpr std::size_t kLongestStoredValue = 2'000;
 // A column with this ending has the size and a checksum of what was cut from such a value.
 inline constexpr const char* kRestOfValue = ".(rest)";

@@ -11,7 +11,8 @@ namespace ackboard::trial {
 namespace {
 
 constexpr int kDeepestMember = 4;
-constexpr std::size_t kLargestJson = 65'536, kMostBrackets = 500;
+// The list of one payment, and a list that all payments of a burst extend.
+constexpr std::size_t kLargeValue = 65'536, kLargestList = 16 * kLargeValue;
 
 // An array counts as its length and its text, so that an element that is appended twice shows.
 void add_members(Values& row, const std::string& name, const nlohmann::json& value, int depth) {
@@ -25,10 +26,26 @@ void add_members(Values& row, const std::string& name, const nlohmann::json& val
   row[name] = value.is_string() ? value.get<std::string>() : value.dump();
 }
 
-bool may_be_json(std::string_view text) {
-  const auto opens = [](char each) { return each == '{' || each == '['; };
-  return !text.empty() && opens(text.front()) && text.size() <= kLargestJson &&
-         static_cast<std::size_t>(std::ranges::count_if(text, opens)) <= kMostBrackets;
+// Returns nothing for a value that stays one text. A list must keep its form while it grows, so only the
+// depth and the members of a large value are limited.
+std::optional<Values> members_of_json(const std::string& name, std::string_view text) {
+  constexpr int kDeepestJson = 500;
+  constexpr std::size_t kMostMembersIfLarge = 100;
+  if ((!text.starts_with('{') && !text.starts_with('[')) || text.size() > kLargestList) return std::nullopt;
+  int depth = 0;
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < text.size(); at += text[at] == '\\' ? 2U : 1U) {
+    const char each = text[at];
+    if (each == '"') is_quoted = !is_quoted;
+    if (!is_quoted && (each == '}' || each == ']')) --depth;
+    if (!is_quoted && (each == '{' || each == '[') && ++depth > kDeepestJson) return std::nullopt;
+  }
+  const auto json = nlohmann::json::parse(text, nullptr, false);
+  if (!json.is_structured()) return std::nullopt;
+  Values members;
+  add_members(members, name, json, 0);
+  if (text.size() > kLargeValue && members.size() > kMostMembersIfLarge) return std::nullopt;
+  return members;
 }
 
 Values unpacked(std::string_view packed) {
@@ -41,10 +58,8 @@ Values unpacked(std::string_view packed) {
   while (!packed.empty()) {
     const std::string name(take());
     const std::string_view value = take();
-    const nlohmann::json json =
-        may_be_json(value) ? nlohmann::json::parse(value, nullptr, false) : nlohmann::json();
-    if (json.is_structured()) {
-      add_members(row, name, json, 0);
+    if (std::optional<Values> members = members_of_json(name, value)) {
+      row.merge(*members);
     } else {
       row[name] = value;
     }
@@ -64,16 +79,20 @@ Values common_values(const Values& one, const Values& other) {
   return common;
 }
 
-// A list grows with each payment of a trial, so a long one keeps what was added. Another long value keeps the
-// part where it begins to differ. Returns false if that part cannot show the whole change.
+// A list grows with each payment of a trial, so a long one keeps only the elements that were added. Returns
+// false for any other change.
+bool keep_added_elements(std::string& before, std::string& after) {
+  const auto added = added_elements(before, after);
+  if (before.empty() || !added || added->empty()) return false;
+  std::string rest = "...";
+  for (const std::string_view element : *added) rest.append(" ").append(element);
+  before = "...";
+  after = std::move(rest);
+  return true;
+}
+
+// Keeps the part where a long value begins to differ. Returns false if that cannot show the whole change.
 bool keep_changed_part(std::string& before, std::string& after) {
-  if (const auto added = added_elements(before, after); !before.empty() && added && !added->empty()) {
-    std::string rest = "...";
-    for (const std::string_view element : *added) rest.append(" ").append(element);
-    before = "...";
-    after = std::move(rest);
-    return after.size() <= kLongestStoredValue;
-  }
   const bool was_long = before.size() > kLongestStoredValue / 2;
   const auto common = static_cast<std::size_t>(std::ranges::mismatch(before, after).in1 - before.begin());
   if (common >= kLongestStoredValue) {
@@ -96,17 +115,21 @@ std::string summary_of_rest(const std::string& value, JobId owner) {
 }
 
 RowChange shortened_change(const StorePlace& place, Values old_row, Values new_row, JobId owner) {
-  std::set<std::string> changed;
+  std::set<std::string> changed, whole_lists;
   for (auto& [column, after] : new_row) {
     const auto before = old_row.find(column);
     if (before == old_row.end() || before->second == after) continue;
-    if (after.size() < kLongestStoredValue || keep_changed_part(before->second, after))
+    const bool is_long = after.size() >= kLongestStoredValue;
+    if (is_long && keep_added_elements(before->second, after)) {
+      if (after.size() <= (owner == 0 ? kLargestList : kLargeValue)) whole_lists.insert(column);
+    } else if (!is_long || keep_changed_part(before->second, after)) {
       changed.insert(column);
+    }
   }
   for (Values* const row : {&old_row, &new_row}) {
     Values rests;
     for (auto& [column, value] : *row) {
-      if (value.size() <= kLongestStoredValue) continue;
+      if (value.size() <= kLongestStoredValue || whole_lists.contains(column)) continue;
       if (!changed.contains(column)) rests[column + kRestOfValue] = summary_of_rest(value, owner);
       value = value.substr(0, kLongestStoredValue);
     }
