@@ -23,7 +23,7 @@ if(ackboard_has_try)
   # The seed selects the date in try/sqlite_shop.hpp. Each test also runs alone, with the seed 0.
   foreach(seed 1 2 3)
     ackboard_seeded_test("end states on date ${seed}" try try ${seed} --filenames-as-tags
-                         "[#end_state_test],[#stored_values_test],[#contract_test],[#progress_test]")
+                         "[#end_state_test],[#stored_values_test],[#contract_test],[#progress_test],[#values_test]")
   endforeach()
   ackboard_seeded_test("recordings under a new disguise" long try time "[disguise]")
 endif()

@@ -51,6 +51,9 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
     case Doubt::may_have_expired:
       return "Finish a payment however late its redelivery comes. If the change rightly lasts for less than "
              "a day, add --skip \"next day\".";
+    case Doubt::drift:
+      return "Use --setup or a seed to give every payment the same conditions. If the value may vary, accept "
+             "that with --review. Otherwise look for stored data that an earlier fault has damaged.";
     case Doubt::slow_start:
       return kMoreStartTime;
     case Doubt::not_hit:

@@ -139,6 +139,7 @@ enum class Doubt : std::uint8_t {
   unclear,           // a store differs from the fault-free runs, which may be bookkeeping
   may_have_expired,  // a row is missing on the next day
   slow_start,        // a new process was not ready in time
+  drift,             // a value is wrong in a later run without faults too
 };
 
 // Why a run with Doubt::not_hit did not test its fault.

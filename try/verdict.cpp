@@ -138,6 +138,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
         return "after " + share + ", a store differs in a way that may be harmless";
       case Doubt::may_have_expired:
         return "on the next day, a payment lacks a change that may have expired";
+      case Doubt::drift:
+        return "your consumer's result depends on earlier payments or on the time";
       case Doubt::slow_start:
         return "a new process of your consumer was not ready in time";
       case Doubt::not_hit:
@@ -207,8 +209,9 @@ const TrialRow* first_failure(const TrialAnswer& answer) {
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
   if (const TrialRow* const row = first_failure(answer)) return row;
-  for (const Doubt doubt : {Doubt::slow_start, Doubt::put_off, Doubt::still_waits, Doubt::other_call,
-                            Doubt::ignored, Doubt::unclear, Doubt::may_have_expired, Doubt::not_hit}) {
+  for (const Doubt doubt :
+       {Doubt::slow_start, Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::drift,
+        Doubt::ignored, Doubt::unclear, Doubt::may_have_expired, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
       if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
     }

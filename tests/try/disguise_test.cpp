@@ -25,7 +25,7 @@ class Disguise {
           for (const auto& [name, value] : *side)
             values[renamed(name)] = amounts.contains({row.place, name})
                                         ? std::to_string(std::stoll(value) * factor_)
-                                        : renamed(value);
+                                        : renamed_value(value);
           *side = values;
         }
         row.place = renamed(row.place);
@@ -73,6 +73,17 @@ class Disguise {
     return others;
   }
 
+  // Some labels look like times.
+  std::string renamed_value(const std::string& value) {
+    if (!like_times_.empty() && value.size() > 2 && value != "null" && !words_.contains(value) &&
+        value.find_first_not_of("abcdefghijklmnopqrstuvwxyz") == value.npos) {
+      const auto next = like_times_.begin() + static_cast<std::ptrdiff_t>(random_() % like_times_.size());
+      words_[value] = *next;
+      like_times_.erase(next);
+    }
+    return renamed(value);
+  }
+
   // IDs, and the columns that Ackboard gives a Redis key, are not the user's names.
   std::string renamed(const std::string& text) {
     static const std::set<std::string> kept{"", "key", "member", "value", "(ttl)", "length", "null"};
@@ -100,6 +111,7 @@ class Disguise {
   // The last two give 999 the size of a date and of a Unix time.
   std::int64_t factor_ = std::array{7, 20'281, 1'700'003}.at(random_() % 3);
   std::map<std::string, std::string> words_;
+  std::vector<std::string> like_times_{"01:00", "02:00", "FY2027", "Friday", "March"};
 };
 
 // A folder has a correct consumer and broken versions of it.

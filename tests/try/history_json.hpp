@@ -58,7 +58,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     reused_key, awaits_retry, had_ack_timeout, has_lost_replica, gave_up_early, totals, absorbed_error,
     account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
     is_blocked, moments_of_first_wave, waited, stores, end, is_reused, is_unconfirmed, is_busy,
-    has_two_processes, shares_account, unusual_wave, idle_time, horizon)
+    has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)

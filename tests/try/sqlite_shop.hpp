@@ -44,6 +44,23 @@ class Shop {
   }
   Result after_repeat() { return after(design_.handler + ";" + design_.handler); }
 
+  Result after_burst(std::size_t payments) {
+    return judged(add_run(Texts(payments, design_.handler)), FaultAction::race);
+  }
+
+  // The trial's clock advances between two runs, or in the next run between its setup and its payments.
+  void skip(std::int64_t seconds) {
+    skip_in_next_run(seconds);
+    add_run({design_.handler});
+  }
+  void skip_in_next_run(std::int64_t seconds) { skipped_s_ = seconds; }
+
+  void add_control() {
+    Run& run = add_run({design_.handler});
+    run.is_control = true;
+    run.end = RunEnd::finished;
+  }
+
   // Payment 1 executes this on the next day, with that many commits.
   ExitStatus status_on_next_day(const std::string& sql, std::uint32_t commits) {
     Run& run = add_run({sql, design_.handler});
@@ -127,11 +144,24 @@ class Shop {
     Snapshot start, end;
     reader_.read(start);
     execute(design_.at_start, {});
+    Snapshot ready;
+    if (run.is_baseline()) reader_.read(ready);
+    run.skipped = std::chrono::seconds(skipped_s_);
+    database_.unix_time_s += std::exchange(skipped_s_, 0);
     for (const Job& job : run.jobs) execute(handlers[job.number - 1], job);
     reader_.read(end);
+    if (run.is_baseline() && !design_.at_start.empty())
+      mark_first_delivery(changes_between(ready, end, known_));
     run.stores = {changes_between(start, end, known_), database_.unix_time_s++};
     for (const auto& [place, table] : end.tables) history.stores.places[place] = table->info;
     return run;
+  }
+
+  void mark_first_delivery(const std::vector<RowChange>& later) {
+    for (const RowChange& row : later) {
+      for (const auto& column : row.after)
+        history.stores.after[kFirstDelivery].columns[row.place].insert(column.first);
+    }
   }
 
   Result with_reference(Run& run, FaultAction action) {
@@ -154,6 +184,7 @@ class Shop {
   JobId next_id_ = static_cast<JobId>(100'000'000 + database_.random() % 399'000'000);
   std::set<JobId> known_;
   std::size_t reference_ = 0;
+  std::int64_t skipped_s_ = 0;
 };
 
 }  // namespace ackboard::trial::end_state_test

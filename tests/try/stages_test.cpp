@@ -28,6 +28,29 @@ Task<bool> misses_point_once(ScriptedTrial& trial, Job& job, Form form) {
   co_return true;
 }
 
+// The price rises after the first run, or else for each payment that is delivered again.
+template <bool IsEarlyBird>
+Task<bool> changes_price(ScriptedTrial& trial, Job& job, Form form) {
+  const bool is_done = co_await correct(trial, job, form);
+  const bool costs_more = IsEarlyBird ? job.run > 0 : job.attempts > 1;
+  if (job.charges.contains("/v1/charges"))
+    job.charges["/v1/charges"].at(0)["amount"] = costs_more ? "999" : "499";
+  co_return is_done;
+}
+
+TEST_CASE("stages: a wrong value fails only if a control run has the right one") {
+  ScriptedTrial drifting(changes_price<true>), broken(changes_price<false>), losing(swallows_errors);
+  drifting.options.fault = broken.options.fault = GENERATE("", "kill after the charge of job 1");
+  const TrialAnswer answer = drifting.run();
+  REQUIRE((!is_failure(answer) && decisive_run(answer) != nullptr));
+  CHECK(decisive_run(answer)->doubt == Doubt::drift);
+  CHECK(std::ranges::count_if(drifting.history.runs, &Run::is_control) == 1);
+  CHECK(is_failure(broken.run()));
+  CHECK(std::ranges::any_of(broken.history.runs, &Run::is_control));
+  CHECK(is_failure(losing.run()));
+  CHECK(std::ranges::none_of(losing.history.runs, &Run::is_control));
+}
+
 TEST_CASE("stages: a correct consumer passes the same faults in fewer processes") {
   ScriptedTrial fresh(correct), kept(correct);
   kept.keeps_process = true;

@@ -81,7 +81,8 @@ struct FaultSchedule : Workload {
   std::vector<TrialFault> faults{};
   bool awaits_rows = false;  // missing rows get time to appear, although no relay is known
   bool has_two_processes = false;
-  Millis idle_time{0};  // skipped after the first wave of a control run, which shows what time alone does
+  Millis idle_time{0};      // skipped after the first wave of a control run, which shows what time alone does
+  bool is_control = false;  // it has no fault, and shows whether a wrong value needs one
 
   [[nodiscard]] bool starts_with(FaultAction action) const {
     return !faults.empty() && faults[0].action == action;

@@ -55,7 +55,7 @@ std::optional<double> time_in(const std::string& value, std::int64_t now_s) {
     const double hours = has_shape(value, "0000-00-00?00:00") ? part(11, 2) + part(14, 2) / 60.0 : 12;
     const int seconds = has_shape(value, "0000-00-00?00:00:00") ? part(17, 2) : 0;
     return static_cast<double>(day.time_since_epoch().count()) * kDaySeconds +
-           (hours - zone_hours(value)) * kHourSeconds + seconds;
+           std::round((hours - zone_hours(value)) * kHourSeconds) + seconds;
   }
   const double number = amount_in(value).value_or(0);
   for (const double unit : {1.0, 1e3, 1e6, 1e9}) {

@@ -57,7 +57,7 @@ auto all_members(Members&... members) {
 
 inline auto members_of(FaultSchedule& schedule) {
   return all_members<FaultSchedule>(static_cast<Workload&>(schedule), schedule.faults, schedule.awaits_rows,
-                                    schedule.has_two_processes, schedule.idle_time);
+                                    schedule.has_two_processes, schedule.idle_time, schedule.is_control);
 }
 
 inline auto members_of(Run& run) {

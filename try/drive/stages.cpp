@@ -2,6 +2,7 @@
 
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/findings.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/order.hpp"
@@ -57,6 +58,12 @@ Task<> Stages::run_all() {
     if (!plan.schedules.empty()) expected_ = done_ + runs_from(stage, plan, options, history);
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
+  }
+  if (!options.fault.empty() && !history.finished.empty()) {
+    // A new process would finish the work that the selected fault has left undone.
+    const Run& selected = history.runs[history.finished.back()];
+    if (std::ranges::all_of(selected.jobs, &std::set<std::string>::empty, &Job::missed))
+      co_await control_values(selected);
   }
   if (planned_ == 0 && options.fault.empty() && share == nullptr) loop.refuse(kNothingToInject);
   // Stages were left out because of a failure, so another count must not take it back.
@@ -178,6 +185,21 @@ Task<> Stages::control_skipping(const Run& run) {
                                  without_secrets(options, damage) + ")");
 }
 
+// A value may depend on the number of earlier payments, as an early-bird price does. Returns whether the run
+// still fails.
+Task<bool> Stages::control_values(const Run& run) {
+  const auto fails = [&] { return is_break(row_of(options, history, run).value_or(TrialRow()).outcome); };
+  const Run* const control = control_of(history, run);
+  const bool is_controlled = control != nullptr && control->index > run.index;
+  if (loop.is_ok() && can_start_ && !is_controlled && fails() && !only_wrong_values(history, run).empty()) {
+    FaultSchedule schedule{workload_of(WorkloadKind::plain, options.jobs_per_run())};
+    schedule.is_control = true;
+    co_await execute_(schedule, false);
+    co_await count();
+  }
+  co_return fails();
+}
+
 Task<> Stages::repeat(std::size_t& run, bool awaits_rows) {
   FaultSchedule schedule = static_cast<const FaultSchedule&>(history.runs[run]);
   schedule.awaits_rows = awaits_rows;
@@ -203,7 +225,7 @@ Task<> Stages::review(std::size_t& run) {
        is_repeat = true) {
     Run& seen = history.runs[run];
     const std::optional<TrialRow> row = row_of(options, history, seen);
-    if (!row || row->outcome == Outcome::holds) co_return;
+    if (!row || row->outcome == Outcome::holds || row->doubt == Doubt::drift) co_return;
     const bool fails = is_break(row->outcome);
     const std::string cause = fails ? cause_of_failure(check_history(options, history), *row).text : "";
     if (causes_.contains(cause)) co_return;
@@ -220,11 +242,13 @@ Task<> Stages::review(std::size_t& run) {
         std::ranges::all_of(unaccepted_deviations(history, seen),
                             [](const Deviation& each) { return !each.column.empty(); });
     if (!seen.is_reused && !awaits_rows && !is_stuck_burst && !may_be_chance) {
-      if (fails) causes_.insert(cause);
-      if (fails && !(options.reviews && row->is_acceptable)) waiter.skipper.has_verdict = true;
-      if (fails && !(options.reviews && row->is_acceptable))
-        options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " +
-                           without_secrets(options, row->found));
+      const bool is_confirmed = co_await control_values(seen);
+      if (!is_confirmed) co_return;
+      causes_.insert(cause);
+      if (options.reviews && row->is_acceptable) co_return;
+      waiter.skipper.has_verdict = true;
+      options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " +
+                         without_secrets(options, row->found));
       co_return;
     }
     has_awaited_rows_ = has_awaited_rows_ || awaits_rows;
@@ -262,7 +286,7 @@ void Stages::doubt_replaced_run(const Run& reused, const Run& fresh) {
 
 void Stages::compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh) {
   const std::optional<TrialRow> row = row_of(options, history, fresh);
-  if (row && row->outcome == reused.outcome) return;
+  if (row && (row->outcome == reused.outcome || row->doubt == Doubt::drift)) return;
   trusts_reuse_ = false;
   if (!is_break(reused.outcome) || (row && is_break(row->outcome))) return;
   const bool came_late = std::ranges::any_of(history.runs, [&](const Run& first) {

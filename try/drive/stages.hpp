@@ -1,7 +1,8 @@
 // Executes the planner's stages, likely failures first, and judges the runs as it goes.
 //
 // A run may take over the process of the run before. Its result stands only if it went as it would in a new
-// process, and the first failure of each cause is confirmed in a new one. If one fault has different
+// process, and the first failure of each cause is confirmed in a new one. A wrong value also needs a
+// control run without faults. If one fault has different
 // results for different payments, the age of the process may matter, and all such runs are repeated.
 #pragma once
 
@@ -33,6 +34,7 @@ class Stages : private SourceContext {
   Task<> count();
   Task<> review(std::size_t& run);
   Task<> control_skipping(const Run& run);
+  Task<bool> control_values(const Run& run);
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);

@@ -320,6 +320,27 @@ class UpdateComparison {
 
 }  // namespace
 
+void add_wrong_time(Deviations& all, const WrongTime& time, const PlaceMeasures& measures) {
+  const Fact& fact = *time.fact;
+  const std::string column =
+      fact.action == Fact::Action::added ? time.column : measures.name_in(fact, time.column);
+  const auto stands_for_it = [&](const Deviation& each) {
+    return each.column == column || (each.lacks_usual && each.column.empty());
+  };
+  if (std::ranges::any_of(all, stands_for_it)) return;
+  const bool is_more = is_later(time.actual, time.usual);
+  Deviation each{is_more ? Allowance::extra : Allowance::different,
+                 {},
+                 column,
+                 shown_value(time.actual.written) + " instead of " + shown_value(time.usual.written)};
+  for (const auto& [name, cell] : fact.columns) {
+    if (cell.after) each.row[name] = cell.after->text;
+  }
+  each.is_new_value = true;
+  each.lacks_usual = !is_more;
+  all.push_back(std::move(each));
+}
+
 void name_changed_row(Deviation& each, const PlaceMeasures& measures) {
   if (const PlacePattern named = pattern_of(each.column); named.selects_value()) {
     if (each.row.contains(each.column)) each.row[named.name] = each.row.at(each.column);

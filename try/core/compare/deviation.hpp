@@ -39,6 +39,8 @@ struct TallyBounds {
 };
 
 Deviations compare_tallies(const TallyBounds& bounds, const PlaceTally& actual);
+// Adds the time unless a deviation of the tallies already stands for its column or its row.
+void add_wrong_time(Deviations& all, const WrongTime& time, const PlaceMeasures& measures);
 // Moves the key in a column's name, as in "value[name=revenue]", to the row, where a contract selects it.
 void name_changed_row(Deviation& each, const PlaceMeasures& measures);
 

@@ -2,8 +2,8 @@
 // clock.
 #pragma once
 
+#include "try/core/compare/times.hpp"
 #include "try/core/compare_rule.hpp"
-#include "try/core/history.hpp"
 
 namespace ackboard::trial {
 
@@ -18,13 +18,6 @@ inline bool is_sent(const StorePlace& place) {
 // Of the requests or messages of one payment to one place.
 inline constexpr std::size_t kMostRecordedSends = 200;
 
-struct FactValue {
-  std::string text;  // with placeholders such as {id} and {date}
-  std::optional<double> number{};
-  std::optional<double> days{};  // from the present, if it can be a time
-  bool is_present = false;       // that time is the present in some time zone
-};
-
 struct FactColumn {
   std::optional<FactValue> before, after;
 };
@@ -35,8 +28,16 @@ struct Fact {
   JobId owner = 0;
   std::map<std::string, FactColumn> columns{};  // those that changed
   Values keys{};  // the columns that may tell its row from others, also if they did not change
+  Present present{};
+  double old_since_s = 0;  // the earliest time at which this trial can have written the old values
 };
 using Facts = std::map<StorePlace, std::vector<Fact>>;
+
+// The facts of one payment, or the shared rows of a whole run.
+struct HabitSample {
+  std::vector<Fact> facts;
+  double payments = 1;
+};
 
 // Leaves out what --compare excludes, and the places of known queue libraries.
 Facts facts_of(const History& history, const Run& run, const Owners& owners, const CompareRule& rule);

@@ -116,6 +116,14 @@ class ColumnLearner {
     return cells_.size() > 2 && steps.size() == 1;
   }
 
+  // Requires is_distinct().
+  [[nodiscard]] double step_of_series() const {
+    const auto number_at = [this](std::size_t sample) {
+      return cells_.at(sample).at(0)->after.value_or(FactValue()).number.value_or(0);
+    };
+    return number_at(1) - number_at(0);
+  }
+
  private:
   [[nodiscard]] bool all(bool (*holds)(const FactColumn&)) const {
     return std::ranges::all_of(cells_, [holds](const auto& cells) {
@@ -131,6 +139,10 @@ class ColumnLearner {
     return has_old_value(cell) && cell.after && !cell.after->days &&
            cell.after->text.size() > cell.before->text.size() &&
            cell.after->text.find(cell.before->text) != std::string::npos;
+  }
+  static bool gains_elements(const FactColumn& cell) {
+    return cell.before && cell.after && has_old_value(cell) &&
+           added_elements(cell.before->text, cell.after->text);
   }
   // Presence would not show that a value was added to the old one twice.
   static bool cannot_accumulate(const FactColumn& cell) {
@@ -148,8 +160,11 @@ class ColumnLearner {
         return all([](const FactColumn& cell) {
           return !cell.after || !cell.after->number || !cell.after->is_present;
         });
-      case Measure::elements:
-        return all(has_old_value);
+      case Measure::elements:  // the first run may have begun the list
+        return all(has_old_value) ||
+               (!cells_.back().empty() && std::ranges::all_of(cells_.back(), [](const FactColumn* cell) {
+                 return gains_elements(*cell);
+               }));
       case Measure::words:
         return all(cannot_accumulate) && all(is_readable);
       case Measure::presence:
@@ -212,8 +227,9 @@ class ColumnLearner {
 
 }  // namespace
 
-Habit habit_of(const std::vector<HabitSample>& samples, const PlaceInfo& info) {
+Habit habit_of(std::vector<HabitSample> samples, const PlaceInfo& info) {
   Habit habit;
+  habit.measures.times = ColumnTimes(samples);
   find_row_key(samples, info, habit.measures);
   for (const Fact::Action action : {Fact::Action::added, Fact::Action::changed}) {
     auto& measures = action == Fact::Action::added ? habit.measures.of_added : habit.measures.of_changed;
@@ -226,7 +242,7 @@ Habit habit_of(const std::vector<HabitSample>& samples, const PlaceInfo& info) {
           measures[name].measure > Measure::exact)
         measures[name] = {Measure::none};
       if (!is_key && measures[name].measure >= Measure::words && learner.is_distinct())
-        habit.distinct.insert(name);
+        habit.distinct[name] = learner.step_of_series();
       if (measures[name].measure != Measure::none || is_key || learner.has_only_ids_and_times()) continue;
       // The names of a JSON value's members may be generated.
       const std::string column = pattern_of(name).name.substr(0, name.find('.'));

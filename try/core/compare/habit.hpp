@@ -6,20 +6,14 @@
 
 namespace ackboard::trial {
 
-// The facts of one payment, or the shared rows of a whole run.
-struct HabitSample {
-  std::vector<Fact> facts;
-  double payments = 1;
-};
-
 struct Habit {
   PlaceMeasures measures;
   PlaceTally step;  // of one payment
-  std::set<std::string>
-      distinct;  // the columns in which each payment has its own value, as in a running balance
+  // The columns in which each payment has its own value, as in a running balance. A number has its step.
+  std::map<std::string, double> distinct;
   std::set<std::string> unread;  // the columns that change unevenly; an empty name stands for the rows
 };
 
-Habit habit_of(const std::vector<HabitSample>& samples, const PlaceInfo& info);
+Habit habit_of(std::vector<HabitSample> samples, const PlaceInfo& info);
 
 }  // namespace ackboard::trial

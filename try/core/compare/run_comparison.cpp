@@ -5,6 +5,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/compare/series.hpp"
 #include "try/core/values.hpp"
 
 namespace ackboard::trial {
@@ -60,7 +61,8 @@ class RunComparison {
     if (&job_ == (first == run_.jobs.end() ? &run_.jobs.front() : &*first)) {
       if (run_.account) compare_account();
       compare_shared();
-      compare_distinct();
+      for (const auto check : {shared_values, broken_balances})
+        std::ranges::move(check(history_, run_), std::back_inserter(found_));
     }
     return std::move(found_);
   }
@@ -70,7 +72,7 @@ class RunComparison {
   struct Subject {
     const StorePlace& place;
     const Habit& habit;
-    const std::vector<Fact>& facts;
+    const std::vector<Fact>&facts, &reference_facts;
     PlaceTally actual, reference;
   };
 
@@ -81,21 +83,26 @@ class RunComparison {
     static const Habit unchanged;
     const bool is_shared = owners.contains(0);
     const Habits& habits = is_shared ? standard_.shared : standard_.own;
-    Facts facts = facts_of(history_, run_, owners, standard_.rule);
-    const Facts others =
-        run_.reference == 0 ? Facts() : facts_of(history_, reference_, in_reference, standard_.rule);
+    Facts facts = without_starts(run_, owners);
+    const Facts others = run_.reference == 0 ? Facts() : without_starts(reference_, in_reference);
     for (const auto& each : habits) facts[each.first];
     for (const auto& each : others) facts[each.first];
     for (const auto& [place, own] : facts) {
-      if (!was_read(place) || (is_shared && standard_.of_start.contains(place))) continue;
+      if (!was_read(place)) continue;
       const bool is_known = habits.contains(place);
       const Habit& habit = is_known ? habits.at(place) : unchanged;
       PlaceMeasures measures =
           run_.reference == 0 ? habit.measures : with_new_columns(habit.measures, facts_at(others, place));
       if (measures.row_key.empty() && habit.step.changed.empty()) measures.row_key = selected_key(place);
-      Subject subject{place, habit, own, tally_of(own, measures, run_.is_next_day),
+      Subject subject{place,
+                      habit,
+                      own,
+                      facts_at(others, place),
+                      tally_of(own, measures, run_.is_next_day),
                       tally_of(facts_at(others, place), measures, false)};
-      for (Deviation& each : compare(subject)) {
+      Deviations all = compare(subject);
+      for (const WrongTime& each : wrong_times(subject, owners)) add_wrong_time(all, each, measures);
+      for (Deviation& each : all) {
         each.place = place;
         each.owners = owners;
         const bool is_of_rows =
@@ -105,6 +112,43 @@ class RunComparison {
           found_.push_back(std::move(each));
       }
     }
+  }
+
+  [[nodiscard]] Facts without_starts(const Run& run, const Owners& owners) const {
+    Facts facts = facts_of(history_, run, owners, standard_.rule);
+    for (const auto& [place, start] : standard_.of_start) {
+      if (owners.contains(0) && facts.contains(place)) start.remove_from(facts.at(place));
+    }
+    return facts;
+  }
+
+  [[nodiscard]] std::vector<WrongTime> wrong_times(const Subject& subject, const Owners& owners) const {
+    const ColumnTimes& times = subject.habit.measures.times;
+    const bool is_own = owners == Owners{job_.id};
+    if (times.is_rough() || (is_own && !run_.owes(job_))) return {};
+    if (run_.account && !is_own) {
+      if (!has_serial_twin(history_, run_)) return {};
+      return times.wrong_times(subject.facts, subject.reference_facts);
+    }
+    std::vector<WrongTime> wrong = times.wrong_times(subject.facts, is_own ? 1 : payments_of(run_).least);
+    if (has_older_event() && !subject.reference_facts.empty() && !wrong.empty())
+      return times.wrong_times(subject.facts, subject.reference_facts);
+    const Job* const witness = is_own && wrong.empty() ? unharmed_payment() : nullptr;
+    if (witness == nullptr) return wrong;
+    // After hours, the clock can explain much. It explains little between two payments of one run.
+    if (!witness_facts_) witness_facts_ = facts_of(history_, run_, {witness->id}, standard_.rule);
+    const std::vector<Fact>& beside = facts_at(*witness_facts_, subject.place);
+    return times.wrong_times(beside, 1).empty() ? times.wrong_times(subject.facts, beside) : wrong;
+  }
+
+  // If the first fault hit this payment, returns another one that was delivered once.
+  [[nodiscard]] const Job* unharmed_payment() const {
+    if (run_.reference != 0 || run_.faults.empty() || run_.faults.front().moment.job != job_.number)
+      return nullptr;
+    const auto found = std::ranges::find_if(run_.jobs, [this](const Job& each) {
+      return &each != &job_ && run_.owes(each) && each.attempts == 1;
+    });
+    return found == run_.jobs.end() ? nullptr : &*found;
   }
 
   // Where payments change no row, only the contract can say which key tells the rows apart.
@@ -270,30 +314,12 @@ class RunComparison {
     });
   }
 
-  void compare_distinct() {
-    std::map<std::tuple<StorePlace, std::string, std::string>, JobId> owners;
-    for (const RowChange& row : run_.stores.rows) {
-      const auto job = std::ranges::find(run_.jobs, row.owner, &Job::id);
-      if (job == run_.jobs.end() || !run_.owes(*job) || run_.reference != 0 ||
-          !standard_.own.contains(row.place))
-        continue;
-      for (const std::string& column : standard_.own.at(row.place).distinct) {
-        const auto value = row.after.find(column);
-        if (value == row.after.end() || value->second.empty() || std::ranges::count(row.before, *value) > 0)
-          continue;
-        const JobId first = owners.try_emplace({row.place, column, value->second}, row.owner).first->second;
-        if (first != row.owner)
-          found_.emplace_back(Deviation{Allowance::different, row.place, column, "the same for two payments"})
-              .owners = {first, row.owner};
-      }
-    }
-  }
-
   const History& history_;
   const Job& job_;
   const Standard& standard_ = *history_.baseline.standard;
   const Run& run_ = history_.runs.at(job_.run);
   const Run& reference_ = history_.runs.at(run_.reference);
+  mutable std::optional<Facts> witness_facts_;
   Deviations found_;
 };
 
@@ -304,7 +330,8 @@ double net_change(const std::vector<Fact>& facts, const std::string& column) {
   for (const Fact& fact : facts) {
     if (!fact.columns.contains(column)) continue;
     const auto& [before, after] = fact.columns.at(column);
-    sum += (after ? after->number.value_or(0) : 0) - (before ? before->number.value_or(0) : 0);
+    sum += (after ? amount_in(after->written).value_or(0) : 0) -
+           (before ? amount_in(before->written).value_or(0) : 0);
   }
   return sum;
 }

@@ -236,10 +236,8 @@ std::vector<PlaceActivity> activities_of(const History& history, const Run& run,
   const Standard& standard = *history.baseline.standard;
   for (const JobId owner : owners) {
     const Facts facts = facts_of(history, run, {owner}, standard.rule);
-    for (const auto& habit : owner == 0 ? standard.shared : standard.own) {
-      if (owner != 0 || !standard.of_start.contains(habit.first))
-        all.emplace_back(history, run, habit, owner, facts);
-    }
+    for (const auto& habit : owner == 0 ? standard.shared : standard.own)
+      all.emplace_back(history, run, habit, owner, facts);
   }
   return all;
 }

@@ -1,5 +1,7 @@
 #include "try/core/compare/standard.hpp"
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "try/core/compare/runs.hpp"
 
 namespace ackboard::trial {
@@ -15,7 +17,7 @@ Habits habits_of(const FactSamples& all, const History& history) {
   for (auto& [place, habit] : habits) {
     std::vector<HabitSample> samples;
     for (const auto& [facts, payments] : all) samples.push_back({facts_at(facts, place), payments});
-    habit = habit_of(samples, info_at(history, place));
+    habit = habit_of(std::move(samples), info_at(history, place));
   }
   return habits;
 }
@@ -44,6 +46,15 @@ void find_vanished(const History& history, const Facts& first, const Habits& hab
     for (const std::string& column : columns) {
       if (follows_delivery(history, place, column))
         vanished.push_back({Allowance::unread, place, column, "only the first run changed it"});
+    }
+  }
+}
+
+void pin_listed_values(const Contract& contract, Habits& habits) {
+  for (auto& [place, habit] : habits) {
+    for (const auto& [pattern, number, value] : contract.effects) {
+      if (!number && boost::istarts_with(pattern.name, place.name + "."))
+        habit.measures.times.pin(pattern.name.substr(place.name.size() + 1), value);
     }
   }
 }
@@ -89,9 +100,14 @@ std::shared_ptr<const Standard> standard_of(const TrialOptions& options, const H
   standard->own = habits_of(own, history);
   standard->shared = habits_of(shared, history);
   std::erase_if(standard->shared, [&](const auto& each) {
-    return !each.second.unread.empty() && !follows_delivery(history, each.first, "") &&
-           standard->of_start.insert(each.first).second;
+    const StorePlace& place = each.first;
+    if (each.second.unread.empty() || follows_delivery(history, place, "")) return false;
+    standard->of_start.try_emplace(place, facts_at(shared.front().first, place),
+                                   facts_at(shared.back().first, place));
+    return true;
   });
+  for (Habits* const habits : {&standard->own, &standard->shared})
+    pin_listed_values(standard->contract, *habits);
   const Run& first = history.fault_free();
   find_vanished(history, facts_of(history, first, {first.jobs.back().id}, standard->rule), standard->own,
                 standard->vanished);

@@ -3,6 +3,7 @@
 
 #include "try/core/compare/deviation.hpp"
 #include "try/core/compare/habit.hpp"
+#include "try/core/compare/start_rows.hpp"
 
 namespace ackboard::trial {
 
@@ -11,9 +12,9 @@ using Habits = std::map<StorePlace, Habit>;
 struct Standard {
   Contract contract;  // empty if the trial has none
   CompareRule rule;
-  Habits own, shared;             // for the facts that name the payment, and for all other rows
-  std::set<StorePlace> of_start;  // shared rows that change only before the first delivery
-  Deviations vanished;            // what only the first run changed, which alone is watched for long
+  Habits own, shared;                        // for the facts that name the payment, and for all other rows
+  std::map<StorePlace, StartRows> of_start;  // their shared rows change only before the first delivery
+  Deviations vanished;  // what only the first run changed, which alone is watched for long
 
   // A cache, because each stage judges all runs again: by job, the size of the run and the deviations.
   mutable std::map<JobId, std::pair<std::size_t, Deviations>> judged;

@@ -9,7 +9,7 @@ namespace ackboard::trial {
 namespace {
 
 constexpr const char* kPresentTime = "{now}";
-constexpr double kLongestTouchDays = 10 * 60 / kDaySeconds;
+constexpr double kLongestTouchDays = kLongestTouchSeconds / kDaySeconds;
 
 // Whether a time only went with the clock, as the time of a row's last change does.
 bool is_touch(const FactColumn& column, bool is_next_day) {
@@ -94,6 +94,15 @@ const ColumnMeasure& measure_in(const std::map<std::string, ColumnMeasure>& know
                                                                                              : of_other;
 }
 
+// Whether the new row has today's date, and that may not be the date on which the trial began.
+bool may_begin_day(const Fact& fact) {
+  return Present{fact.old_since_s, fact.present.end_s}.may_have_midnight() &&
+         std::ranges::any_of(fact.columns, [](const auto& column) {
+           const std::optional<FactValue>& value = column.second.after;
+           return value && (value->is_present || value->text.find(kAnyDate) != std::string::npos);
+         });
+}
+
 }  // namespace
 
 double PlaceTally::rows() const {
@@ -138,7 +147,7 @@ void add_to_tally(ColumnTally& tally, const FactColumn& column, const ColumnMeas
 
 PlaceTally tally_of(const std::vector<Fact>& facts, const PlaceMeasures& measures, bool is_next_day) {
   PlaceTally tally;
-  for (const Fact& fact : facts) {
+  for (const Fact& fact : measures.times.aligned(facts)) {
     const bool is_added = fact.action == Fact::Action::added;
     bool continues_total = false;  // as the row of another day does
     Values row;
@@ -155,7 +164,7 @@ PlaceTally tally_of(const std::vector<Fact>& facts, const PlaceMeasures& measure
       if (is_added && how.measure != Measure::none)
         row[name] = reduced(column.after.value(), how, is_next_day);
     }
-    if (is_added && !(continues_total && is_next_day)) ++tally.added[row];
+    if (is_added && !(continues_total && (is_next_day || may_begin_day(fact)))) ++tally.added[row];
     if (fact.action == Fact::Action::deleted) ++tally.deleted;
   }
   std::erase_if(tally.changed, [](const auto& each) {

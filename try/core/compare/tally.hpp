@@ -1,7 +1,7 @@
 // Counts the facts of one place, after each value has been reduced to the part that can be compared.
 #pragma once
 
-#include "try/core/compare/fact.hpp"
+#include "try/core/compare/column_times.hpp"
 #include "try/core/compare/word_pattern.hpp"
 
 namespace ackboard::trial {
@@ -26,6 +26,7 @@ struct ColumnMeasure {
 
 struct PlaceMeasures {
   std::map<std::string, ColumnMeasure> of_added, of_changed;
+  ColumnTimes times;
   std::string row_key;   // a key column by which every payment changes the same rows
   std::string only_row;  // its value, if that is one row
 

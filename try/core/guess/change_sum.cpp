@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/times.hpp"
 #include "try/core/elements.hpp"
 #include "try/core/guess/names.hpp"
 
@@ -20,12 +21,10 @@ std::string without_ids(std::string value, const Run& run) {
   return value;
 }
 
-// A timestamp may be in any time zone, and a date stands for its noon.
-double days_moved(const std::string& before, const std::string& after, double time, std::int64_t now_s) {
-  const auto now = static_cast<double>(now_s);
-  const bool is_date = after.size() == kDateShape.size() && has_shape(after, kDateShape);
-  if (std::abs(time - now) < (is_date ? 27 : 15) * kHourSeconds) return 0;
-  return (time - time_in(before, now_s).value_or(now)) / kDaySeconds;
+// A short period on the next day is left to the comparison of places, which knows the usual one.
+bool is_present_in(const Run& run, const std::string& value) {
+  const Present present = present_of(run);
+  return is_present_time(value, {present.begin_s, present.end_s});
 }
 
 // A first value counts only if it is an array of PostgreSQL, because any other text may be no list. A list
@@ -33,12 +32,11 @@ double days_moved(const std::string& before, const std::string& after, double ti
 void add_elements(ColumnSum& sum, const std::string& before, const std::string& after, const Run& run) {
   const auto is_present = [&](std::string_view element) {
     const std::string text(element.substr(element.starts_with(':') ? 1 : 0));  // as in a line of JSON
-    const std::optional<double> time = time_in(text, run.stores.unix_time_s);
-    return time && days_moved("", text, *time, run.stores.unix_time_s) == 0 && without_ids(text, run) == text;
+    return is_present_in(run, text) && without_ids(text, run) == text;
   };
   const bool is_array =
       after.starts_with('{') && after.find("\":") == after.npos && after.find("':") == after.npos;
-  const bool may_be_list = (!before.empty() || is_array) && after.size() < kLongestStoredValue;
+  const bool may_be_list = (!before.empty() || is_array) && after.size() != kLongestStoredValue;  // not cut
   const auto added = may_be_list ? added_elements(before, after) : std::nullopt;
   if (!added || std::ranges::any_of(*added, is_present)) {
     sum.is_replaced = true;
@@ -60,7 +58,9 @@ void add_value(ColumnSum& sum, const RowChange& row, const std::string& column, 
     sum.has_id = true;
   } else if (time && !(number && role_of_column(row.place, column) == ColumnRole::amount)) {
     sum.has_time = true;
-    sum.days += days_moved(before, after, *time, run.stores.unix_time_s);
+    const std::int64_t now_s = run.stores.unix_time_s;
+    if (!is_present_in(run, after))
+      sum.days += (*time - time_in(before, now_s).value_or(static_cast<double>(now_s))) / kDaySeconds;
   } else if (number) {
     const double change = *number - amount_in(before).value_or(0);
     (change > 0 ? sum.gain : sum.loss) += std::abs(change);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/series.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -205,6 +206,10 @@ class StoreComparison {
       if (first == row.owner) continue;
       const Difference shared{Kind::different, is_clear, expected.place, column, "the same for two payments"};
       return keep({shared}, expected, {first, row.owner});
+    }
+    for (const Deviation& each : broken_balances(history_, run_)) {
+      if (each.place == expected.place && each.column == column)
+        keep({{Kind::different, is_clear, each.place, column, each.values}}, expected, each.owners);
     }
   }
 

@@ -42,6 +42,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.was_overtaken = run.pace == Pace::overtaken;
   const Differences differences = judge_end_state(history, run, row);
   judge_progress(history, run, source, row);
+  compare_with_control(history, run, row);
   row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
     return job.attempts > history.fault_free().jobs.back().attempts &&
            (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);

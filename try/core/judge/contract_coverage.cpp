@@ -87,7 +87,9 @@ void add_contract_coverage(const TrialOptions& options, const History& history, 
         entry.place.text() == "*" ? "all tables that its effects do not list"
                                   : entry.place.text() + " (" + boost::join(kinds, ", ") + ")");
   }
-  for (const StorePlace& place : standard.of_start) ignored["rows that a start writes"].insert(place.name);
+  for (const auto& [place, start] : standard.of_start) {
+    if (!start.empty()) ignored["rows that a start writes"].insert(place.name);
+  }
   for (const RowChange& row : history.fault_free().stores.rows) {
     if (belongs_to_library(row.place) && !standard.rule.says(row.place.name))
       ignored["a queue library's own data"].insert(row.place.name);

@@ -140,6 +140,36 @@ bool are_only_dates(const Damages& damages, const Differences& differences, cons
                              [&](const Difference& each) { return !each.is_clear || is_date(each); });
 }
 
+// Returns whether an effect of --effect or --state is wrong.
+bool judge_outside_stores(const History& history, const Run& run, EndState& state, Damages& damages) {
+  bool has_named_damage = false;
+  for (const Job& job : run.jobs) {
+    if (job.role == JobRole::declined && run.has_hit()) {
+      for (const Effect* const effect : state.judge_decline(job, damages)) {
+        add_damage(damages, unpaid_damage(*effect), &job);
+        has_named_damage = true;
+      }
+    }
+    if (!run.has_sent(job) || !job.can_succeed()) continue;
+    state.judge_sends(job, damages);
+    for (const Effect& effect : history.baseline.effects)
+      has_named_damage = judge_named_effect(history, effect, job, damages) || has_named_damage;
+  }
+  return has_named_damage;
+}
+
+// A column that was not written at all is a loss. A lock that a fault has leaked can cause that in each later
+// run too.
+bool is_wrong_value(const Difference& difference, const Run& run) {
+  if (difference.column.empty() || difference.kind == Difference::Kind::unpaid) return false;
+  return difference.kind != Difference::Kind::missing ||
+         std::ranges::any_of(run.stores.rows, [&](const RowChange& row) {
+           const auto cell = row.after.find(difference.column);
+           return row.place == difference.place && difference.owners.contains(row.owner) &&
+                  cell != row.after.end() && std::ranges::count(row.before, *cell) == 0;
+         });
+}
+
 }  // namespace
 
 std::string state_text(const std::string& name, const Job& job) {
@@ -149,19 +179,7 @@ std::string state_text(const std::string& name, const Job& job) {
 Differences judge_end_state(const History& history, const Run& run, TrialRow& row) {
   const std::unique_ptr<EndState> state = end_state_of(history, run);
   Damages damages;
-  bool has_named_damage = false;
-  for (const Job& job : run.jobs) {
-    if (job.role == JobRole::declined && run.has_hit()) {
-      for (const Effect* const effect : state->judge_decline(job, damages)) {
-        add_damage(damages, unpaid_damage(*effect), &job);
-        has_named_damage = true;
-      }
-    }
-    if (!run.has_sent(job) || !job.can_succeed()) continue;
-    state->judge_sends(job, damages);
-    for (const Effect& effect : history.baseline.effects)
-      has_named_damage = judge_named_effect(history, effect, job, damages) || has_named_damage;
-  }
+  const bool has_named_damage = judge_outside_stores(history, run, *state, damages);
   const Damages outside_stores = damages;
   Damages unsaid;  // the user's own names describe the damage best
   Differences differences = state->judge_stores(has_named_damage ? unsaid : damages);
@@ -172,6 +190,44 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
     row.differs_only_in_dates =
         row.harms.contains(Harm::wrong_state) && are_only_dates(outside_stores, differences, run);
   return differences;
+}
+
+std::set<std::string> only_wrong_values(const History& history, const Run& run) {
+  if (run.is_stuck || run.is_blocked) return {};
+  const std::unique_ptr<EndState> state = end_state_of(history, run);
+  Damages damages;
+  judge_outside_stores(history, run, *state, damages);
+  std::set<std::string> names;
+  for (const Damage& each : damages) {
+    if (each.harm != Harm::wrong_state && each.harm != Harm::wrong_charge) return {};
+    names.insert(each.verb);
+  }
+  for (const Difference& each : state->judge_stores(damages)) {
+    if (!each.is_clear) continue;
+    if (!is_wrong_value(each, run)) return {};
+    names.insert(each.name());
+  }
+  return names;
+}
+
+const Run* control_of(const History& history, const Run& run) {
+  const Run* control = nullptr;
+  for (const Run& each : history.runs) {
+    if (each.is_control && each.end != RunEnd::undecided &&
+        (control == nullptr || control->index < run.index))
+      control = &each;
+  }
+  return control;
+}
+
+void compare_with_control(const History& history, const Run& run, TrialRow& row) {
+  const Run* const control = is_break(row.outcome) ? control_of(history, run) : nullptr;
+  if (control == nullptr) return;
+  const std::set<std::string> drifting = only_wrong_values(history, *control);
+  if (drifting.empty()) return;
+  const std::set<std::string> wrong = only_wrong_values(history, run);
+  if (!wrong.empty() && std::ranges::includes(drifting, wrong))
+    mark_inconclusive(row, Doubt::drift, row.found + ", as in a later run without faults");
 }
 
 void judge_open_questions(const TrialOptions& options, const History& history, const Run& run,

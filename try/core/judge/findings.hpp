@@ -15,4 +15,11 @@ void judge_open_questions(const TrialOptions& options, const History& history, c
 
 std::string state_text(const std::string& name, const Job& job);
 
+// Names the wrong values of a run. It is empty if the run has other damage too, such as a duplicate row.
+std::set<std::string> only_wrong_values(const History& history, const Run& run);
+// The first control run after this one, or else the last one before it. It may be null.
+const Run* control_of(const History& history, const Run& run);
+// Makes a failure inconclusive if its values are also wrong without a fault.
+void compare_with_control(const History& history, const Run& run, TrialRow& row);
+
 }  // namespace ackboard::trial

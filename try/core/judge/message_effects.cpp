@@ -58,13 +58,14 @@ void add_to_reading(EffectReading& reading, const ContractEffect& effect, const 
   const std::optional<TimeDistance> distance =
       wanted ? distance_of(time, wanted->is_from_old_value, payments) : std::nullopt;
   reading.has_moved = reading.has_moved || (distance && distance->is_from_old_value);
-  if (plain_value(cell->second) == plain_value(effect.value) ||
+  const std::string& written = time.after ? time.after->written : cell->second;
+  if (plain_value(cell->second) == plain_value(effect.value) || written == effect.value ||
       (wanted && has_distance(time, *wanted, payments))) {
     reading.owners.insert(fact.owner);
   } else {
     reading.other = hides_values(place, column) ? "another value"
                     : distance                  ? distance->phrase()
-                                                : in_quotes(cell->second);
+                                                : in_quotes(written);
   }
 }
 

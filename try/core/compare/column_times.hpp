@@ -1,0 +1,66 @@
+// Decides once for each column of a place, from the runs without faults, which dates and times it holds.
+//
+// A tally counts a time only roughly, as "{clock}" or "{now}+8d", because that must hold on any day. If a
+// column's times are constant or move with the clock, they are also compared exactly.
+#pragma once
+
+#include "try/core/compare/fact.hpp"
+
+namespace ackboard::trial {
+
+struct WrongTime {
+  std::string column;
+  FactValue actual, usual;
+  const Fact* fact = nullptr;
+};
+
+class ColumnTimes {
+ public:
+  ColumnTimes() = default;
+  // Also reads the values of the samples again, as what their columns hold.
+  explicit ColumnTimes(std::vector<HabitSample>& samples);
+
+  // Whether no column is compared exactly.
+  [[nodiscard]] bool is_rough() const { return exact_.empty(); }
+  // The contract lists this value, so the clock explains no other one.
+  void pin(const std::string& column, const std::string& value);
+  // Reads each value as what its column holds, and takes out what only the clock has changed.
+  [[nodiscard]] std::vector<Fact> aligned(std::vector<Fact> facts) const;
+  // The usual times of that many payments, in whose place the facts have others.
+  [[nodiscard]] std::vector<WrongTime> wrong_times(const std::vector<Fact>& facts, double payments) const;
+  // Expects the times of `reference` instead of the usual ones.
+  [[nodiscard]] std::vector<WrongTime> wrong_times(const std::vector<Fact>& facts,
+                                                   const std::vector<Fact>& reference) const;
+
+ private:
+  struct UsualTime {
+    std::optional<FactValue> before;
+    FactValue after;
+    Present present;
+    double rows = 0;  // of one payment
+  };
+
+  struct ExactColumn {
+    double slack_s = 0;
+    std::vector<UsualTime> times{};
+    bool is_pinned = false;
+
+    [[nodiscard]] TimeMatch match(const UsualTime& usual, const TimedValue& actual) const;
+    void learn(const std::string& name, const std::vector<Fact>& facts, double payments);
+    [[nodiscard]] bool fits(const std::string& name, const HabitSample& sample) const;
+    void align(const std::string& name, std::vector<Fact>& facts) const;
+    [[nodiscard]] std::optional<WrongTime> wrong_time(const std::string& name, const std::vector<Fact>& facts,
+                                                      double payments) const;
+  };
+
+  void learn_shapes(const std::vector<HabitSample>& samples);
+  void learn_exact_column(const std::string& name, const std::vector<HabitSample>& samples);
+  void read_again(Fact& fact) const;
+
+  // By column and by form of value, such as "R-0-0", the dates that every payment has. Any other is chance.
+  std::map<std::pair<std::string, std::string>, DateShapes> shapes_;
+  std::map<std::string, ExactColumn> exact_;
+  std::set<std::string> moved_;  // a payment does more to them than to write the present time again
+};
+
+}  // namespace ackboard::trial
