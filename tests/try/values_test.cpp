@@ -182,6 +182,14 @@ TEST_CASE("a time may move with the trial's clock, also across several midnights
   }
 }
 
+TEST_CASE("a period from the present may replace a fixed date on any day", "[contract]") {
+  const std::string handler = update(GENERATE("date('now', '+30 days')", "datetime('now', '+30 days')"));
+  Shop shop = strict_shop({kTable, handler, new_row("'2020-01-01'")});
+  shop.skip(5 * kDay);
+  CHECK(shop.after(handler) == passes());
+  CHECK(shop.after(handler + update("datetime(x, '+1 day')")) == too_much("t.x"));
+}
+
 TEST_CASE("the dates of an event may be renewed after the clock has skipped", "[contract]") {
   const std::string handler = new_row("(select ends from temp.event)");
   Shop shop = strict_shop(

@@ -54,6 +54,21 @@ bool went_with_clock(const FactColumn& cell, const Fact& fact) {
 
 }  // namespace
 
+void ColumnTimes::UsualTime::align(FactColumn& cell, TimeMatch match, const Present& of_cell) const {
+  const bool starts_now =
+      cell.before && before ? cell.before->is_present && before->is_present : !cell.before && !before;
+  const bool has_same_start =
+      starts_now || (cell.before && before && cell.before->written == before->written);
+  if (match == TimeMatch::same && has_same_start) cell = {before, after};
+  // A distance counts from the end of the run, although the value may have been written days earlier.
+  const double span_days = (of_cell.end_s - of_cell.begin_s) / kDaySeconds;
+  if (match != TimeMatch::unclear || !starts_now || span_days < 0.5 || !cell.after) return;
+  std::optional<double>& days = cell.after->days;
+  if (!days || !after.days) return;
+  days = std::clamp(*after.days, *days, *days + span_days);
+  cell.before = before;
+}
+
 TimeMatch ColumnTimes::ExactColumn::match(const UsualTime& usual, const TimedValue& actual) const {
   if (is_pinned && usual.after.written != actual.value.written) return TimeMatch::different;
   return match_times({usual.after, usual.present}, actual, slack_s);
@@ -95,14 +110,8 @@ void ColumnTimes::ExactColumn::align(const std::string& name, std::vector<Fact>&
     const FactValue* const value = value_of_payment(fact, name);
     if (value == nullptr) continue;
     const auto usual = times.size() > 1 ? as_written(value->written) : times.begin();
-    if (usual == times.end() || match(*usual, {*value, fact.present}) != TimeMatch::same) continue;
-    FactColumn& cell = fact.columns.at(name);
-    const std::optional<FactValue>&old = cell.before, &usual_old = usual->before;
-    // A tally has the exact distance from a fixed old time, and the exact gain of a list.
-    const bool has_usual_start = old && usual_old ? (old->is_present && usual_old->is_present) ||
-                                                        (old->written == usual_old->written && !old->days)
-                                                  : !old && !usual_old;
-    if (has_usual_start) cell = {usual_old, usual->after};
+    if (usual != times.end())
+      usual->align(fact.columns.at(name), match(*usual, {*value, fact.present}), fact.present);
   }
 }
 

@@ -38,6 +38,8 @@ class ColumnTimes {
     FactValue after;
     Present present;
     double rows = 0;  // of one payment
+
+    void align(FactColumn& cell, TimeMatch match, const Present& of_cell) const;
   };
 
   struct ExactColumn {
