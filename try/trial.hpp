@@ -306,6 +306,7 @@ struct TrialAnswer : Ending {
   std::vector<std::string> unchanged_states;  // those of them that did not change at all
   std::vector<std::string> other_servers;     // the consumer connected to them without a proxy
   std::set<std::string> repeatable_operations;  // declared at-least-once
+  std::set<std::string> mail_like_operations;   // those of them that are "once unless interrupted"
   bool has_keys = true;                         // the provider tells a repeat by its key
   bool auto_ack = false;                        // it settles nothing: the broker forgets what it sends
   bool repeats_mails = false;                   // after a fault where no consumer could avoid it

@@ -75,7 +75,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     watches_sqlite, unseen_effects, other_servers, repeatable_operations, aged_columns, deadline_columns,
     gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files,
     uncompared, doubts, unchanged_states, declinable_operations, assumptions, splits_transactions,
-    names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server)
+    names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server, mail_like_operations)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

@@ -242,6 +242,7 @@ struct Traits {
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
   std::string unix_server;                      // the path of a socket that it connected to
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
+  std::set<std::string> mail_like_operations;   // those of them that are "once unless interrupted"
   std::set<std::string> declinable_operations;  // a response file gives their route the form of a decline
   // What a pass takes for granted about an API, each with the way to confirm it.
   std::map<std::string, std::string> assumptions;

@@ -1,5 +1,4 @@
 // The causes of an effect that happened more than once.
-#include "try/core/compare/mails.hpp"
 #include "try/diagnosis/symptom.hpp"
 
 namespace ackboard::trial {
@@ -39,8 +38,7 @@ Diagnosis unlocked_send(const std::string& what) {
 // `operation` starts with a host of --mock.
 Diagnosis diagnosis_of_duplicate_call(const Symptom& seen, const std::string& operation) {
   const std::string cause = "The request to " + operation + " is sent again.";
-  if (seen.answer.repeatable_operations.contains(kOnlyIfInterrupted + operation) &&
-      !seen.has_second_event()) {
+  if (seen.answer.mail_like_operations.contains(operation) && !seen.has_second_event()) {
     if (seen.has_two_copies() && (seen.answer.is_one_fault || seen.recognizes_redelivery()))
       return unlocked_send("the request to " + operation);
     return {cause,

@@ -179,7 +179,7 @@ bool may_repeat_request(const History& history, const Job& job, const std::strin
   const Run& run = history.runs[job.run];
   const std::set<std::string>& repeatable = history.traits.repeatable_operations;
   if (!repeatable.contains(operation) || repeats_finished_job(history, run)) return false;
-  if (!repeatable.contains(kOnlyIfInterrupted + operation)) return true;
+  if (!history.traits.mail_like_operations.contains(operation)) return true;
   const std::uint32_t usual = count_of(fault_free_job(history, job.number).charges, operation);
   // Of several requests to one operation, a fault at one point excuses only the latest.
   const bool is_single_fault = run.faults.size() == 1 && run.is_serial() && run.reference == 0 &&

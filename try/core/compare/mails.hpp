@@ -8,9 +8,6 @@
 
 namespace ackboard::trial {
 
-// Traits::repeatable_operations has such an operation a second time, with this prefix.
-inline constexpr const char* kOnlyIfInterrupted = " interrupted ";
-
 // Whether a response file excuses the job's repeats of this operation.
 bool may_repeat_request(const History& history, const Job& job, const std::string& operation);
 // Whether the job repeated one of its usual mails, although no fault hit that gap.

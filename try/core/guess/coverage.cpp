@@ -54,8 +54,9 @@ std::vector<std::string> compared_phrases(const TrialOptions& options, const His
     operations.push_back(with_details(operation, {names.begin(), names.end()}));
     const std::set<std::string>& repeatable = history.traits.repeatable_operations;
     if (repeatable.contains(operation))
-      operations.back() +=
-          repeatable.contains(kOnlyIfInterrupted + operation) ? " once unless interrupted" : " at least once";
+      operations.back() += history.traits.mail_like_operations.contains(operation)
+                               ? " once unless interrupted"
+                               : " at least once";
   }
   if (!operations.empty())
     phrases.push_back((source_of(options).calls_api ? "API calls: " : "at the provider: ") +

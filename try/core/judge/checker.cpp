@@ -168,6 +168,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.queue_library = history.stores.queue_library;
   answer.advice_on_loss = history.traits.advice_on_loss;
   answer.repeatable_operations = history.traits.repeatable_operations;
+  answer.mail_like_operations = history.traits.mail_like_operations;
   answer.auto_ack = history.traits.auto_ack;
   answer.splits_transactions = history.traits.splits_transactions;
   answer.is_watch_refused = history.traits.is_watch_refused;

@@ -3,7 +3,6 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "try/core/compare/fact.hpp"
-#include "try/core/compare/mails.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
@@ -264,8 +263,7 @@ class MockProvider : public Service, private ServiceContext {
     std::vector<Values>& executions = job.charges[call.operation];
     if (call.effect == ApiEffect::idempotent && std::ranges::count(executions, terms) > 0) return;
     if (may_be_repeated(call.effect)) traits.repeatable_operations.insert(call.operation);
-    if (call.effect == ApiEffect::once_unless_interrupted)
-      traits.repeatable_operations.insert(kOnlyIfInterrupted + call.operation);
+    if (call.effect == ApiEffect::once_unless_interrupted) traits.mail_like_operations.insert(call.operation);
     executions.push_back(std::move(terms));
     record_fields(job, call);
     if (executions.size() <=
