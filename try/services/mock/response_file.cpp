@@ -24,7 +24,7 @@ KnownNames with_rule_names(KnownNames names) {
   names.insert(names.end(),
                {"effect", "key_header", "key_field", "key_argument", "idempotency_keys", "key_scope",
                 "account_header", "key_lifetime", "key_length", "key_stores_errors", "unique", "adds",
-                "on_changed_request", "on_duplicate", "on_rate_limit", "on_decline", "on_busy"});
+                "on_changed_request", "on_duplicate", "on_error", "on_rate_limit", "on_decline", "on_busy"});
   return names;
 }
 
@@ -143,7 +143,8 @@ class ResponseReader {
 
   // Returns false if the member is no rule.
   bool read_rule(const Member& member, ApiRules& rules) {
-    const std::map<std::string, ErrorKind> errors{{"on_rate_limit", ErrorKind::rate_limited},
+    const std::map<std::string, ErrorKind> errors{{"on_error", ErrorKind::unavailable},
+                                                  {"on_rate_limit", ErrorKind::rate_limited},
                                                   {"on_decline", ErrorKind::declined},
                                                   {"on_busy", ErrorKind::in_progress}};
     const auto& [name, place, value] = member;

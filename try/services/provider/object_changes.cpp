@@ -70,6 +70,16 @@ std::optional<ProviderAnswer> invalid_parameter(const std::string& type, const F
                         {{"code", "parameter_invalid_integer"}, {"param", "amount"}});
 }
 
+// The price that two items of a subscription have, or an empty string.
+std::string repeated_price(const Fields& object) {
+  std::set<std::string> prices;
+  for (const Fields& item : field_at(field_at(object, "items"), "data")) {
+    std::string price = text_at(field_at(item, "price"), "id");
+    if (!price.empty() && !prices.insert(price).second) return price;
+  }
+  return "";
+}
+
 // "t_" for "/v1/transfers", and "bt_" for ".../balance_transactions".
 std::string prefix_for(const std::string& name) {
   if (name == "charge") return "ch_";
@@ -109,6 +119,7 @@ ProviderAnswer ObjectStore::change(const std::string& method, const Call& call) 
     if (auto error = invalid_parameter(id.empty() ? type->name : "", call.parameters)) return *error;
   }
   if (id.empty()) return type->name == "refund" ? refund(call) : create(call);
+  if (id == "create_preview") return preview(call);
   Stored& object = find_or_assume(*type, id);
   if (object.fields.contains("deleted")) return no_such_object(id);
   if (action.empty()) return method == "DELETE" ? remove(object, call) : update(object, call);
@@ -167,24 +178,42 @@ ProviderAnswer ObjectStore::capture_paypal_order(const Call& call) {
   return changed(stored, call);
 }
 
+// A subscription keeps the items that a request does not name, and gains each one without an ID. Any other
+// list is replaced.
+void ObjectStore::assign_items(Fields& object, const std::string& list, const Fields& changes) {
+  const bool is_subscription = list == "items";
+  Fields& items = object[list]["data"];
+  if (!is_subscription) items = Fields::array();
+  for (const Fields& change : changes) {
+    const std::string id = change.contains("id") ? text_at(change, "id")
+                           : is_subscription
+                               ? "si_" + std::to_string(++*last_id_) + "_" + text_at(object, "id")
+                               : "li_" + std::to_string(items.size() + 1) + text_at(object, "id");
+    const auto known = std::find_if(items.begin(), items.end(),
+                                    [&](const Fields& each) { return text_at(each, "id") == id; });
+    if (field_at(change, "deleted") == true) {
+      if (known != items.end()) items.erase(known);
+      continue;
+    }
+    Fields& item = known != items.end() ? *known : items.emplace_back();
+    merge_fields(item, change);
+    item["id"] = id;
+    item.emplace("object", is_subscription ? "subscription_item" : "item");
+    item.emplace("quantity", 1);
+    if (field_at(item, "price").is_string())
+      item["price"] = find_or_assume(*stripe_type_named("price"), text_at(item, "price")).fields;
+    if (!is_subscription) continue;
+    item["plan"] = plan_of(field_at(item, "price"));
+    for (const char* const time : {"current_period_start", "current_period_end"}) item[time] = object[time];
+  }
+}
+
 // Stripe returns only an object's own fields. Any other client gets all of its parameters back.
 void ObjectStore::assign(Fields& object, const Call& call) {
   for (const auto& [name, value] : call.parameters.items()) {
     const bool is_list = text_at(field_at(object, name), "object") == "list";
     if (is_list && value.is_array()) {
-      Fields& items = object[name]["data"] = value;
-      for (int number = 0; Fields & item : items) {
-        item.emplace("id",
-                     (name == "items" ? "si_" : "li_") + std::to_string(++number) + text_at(object, "id"));
-        item.emplace("object", name == "items" ? "subscription_item" : "item");
-        item.emplace("quantity", 1);
-        if (field_at(item, "price").is_string())
-          item["price"] = find_or_assume(*stripe_type_named("price"), text_at(item, "price")).fields;
-        if (name != "items") continue;
-        item["plan"] = plan_of(field_at(item, "price"));
-        for (const char* const time : {"current_period_start", "current_period_end"})
-          item[time] = object[time];
-      }
+      assign_items(object, name, value);
     } else if (!is_list && name != "id" && name != "expand" && (object.contains(name) || !call.is_stripe())) {
       merge_fields(object[name], is_empty_text(value) && name != "metadata" ? Fields() : value);
     }
@@ -194,6 +223,13 @@ void ObjectStore::assign(Fields& object, const Call& call) {
   if (!metadata.is_object()) metadata = Fields::object();
   for (auto each = metadata.begin(); each != metadata.end();)
     each = is_empty_text(*each) ? metadata.erase(each) : std::next(each);
+}
+
+ProviderAnswer ObjectStore::preview(const Call& call) {
+  Fields fields = call.route.type->blank;
+  assign(fields, call);
+  fields["id"] = "upcoming_" + call.route.type->prefix + std::to_string(++*last_id_);
+  return {200, json_text(shown(fields, call.parameters))};
 }
 
 ProviderAnswer ObjectStore::create(const Call& call) {
@@ -220,6 +256,11 @@ ProviderAnswer ObjectStore::create(const Call& call) {
 ProviderAnswer ObjectStore::update(Stored& object, const Call& call) {
   const Fields before = object.fields;
   assign(object.fields, call);
+  if (const std::string price = repeated_price(object.fields); call.is_stripe() && !price.empty()) {
+    object.fields = before;
+    return provider_error(400, "Cannot add multiple subscription items with the same plan: " + price,
+                          {{"param", "plan"}});
+  }
   if (text_at(object.fields, "status") == "requires_payment_method" &&
       call.parameters.contains("payment_method"))
     object.fields["status"] = "requires_confirmation";

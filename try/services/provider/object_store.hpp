@@ -65,6 +65,8 @@ class ObjectStore {
   ProviderAnswer confirm(Stored& intent, const Call& call);
   ProviderAnswer refund(const Call& call);
   ProviderAnswer capture_paypal_order(const Call& call);
+  ProviderAnswer preview(const Call& call);
+  void assign_items(Fields& object, const std::string& list, const Fields& changes);
   void assign(Fields& object, const Call& call);
 
   std::deque<Stored> objects_;  // the oldest first

@@ -289,9 +289,7 @@ class MockProvider : public Service, private ServiceContext {
 
   ProviderAnswer response_for(const ServiceError& error, Run& run, const ApiCall& call) {
     constexpr std::size_t kMostShown = 200;
-    if (!call.rules.errors.contains(error.kind))
-      return provider_error(error.status,
-                            error.message.empty() ? "Try again later." : std::string(error.message));
+    if (error.status != 0) return provider_error(error.status, std::string(error.message));
     const MockResponse& form = call.rules.errors.at(error.kind);
     ProviderAnswer answer = refusal_from(form, call.request, std::to_string(++last_api_id_));
     const Party provider = party_at(MomentKind::charged);

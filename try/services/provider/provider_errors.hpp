@@ -20,12 +20,10 @@ inline constexpr ServiceError kRateLimit{
     .kind = ErrorKind::rate_limited};
 
 inline constexpr std::array kLookupErrors{
-    ServiceError{.trace = "The provider returns an error (503).", .can_last = true, .status = 503},
-    kRateLimit};
+    ServiceError{.trace = "The provider returns an error (503).", .can_last = true}, kRateLimit};
 
 inline constexpr std::array kChargeErrors{
-    ServiceError{
-        .trace = "The provider returns an error (503) and charges nothing.", .can_last = true, .status = 503},
+    ServiceError{.trace = "The provider returns an error (503) and charges nothing.", .can_last = true},
     ServiceError{.trace = "The provider responds that the first request is still in progress.",
                  .kind = ErrorKind::in_progress},
     kRateLimit,
@@ -47,7 +45,7 @@ constexpr std::array<ServiceError, size> with_traces(std::array<ServiceError, si
   return errors;
 }
 
-inline constexpr std::string_view kApiUnavailable = "The API returns an error (503) and does nothing.",
+inline constexpr std::string_view kApiUnavailable = "The API returns an error and does nothing.",
                                   kApiRateLimit = "The API responds that it gets too many requests.";
 inline constexpr std::array kApiLookupErrors = with_traces(kLookupErrors, {kApiUnavailable, kApiRateLimit});
 inline constexpr std::array kApiCallErrors = with_traces(
