@@ -40,6 +40,10 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "Returns 429, or [the API's own form](try-mocks.md#known-apis), once for a charge, a lookup or an AWS "
      "request. The "
      "payment must still happen."},
+    {"rate limit outage",
+     "Throttles an AWS request and its retries until the redelivery, for at most 5 s or 10 attempts, "
+     "whichever is longer.",
+     "An SDK that retries a `rate limit`."},
     {"decline",
      "[Declines](try-failures.md#messages-that-cannot-succeed) every attempt at the charge, by default with "
      "402."},

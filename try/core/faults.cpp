@@ -246,6 +246,15 @@ constexpr std::array kFaultKinds{
               .moves = {Move::redeliver},
               .skipped_with = FaultAction::twin,
               .interleaves = true},
+    FaultKind{.action = FaultAction::rate_limit_outage,
+              .words = {"rate limit outage", "throttling for all retries", " was rate-limited ",
+                        ", and for each of its retries"},
+              .stage = Stage::extras,
+              .moves = {Move::fail},
+              .error = ErrorKind::rate_limited,
+              .spread = Spread::retries,
+              .skipped_with = FaultAction::outage,
+              .form_of = FaultAction::rate_limit},
 };
 
 constexpr bool is_indexed_by_action() {

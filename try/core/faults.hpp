@@ -65,6 +65,7 @@ struct FaultKind {
   bool hits_first_point_only = false;
   std::optional<FaultAction> reference{};     // its run shows the right end state
   std::optional<FaultAction> skipped_with{};  // --skip of that fault also covers this one
+  std::optional<FaultAction> form_of{};       // each --skip that covers that fault covers this one
   bool needs_clear_harm = false;  // without a contract, an unclear difference is only a stated guess
   bool interleaves = false;       // the first copy continues while the second is inside the job
 

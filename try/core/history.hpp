@@ -265,6 +265,7 @@ struct Traits {
   std::map<std::string, std::string> doubts;    // reasons why the trial cannot pass, each with its advice
   // Writes that Ackboard saw and cannot compare or reach with a fault: by place, the reason.
   std::map<std::string, std::string> uncompared;
+  std::map<std::string, std::string> certain_losses;  // by place, what a service dropped without a fault
   std::size_t unattributed_requests = 0;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset

@@ -103,6 +103,7 @@ enum class FaultAction : std::uint8_t {
   sibling_events,
   deadlock,
   overlap,
+  rate_limit_outage,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.

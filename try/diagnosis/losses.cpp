@@ -86,6 +86,8 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.ends_at(MomentKind::batch_entry))
     return {"A failed entry of a batch goes unnoticed.",
             "Check Failed in each response of SendMessageBatch, and send those entries again."};
+  if (seen.has(FaultAction::rate_limit_outage))
+    return {"The payment is dropped when throttling outlasts the SDK's retries.", retry};
   if (seen.text_of(Clue::retried_error) == "delivery" ||
       (seen.has(FaultAction::outage) && seen.passes_with(FaultAction::fail)))
     return {"The payment is dropped after its last retry.",

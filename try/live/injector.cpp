@@ -120,6 +120,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   job->last_seen_at = loop.now();
   if (run.has_race() && point == MomentKind::settled && run.jobs.at(1).is_in_progress())
     run.last_delivered = 2;
+  if (party_at(point) != Party::source) source_->note_step(*job);
   run.moments.push_back(moment);
   job->sights.push_back(request != nullptr ? *request : Sight{point});
   job->sights.back().is_of_start = is_of_start;

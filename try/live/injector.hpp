@@ -80,6 +80,7 @@ class Injector : private TrialContext {
     std::string operation;
     std::uint32_t delivery = 0;
     Elapsed end{0};
+    std::uint32_t first_request = 0;  // its number among the events at the point
   };
   std::map<JobId, LastingError> lasting_;
 };

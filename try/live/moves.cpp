@@ -84,23 +84,28 @@ void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
   if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts)
     lasting_[job.id] = {connection.error,         kind.spread,
                         fault.moment.kind,        job.sights.back().operation,
-                        job.attempts - job.seeks, loop.now_with_skips() + Timeouts::kOutage};
+                        job.attempts - job.seeks, loop.now_with_skips() + Timeouts::kOutage,
+                        fault.moment.count};
 }
 
 bool Injector::has_lasting_error(const Job& job) const {
-  constexpr std::uint32_t kMostSeeks = 15;  // Spring Kafka gives up after 9
+  constexpr std::uint32_t kMostSeeks = 15;        // Spring Kafka gives up after 9
+  constexpr std::uint32_t kMostSdkAttempts = 10;  // of boto3 at DynamoDB, within 26 s
   const auto found = lasting_.find(job.id);
   if (found == lasting_.end()) return false;
   const LastingError& error = found->second;
+  const bool is_in_sdk = error.error->kind == ErrorKind::rate_limited &&
+                         count_of(job.seen, error.point) < error.first_request + kMostSdkAttempts;
   return error.spread == Spread::all_attempts ||
          (error.delivery == job.attempts - job.seeks && job.seeks <= kMostSeeks &&
-          loop.now_with_skips() < error.end);
+          loop.now_with_skips() < error.end + (is_in_sdk ? Timeouts::kLease : Millis(0)));
 }
 
 const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) const {
   if (has_lasting_error(job)) {
     const LastingError& lasting = lasting_.at(job.id);
-    const bool fits = lasting.spread == Spread::retries || lasting.operation == job.sights.back().operation;
+    const bool fits =
+        lasting.error->kind == ErrorKind::unavailable || lasting.operation == job.sights.back().operation;
     return fits && lasting.point == moment.kind ? lasting.error : nullptr;
   }
   // The payments of a batch can reach the point in any order.

@@ -347,7 +347,7 @@ std::map<std::string, std::string> unstorable_values(const History& history) {
 }
 
 std::map<std::string, std::string> wrong_effects(const History& history) {
-  std::map<std::string, std::string> wrong;
+  std::map<std::string, std::string> wrong = history.traits.certain_losses;
   if (!history.baseline.standard) return wrong;
   for (const ContractEffect& effect : history.baseline.standard->contract.effects) {
     // An effect in a place that was not read is unknown, and not absent.

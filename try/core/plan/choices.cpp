@@ -31,6 +31,11 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
     return is_in_skip_list(options, fault_name({{action, moment}}, source));
   };
   if (skips(fault.action) || (kind.skipped_with && skips(*kind.skipped_with))) return true;
+  if (kind.form_of &&
+      skips_fault(
+          options, source,
+          {*kind.form_of, is_extra(*kind.form_of) ? Moment{kind_of(*kind.form_of).named_at} : fault.moment}))
+    return true;
   // A rival is both a duplicate and a race.
   if (kind.makes(Move::send_rival))
     return skips(FaultAction::twin) || skips(source.has_queue ? FaultAction::cross_race : FaultAction::race);

@@ -98,7 +98,8 @@ class Singles {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.interleaves) return true;
     if (kind.rival == Form::older) return !older_points_.empty();
-    if (kind.spread == Spread::retries) return retries_within_delivery(fault.moment);
+    if (kind.spread == Spread::retries)
+      return retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
     // At its commit, the first copy has the row locks that it lacks between a read and the next query.
     if (is_duplicate_at_query(fault))
       return choices_.options.adds_second_job && follows_read(choices_.history.fault_free(), fault.moment) &&
@@ -111,8 +112,8 @@ class Singles {
   }
 
   // Such a retry hides what the consumer does with an error, so the retries must fail too.
-  [[nodiscard]] bool retries_within_delivery(const Moment& moment) const {
-    const Run* const run = choices_.run_of({FaultAction::fail, moment});
+  [[nodiscard]] bool retries_within_delivery(FaultAction error, const Moment& moment) const {
+    const Run* const run = choices_.run_of({error, moment});
     if (run == nullptr || moment.job != 1) return false;
     const Job &job = run->jobs.front(), &usual = choices_.history.fault_free().jobs.front();
     // A restart, or another claim of a job that was never fetched, is a redelivery that Ackboard cannot

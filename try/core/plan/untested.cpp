@@ -55,7 +55,7 @@ Omissions omissions_of(const Choices& choices) {
         ++omitted.of_library;
         continue;
       }
-      if ((stage == Stage::singles || kind.error == ErrorKind::rate_limited ||
+      if ((stage == Stage::singles || kind.action == FaultAction::rate_limit ||
            kind.error == ErrorKind::deadlock) &&
           stage != Stage::pairs && !is_default)
         ++omitted.on_later_payments;

@@ -10,9 +10,10 @@ bool can_be_throttled(const std::string& operation, const std::vector<std::strin
 }
 
 constexpr std::array kAwsErrors{
-    ServiceError{.trace = "The service returns an error that SDKs do not retry (403).", .can_last = true},
+    ServiceError{.trace = "The service denies access, which SDKs do not retry.", .can_last = true},
     ServiceError{.trace = "The service returns its throttling error, which has status 400.",
                  .kind = ErrorKind::rate_limited,
+                 .can_last = true,
                  .fits = can_be_throttled}};
 constexpr std::array kAwsItemErrors{ServiceError{
     .trace =

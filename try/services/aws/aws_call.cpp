@@ -68,7 +68,8 @@ void add_sns_messages(AwsCall& call) {
          ++each)
       whole += plain_text(each->second) + "\n";
     call.messages.push_back({"the topic " + topic, text_at(call.parameters, prefix + "Id"),
-                             text_at(call.parameters, prefix + "Message"), whole});
+                             text_at(call.parameters, prefix + "Message"), whole,
+                             text_at(call.parameters, prefix + "MessageDeduplicationId")});
     return true;
   };
   add("");
@@ -90,7 +91,8 @@ void add_queue_messages(AwsCall& call) {
   const std::string queue = "the queue " + aws_resource_name(text_at(call.parameters, "QueueUrl"));
   const auto add = [&](const Fields& entry) {
     if (entry.contains("MessageBody"))
-      call.messages.push_back({queue, text_at(entry, "Id"), text_at(entry, "MessageBody"), json_text(entry)});
+      call.messages.push_back({queue, text_at(entry, "Id"), text_at(entry, "MessageBody"), json_text(entry),
+                               text_at(entry, "MessageDeduplicationId")});
   };
   add(call.parameters);
   for (const Fields& entry : field_at(call.parameters, "Entries")) add(entry);

@@ -9,9 +9,10 @@
 namespace ackboard::trial {
 
 struct AwsMessage {
-  std::string destination;  // "the topic paid"
-  std::string id;           // within its batch
-  std::string body, whole;  // `whole` also has its attributes
+  std::string destination;         // "the topic paid"
+  std::string id;                  // within its batch
+  std::string body, whole;         // `whole` also has its attributes
+  std::string deduplication_id{};  // for a FIFO topic or queue
 };
 
 struct AwsCall {

@@ -22,9 +22,11 @@ HttpAnswer xml_aws_error(const HttpRequest& request, int status, const std::stri
 
 }  // namespace
 
+// The services with AWS's JSON protocol use the status 400 for it. SQS has kept that of its older protocol.
 HttpAnswer access_denied(const HttpRequest& request) {
+  const bool is_json_protocol = !request.field("X-Amz-Target").empty() && AwsCall(request).service != "sqs";
   return request.field("Content-Type").find("json") != std::string::npos
-             ? json_aws_error(request, 403, "AccessDeniedException")
+             ? json_aws_error(request, is_json_protocol ? 400 : 403, "AccessDeniedException")
              : xml_aws_error(request, 403, "AccessDenied");
 }
 

@@ -144,7 +144,10 @@ void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
         jobs.insert(job);
       return false;
     });
-    if (Job* const first = recorder.job_named_in(message.whole)) jobs.insert(first);
+    if (Job* const first = recorder.job_named_in(message.whole)) {
+      if (!fifo_.delivers(*first, message.destination, message.deduplication_id)) continue;
+      jobs.insert(first);
+    }
     for (Job* const job : jobs)
       record_message(*job, with_ids_named(valid_utf8(message.destination), job->id), message.body);
     if (jobs.empty()) note_uncompared(step, message.destination, kUnnamedMessage);

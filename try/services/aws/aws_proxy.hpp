@@ -3,6 +3,7 @@
 
 #include "try/live/service.hpp"
 #include "try/services/aws/dynamo_snapshot.hpp"
+#include "try/services/aws/fifo_window.hpp"
 #include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
@@ -26,6 +27,8 @@ class AwsProxy : public Service, protected ServiceContext {
  protected:
   virtual Task<AwsResponse> respond(HttpRequest request, ConnectionPointer connection);
   void note_unnamed_message(Run& run, const std::string& destination);
+
+  FifoWindow fifo_{*this};
 
  private:
   struct Step {

@@ -138,6 +138,12 @@ class LambdaSource : public Source, private SourceContext {
     co_return spare_;
   }
 
+  // In a batch, a request that names no payment belongs to the record that the handler has come to.
+  void note_step(const Job& job) override {
+    Run& run = recorder.run_of(job);
+    if (job.is_out && !run.has_race()) run.last_delivered = job.number;
+  }
+
   [[nodiscard]] std::string hint() const override {
     if (api_.last_status == 404 || api_.last_status == 405) return "Set the route with --message path=/PATH.";
     if (api_.last_status / 100 == 4)

@@ -189,7 +189,8 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
     if (jobs[i] == nullptr && !is_retry)
       note_unnamed_message(*exchange.connection->consumer->run, "the queue " + exchange.queue);
     if (jobs[i] == nullptr || result.is_null()) continue;
-    if (!is_retry)
+    if (!is_retry && fifo_.delivers(*jobs[i], "the queue " + exchange.queue,
+                                    text_at(*entries[i], "MessageDeduplicationId")))
       record_message(*jobs[i], "the queue " + exchange.queue, text_at(*entries[i], "MessageBody"));
     if (is_retry) queue_.add(text_at(result, "MessageId"), *jobs[i]);
     if (is_retry && !jobs[i]->first_rejected_at) jobs[i]->first_rejected_at = loop.now();
