@@ -43,16 +43,24 @@ enum class MomentKind : std::uint8_t {
   unnamed_called,
   unnamed_writing,
   aws_item,  // a batch or a transaction is on its way to an AWS service that may reject one of its items
+  // Reads that name no payment, at the database and at the provider.
+  unnamed_read,
+  unnamed_lookup,
 };
 
 inline bool is_sqlite_write(MomentKind kind) {
   return kind == MomentKind::writing || kind == MomentKind::unnamed_writing;
 }
 
+// A cache may answer such a read, so no wait depends on it.
+inline bool is_unnamed_read(MomentKind kind) {
+  return kind == MomentKind::unnamed_read || kind == MomentKind::unnamed_lookup;
+}
+
 // Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.
 inline bool is_unnamed_step(MomentKind kind) {
   return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
-         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing;
+         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing || is_unnamed_read(kind);
 }
 
 struct Moment {

@@ -263,7 +263,8 @@ MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen) {
     if (!line.moment) continue;
     const MomentKind kind = line.moment->kind;
     if (kind == MomentKind::queried && is_after) std::erase(undone, line.request);
-    if (kind == MomentKind::queried && !is_after) undone.push_back(line.request);
+    if ((kind == MomentKind::queried || kind == MomentKind::unnamed_read) && !is_after)
+      undone.push_back(line.request);
     if (kind == MomentKind::committed && is_after && !std::ranges::all_of(undone, [](const std::string& sql) {
           return boost::istarts_with(sql, "select");
         }))

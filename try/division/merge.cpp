@@ -184,10 +184,12 @@ class Merger {
     }
   }
 
-  // A shard that lacks a step has tested another handler. Only a pool's connections come and go by chance.
+  // A shard that lacks a step has tested another handler. Only a pool's connections and a cache's reads come
+  // and go by chance.
   void compare_openings(const ShardResult& one, const ShardResult& other) {
     for (const auto& [key, planned] : one.opening) {
       if (merged_.missing.empty() && !other.opening.contains(key) &&
+          !is_unnamed_read(family_of(planned.schedule).second.moment.kind) &&
           family_of(planned.schedule).second.moment.kind != MomentKind::connecting)
         merged_.missing.push_back({planned, "was not planned by every shard", kDifferentPlans});
     }

@@ -16,8 +16,10 @@ namespace {
 // The events of a job up to this one. A pool that is already filled needs no new connection.
 std::vector<Moment> path_to(const Moment& last, const Run& run) {
   std::vector<Moment> path(run.moments.begin(), std::ranges::find(run.moments, last));
-  std::erase_if(
-      path, [&](const Moment& each) { return each.job != last.job || each.kind == MomentKind::connecting; });
+  std::erase_if(path, [&](const Moment& each) {
+    return each.job != last.job || each.kind == MomentKind::connecting ||
+           (is_unnamed_read(each.kind) && each.kind != last.kind);
+  });
   return path;
 }
 
@@ -78,7 +80,10 @@ bool Stages::may_reuse_for(const FaultSchedule& schedule) {
   const bool is_first_crash =
       schedule.starts_with(FaultAction::kill) && fresh_jobs_.insert(moment.job).second;
   if (is_first_crash && (may_depend_on_process_age(history) || may_miss_writes(history))) return false;
-  // A pool opens its connections for the first payment.
+  // A pool opens its connections for the first payment, and a cache is filled for it.
+  if (is_unnamed_read(moment.kind))
+    return count_of(history.fault_free().jobs.back().seen, moment.kind) >=
+           count_of(history.fault_free().jobs.front().seen, moment.kind);
   return moment.kind != MomentKind::connecting ||
          count_of(history.fault_free().jobs.back().seen, moment.kind) >= moment.count;
 }

@@ -117,7 +117,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   }
   const Moment moment{point, job->number, ++job->seen[point]};
   if (run.is_baseline()) learn_from_baseline(point, *job, *connection);
-  job->last_seen_at = loop.now();
+  if (!is_unnamed_read(point)) job->last_seen_at = loop.now();
   if (run.has_race() && point == MomentKind::settled && run.jobs.at(1).is_in_progress())
     run.last_delivered = 2;
   if (party_at(point) != Party::source) source_->note_step(*job);

@@ -138,7 +138,8 @@ bool Waiter::has_usual_events(const Job& job) const {
   if ((job.attempts > usual.attempts || !job.seen_of_copy.empty()) && works_after_ack(history)) return false;
   const auto is_complete = [&](const std::map<MomentKind, std::uint32_t>& seen) {
     return std::ranges::all_of(usual.seen, [&](const auto& each) {
-      return count_of(seen, each.first) >= each.second || each.first == MomentKind::connecting;
+      return count_of(seen, each.first) >= each.second || each.first == MomentKind::connecting ||
+             is_unnamed_read(each.first);
     });
   };
   return is_complete(job.seen) || (is_complete(job.seen_of_copy) && !supervisor_.runs_two());

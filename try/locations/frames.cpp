@@ -25,7 +25,8 @@ std::string package_of(const std::string& path) {
 }
 
 bool is_sql_step(MomentKind kind) {
-  return kind == MomentKind::queried || kind == MomentKind::unnamed_query || kind == MomentKind::committing;
+  return kind == MomentKind::queried || kind == MomentKind::unnamed_query ||
+         kind == MomentKind::unnamed_read || kind == MomentKind::committing;
 }
 
 // Requests are related if they have one subject: a table, or else the whole request. BEGIN has none.

@@ -191,7 +191,8 @@ class PlaceFinder {
       if (!is_its_request(*sent)) return;
     }
     CodePlace place{CodePlace::Role::fault, sent->request, "", sent->location};
-    if (is_of_kind(*sent, MomentKind::queried) || is_of_kind(*sent, MomentKind::unnamed_query))
+    if (is_of_kind(*sent, MomentKind::queried) || is_of_kind(*sent, MomentKind::unnamed_query) ||
+        is_of_kind(*sent, MomentKind::unnamed_read))
       place.name = statement_name(place.request);
     if (is_of_kind(*sent, MomentKind::committing) && !place.request.empty()) {
       const std::size_t comma = place.request.find(',');

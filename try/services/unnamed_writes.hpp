@@ -121,8 +121,9 @@ class UnnamedWrites {
   // The time counts from a named step, so that a heartbeat cannot prolong a payment. A heartbeat must not
   // make a consumer seem to work after its acknowledgment either.
   bool follows_named_step(const Job& job, Elapsed now) {
-    if (job.sights.empty() ||
-        !(is_unnamed_step(job.sights.back().kind) || is_sqlite_write(job.sights.back().kind))) {
+    const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(),
+                                   [](const Sight& each) { return !is_unnamed_read(each.kind); });
+    if (last == job.sights.rend() || !(is_unnamed_step(last->kind) || is_sqlite_write(last->kind))) {
       if (std::exchange(named_step_at_, job.last_seen_at) != job.last_seen_at)
         skipped_at_step_ = skipped_time;
     }

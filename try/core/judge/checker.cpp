@@ -116,7 +116,8 @@ std::vector<const Run*> unconfirmed_runs(const TrialOptions& options, const Hist
 bool is_stalled_fresh_payment(const History& history, const Job& job) {
   const auto is_missing = [&](const Sight& usual) {
     return usual.kind != MomentKind::connecting && usual.kind != MomentKind::acknowledged &&
-           usual.kind != MomentKind::settled && !job.seen.contains(usual.kind);
+           usual.kind != MomentKind::settled && !is_unnamed_read(usual.kind) &&
+           !job.seen.contains(usual.kind);
   };
   return history.runs[job.run].is_fresh(job) && std::ranges::any_of(history.baseline.sights, is_missing);
 }

@@ -272,6 +272,8 @@ std::string gap_of_missed_point(const TrialOptions& options, const Run& run) {
     return "some races between two messages for one payment (your consumer did not reach their points)";
   if (run.faults.front().moment.kind == MomentKind::connecting)
     return "some refused database connections (your consumer's pool did not need them again)";
+  if (is_unnamed_read(run.faults.front().moment.kind))
+    return "some reads that name no payment (your consumer did not send them again)";
   if (run.hits == 0 && options.setting("contract").empty() &&
       may_be_heartbeat(options, run.faults.front().moment))
     return "some steps that name no payment (your worker did not take them again)";

@@ -36,6 +36,10 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
           options, source,
           {*kind.form_of, is_extra(*kind.form_of) ? Moment{kind_of(*kind.form_of).named_at} : fault.moment}))
     return true;
+  if (const auto [point, job, count] = fault.moment; is_unnamed_read(point)) {
+    const MomentKind named = point == MomentKind::unnamed_read ? MomentKind::queried : MomentKind::looked_up;
+    return skips_fault(options, source, {fault.action, {named, job}});
+  }
   // A rival is both a duplicate and a race.
   if (kind.makes(Move::send_rival))
     return skips(FaultAction::twin) || skips(source.has_queue ? FaultAction::cross_race : FaultAction::race);
@@ -147,7 +151,8 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
     case Move::send_rival:
       return can_pause_at(at) && can_send_rival(kind);
     case Move::overtake:
-      return can_pause_at(at) && can_.overtakes && history.traits.charges_name_jobs &&
+      return (can_pause_at(at) || (is_unnamed_read(at.kind) && kind.processes == Processes::one)) &&
+             can_.overtakes && history.traits.charges_name_jobs &&
              (kind.processes != Processes::one || can_.races_within) &&
              (kind.processes != Processes::two || runs_twice_);
     case Move::terminate:

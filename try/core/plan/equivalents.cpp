@@ -34,7 +34,9 @@ bool may_miss_writes(const History& history) {
 Equivalents::Equivalents(const Choices& choices) : choices_(choices) {
   std::vector<Point> points = points_of(choices.history.fault_free());
   group_kills(points);
-  std::erase_if(points, [](const Point& each) { return each.moment.kind == MomentKind::connecting; });
+  std::erase_if(points, [](const Point& each) {
+    return each.moment.kind == MomentKind::connecting || is_unnamed_read(each.moment.kind);
+  });
   group_pauses(points);
 }
 

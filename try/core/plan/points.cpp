@@ -12,7 +12,7 @@ namespace {
 auto steps_taken_by(const Job& job) {
   std::multiset<std::tuple<MomentKind, std::string, bool, bool>> steps;
   for (const Sight& sight : job.sights) {
-    if (sight.kind != MomentKind::connecting && !sight.queue.is_of_library)
+    if (sight.kind != MomentKind::connecting && !is_unnamed_read(sight.kind) && !sight.queue.is_of_library)
       steps.emplace(sight.kind, sight.operation, sight.key.empty(), sight.key.find('{') == std::string::npos);
   }
   return steps;
@@ -28,10 +28,10 @@ std::vector<Point> points_of(const Run& run) {
     const std::string& operation = sight.operation;
     const std::string step = std::to_string(static_cast<int>(moment.kind)) + " " + operation + "\n";
     std::string& path = paths[moment.job];
-    if (!operation.empty() || moment.kind == MomentKind::delivered) path.clear();
-    if (moment.kind != MomentKind::connecting && path != step && !path.ends_with("\n" + step)) path += step;
-    points.push_back({moment, operation, moment.kind == MomentKind::connecting ? step : path,
-                      sight.durability, sight.is_of_start});
+    const bool is_optional = moment.kind == MomentKind::connecting || is_unnamed_read(moment.kind);
+    if (!is_optional && (!operation.empty() || moment.kind == MomentKind::delivered)) path.clear();
+    if (!is_optional && path != step && !path.ends_with("\n" + step)) path += step;
+    points.push_back({moment, operation, is_optional ? step : path, sight.durability, sight.is_of_start});
   }
   return points;
 }
@@ -92,7 +92,8 @@ bool follows_read(const Run& run, const Moment& moment) {
   for (const Point& point : points_of(run)) {
     if (point.moment == moment) break;
     if (point.moment.job == moment.job)
-      has_read = point.moment.kind == MomentKind::looked_up || boost::icontains(point.operation, "select");
+      has_read = point.moment.kind == MomentKind::looked_up || is_unnamed_read(point.moment.kind) ||
+                 boost::icontains(point.operation, "select");
   }
   return has_read;
 }

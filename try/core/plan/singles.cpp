@@ -1,4 +1,5 @@
 // Sends each workload, and makes each possible move at each point that the workload reaches without faults.
+#include "try/core/compare/runs.hpp"
 #include "try/core/plan/equivalents.hpp"
 
 namespace ackboard::trial {
@@ -97,6 +98,7 @@ class Singles {
   [[nodiscard]] bool is_new_case(const TrialFault& fault) const {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.interleaves) return true;
+    if (is_unnamed_read(fault.moment.kind) && is_read_in_loop(fault.moment)) return false;
     if (kind.rival == Form::older) return !older_points_.empty();
     if (kind.spread == Spread::retries)
       return retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
@@ -109,6 +111,17 @@ class Singles {
     const Run* const run =
         choices_.run_of({FaultAction::fail, {MomentKind::requested, fault.moment.job, fault.moment.count}});
     return run != nullptr && (!choices_.options.provider.knows_keys || !retry_with_same_key(*run));
+  }
+
+  [[nodiscard]] bool is_read_in_loop(const Moment& moment) const {
+    constexpr int kRoundsWithFaults = 2;
+    const Run& run = choices_.history.fault_free();
+    const std::string& form = sight_at(run, moment).operation;
+    int rounds = 0;
+    for (Moment earlier{moment.kind, moment.job}; earlier.count < moment.count && rounds < kRoundsWithFaults;
+         ++earlier.count)
+      rounds += sight_at(run, earlier).operation == form ? 1 : 0;
+    return rounds == kRoundsWithFaults && choices_.options.setting("exhaustive").empty();
   }
 
   // Such a retry hides what the consumer does with an error, so the retries must fail too.

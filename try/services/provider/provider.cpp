@@ -20,6 +20,7 @@
 #include "try/services/provider/provider_files.hpp"
 #include "try/services/provider/terms.hpp"
 #include "try/services/request_log.hpp"
+#include "try/services/unnamed_reads.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -28,6 +29,9 @@ constexpr std::array kProviderPoints{
     InjectionPoint{MomentKind::looked_up, PointFaults::none, "at the lookup",
                    "when it looked up {} at the provider", "Your consumer looks up {} at the provider",
                    "look up {}", false, kLookupErrors},
+    InjectionPoint{MomentKind::unnamed_lookup, PointFaults::none, "at the unnamed lookup",
+                   "when it sent the provider a lookup for {}",
+                   "Your consumer sends the provider a lookup for {}", "lookup for {}", false, kLookupErrors},
     InjectionPoint{MomentKind::requested, PointFaults::kill_child, "before the charge",
                    "after it requested the charge for {} but before the provider made it",
                    "Your consumer asks the provider to charge {}", "charge {}", false, kChargeErrors,
@@ -41,6 +45,7 @@ constexpr std::array kApiPoints{
     InjectionPoint{MomentKind::looked_up, PointFaults::none, "at the lookup",
                    "when it looked up {} at the API", "Your consumer looks up {} at the API", "look up {}",
                    false, kApiLookupErrors},
+    kProviderPoints[1],
     InjectionPoint{MomentKind::requested, PointFaults::kill_child, "before the API call",
                    "after it sent the API call for {} but before the API executed it",
                    "Your consumer calls the API for {}", "call for {}", false, kApiCallErrors,
@@ -334,8 +339,12 @@ class MockProvider : public Service, private ServiceContext {
   Task<std::optional<ProviderAnswer>> answer_with_faults(const ApiCall& call, Job* job,
                                                          ConnectionPointer connection) {
     const bool writes = call.writes();
-    const Sight sight{writes ? MomentKind::requested : MomentKind::looked_up, call.operation,
-                      job == nullptr ? "" : with_ids_named(call.request.key, job->id)};
+    const bool is_unnamed = job == nullptr && call.host.is_provider() && !writes && !call.logs_in;
+    if (is_unnamed) job = reads_.job_of(*connection->consumer, call.operation, nullptr, loop.now());
+    const Sight sight{writes       ? MomentKind::requested
+                      : is_unnamed ? MomentKind::unnamed_lookup
+                                   : MomentKind::looked_up,
+                      call.operation, job == nullptr ? "" : with_ids_named(call.request.key, job->id)};
     const std::string detail = writes ? charge_detail(sight) : "";
     const std::size_t logged = job != nullptr && writes ? log_write(*job, call) : 0;
     const bool may_arrive = co_await injector.at(sight.kind, job, connection, &sight, detail);
@@ -395,6 +404,7 @@ class MockProvider : public Service, private ServiceContext {
   std::map<std::string, Values> terms_of_objects_;
   std::map<std::string, std::vector<double>> periods_;
   std::set<std::string> polls_;
+  UnnamedReads reads_;
   std::set<JobId> introduced_;
   std::optional<Events> events_;
   std::string last_error_;  // in the fault-free run

@@ -41,7 +41,10 @@ constexpr std::array kDatabasePoints{
                    "The database commits {}", "committed {}", true},
     InjectionPoint{MomentKind::unnamed_query, PointFaults::kill_child, "before the unnamed write",
                    "when it sent a database write for {}", "Your consumer sends a database write for {}",
-                   "write for {}", false, kQueryErrors}};
+                   "write for {}", false, kQueryErrors},
+    InjectionPoint{MomentKind::unnamed_read, PointFaults::none, "at the unnamed query",
+                   "when it sent a database query for {}", "Your consumer sends a database query for {}",
+                   "query for {}", false, kQueryErrors}};
 
 std::string unknown_database_error(const std::string& given) {
   const std::string scheme = DatabaseAddress(given).scheme;

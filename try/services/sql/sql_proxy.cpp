@@ -242,7 +242,6 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
     if (!link->last_sql.empty()) missing_.add_statement(sql);
     note_lookup(*link, sql);
   }
-  // A read that names no job may come from a relay, at any time.
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
   Job* const unnamed_job = job_of_unnamed_write(*link, sql, query);
   link->has_job_step =
@@ -251,8 +250,16 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   SqlPassage passage;
   if (is_event) passage = co_await pass_query(link, sql);
   if (passage.is_open && unnamed_job != nullptr)
-    passage = co_await pass_unnamed_write(link, sql, unnamed_job);
+    passage = co_await pass_unnamed(MomentKind::unnamed_query, link, sql, unnamed_job);
+  Job* const reader = is_event || unnamed_job != nullptr ? nullptr : job_of_unnamed_read(*link, sql, query);
+  if (reader != nullptr) passage = co_await pass_unnamed(MomentKind::unnamed_read, link, sql, reader);
   co_return passage;
+}
+
+Job* SqlProxy::job_of_unnamed_read(const SqlLink& link, const std::string& sql, const Query& query) {
+  const bool is_own = (query.reads || query.writes_unseen) && !link.statement.is_of_library &&
+                      !is_housekeeping(sql) && std::ranges::none_of(names_in_sql(sql), is_default_queue_name);
+  return is_own ? reads_.job_of(*link.client->consumer, without_values(sql), link.job, loop.now()) : nullptr;
 }
 
 // Returns nullptr if the statement needs no point of its own, as during a delivery.
@@ -299,9 +306,11 @@ void SqlProxy::record_unreached_commit(const SqlLink& link) {
 }
 
 // A duplicate at a worker's claim makes two processes race for the row that both have selected.
-Task<SqlPassage> SqlProxy::pass_unnamed_write(SqlLinkPointer link, std::string sql, Job* job) {
-  const Sight sight{
-      .kind = MomentKind::unnamed_query, .operation = without_values(sql), .queue = link->statement};
+Task<SqlPassage> SqlProxy::pass_unnamed(MomentKind point, SqlLinkPointer link, std::string sql, Job* job) {
+  const Sight sight{.kind = point,
+                    .operation = without_values(sql),
+                    .durability = is_unnamed_read(point) ? durability_of(sql) : Durability::lasting,
+                    .queue = link->statement};
   const std::string detail = ": " + statement_summary(sql);
   SqlPassage passage;
   passage.is_open = co_await injector.at(sight.kind, job, link->client, &sight, detail);

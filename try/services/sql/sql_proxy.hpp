@@ -6,7 +6,7 @@
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/missing_data.hpp"
 #include "try/services/sql/sql_session.hpp"
-#include "try/services/unnamed_writes.hpp"
+#include "try/services/unnamed_reads.hpp"
 
 namespace ackboard::trial {
 
@@ -96,7 +96,8 @@ class SqlProxy : public Service, protected ServiceContext {
   Task<> serve(ConnectionPointer client);
   Task<> serve_responses(SqlLinkPointer link);
   Task<SqlPassage> pass_query(SqlLinkPointer link, std::string sql);
-  Task<SqlPassage> pass_unnamed_write(SqlLinkPointer link, std::string sql, Job* job);
+  Task<SqlPassage> pass_unnamed(MomentKind point, SqlLinkPointer link, std::string sql, Job* job);
+  Job* job_of_unnamed_read(const SqlLink& link, const std::string& sql, const Query& query);
   Job* job_of_unnamed_write(const SqlLink& link, const std::string& sql, const Query& query);
   void record_outside_writes(SqlLink& link, const std::string& sql, const Query& query);
   void record_unreached_commit(const SqlLink& link);
@@ -111,6 +112,7 @@ class SqlProxy : public Service, protected ServiceContext {
   MissingData missing_;
   std::set<std::string> idle_lookups_, finding_lookups_;  // sent outside a delivery, and returning a job
   UnnamedWrites unnamed_{options, traits};
+  UnnamedReads reads_;
   std::set<std::string> routine_queries_;  // sent while the consumer had no job
   std::multiset<std::string> early_writes_;
   std::size_t lone_writes_ = 0;  // outside a transaction

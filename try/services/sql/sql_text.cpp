@@ -225,6 +225,23 @@ std::string without_long_strings(std::string_view sql) {
   return text;
 }
 
+bool is_housekeeping(std::string_view sql) {
+  return std::ranges::all_of(statements_of(sql), [](const SqlTokens& words) {
+    bool has_table = false;
+    for (std::size_t at = 1; at < words.size(); ++at) {
+      const std::string name = boost::erase_all_copy(words[at], "\"");
+      if (name == "get_lock" ||
+          (name.starts_with("pg_") && boost::contains(name, "advisory") && !boost::contains(name, "unlock")))
+        return false;
+      if (words[at - 1] != "from") continue;
+      if (name.starts_with("pg_") || is_among(name, " information_schema performance_schema dual "))
+        return true;
+      has_table = true;
+    }
+    return !has_table && (!hides_write(words) || std::ranges::count(words, "pg_notify") > 0);
+  });
+}
+
 bool commits_in_block(std::string_view sql) {
   return std::ranges::any_of(statements_of(sql), [](const SqlTokens& statement) {
     return statement.front() == "do" &&

@@ -16,6 +16,9 @@ struct Query {
 Query read_query(std::string_view sql);
 // The offsets of the statements that write after an earlier write in the same text was committed.
 std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement = false);
+// Whether a read uses no table of an application, calls none of its functions and takes no lock, like a
+// pool's ping or a driver's look at the catalog.
+bool is_housekeeping(std::string_view sql);
 // Whether a DO block commits by itself.
 bool commits_in_block(std::string_view sql);
 // The columns by whose age a condition may select rows, as in "claimed_at < now() - $1", in lower case. An
