@@ -50,7 +50,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, 
                                                 messages, lines, counts, states, mails, uncommitted_messages,
                                                 missed, delay, message_terms, put_aside, role, is_withheld,
                                                 account, seeks, is_answered, accepted_mails, charge_fields,
-                                                message_fields, requests, is_out, due_later)
+                                                message_fields, requests, is_out, due_later, notifications)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
@@ -75,7 +75,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     watches_sqlite, unseen_effects, other_servers, repeatable_operations, aged_columns, deadline_columns,
     gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files,
     uncompared, doubts, unchanged_states, declinable_operations, assumptions, splits_transactions,
-    names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server, mail_like_operations)
+    names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server, mail_like_operations,
+    certain_losses, unnamed_channels)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

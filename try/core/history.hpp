@@ -56,7 +56,8 @@ struct Job {
   std::map<std::string, std::vector<Values>> message_terms;  // their distinct amounts and currencies
   // All fields that are not secret, of the first executions and of the first messages.
   std::map<std::string, std::vector<Values>> charge_fields, message_fields;
-  std::vector<Request> requests;  // the evidence for a cause
+  std::map<std::string, std::uint32_t> notifications;  // PUBLISH and NOTIFY, by channel
+  std::vector<Request> requests;                       // the evidence for a cause
   // The latest output of --effects, by the form of each line, and of --effect and --state, by name.
   std::map<std::string, std::uint32_t> lines, counts;
   std::map<std::string, std::string> states;
@@ -266,6 +267,7 @@ struct Traits {
   // Writes that Ackboard saw and cannot compare or reach with a fault: by place, the reason.
   std::map<std::string, std::string> uncompared;
   std::map<std::string, std::string> certain_losses;  // by place, what a service dropped without a fault
+  std::set<std::string> unnamed_channels;             // their notifications name no payment
   std::size_t unattributed_requests = 0;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset

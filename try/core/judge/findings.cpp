@@ -10,6 +10,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/dates.hpp"
+#include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
@@ -180,11 +181,13 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
   const std::unique_ptr<EndState> state = end_state_of(history, run);
   Damages damages;
   const bool has_named_damage = judge_outside_stores(history, run, *state, damages);
+  const bool has_lost_notification = judge_notifications(history, run, damages);
   const Damages outside_stores = damages;
   Damages unsaid;  // the user's own names describe the damage best
   Differences differences = state->judge_stores(has_named_damage ? unsaid : damages);
   if (!damages.empty()) describe(damages, run.is_serial(), row);
-  row.is_acceptable = history.has_contract && !damages.empty() && !has_named_damage && !run.is_stuck;
+  row.is_acceptable = history.has_contract && !damages.empty() && !has_named_damage && !run.is_stuck &&
+                      !has_lost_notification;
   // The comparison under a contract has already allowed for dates.
   if (run.is_next_day && (!history.has_contract || (has_named_damage && differences.empty())))
     row.differs_only_in_dates =
@@ -197,6 +200,7 @@ std::set<std::string> only_wrong_values(const History& history, const Run& run) 
   const std::unique_ptr<EndState> state = end_state_of(history, run);
   Damages damages;
   judge_outside_stores(history, run, *state, damages);
+  judge_notifications(history, run, damages);
   std::set<std::string> names;
   for (const Damage& each : damages) {
     if (each.harm != Harm::wrong_state && each.harm != Harm::wrong_charge) return {};
@@ -248,6 +252,7 @@ std::set<std::string> missing_effects(const History& history, const Job& job) {
   if (!run.owes(job)) return {};
   const bool knows_rows = has_late_rows(history, run);
   std::set<std::string> missing = end_state_of(history, run)->awaited(job, knows_rows);
+  missing.merge(awaited_notifications(history, job));
   for (const Effect& effect : history.baseline.effects) {
     if (run.has_other_types() && run.has_hit() && job.number == 1 && effect.kind != Effect::Kind::total)
       continue;

@@ -11,6 +11,7 @@
 #include "try/core/guess/calendar_columns.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/guess/store_comparison.hpp"
+#include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/time_effects.hpp"
 #include "try/core/values.hpp"
 
@@ -73,6 +74,11 @@ EffectReading read_effect(const History& history, const ContractEffect& effect, 
                           const Owners& owners) {
   EffectReading reading;
   const std::string& name = effect.place.name;
+  for (const Job& job : run.jobs) {
+    if (name.starts_with(kChannelPrefix) && owners.contains(job.id))
+      reading.number += count_of(job.notifications, name.substr(kChannelPrefix.size()));
+  }
+  reading.is_seen = reading.number > 0;
   for (const auto& [place, facts] : facts_of(history, run, owners, CompareRule("*"))) {
     const bool is_whole = boost::iequals(name, place.name);
     if (!is_whole && !boost::istarts_with(name, place.name + ".")) continue;
@@ -331,6 +337,10 @@ MessageEffects effects_of_message(const History& history) {
     if (!uneven.contains(place)) writer.add_rows(step);
     for (const auto& [name, column] : step.changed) writer.add_update(name, column);
   }
+  for (ObservedEffect& each : notification_effects(history)) {
+    if (each.entry && !contract_effect_error(history, *each.entry).empty()) each.entry.reset();
+    all.effects.push_back(std::move(each));
+  }
   for (const Deviation& each : history.baseline.standard->uneven(history))
     all.effects.push_back({"changes " + each.name() + " unevenly"});
   return all;
@@ -373,6 +383,8 @@ std::size_t absent_effects(const Contract& contract, const History& history, con
 std::vector<std::string> seen_names(const History& history) {
   std::set<std::string> names;
   for (const Run& run : history.runs) {
+    for (const auto& each : run.jobs.front().notifications)
+      names.insert(std::string(kChannelPrefix) + each.first);
     for (const auto& [place, facts] : facts_of(history, run, {0, run.jobs.front().id}, CompareRule("*"))) {
       names.insert(place.name);
       for (const Fact& fact : facts) {

@@ -5,6 +5,7 @@
 #include "io/text/unit_text.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/progress.hpp"
 
 namespace ackboard::trial {
@@ -147,6 +148,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_observations(history, answer.notes);
   add_margins(history, answer);
   add_assumptions(history, answer);
+  note_lost_notifications(history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =
       std::ranges::any_of(finished_runs(history), [&](const Run& run) { return repeats_mail(history, run); });

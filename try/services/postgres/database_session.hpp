@@ -28,6 +28,9 @@ class DatabaseSession : public SqlSession {
   // Whether this message of the server tells that such a commit is done.
   bool tells_of_commit(char type, std::string_view body);
 
+  // Whether the latest statement has failed or rolled back.
+  [[nodiscard]] bool is_undone() const { return is_undone_; }
+
  private:
   bool run(const std::string& sql);
 

@@ -17,6 +17,23 @@ std::uint32_t read_int32(std::string_view bytes) {
   return value;
 }
 
+std::vector<std::string> bound_values(const PostgresMessage& message) {
+  std::string_view rest = message.type == 'B' ? message.body() : "";
+  const auto take = [&rest](std::size_t size) {
+    const std::string_view part = rest.substr(0, size);
+    rest.remove_prefix(part.size());
+    return part;
+  };
+  take(rest.find('\0') + 1);                   // the portal
+  take(rest.find('\0') + 1);                   // the statement
+  take(std::size_t{2} * read_int32(take(2)));  // the formats
+  std::vector<std::string> values(read_int32(take(2)));
+  for (std::string& value : values) {
+    if (const std::uint32_t size = read_int32(take(4)); size != UINT32_MAX) value = take(size);
+  }
+  return values;
+}
+
 PostgresMessage message_with(char type, std::initializer_list<std::string_view> texts) {
   std::string bytes(5, type);
   for (const std::string_view text : texts) bytes.append(text) += '\0';

@@ -4,10 +4,13 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ackboard::trial {
 
 std::uint32_t read_int32(std::string_view bytes);
+// The parameters of a Bind message. A null is empty.
+std::vector<std::string> bound_values(const PostgresMessage& message);
 
 struct PostgresMessage {
   char type = 0;  // the startup message has none

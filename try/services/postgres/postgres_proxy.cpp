@@ -5,6 +5,7 @@
 #include "try/core/net/address.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/process/processes.hpp"
+#include "try/services/notifications.hpp"
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/postgres/postgres_messages.hpp"
@@ -74,6 +75,8 @@ struct PostgresLink : SqlLink {
   bool is_refused = false;                             // the server has sent an error
   DatabaseSession session;
   ErrorRewriter errors;
+  std::vector<Notification> unsent;  // until the transaction commits
+  std::size_t unsent_before = 0;     // those of them that are older than the latest statement
 };
 using PostgresLinkPointer = std::shared_ptr<PostgresLink>;
 
@@ -248,8 +251,16 @@ class PostgresProxy : public SqlProxy {
   Task<bool> forward_request(PostgresLinkPointer link, PostgresMessage message) {
     const std::string sql = link->session.sql_of(message.type, message.body());
     const std::string values = message.bytes + (message.type == 'B' ? binary_ids_in(message.bytes) : "");
+    const std::vector<std::string> channels = own_channels(sql, message);
+    link->notifies = !channels.empty();
     const SqlPassage statement = co_await pass_statement(link, sql, values);
     if (!statement.is_open) co_return false;
+    if (!sql.empty()) link->unsent_before = link->unsent.size();
+    for (const std::string& channel : channels) {
+      if (link->notifies)
+        link->unsent.push_back(
+            {channel, link->job != nullptr ? link->job : statement.reader, link->job != nullptr});
+    }
     if (statement.fails_at) link->errors.reports_deadlock = statement.is_deadlock;
     if (statement.fails_at)
       message = *statement.fails_at == 0 ? ErrorRewriter::failing_query(message)
@@ -266,7 +277,30 @@ class PostgresProxy : public SqlProxy {
     co_return co_await write_bytes(link->server, message.bytes);
   }
 
+  [[nodiscard]] std::vector<std::string> own_channels(const std::string& sql,
+                                                      const PostgresMessage& message) const {
+    if (!boost::icontains(sql, "notify")) return {};
+    std::vector<std::string> channels = notified_channels(sql, bound_values(message));
+    std::erase_if(channels,
+                  [this](const std::string& each) { return is_library_channel(history.stores, each); });
+    return channels;
+  }
+
+  // The server sends a notification when its transaction commits. pg_notify() runs once for each selected
+  // row.
+  void follow_notifications(PostgresLink& link, const PostgresMessage& response) {
+    const bool is_void =
+        response.type == 'E' || (response.type == 'C' && response.body().starts_with("SELECT 0"));
+    if (is_void && link.awaited_readiness <= 1)
+      link.unsent.resize(std::min(link.unsent.size(), link.unsent_before));
+    if (response.type != 'Z' || response.body() != "I") return;
+    for (const Notification& each : std::exchange(link.unsent, {})) {
+      if (!link.session.is_undone()) record_notification(traits, link.run(), each);
+    }
+  }
+
   void note_response(PostgresLink& link, const PostgresMessage& message) {
+    follow_notifications(link, message);
     if (message.type == 'N' && boost::contains(message.bytes, "C25001")) note_second_begin(link.run());
     if (message.type == 'N' && boost::contains(message.bytes, "C25P01")) note_stray_commit(link.run());
     // In a pipeline, the completion may belong to an earlier query than the last one.

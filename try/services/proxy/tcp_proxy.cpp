@@ -16,12 +16,14 @@
 #include "try/core/popped_jobs.hpp"
 #include "try/live/service.hpp"
 #include "try/services/mongodb/proxied_mongo.hpp"
+#include "try/services/notifications.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
 #include "try/services/proxy/redis_tables.hpp"
 #include "try/services/proxy/resp.hpp"
 #include "try/services/proxy/temporary_redis.hpp"
 #include "try/services/request_log.hpp"
+#include "try/services/unnamed_reads.hpp"
 #include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
@@ -195,6 +197,7 @@ struct ProxyLink {
   bool is_redis = target.is_redis, is_http = false, is_mongo = false;
   MongoMessage mongo_command;  // the latest one
   bool is_in_multi = false;
+  std::vector<Notification> unsent;  // until the end of the transaction
   std::set<std::string> unprobed_keys;
   std::deque<Request> unanswered;
   Job* uncommitted = nullptr;      // named on this connection since its last commit
@@ -409,6 +412,22 @@ class AnyProxy : public Service, private ServiceContext {
     return job;
   }
 
+  void follow_publish(ProxyLink& link, std::string_view request, const std::string& command) {
+    const Consumer& consumer = *link.client->consumer;
+    const auto words = command.ends_with("PUBLISH") ? resp_words(request) : std::vector<std::string>();
+    if (words.size() > 1 && !is_library_channel(history.stores, words[1])) {
+      Job* const named = recorder.job_named_in(request);
+      Job* const job = named != nullptr
+                           ? named
+                           : publishes_.job_of(consumer, redis_key_form(words[1]), nullptr, loop.now());
+      link.unsent.push_back({words[1], job, named != nullptr});
+    }
+    if (command == "DISCARD") link.unsent.clear();
+    if (link.is_in_multi) return;
+    for (const Notification& each : std::exchange(link.unsent, {}))
+      record_notification(traits, *consumer.run, each);
+  }
+
   // In an unknown protocol, each request of a worker may be a write.
   Job* queued_job_of(const ProxyLink& link, std::string_view request) {
     if (!(unnamed_.has_stored_queue() || unnamed_.has_worker()) || is_signal(request, "")) return nullptr;
@@ -501,6 +520,7 @@ class AnyProxy : public Service, private ServiceContext {
     }
     const bool may_pass = co_await pass(MomentKind::calling, request, link->client);
     if (!may_pass) co_return false;
+    follow_publish(*link, bytes, command);
     if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
     if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
     if (link->is_redis && link->client->consumer->run->is_baseline()) bytes += expiry_probes(*link, bytes);
@@ -585,6 +605,7 @@ class AnyProxy : public Service, private ServiceContext {
   std::deque<ProxiedServer> servers_;
   bool has_blocking_pop_ = false;
   UnnamedWrites unnamed_{options, traits};
+  UnnamedReads publishes_;
 };
 
 std::unique_ptr<Service> make_tcp_proxy(const ServiceContext& context) {

@@ -223,6 +223,7 @@ void SqlProxy::note_library(SqlLink& link, const std::string& sql, bool writes_j
                   });
   link.statement = {.is_of_library = is_of_library, .stores_job = is_of_library && writes_job};
   link.is_library_upkeep = is_of_library && !touches_jobs;
+  link.notifies = link.notifies && !is_of_library;
   (is_of_library ? link.has_library_step : link.has_own_step) = true;
 }
 
@@ -253,13 +254,16 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
     passage = co_await pass_unnamed(MomentKind::unnamed_query, link, sql, unnamed_job);
   Job* const reader = is_event || unnamed_job != nullptr ? nullptr : job_of_unnamed_read(*link, sql, query);
   if (reader != nullptr) passage = co_await pass_unnamed(MomentKind::unnamed_read, link, sql, reader);
+  passage.reader = reader;
   co_return passage;
 }
 
 Job* SqlProxy::job_of_unnamed_read(const SqlLink& link, const std::string& sql, const Query& query) {
   const bool is_own = (query.reads || query.writes_unseen) && !link.statement.is_of_library &&
                       !is_housekeeping(sql) && std::ranges::none_of(names_in_sql(sql), is_default_queue_name);
-  return is_own ? reads_.job_of(*link.client->consumer, without_values(sql), link.job, loop.now()) : nullptr;
+  return is_own || link.notifies
+             ? reads_.job_of(*link.client->consumer, without_values(sql), link.job, loop.now())
+             : nullptr;
 }
 
 // Returns nullptr if the statement needs no point of its own, as during a delivery.

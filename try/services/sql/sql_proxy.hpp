@@ -28,6 +28,7 @@ struct SqlLink {
   std::string lookup;     // its last statement without values, if that named no job
   std::string database;   // that the session uses, in lower case
   Job* job = nullptr;     // whose ID this transaction named last
+  bool notifies = false;  // its next statement notifies a channel of the application
   QueueStep statement{};  // its last one that used rows
   // Of this transaction: whether it has statements of a library, of the application, and for a job.
   bool has_library_step = false, has_own_step = false, has_job_step = false;
@@ -42,6 +43,7 @@ struct SqlPassage {
   std::optional<std::size_t>
       fails_at{};            // it must return an error, after running the text before this offset
   bool is_deadlock = false;  // that error is a deadlock instead of a timeout
+  Job* reader = nullptr;     // the payment of a read that names none
 };
 
 class SqlProxy : public Service, protected ServiceContext {

@@ -242,6 +242,23 @@ bool is_housekeeping(std::string_view sql) {
   });
 }
 
+std::vector<std::string> notified_channels(std::string_view sql, const std::vector<std::string>& parameters) {
+  std::vector<std::string> channels;
+  for (const SqlTokens& words : statements_of(sql)) {
+    if (words.front() == "notify" && words.size() > 1)
+      channels.push_back(boost::erase_all_copy(words[1], "\""));
+    for (std::size_t at = 2; at + 2 < words.size(); ++at) {
+      const bool is_parameter = words[at] == "$";
+      if (words[at - 2] != "pg_notify" || !is_among(words[at + (is_parameter ? 2 : 1)], " , : ")) continue;
+      const std::size_t index =
+          is_parameter ? std::strtoul(words[at + 1].c_str(), nullptr, 10) - 1 : SIZE_MAX;
+      if (index < parameters.size()) channels.push_back(boost::to_lower_copy(parameters[index]));
+      if (words[at].front() == '\'') channels.push_back(boost::erase_all_copy(words[at], "'"));
+    }
+  }
+  return channels;
+}
+
 bool commits_in_block(std::string_view sql) {
   return std::ranges::any_of(statements_of(sql), [](const SqlTokens& statement) {
     return statement.front() == "do" &&

@@ -19,6 +19,9 @@ std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_
 // Whether a read uses no table of an application, calls none of its functions and takes no lock, like a
 // pool's ping or a driver's look at the catalog.
 bool is_housekeeping(std::string_view sql);
+// The channels of NOTIFY and pg_notify(), in lower case. A computed one is left out. `parameters` has the
+// values of $1, $2 and so on.
+std::vector<std::string> notified_channels(std::string_view sql, const std::vector<std::string>& parameters);
 // Whether a DO block commits by itself.
 bool commits_in_block(std::string_view sql);
 // The columns by whose age a condition may select rows, as in "claimed_at < now() - $1", in lower case. An
