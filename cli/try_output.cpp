@@ -15,10 +15,10 @@ namespace {
 // `written`: the board's new file, if there is one.
 void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answer, const TrialBoard& board,
                   const std::string& written, Console& console) {
-  if (answer.rows.empty() && answer.end == trial::TrialEnd::budget_ended)
+  if (!answer.has_runs() && answer.end == trial::TrialEnd::budget_ended)
     console.error << trial::verdict_line(answer) << " Increase --budget.\n";
-  if (answer.rows.empty() && (answer.wrong_effects.empty() || !answer.trouble.empty())) return;
-  if (arguments.writes_diagram && !answer.rows.empty()) {
+  if (!answer.has_runs() && (answer.wrong_effects.empty() || !answer.trouble.empty())) return;
+  if (arguments.writes_diagram && answer.has_runs()) {
     console.out << trial_diagram(told_row(answer), *answer.source);
     return;
   }

@@ -316,13 +316,14 @@ struct TrialAnswer : Ending {
   std::string advice_on_loss{};                 // for the consumer's client library, if that is known
   std::vector<LocatedRun> located_runs;         // for judge_again(); their secrets are not masked
 
+  [[nodiscard]] bool has_runs() const { return !rows.empty() || crowd.has_value(); }
   void add_standing_limit(const std::string& phrase) {
     not_tested.push_back(phrase);
     standing_limits.insert(phrase);
   }
 };
 
-// Names the concurrent run in reports, where scripts read it.
+// Names the bursts for --fault and in reports, where scripts read it.
 inline constexpr const char* kCrowdName = "many payments at once";
 
 // Every judged run: single faults, then pairs, then the concurrent run if it failed.

@@ -87,7 +87,8 @@ std::string failure_count(const TrialAnswer& answer, const std::vector<TrialRow>
 std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
   if (first.never_started) return kNoRestart;
   if (is_crowd_run(answer, first))
-    return "many payments at once cause " + harm_text(answer, {first}) + ", although no single fault does";
+    return "many payments at once cause " + harm_text(answer, {first}) +
+           (answer.is_one_fault ? "" : ", although no single fault does");
   const bool is_pair = first.faults.size() > 1;
   if (answer.is_one_fault)
     return (is_pair ? "this pair of faults causes " : "this fault causes ") + harm_text(answer, {first});

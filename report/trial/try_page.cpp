@@ -212,7 +212,7 @@ std::string runs_html(const TrialReport& report) {
 
 std::string html_of_trial(const TrialReport& report) {
   const trial::TrialAnswer& answer = report.answer;
-  const bool has_run = answer.trouble.empty() || !answer.rows.empty();
+  const bool has_run = answer.trouble.empty() || answer.has_runs();
   const std::string title = has_run ? trial::verdict_line(answer) : "Ackboard could not test your consumer.";
   const std::span<const EmbeddedFile> files = page_files();
   std::string html =
@@ -223,7 +223,7 @@ std::string html_of_trial(const TrialReport& report) {
   html += "</style>\n" + element("h1", title);
   if (!answer.trouble.empty()) html += element("p", "Error: " + answer.trouble);
   const std::string effects = list_html(element("h2", kEffectsTitle), effect_phrases(answer));
-  if (answer.rows.empty()) return html + effects;
+  if (!answer.has_runs()) return html + effects;
   html += runs_html(report) + list_html(element("h2", kEntriesTitle), entry_lines(answer));
   html += tested_html(report);
   return html + list_html(element("h2", "Notes"), answer.notes) + effects +

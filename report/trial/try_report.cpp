@@ -89,7 +89,7 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
   for (const std::string& line : place_lines(row)) check.cause += " " + line + ".";
   check.cause = printable(check.cause);
   check.fix = printable(check.fix);
-  if (check.name == row.name) check.replay = replay_of(report, row);
+  check.replay = replay_of(report, row);
   return check;
 }
 
@@ -283,20 +283,20 @@ std::string json_of_trial(const TrialReport& report) {
   json["not_seen"] = answer.notes;
   for (const std::string& gap : untested(answer)) json["not_seen"].push_back("Not tested: " + gap + ".");
   json["handler"] = report.board.design ? report.board.design->steps : Json();
-  if (!report.options.fault.empty() && !answer.rows.empty()) json["story"] = story_json(told_row(answer));
+  if (!report.options.fault.empty() && answer.has_runs()) json["story"] = story_json(told_row(answer));
   return json_text(json);
 }
 
 std::string markdown_of_trial(const TrialReport& report) {
   const trial::TrialAnswer& answer = report.answer;
-  const bool has_run = answer.trouble.empty() || !answer.rows.empty();
+  const bool has_run = answer.trouble.empty() || answer.has_runs();
   std::string text =
       "<!-- ackboard report -->\n## " + std::string(report.status == ExitStatus::all_met ? "✅" : "❌") +
       " Ackboard " +
       (has_run ? plain_markdown(trial::verdict_line(answer)) : "could not test your consumer") + "\n";
   if (!answer.trouble.empty()) text += "\nError: " + plain_markdown(answer.trouble) + "\n";
   const std::string effects = markdown_list(kEffectsTitle, effect_phrases(answer));
-  if (answer.rows.empty()) return text + effects;
+  if (!answer.has_runs()) return text + effects;
   const auto run_line = [&](const trial::TrialRow& row) {
     return "\n`" + trial::run_name(answer, row) + "`: " + plain_markdown(run_explanation(answer, row)) + "\n";
   };

@@ -108,7 +108,9 @@ class TrialText {
     std::string text = (answer_.is_one_fault ? "Fault" : label) + ": " + name + "\n" +
                        paragraphs("  ", {run_explanation(answer_, row)}) + paragraphs("    - ", evidence) +
                        places(row);
-    if (!answer_.is_one_fault && name == row.name) text += "  Trace it: add --fault \"" + name + "\"\n";
+    if (!answer_.is_one_fault)
+      text += std::string(name == trial::kCrowdName ? "  Repeat" : "  Trace") + " it: add --fault \"" + name +
+              "\"\n";
     return text;
   }
 
@@ -188,7 +190,7 @@ class TrialText {
 
   [[nodiscard]] std::string full_coverage() const {
     std::string effects = list(kEffectsTitle, effect_phrases(answer_));
-    if (answer_.rows.empty()) return effects;
+    if (!answer_.has_runs()) return effects;
     const char* const ignored =
         answer_.has_contract ? "Ignored" : "Ignored (correct either list with --compare)";
     return joined_blocks({trial_details(answer_, style_), paragraphs("Note: ", answer_.notes),
@@ -198,7 +200,7 @@ class TrialText {
 
   [[nodiscard]] std::string brief_coverage() const {
     std::string effects = run_on_list("One message", effect_phrases(answer_), style_);
-    if (answer_.rows.empty()) return effects;
+    if (!answer_.has_runs()) return effects;
     const std::string notes = paragraphs("Note: ", answer_.notes);
     if (trial::is_failure(answer_))
       return effects + notes +
@@ -245,7 +247,7 @@ std::string quoted_output(std::string_view output) {
 }
 
 const trial::TrialRow& told_row(const trial::TrialAnswer& answer) {
-  return answer.pairs.empty() ? answer.rows.front() : answer.pairs.front();
+  return answer.pairs.empty() ? *trial::runs_of(answer).front() : answer.pairs.front();
 }
 
 std::vector<trial::StoryLine> with_short_output(const std::vector<trial::StoryLine>& story,

@@ -53,7 +53,9 @@ TEST_CASE_METHOD(Handler, "a row of reads keeps the pauses after the reads that 
   read("plans");
   write("inbox");
   write("wallets");
-  CHECK(runs(FaultAction::race, MomentKind::queried) == "xxx---xx--xxx");
+  history.traits.further.has_replica = true;
+  CHECK(runs(FaultAction::cross_race, MomentKind::queried) == "xxx---xx--xxx");
+  CHECK(runs(FaultAction::race, MomentKind::queried) == "xxxxxxxxxxxxx");
 }
 
 TEST_CASE_METHOD(Handler, "a kill before a commit equals the last one, unless something may have lasted") {

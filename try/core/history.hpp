@@ -85,6 +85,12 @@ struct FaultSchedule : Workload {
   Millis idle_time{0};      // skipped after the first wave of a control run, which shows what time alone does
   bool is_control = false;  // it has no fault, and shows whether a wrong value needs one
 
+  // As --fault accepts it. The bursts whose faults hit by chance share one name.
+  [[nodiscard]] std::string name(const SourceKind& source) const {
+    return pace == Pace::serial      ? fault_name(faults, source)
+           : pace == Pace::saturated ? std::string(kPoolFault)
+                                     : kCrowdName;
+  }
   [[nodiscard]] bool starts_with(FaultAction action) const {
     return !faults.empty() && faults[0].action == action;
   }

@@ -32,7 +32,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   TrialRow row;
   row.faults = run.faults;
   row.exhausts_pool = run.pace == Pace::saturated;
-  row.name = row.exhausts_pool ? std::string(kPoolFault) : fault_name(run.faults, source);
+  row.name = run.name(source);
   row.request = request_at_fault(run);
   row.story = run.story;
   row.never_started = run.end == RunEnd::exit_limit && run.is_serial() && !run.is_reused &&
@@ -195,7 +195,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
     if (judged || (!history.has_contract && is_comparable)) questioned.push_back(&run);
     if (!judged) continue;
     TrialRow& row = *judged;
-    if (run.is_serial() || answer.is_one_fault) {
+    if (run.is_serial() || (answer.is_one_fault && row.exhausts_pool)) {
       answer.changes_keys = answer.changes_keys || changes_key(run);
       answer.asks_again = answer.asks_again || (run.faults.size() == 1 && retries_request(history, run));
       (run.faults.size() == 1 ? answer.rows : answer.pairs).push_back(std::move(row));
@@ -203,7 +203,8 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
     }
     if (row.exhausts_pool && std::ranges::any_of(answer.rows, is_break, &TrialRow::outcome))
       continue;  // no news
-    if (!answer.crowd || (is_break(row.outcome) && !is_break(answer.crowd->outcome)))
+    if (!answer.crowd || answer.crowd->outcome == Outcome::holds ||
+        (is_break(row.outcome) && !is_break(answer.crowd->outcome)))
       answer.crowd = std::move(row);
   }
   // A board cannot explain a failure in something that it does not count.

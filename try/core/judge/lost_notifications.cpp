@@ -88,9 +88,9 @@ void note_lost_notifications(const History& history, TrialAnswer& answer) {
     const Run& run = *first;
     answer.assumptions.push_back("a notification to the channel " + channel + " may be lost");
     answer.notes.push_back("A notification to the channel " + channel + " was lost under \"" +
-                           (run.is_serial() ? fault_name(run.faults, *answer.source) : kCrowdName) +
-                           "\". If it does more than wake a poller, add \"" + channel_effect(channel) +
-                           "\": " + std::to_string(usual.second) + " to the contract's effects.");
+                           run.name(*answer.source) + "\". If it does more than wake a poller, add \"" +
+                           channel_effect(channel) + "\": " + std::to_string(usual.second) +
+                           " to the contract's effects.");
   }
 }
 

@@ -390,7 +390,7 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
   RunFinding result = finding_in(row);
   if (const std::string gap = gap_in(options, history, run, row); !gap.empty()) {
     const bool has_failed = !run.has_other_types() && outweighs_gap(history, run, row);
-    if (!has_failed && options.fault.empty()) return std::nullopt;
+    if (!has_failed && (options.fault.empty() || options.fault == kCrowdName)) return std::nullopt;
     result =
         doubted(result, Excuse{Doubt::not_hit, (has_failed ? row.found + "; " : "") + "not tested: " + gap});
   } else if (run.end == RunEnd::start_deadline) {
@@ -400,6 +400,11 @@ std::optional<TrialRow> reported_row(const TrialOptions& options, const History&
     row.miss = run.has_lost_replica ? Miss::no_second_process : Miss::point_not_reached;
     row.evidence.push_back(reason_for_miss(history, run, source_of(options)));
   }
+  if (options.fault == kCrowdName && is_break(result.outcome) && may_be_miscounted(history, run, row))
+    result = doubted(
+        result,
+        Excuse{Doubt::not_hit,
+               row.found + ", but a request that names no payment may have been counted for another one"});
   report_worst({result, check_blocking(options, run)}, row);
   const bool is_omitted =
       options.fault.empty()

@@ -9,6 +9,9 @@ constexpr std::uint32_t kEventsBeforeFault = 8, kMostConcurrentJobs = 25, kOvert
 // More than a common pool has connections. A prime, so that a job's queries do not meet on one by chance.
 constexpr std::uint32_t kSaturatingJobs = 23;
 
+// A burst meets a race by chance, so --fault sends it several times.
+constexpr int kRoundsOfSelectedBurst = 5;
+
 std::uint32_t burst_size(Pace pace, const Traits& traits) {
   if (pace != Pace::concurrent) return pace == Pace::overtaken ? kOvertakenJobs : kSaturatingJobs;
   const auto jobs = Timeouts::kConcurrentRun / std::max(traits.longest_step, Millis(1));
@@ -26,7 +29,9 @@ std::vector<Candidate> bursts(const Choices& choices, Stage stage) {
     add_fresh_payment(found.back().schedule);
   };
   const bool can_attribute = history.traits.charges_name_jobs;
-  if (stage == Stage::concurrent && (can_attribute || !choices.source.has_queue)) add(Pace::concurrent, {});
+  for (int round = choices.options.fault.empty() ? 1 : kRoundsOfSelectedBurst; round > 0; --round) {
+    if (stage == Stage::concurrent && (can_attribute || !choices.source.has_queue)) add(Pace::concurrent, {});
+  }
   if (stage == Stage::concurrent || !can_attribute) return found;
 
   const auto& seen = history.fault_free().jobs.back().seen;

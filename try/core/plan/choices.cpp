@@ -192,9 +192,7 @@ FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
   return schedule;
 }
 
-std::string Choices::name_of(const FaultSchedule& schedule) const {
-  return schedule.pace == Pace::saturated ? std::string(kPoolFault) : fault_name(schedule.faults, source);
-}
+std::string Choices::name_of(const FaultSchedule& schedule) const { return schedule.name(source); }
 
 bool Choices::is_skipped(const FaultSchedule& schedule) const {
   if (options.setting("skip").empty()) return false;

@@ -101,7 +101,11 @@ std::optional<TrialFault> Equivalents::substitute_for(const TrialFault& fault) c
   const auto& [action, moment] = fault;
   const bool pauses = (makes_copy(action) || is_race(action) || action == FaultAction::sigterm) &&
                       kind_of(action).workload != WorkloadKind::older_alone;
-  if (pauses && pauses_.contains(moment)) other.moment = pauses_.at(moment);
+  // Two handlers in one process also share its memory, which any line between two reads may use.
+  const bool shares_memory = action != FaultAction::sigterm &&
+                             !(makes_copy(action) && choices_.source.has_queue) &&
+                             !choices_.schedule_of({fault}).has_two_processes;
+  if (pauses && !shares_memory && pauses_.contains(moment)) other.moment = pauses_.at(moment);
   // Without a signal handler, SIGTERM is a kill.
   if (action == FaultAction::sigterm && !choices_.history.traits.may_handle_sigterm)
     other.action = FaultAction::kill;

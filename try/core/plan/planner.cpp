@@ -17,15 +17,10 @@ std::string canonical_fault(std::string name) {
   return name;
 }
 
-// The faults of other bursts hit by chance, so a name could not repeat them.
-bool has_name(const FaultSchedule& schedule) {
-  return schedule.pace == Pace::serial || schedule.pace == Pace::saturated;
-}
-
 // A fault needs the run of its reference, and a pair the run of its first fault.
 bool leads_to(const Choices& choices, const FaultSchedule& schedule, const std::string& wanted) {
   const std::string name = choices.name_of(schedule);
-  if (has_name(schedule) && (name == wanted || wanted.starts_with(name + ", then "))) return true;
+  if (name == wanted || wanted.starts_with(name + ", then ")) return true;
   return schedule.is_reference() && std::ranges::any_of(fault_kinds(), [&](const FaultKind& kind) {
            return kind.reference == schedule.faults.front().action && wanted.starts_with(kind.words.name);
          });
@@ -42,9 +37,9 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
   for (const Stage stage : kStages) {
     for (const Candidate& each : candidates_of(choices, stage)) {
       const FaultSchedule& schedule = each.schedule;
-      if (!has_name(schedule)) continue;
       const std::string& name = names.emplace_back(choices.name_of(schedule));
       if (name == wanted) return;
+      if (schedule.pace != Pace::serial) continue;
       note(actions, action_words(schedule.faults.back().action).name);
       note(points, point_of(schedule.faults.back().moment.kind, choices.source).name);
     }

@@ -160,6 +160,11 @@ std::vector<std::string_view> bson_documents_at(std::string_view document, const
   return documents;
 }
 
+std::string_view bson_document_at(std::string_view document, const char* path) {
+  bson_iter_t member;
+  return find_member(member, document, path) ? inner_document(member) : std::string_view();
+}
+
 std::int64_t bson_integer_at(std::string_view document, const char* path) {
   bson_iter_t member;
   return find_member(member, document, path) ? bson_iter_as_int64(&member) : 0;

@@ -14,6 +14,7 @@ Fields bson_fields(std::string_view document, std::string_view left_out = "");
 std::string bson_first_name(std::string_view document);
 // A path has the form "cursor.id". These return nothing or 0 if its value has another type.
 std::vector<std::string_view> bson_documents_at(std::string_view document, const char* path);
+std::string_view bson_document_at(std::string_view document, const char* path);
 std::int64_t bson_integer_at(std::string_view document, const char* path);
 
 // Takes MongoDB's extended JSON, and sorts the members by name.

@@ -182,6 +182,30 @@ class MongoProxy : public SqlProxy {
     link.job = link.work->job;
   }
 
+  // The collection and filter of an upsert outside a transaction, unless a unique index may cover it.
+  [[nodiscard]] std::string unguarded_upsert(const MongoMessage& command) const {
+    const Fields& entry = lone_upsert(command);
+    if (entry.is_null() || command.is_in_transaction() || command.has_more_to_come ||
+        text_at(command.fields, "$db") != database_.name)
+      return "";
+    const auto place = history.stores.places.find({"MongoDB", text_at(command.fields, command.name)});
+    const std::string filter = text_at(entry, "q") + text_at(entry, "query"), text = json_text(entry);
+    const auto is_set = [&](const std::string& field) {
+      return text.find('"' + field.substr(0, field.find('.'))) != text.npos;
+    };
+    if (place == history.stores.places.end() || std::ranges::any_of(place->second.unique, is_set)) return "";
+    return place->first.name + " " + filter;
+  }
+
+  // An upsert searches and then inserts, and takes no lock in between. No proxy can pause it there. If an
+  // equal upsert inserted during the pause, this one's search would have found nothing either.
+  std::string overtaken_upsert(const MongoLink& link, std::string_view request) {
+    recorder.trace(link.run(), "The paused upsert had found no document, so it inserts one too.");
+    traits.notes.insert("Two concurrent upserts into " + text_at(link.command.fields, link.command.name) +
+                        " both insert, because no unique index covers their filter. Add that index.");
+    return as_insertion(request);
+  }
+
   Task<bool> forward_command(MongoLinkPointer link, std::string bytes) {
     const MongoMessage& command = link->command = MongoMessage(bytes);
     check_user(*link);
@@ -194,7 +218,11 @@ class MongoProxy : public SqlProxy {
     link->work->job = link->job;
     if (link->query.writes) link->work->record_write(sql);
     const bool commits = passage.is_open && !passage.fails_at && commits_mongo_write(*link);
+    const std::string upsert = unguarded_upsert(command);
+    const std::uint32_t inserts = count_of(upsert_inserts_, upsert);
     if (commits) passage = co_await pass_commit(MomentKind::committing, link);
+    if (count_of(upsert_inserts_, upsert) > inserts && link->run().is_serial())
+      bytes = overtaken_upsert(*link, bytes);
     if (!passage.is_open) co_return false;
     if (passage.fails_at) co_return co_await fail_command(link, commits && command.is_in_transaction());
     co_await transactions_.end_orphans();
@@ -248,6 +276,10 @@ class MongoProxy : public SqlProxy {
     transactions_.note_reply(link->command, reply);
     const bool commits = commits_mongo_write(*link), is_query = link->query.reads || link->query.writes;
     if (is_query) note_documents(*link, reply);
+    if (reply.fields.contains("upserted") || field_at(reply.fields, "lastErrorObject").contains("upserted")) {
+      if (const std::string upsert = unguarded_upsert(link->command); !upsert.empty())
+        ++upsert_inserts_[upsert];
+    }
     if (!reply.error().empty() && (is_query || commits)) note_error(*link, reply.error());
     if (field_at(reply.fields, "code") == kWriteConflict) co_await delay_conflict(link);
     if (commits && reply.is_ok() && (reply.error().empty() || link->work->has_changed_rows())) {
@@ -263,6 +295,7 @@ class MongoProxy : public SqlProxy {
   MongoReader reader_{client_, "MongoDB"};
   MongoTransactions transactions_{loop, traits, client_};
   std::map<std::string, std::shared_ptr<MongoWork>> sessions_;  // the latest transaction of each
+  std::map<std::string, std::uint32_t> upsert_inserts_;         // by the result of unguarded_upsert()
   bool seeks_primary_ = false, knows_primary_ = false;
 };
 

@@ -43,6 +43,19 @@ void add_document_sequence(std::string_view section, Fields& fields, std::size_t
   }
 }
 
+// `type` is that of a document or of an array.
+std::string with_bson_member(std::string_view document, const std::string& name, const std::string& value,
+                             char type = '\3') {
+  const std::string element = type + name + '\0' + value + '\0';
+  return bson_joined(bson_joined("", document, [&](const std::string& each) { return each != name; }),
+                     mongo_number_bytes(4 + element.size()) + element);
+}
+
+std::string with_unmatched_filter(std::string_view entry, const char* name) {
+  const std::string no_document = bson_of(Fields::parse(R"({"_id": {"$exists": false}})"));
+  return with_bson_member(entry, name, bson_joined(bson_document_at(entry, name), no_document));
+}
+
 }  // namespace
 
 bool is_mongo_request(std::string_view bytes) {
@@ -89,6 +102,27 @@ std::string mongo_message(std::string_view body, std::uint32_t response_to) {
   return (mongo_number_bytes(kSectionsAt + 1 + body.size()) + mongo_number_bytes(1) +
           mongo_number_bytes(response_to) + mongo_number_bytes(kOpMsg) + mongo_number_bytes(0) + '\0')
       .append(body);
+}
+
+const Fields& lone_upsert(const MongoMessage& command) {
+  static const Fields none;
+  const Fields& updates = field_at(command.fields, "updates");
+  const Fields& entry = updates.size() == 1 ? updates.front() : command.fields;
+  return field_at(entry, "upsert") == true ? entry : none;
+}
+
+std::string as_insertion(std::string_view request) {
+  const MongoMessage command(request);
+  std::string_view entry = bson_document_at(command.body, "updates.0");
+  for (std::size_t at = kSectionsAt; !sized_part(request, at + 1).empty();
+       at += 1 + mongo_number(request, at + 1)) {
+    if (request[at] == 1) entry = sized_part(request, request.find('\0', at + 5) + 1);  // a document sequence
+  }
+  const std::string body =
+      entry.empty() ? with_unmatched_filter(command.body, "query")
+                    : with_bson_member(command.body, "updates",
+                                       with_bson_member("", "0", with_unmatched_filter(entry, "q")), '\4');
+  return mongo_message(body).replace(4, 4, mongo_number_bytes(command.id));
 }
 
 std::string hello_at_proxy(std::string_view reply, const std::string& address) {

@@ -33,6 +33,10 @@ struct MongoMessage {
 };
 
 std::string mongo_message(std::string_view body, std::uint32_t response_to = 0);
+// The entry of a command that is a single upsert, or null. Its filter is "q" or "query".
+const Fields& lone_upsert(const MongoMessage& command);
+// Changes such a command so that its filter matches no document, and it inserts its usual one.
+std::string as_insertion(std::string_view request);
 // Changes a reply to hello so that the driver stays at the proxy's `address`, and does not compress.
 std::string hello_at_proxy(std::string_view reply, const std::string& address);
 
