@@ -41,7 +41,7 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
   if (seen.row.never_started)
     return Diagnosis{"Each new process of your consumer exits before it takes a message.",
                      "Look for what a killed process leaves behind, such as a lock file or a socket."};
-  if (seen.has(FaultAction::sibling_events)) return diagnosis_of_duplicate(seen);
+  if (seen.has_siblings()) return diagnosis_of_siblings(seen);
   if (MaybeDiagnosis known = diagnosis_of_deadlock(seen)) return known;
   if (seen.harm == Harm::unpaid_effect && seen.shows(Clue::unlike_success))
     return Diagnosis{"A declined payment leaves a change that the contract does not accept.",

@@ -200,6 +200,7 @@ constexpr std::array kFaultKinds{
         .moves = {Move::send_rival},
         .processes = Processes::two_if_possible,
         .reference = FaultAction::early_event,
+        .points_from = FaultAction::early_event,
         .skipped_with = FaultAction::late_event},
     FaultKind{.action = FaultAction::related_duplicate,
               .words = {"related duplicate", "duplicate, then the customer's next payment", " received ",
@@ -255,6 +256,38 @@ constexpr std::array kFaultKinds{
               .spread = Spread::retries,
               .skipped_with = FaultAction::outage,
               .form_of = FaultAction::rate_limit},
+    FaultKind{.action = FaultAction::siblings_first,
+              .words = {"second event type first", "the other types arrive first", " received ",
+                        " after the other events that Stripe sends for the same purchase"},
+              .stage = Stage::races,
+              .workload = WorkloadKind::siblings_first,
+              .named_at = MomentKind::delivered,
+              .reference = FaultAction::unrelated_event,
+              .form_of = FaultAction::sibling_events,
+              .needs_clear_harm = true},
+    FaultKind{.action = FaultAction::sibling_race,
+              .words = {"second event type race", "the other types overtake", " was paused ",
+                        ", and the other events of that purchase arrived meanwhile"},
+              .stage = Stage::batches,
+              .workload = WorkloadKind::single,
+              .moves = {Move::send_rival},
+              .rival = Form::siblings,
+              .processes = Processes::two_if_possible,
+              .reference = FaultAction::unrelated_event,
+              .form_of = FaultAction::sibling_events,
+              .needs_clear_harm = true},
+    FaultKind{.action = FaultAction::siblings_first_race,
+              .words = {"second event type first race", "another type is overtaken",
+                        " was handling an event of another type and was paused ",
+                        ", and the usual event of that purchase arrived meanwhile"},
+              .stage = Stage::batches,
+              .workload = WorkloadKind::siblings_alone,
+              .moves = {Move::send_rival},
+              .processes = Processes::two_if_possible,
+              .reference = FaultAction::unrelated_event,
+              .points_from = FaultAction::siblings_first,
+              .form_of = FaultAction::sibling_events,
+              .needs_clear_harm = true},
 };
 
 constexpr bool is_indexed_by_action() {
@@ -271,6 +304,16 @@ std::span<const FaultKind> fault_kinds() { return kFaultKinds; }
 const FaultKind& kind_of(FaultAction action) { return kFaultKinds.at(static_cast<std::size_t>(action)); }
 ActionWords action_words(FaultAction action) { return kind_of(action).words; }
 
+bool prepares(FaultAction action, std::string_view name) {
+  return std::ranges::any_of(kFaultKinds, [&](const FaultKind& kind) {
+    return kind.action != action && (kind.reference == action || kind.points_from == action) &&
+           name.starts_with(kind.words.name);
+  });
+}
+
+bool sends_siblings(FaultAction action) {
+  return kind_of(action).form_of.value_or(action) == FaultAction::sibling_events;
+}
 bool is_extra(FaultAction action) { return !kind_of(action).has_moves(); }
 bool is_race(FaultAction action) { return kind_of(action).makes(Move::overtake); }
 bool is_sigterm(FaultAction action) { return kind_of(action).makes(Move::terminate); }

@@ -64,6 +64,7 @@ struct FaultKind {
   Processes processes = Processes::one;
   bool hits_first_point_only = false;
   std::optional<FaultAction> reference{};     // its run shows the right end state
+  std::optional<FaultAction> points_from{};   // the first wave of its run has the points
   std::optional<FaultAction> skipped_with{};  // --skip of that fault also covers this one
   std::optional<FaultAction> form_of{};       // each --skip that covers that fault covers this one
   bool needs_clear_harm = false;  // without a contract, an unclear difference is only a stated guess
@@ -75,5 +76,7 @@ struct FaultKind {
 
 std::span<const FaultKind> fault_kinds();
 const FaultKind& kind_of(FaultAction action);
+// Whether the fault with this name needs the run of `action` first.
+bool prepares(FaultAction action, std::string_view name);
 
 }  // namespace ackboard::trial

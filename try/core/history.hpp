@@ -106,6 +106,12 @@ struct FaultSchedule : Workload {
   [[nodiscard]] bool needs_restart() const {
     return makes(Move::kill) || makes(Move::kill_child) || makes(Move::terminate);
   }
+  [[nodiscard]] bool has_other_types() const {
+    return (!faults.empty() && is_of_other_type(kind_of(faults[0].action).rival)) ||
+           std::ranges::any_of(waves, [](const Wave& each) {
+             return !each.messages.empty() && is_of_other_type(each.messages.front().form);
+           });
+  }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
   [[nodiscard]] bool has_hopeless_job() const {

@@ -112,6 +112,9 @@ enum class FaultAction : std::uint8_t {
   deadlock,
   overlap,
   rate_limit_outage,
+  siblings_first,
+  sibling_race,
+  siblings_first_race,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -122,6 +125,8 @@ bool is_extra(FaultAction action);
 bool is_race(FaultAction action);
 bool is_sigterm(FaultAction action);
 bool is_error(FaultAction action);
+// Whether the fault sends the other events of a purchase.
+bool sends_siblings(FaultAction action);
 // Whether the fault delivers a message for a payment that is paused.
 bool makes_copy(FaultAction action);
 

@@ -64,6 +64,10 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments) {
       return {.waves = {first_payment_as(Form::unrelated)}, .target_role = JobRole::unrelated};
     case WorkloadKind::siblings:
       return {.waves = {in_turn(1), first_payment_as(Form::siblings)}, .unusual_wave = 1};
+    case WorkloadKind::siblings_first:
+      return {{first_payment_as(Form::siblings), in_turn(1)}, 1};
+    case WorkloadKind::siblings_alone:
+      return {{first_payment_as(Form::siblings)}, 1};
     case WorkloadKind::declined:
       return {.waves = {in_turn(1)}, .target_role = JobRole::declined};
   }

@@ -59,11 +59,6 @@ struct Workload {
   bool has_fresh_payment = false;
   Pace pace = Pace::serial;
 
-  [[nodiscard]] bool has_other_types() const {
-    return std::any_of(waves.begin(), waves.end(), [](const Wave& each) {
-      return !each.messages.empty() && is_of_other_type(each.messages.front().form);
-    });
-  }
   [[nodiscard]] JobRole role_of(std::uint32_t payment) const {
     if (has_fresh_payment && payment == job_count) return JobRole::fresh;
     return payment == target ? target_role : JobRole::usual;
@@ -90,6 +85,8 @@ enum class WorkloadKind : std::uint8_t {
   twice_in_batch,
   unrelated,
   siblings,
+  siblings_first,
+  siblings_alone,
 };
 
 // `payments` is the number of payments in the fault-free run.

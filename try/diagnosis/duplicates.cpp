@@ -146,14 +146,25 @@ std::string atomic_record_fix(const Symptom& seen) {
          (seen.shows(Clue::one_commit) ? "." : ", and commit both together.");
 }
 
+Diagnosis diagnosis_of_siblings(const Symptom& seen) {
+  if (seen.row.outcome == Outcome::lost)
+    return {"An event of another type makes your consumer skip the purchase.",
+            "Record a purchase as done only together with its effect, or deduplicate by its ID together with "
+            "the event type."};
+  if (seen.has_two_copies() && seen.passes_with(FaultAction::sibling_events) &&
+      seen.passes_with(FaultAction::siblings_first))
+    return {"Two types of event for one purchase both pass the check before either has written.",
+            "Insert an ID that all of them share, such as the payment intent, under a unique constraint and "
+            "together with the effect."};
+  return {"Two types of event for one purchase have the same effect.",
+          "Apply the effect for only one type, or deduplicate by an ID that all of them share, "
+          "such as the payment intent or the invoice. If a table only stores a copy of each object, "
+          "accept that with --review. If only one object has your metadata, remove it from the other, as in "
+          R"(--objects '{"payment_intent": {"metadata": null}}'. )"
+          "If your endpoint never receives both types, add --skip \"second event type\"."};
+}
+
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
-  if (seen.has(FaultAction::sibling_events))
-    return Diagnosis{
-        "Two types of event for one purchase have the same effect.",
-        "Apply the effect for only one type, or deduplicate by an ID that all of them share, "
-        "such as the payment intent or the invoice. If a table only stores a copy of each object, "
-        "accept that with --review. If your endpoint never receives both types, or only one has your "
-        "metadata, add --skip \"second event type\"."};
   if (seen.harm == Harm::duplicate_charge) return diagnosis_of_duplicate_request(seen);
   if (seen.has(FaultAction::overlap) && seen.row.faults.size() == 1 && seen.is_in_store())
     return Diagnosis{"Two workers both take the job, because its claim does not check that it is still free.",

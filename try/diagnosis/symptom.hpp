@@ -36,6 +36,9 @@ struct Symptom {
   [[nodiscard]] bool has_second_event() const {
     return has(FaultAction::second_event) || has(FaultAction::second_event_race);
   }
+  [[nodiscard]] bool has_siblings() const {
+    return std::ranges::any_of(row.faults, sends_siblings, &TrialFault::action);
+  }
   [[nodiscard]] bool has_older_event() const {
     return !row.faults.empty() && kind_of(row.faults.front().action).reference == FaultAction::early_event;
   }
@@ -84,6 +87,7 @@ struct Diagnosis {
 using MaybeDiagnosis = std::optional<Diagnosis>;
 
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen);
+Diagnosis diagnosis_of_siblings(const Symptom& seen);
 // For an effect that is missing or wrong although no delivery was interrupted.
 MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen);
 MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen);

@@ -104,8 +104,9 @@ Task<RunEnd> Driver::send_waves(Run& run) {
       co_await send(run, rival);  // the point did not come, but the workload needs its other message
     }
     if (!loop.is_ok() || run.is_stuck || run.awaits_retry) co_return RunEnd::stopped;
+    const Form form = wave.messages.front().form;
     const bool is_prelude =
-        index == 0 && wave.messages.front().form == Form::older && !run.makes(Move::send_rival);
+        index == 0 && (form == Form::older || form == Form::siblings) && !run.makes(Move::send_rival);
     const bool awaits_work = !is_prelude && (run.is_serial() || traits.charges_name_jobs);
     bool is_complete = true;
     if (awaits_work) is_complete = co_await late_work_.wait(source_, run, run.hits > hits);

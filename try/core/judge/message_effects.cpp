@@ -380,6 +380,14 @@ std::size_t absent_effects(const Contract& contract, const History& history, con
   }));
 }
 
+bool falls_short(const History& history, const ContractEffect& effect, const Run& run) {
+  const double step = effect.number.value_or(0), owed = step * payments_of(run).least;
+  if (step == 0) return false;
+  const double actual = read_effect(history, effect, run, all_owners(run)).number;
+  return (owed - actual) / step > 0 && !is_same_number(actual, owed) &&
+         contract_effect_error(history, effect).empty();
+}
+
 std::vector<std::string> seen_names(const History& history) {
   std::set<std::string> names;
   for (const Run& run : history.runs) {

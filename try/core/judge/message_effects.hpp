@@ -12,6 +12,8 @@ std::map<std::string, std::string> unstorable_values(const History& history);
 std::map<std::string, std::string> wrong_effects(const History& history);
 // How many of the effects have not begun for this job of the first run.
 std::size_t absent_effects(const Contract& contract, const History& history, const Job& job);
+// Whether the run has less of a counted effect than its payments should have together.
+bool falls_short(const History& history, const ContractEffect& effect, const Run& run);
 // Each table, key form, operation and column that a run has shown.
 std::vector<std::string> seen_names(const History& history);
 

@@ -7,6 +7,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/progress.hpp"
+#include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -149,6 +150,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_margins(history, answer);
   add_assumptions(history, answer);
   note_lost_notifications(history, answer);
+  note_prevented_effects(history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =
       std::ranges::any_of(finished_runs(history), [&](const Run& run) { return repeats_mail(history, run); });

@@ -322,10 +322,7 @@ RunFinding check_blocking(const TrialOptions& options, const Run& run) {
 
 // Whether the run is only the reference of the one that --fault selects.
 bool prepares_selected_fault(const TrialOptions& options, const Run& run) {
-  return run.is_reference() && std::ranges::any_of(fault_kinds(), [&](const FaultKind& kind) {
-           return kind.reference == run.faults.front().action && kind.reference != kind.action &&
-                  options.fault.starts_with(kind.words.name);
-         });
+  return run.faults.size() == 1 && prepares(run.faults.front().action, options.fault);
 }
 
 // In a burst, a charge that names no payment may have been counted for another one, and late work is not

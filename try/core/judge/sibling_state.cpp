@@ -1,11 +1,24 @@
 #include "try/core/judge/sibling_state.hpp"
 
+#include "io/text/quoted_text.hpp"
+#include "try/core/compare/runs.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/guessed_state.hpp"
 #include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/message_effects.hpp"
 
 namespace ackboard::trial {
 namespace {
+
+bool has_early_sibling(const Run& run) {
+  return run.has_hit() && !run.is_stuck && !run.awaits_retry && !run.faults.empty() &&
+         kind_of(run.faults.front().action).form_of == FaultAction::sibling_events;
+}
+
+// An effect with a selector is left out, because each type may describe the purchase in its own words.
+bool is_prevented(const History& history, const ContractEffect& effect, const Run& run) {
+  return has_early_sibling(run) && !effect.place.selects_value() && falls_short(history, effect, run);
+}
 
 class SiblingState : public EndState {
  public:
@@ -24,6 +37,12 @@ class SiblingState : public EndState {
       return !history_.has_contract && !is_clear_repeat(history_, run_, each);
     });
     add_store_damage(damages, differences, run_);
+    if (!history_.baseline.standard) return differences;
+    for (const ContractEffect& effect : history_.baseline.standard->contract.effects) {
+      if (is_prevented(history_, effect, run_))
+        add_damage(damages, {Harm::missing_effect, "given its effect on " + effect.place.text()},
+                   &run_.jobs.front());
+    }
     return differences;
   }
 
@@ -56,10 +75,28 @@ std::unique_ptr<EndState> sibling_state(const History& history, const Run& run,
   return std::make_unique<SiblingState>(history, run, std::move(usual));
 }
 
+void note_prevented_effects(const History& history, TrialAnswer& answer) {
+  for (const Run& run : finished_runs(history)) {
+    const auto row = std::ranges::find(answer.rows, run.faults, &TrialRow::faults);
+    if (row == answer.rows.end() || row->outcome != Outcome::holds) continue;
+    std::vector<std::string> places;
+    for (const ObservedEffect& each : answer.effects) {
+      if (each.entry && is_prevented(history, *each.entry, run)) places.push_back(each.entry->place.text());
+    }
+    if (places.empty()) continue;
+    answer.assumptions.push_back("another event of the purchase may prevent the effect on " + listed(places));
+    answer.notes.push_back("Under \"" + row->name + "\", the purchase lacked its effect on " +
+                           listed(places) + ". That fails if the contract lists the effect.");
+    return;
+  }
+}
+
 std::string gap_in_other_types(const History& history, const Run& run, const TrialRow& row) {
   const std::string subject = "the other events of one purchase";
   if (ignores_event_types(history)) return subject + " (your consumer ignores the type)";
-  const bool is_judged = row.outcome == Outcome::twice || (row.outcome == Outcome::holds && run.has_hit());
+  const bool is_judged = row.outcome == Outcome::twice ||
+                         (row.outcome == Outcome::lost && has_early_sibling(run)) ||
+                         (row.outcome == Outcome::holds && run.has_hit());
   return is_judged ? "" : subject + " (your consumer stopped at an event of another type)";
 }
 

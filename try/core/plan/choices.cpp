@@ -76,6 +76,8 @@ bool Choices::can_send(WorkloadKind workload) const {
       return can_.sends_second_event;
     case WorkloadKind::unrelated:
     case WorkloadKind::siblings:
+    case WorkloadKind::siblings_first:
+    case WorkloadKind::siblings_alone:
       return can_.sends_siblings;
     case WorkloadKind::republished:
       return can_.republishes;
@@ -115,7 +117,8 @@ bool Choices::can_send_rival(const FaultKind& kind) const {
   if (!can_.sends_rivals || !can_.redelivers || (source.has_queue && !runs_twice_)) return false;
   if (kind.rival == Form::second_event) return can_.sends_second_event;
   if (kind.rival == Form::older) return can_.sends_older_event;
-  return kind.workload == WorkloadKind::older_alone || can_.renames_duplicates;
+  if (kind.rival == Form::siblings) return can_.sends_siblings;
+  return kind.points_from || can_.renames_duplicates;
 }
 
 // A worker that has selected a job takes it with its first write. A library's claim is atomic.

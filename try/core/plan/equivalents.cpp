@@ -100,7 +100,7 @@ std::optional<TrialFault> Equivalents::substitute_for(const TrialFault& fault) c
   TrialFault other = fault;
   const auto& [action, moment] = fault;
   const bool pauses = (makes_copy(action) || is_race(action) || action == FaultAction::sigterm) &&
-                      kind_of(action).workload != WorkloadKind::older_alone;
+                      !kind_of(action).points_from;
   // Two handlers in one process also share its memory, which any line between two reads may use.
   const bool shares_memory = action != FaultAction::sigterm &&
                              !(makes_copy(action) && choices_.source.has_queue) &&

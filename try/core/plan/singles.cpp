@@ -27,17 +27,33 @@ class Singles {
     std::ranges::stable_sort(usual, {}, [](const Point& each) { return each.moment.job; });
     for (const Point& point : usual) add_moves_at(point, Form::usual);
     for (const Point& point : older_points_) add_moves_at(point, Form::older);
+    for (const Point& point : sibling_points_) add_moves_at(point, Form::siblings);
     return std::move(found_);
   }
 
  private:
-  [[nodiscard]] std::vector<Point> points_of_older_event() const {
-    const Run* const run = choices_.run_of(workload_fault(kind_of(FaultAction::early_event)));
+  [[nodiscard]] std::vector<Point> points_of_first_wave(FaultAction action) const {
+    const Run* const run = choices_.run_of(workload_fault(kind_of(action)));
     if (run == nullptr) return {};
     std::vector<Point> points = points_of(*run);
     points.resize(run->moments_of_first_wave);
     std::erase_if(points, [](const Point& each) { return party_at(each.moment.kind) == Party::source; });
     return points;
+  }
+
+  // The steps that the other events of a purchase cause, and an event of an unrelated type does not. SQLite's
+  // steps have no text that would tell them apart.
+  [[nodiscard]] std::set<Moment> own_steps_of_siblings() const {
+    std::set<std::string> known;
+    for (const Point& each : points_of_first_wave(FaultAction::unrelated_event)) {
+      if (party_at(each.moment.kind) != party_at(MomentKind::written)) known.insert(each.identity);
+    }
+    std::set<Moment> steps;
+    for (const Point& each : sibling_points_) {
+      if (each.moment.kind != MomentKind::connecting && known.insert(each.identity).second)
+        steps.insert(each.moment);
+    }
+    return steps;
   }
 
   void add_moves_at(const Point& point, Form form) {
@@ -100,6 +116,8 @@ class Singles {
     if (kind.interleaves) return true;
     if (is_unnamed_read(fault.moment.kind) && is_read_in_loop(fault.moment)) return false;
     if (kind.rival == Form::older) return !older_points_.empty();
+    if (kind.rival == Form::siblings) return !sibling_steps_.empty();
+    if (kind.workload == WorkloadKind::siblings_alone) return sibling_steps_.contains(fault.moment);
     if (kind.spread == Spread::retries)
       return retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
     // At its commit, the first copy has the row locks that it lacks between a read and the next query.
@@ -154,7 +172,9 @@ class Singles {
   const Choices& choices_;
   Stage stage_;
   Equivalents equivalents_{choices_};
-  std::vector<Point> older_points_ = points_of_older_event();
+  std::vector<Point> older_points_ = points_of_first_wave(FaultAction::early_event),
+                     sibling_points_ = points_of_first_wave(FaultAction::siblings_first);
+  std::set<Moment> sibling_steps_ = own_steps_of_siblings();
   std::set<FaultAction> placed_;
   std::vector<Candidate> found_;
 };

@@ -59,7 +59,7 @@ Omissions omissions_of(const Choices& choices) {
            kind.error == ErrorKind::deadlock) &&
           stage != Stage::pairs && !is_default)
         ++omitted.on_later_payments;
-      if (is_default && actions.insert(kind.action).second)
+      if (is_default && !kind.form_of && actions.insert(kind.action).second)
         omitted.kinds.emplace_back(action_words(kind.action == FaultAction::unrelated_event
                                                     ? FaultAction::sibling_events
                                                     : kind.action)

@@ -97,6 +97,7 @@ class LambdaSource : public Source, private SourceContext {
   }
 
   Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer /*paused*/) override {
+    if (message.form == Form::siblings) co_return co_await send_siblings_beside(run, message);
     enqueue(run, message);
     if (!spare_ || spare_->is_dead) co_return nullptr;
     const LambdaBatch batch(1, queue_.back());
@@ -156,6 +157,19 @@ class LambdaSource : public Source, private SourceContext {
   }
 
  private:
+  // Those that follow a blocked one stay in the queue.
+  Task<ConsumerPointer> send_siblings_beside(Run& run, Message message) {
+    for (std::size_t index = 0; index < events_.siblings.size(); ++index) {
+      enqueue(run, message, index);
+      if (!spare_ || spare_->is_dead || api_.is_busy(spare_)) continue;
+      const LambdaBatch batch(1, queue_.back());
+      recorder.trace(run, type_sentence(batch.front()->body));
+      co_await invoke_copy(run, batch, spare_);
+      batch.front()->is_deleted = true;
+    }
+    co_return spare_;
+  }
+
   // The duplicate of an asynchronous event is an invocation with its own request ID and its own retries.
   LambdaMessage* copy_for(const Job& job) {
     LambdaMessage& first = *std::ranges::find(messages_, &job, &LambdaMessage::job);

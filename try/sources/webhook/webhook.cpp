@@ -149,6 +149,7 @@ class WebhookSender : public Source, private SourceContext {
   }
 
   Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer paused) override {
+    if (message.form == Form::siblings) co_return co_await send_siblings_beside(run, message, paused);
     rival_ = &add_event(run, message);
     co_return send_beside(*rival_, paused);
   }
@@ -200,7 +201,7 @@ class WebhookSender : public Source, private SourceContext {
     if (run.is_serial()) co_await waiter.until_processed(*wave_.back()->job);
     if (rival_ == nullptr) co_return;
     while (overtakers_ > 0 || run.is_stalled) co_await loop.changed();
-    co_await send_until_accepted(run, *rival_);
+    if (rival_->form != Form::siblings) co_await send_until_accepted(run, *rival_);
     co_await waiter.until_processed(*rival_->job);
   }
 
@@ -235,6 +236,21 @@ class WebhookSender : public Source, private SourceContext {
     ++overtakers_;
     loop.spawn(send_early(event, receiver));
     return receiver;
+  }
+
+  // Each is sent once, when the one before has its response or waits for the paused event.
+  Task<ConsumerPointer> send_siblings_beside(Run& run, Message message, ConsumerPointer paused) {
+    const ConsumerPointer receiver = receiver_beside(paused);
+    const Condition is_answered = [this] { return overtakers_ == 0; };
+    for (std::size_t index = 0; receiver && index < events_.siblings.size(); ++index) {
+      rival_ = &add_event(run, message);
+      rival_->index = index;
+      finish_event(*rival_);
+      recorder.trace(run, type_sentence(request_for(*rival_).body));
+      send_beside(*rival_, paused);
+      co_await waiter.until_blocked(receiver, waiter.blocked_window(), is_answered);
+    }
+    co_return receiver;
   }
 
   Task<bool> start_first(Run& run) {
