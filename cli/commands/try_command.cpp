@@ -35,7 +35,8 @@ void set_try_help(CLI::App& app) {
         "--webhook --queue --payload --database --migrate --provider --env --review --quick --fault "
         "--verbose"},
        {"Send messages",
-        "--event --github --shopify --kafka --sqs --lambda --enqueue --id --secret --headers --signed "
+        "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --id --secret "
+        "--headers --signed "
         "--older --account --message --broker --task --topics --trigger --function --unfinished"},
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},

@@ -259,6 +259,8 @@ struct Traits {
   std::set<std::string> declinable_operations;  // a response file gives their route the form of a decline
   // What a pass takes for granted about an API, each with the way to confirm it.
   std::map<std::string, std::string> assumptions;
+  // Like an assumption, but it also leaves a pass under a contract. Each has its note.
+  std::map<std::string, std::string> conditions;
   std::set<std::string> aged_columns;      // a query selects the rows in which one is long past
   std::set<std::string> deadline_columns;  // a query compares one with the present time
   bool replica_fails = false;              // a second process cannot run beside the first

@@ -191,6 +191,7 @@ struct FurtherFaults {
   bool gets_sigterm = true;
   bool relates = false, shifts_clock = false;
   bool sends_siblings = false;                                  // the event has others of the same purchase
+  bool sends_stripe_event = false;                              // a built-in one
   bool may_reject_related = false, may_ignore_related = false;  // a customer's second event of this type
   bool deadlocks = false;                                       // an SQL proxy has seen a statement
 };

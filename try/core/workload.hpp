@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <set>
+#include <string>
 #include <vector>
 
 namespace ackboard::trial {
@@ -58,6 +60,7 @@ struct Workload {
   bool shares_account = false;  // all payments do, except the fresh one
   bool has_fresh_payment = false;
   Pace pace = Pace::serial;
+  std::set<std::string> omitted_fields{};  // of Stripe's built-in objects: "invoice.subscription"
 
   [[nodiscard]] JobRole role_of(std::uint32_t payment) const {
     if (has_fresh_payment && payment == job_count) return JobRole::fresh;

@@ -8,6 +8,7 @@
 #include "try/drive/driver.hpp"
 #include "try/drive/share.hpp"
 #include "try/drive/stages.hpp"
+#include "try/drive/version_check.hpp"
 #include "try/kinds.hpp"
 #include "try/live/ready_sign.hpp"
 #include "try/locations/locator.hpp"
@@ -168,8 +169,16 @@ class Runner {
       co_await driver_.finish_declined();
     }
     if (loop_.is_ok() && !is_start_overdue_) co_await run_for_locations();
+    if (loop_.is_ok() && !is_start_overdue_) co_await check_stripe_version();
     co_await source_->finish();
     loop_.io().stop();
+  }
+
+  Task<> check_stripe_version() {
+    VersionCheck check(context_, std::bind_front(&Runner::run_schedule, this));
+    if (!check.is_due(judged_ ? *judged_ : history_)) co_return;
+    History& judged = judged_ ? *judged_ : judged_.emplace(history_);
+    co_await check.run(judged);
   }
 
   // The preloads change the consumer's timing, so these runs are never judged.

@@ -344,7 +344,7 @@ Task<> Waiter::warm_up_queue(Run& run) {
 bool Waiter::may_wait_for_lease(const Job& job) const {
   // These runs have other reasons for a rejection, so they wait only for a lease that is known.
   const Run& run = history.runs[job.run];
-  if (run.has_hopeless_job()) return false;
+  if (run.has_hopeless_job() || !run.omitted_fields.empty()) return false;
   const bool may_be_too_old = run.is_reused && (run.hits == 0 || !source_of(options).has_queue);
   if ((may_be_too_old || run.is_next_day || run.starts_with(FaultAction::related)) &&
       traits.longest_lease <= Timeouts::kShortestLease)

@@ -36,6 +36,10 @@ void add_margins(const History& history, TrialAnswer& answer) {
 
 // A contract allows no guess.
 void add_assumptions(const History& history, TrialAnswer& answer) {
+  for (const auto& [condition, note] : history.traits.conditions) {
+    answer.assumptions.push_back(condition);
+    answer.notes.push_back(note);
+  }
   for (const auto& [assumption, advice] : history.traits.assumptions) {
     if (history.has_contract) {
       answer.doubts["Ackboard does not know whether " + assumption] = advice;

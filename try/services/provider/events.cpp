@@ -59,6 +59,7 @@ void add_other_types(Events& events, Fields event, const Fields& changes) {
   if (events.second.empty() || std::ranges::count(stripe_event_types(), type) == 0 ||
       event != stripe_event(type, changes, kSampleJob))
     return;
+  events.is_built_in = true;
   for (const Fields& sibling : sibling_stripe_events(type, changes, kSampleJob))
     events.siblings.push_back(
         as_template(with_other_id(sibling, event_mark(Form::siblings, events.siblings.size()))));

@@ -14,6 +14,7 @@ struct Events {
   std::string error;                  // in the options
   std::vector<std::string> siblings;  // of a built-in event
   std::string unrelated;
+  bool is_built_in = false;
   bool may_reject_related = false, may_ignore_related = false;  // as in FurtherFaults
 
   [[nodiscard]] std::size_t count_of(Form form) const { return form == Form::siblings ? siblings.size() : 1; }

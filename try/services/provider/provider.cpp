@@ -18,6 +18,7 @@
 #include "try/services/provider/provider_book.hpp"
 #include "try/services/provider/provider_errors.hpp"
 #include "try/services/provider/provider_files.hpp"
+#include "try/services/provider/stripe_version.hpp"
 #include "try/services/provider/terms.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/unnamed_reads.hpp"
@@ -104,7 +105,8 @@ class MockProvider : public Service, private ServiceContext {
     } else if (!name.empty()) {
       product_ = static_cast<Product>(named - kProductNames.begin());
     }
-    for (const std::string& error : {live_key_error(options), objects_error(options)}) {
+    for (const std::string& error : {live_key_error(options), objects_error(options),
+                                     stripe_version_error(options.setting("stripe-version"))}) {
       if (!error.empty()) loop.refuse(error);
     }
     // A container need not see the trial's files, so --provider alone does not change its TLS settings.
@@ -383,6 +385,9 @@ class MockProvider : public Service, private ServiceContext {
     if (!answer) co_return std::nullopt;
     const bool has_body = http.method != "HEAD" && answer->status != 204 && answer->status != 304;
     HttpAnswer response{answer->status, has_body ? answer->body : "", answer->headers};
+    if (host.is_provider() && !call.has_response())
+      response.body =
+          in_stripe_version(response.body, options, *connection->consumer->run, http.field("Stripe-Version"));
     if (answer->is_replay) response.fields.emplace_back("Idempotent-Replayed", "true");
     // Otherwise the SDK's own retry would hide the error from the consumer's code, as an outage does not.
     if (answer->status == 503) response.fields.emplace_back("Stripe-Should-Retry", "false");

@@ -13,6 +13,10 @@ struct Provider {
       OptionSpec{
           "objects", "JSON", "Change the provider's objects by type, or add objects by ID",
           "Fields for the objects of each payment, by type, and further objects of the provider, by ID."},
+      OptionSpec{"stripe-version", "DATE",
+                 "Send only the fields of this Stripe API version, such as 2025-03-31",
+                 "The Stripe API version of your endpoint, such as 2025-03-31. Built-in events and objects "
+                 "then have only its fields."},
       OptionSpec{"key", "FIELD",
                  "The provider deduplicates by this field of the body, such as metadata.order",
                  "The field of a request's body that the mock provider uses as its idempotency key, such as "

@@ -8,6 +8,7 @@
 #include "try/core/guess/account_fields.hpp"
 #include "try/live/referee.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/services/provider/stripe_version.hpp"
 #include "try/sources/lambda/runtime_api.hpp"
 #include "try/sources/source_files.hpp"
 #include "try/sources/sqs/sqs_proxy.hpp"
@@ -42,6 +43,7 @@ class LambdaSource : public Source, private SourceContext {
     if (api_.trigger.retrier == Retrier::caller) events_ = events_of(options);
     traits.further.sends_second_event = !events_.second.empty();
     traits.further.sends_siblings = !events_.siblings.empty();
+    traits.further.sends_stripe_event = events_.is_built_in;
     add_sender_notes(options, traits.notes);
     traits.further.batches = traits.further.repeats_in_batch = api_.function.batch_size > 1;
     // An environment has one invocation at a time, and a deployment lets it finish.
@@ -212,10 +214,11 @@ class LambdaSource : public Source, private SourceContext {
     Job& job = run.job_of(message);
     constexpr std::size_t kRandomPart = 24;
     job.is_settled = false;
-    const std::string body = message.form == Form::second_event || is_of_other_type(message.form)
-                                 ? with_account(fill_template(events_.text_of(message.form, index), job.id),
-                                                job, options.setting("account"))
-                                 : payload_of(options, job, message.form);
+    std::string body = message.form == Form::second_event || is_of_other_type(message.form)
+                           ? with_account(fill_template(events_.text_of(message.form, index), job.id), job,
+                                          options.setting("account"))
+                           : payload_of(options, job, message.form);
+    if (events_.is_built_in) body = in_stripe_version(body, options, run);
     const Millis now = std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch());
     messages_.push_back({&job, message.form,
                          random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id), body,

@@ -14,6 +14,7 @@
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/stripe_objects.hpp"
+#include "try/services/provider/stripe_version.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
 #include "try/sources/webhook/endpoint.hpp"
 #include "try/sources/webhook/senders.hpp"
@@ -74,6 +75,7 @@ class WebhookSender : public Source, private SourceContext {
     }
     traits.further.sends_second_event = !events_.second.empty();
     traits.further.sends_siblings = !events_.siblings.empty();
+    traits.further.sends_stripe_event = events_.is_built_in;
     traits.further.sends_older_event = !events_.older.empty();
     traits.further.overtakes = traits.further.sends_rivals = true;
     add_sender_notes(options, traits.notes);
@@ -287,7 +289,8 @@ class WebhookSender : public Source, private SourceContext {
   [[nodiscard]] HttpRequest request_for(const SentEvent& event) const {
     const Job& job = *event.job;
     const std::string& text = events_.text_of(event.form, event.index);
-    const std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
+    std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
+    if (events_.is_built_in) body = in_stripe_version(body, options, history.runs[job.run]);
     const std::time_t now = trial_unix_time() + (history.runs[job.run].is_next_day ? kClockShift : 0);
     return {"POST", fill_template(path_, job.id), body,
             headers_.of({job.id, body, now, event.created_at, event.form, event.index}), false};
