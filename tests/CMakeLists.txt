@@ -69,10 +69,11 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
     ackboard_script_test("mocked hosts: ${part}" long try/mocks.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part Keys.test_a_key_counts_only_where_the_api_reads_it Keys.test_a_key_at_an_unknown_host_is_a_guess
-               Siblings.test_two_types_must_not_repeat_a_credit Databases.test_a_deadlock_in_mysql_rolls_back)
+               Siblings.test_two_types_must_not_repeat_a_credit Databases.test_a_deadlock_in_mysql_rolls_back
+               Steps.test_a_read_without_a_payment_id_gets_an_error Orders.test_another_type_can_come_first)
     ackboard_script_test("known APIs: ${part}" extended-try try/known_apis.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
-  foreach(part Keys Routes Declines Siblings Databases Senders BlockingPop)
+  foreach(part Keys Routes Declines Siblings Databases Steps Orders Versions Senders BlockingPop)
     ackboard_script_test("known APIs: ${part}" long try/known_apis.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
   foreach(part Migrations NoDamage OwnFiles Temporary Places Mysql MysqlFiles)

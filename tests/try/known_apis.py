@@ -169,6 +169,33 @@ class Routes(Trials):
         self.sends(FAIL, post("slack.com/api/chat.postMessage", {"text": "ORDER"}, ignores="Retry-After: 1"),
                    fault=fault)
 
+    def test_an_error_can_have_the_status_200(self):
+        for fault, url, body, success in (
+                ("fail", "slack.com/api/chat.postMessage", {"text": "ORDER"}, '"ok": true'),
+                ("rate limit", "api.github.com/graphql", {"query": 'mutation { add(id: "ORDER") }'}, '"ok": true')):
+            self.sends(FAIL, post(url, body), fault=fault + " before the API call", says=["in the body of a 200"])
+            self.sends(PASS, post(url, body, needs=success), fault=fault + " before the API call")
+
+    def test_paypal_promises_a_key_for_only_some_routes(self):
+        for status, route in (PASS, "checkout/orders"), (INCONCLUSIVE, "invoicing/invoices/ORDER/payments"):
+            self.sends(status, post("api-m.paypal.com/v2/" + route, {}, {"PayPal-Request-Id": "ORDER"}),
+                       options=CONTRACT)
+
+    def test_a_subscription_gains_each_item_without_an_id(self):
+        path, new_price = "subscriptions/sub_ORDER", {"items[0][price_data][unit_amount]": 500}
+        self.sends(FAIL, stripe(path, new_price))
+        self.sends(PASS, stripe(path, {"items[0][id]": "si_ORDER", "items[0][quantity]": 2}))
+        self.sends(PASS, stripe(path, {"items[0][price]": "price_2"}, ignores="the same plan"))
+
+    def test_a_preview_is_no_effect(self):
+        self.sends(PASS, stripe("invoices/create_preview", {"customer": "cus_ORDER"}, needs="upcoming_in_"),
+                   stripe("transfers", {"amount": 5}, KEY), says=["One message: sends 1 request to /v1/transfers"])
+
+    def test_a_lookup_without_a_payment_id_gets_an_error(self):
+        price, transfer = stripe("prices/price_1Ackboard", None), stripe("transfers", {"amount": 5}, KEY)
+        self.sends(PASS, price, transfer, fault="fail at the unnamed lookup", options=["--event", "invoice.paid"],
+                   says=["responds with status 500"])
+
     def test_a_decline_has_the_form_of_the_api(self):
         declined = {"fault": "decline before the API call", "design": "sends_once"}
         self.sends(FAIL, post("checkout-test.adyen.com/v71/payments", {}, KEY), **declined, says=["body of a 200"])
@@ -266,13 +293,101 @@ class Databases(Trials):
         self.assertNotIn("Stripe", output)
 
 
+class Shop(Trials):
+    def shop(self, status, fault, *words, **more):
+        url = self.site.database("create table payments (id text primary key, amount int); "
+                                 "create table seen (id text primary key); create table plans as select 50 as bonus")
+        return self.trial(status, fault, "--database", url, *words, **more)
+
+
+class Steps(Shop):
+    def test_a_read_without_a_payment_id_gets_an_error(self):
+        self.shop(FAIL, "fail at the unnamed query", *handler("adds_bonus", "swallows"), says=["999 instead of 1049"])
+
+    def test_the_other_queries_keep_their_names(self):
+        self.shop(PASS, "fail at the unnamed query", *handler("adds_bonus", "raises"))
+        self.shop(PASS, "fail at the query", *handler("adds_bonus", "swallows"))
+        self.shop(ERROR, "fail at the unnamed query", "--skip", "fail at the query", *handler("adds_bonus", "swallows"))
+
+    @needs(f"which mariadb-install-db && {sys.executable} -c 'import pymysql'")
+    def test_a_locking_read_gets_a_deadlock(self):
+        self.trial(FAIL, "deadlock at the unnamed query", "--database", self.site.mysql(TABLES),
+                   *handler("locks_wallet"), says=["repeat the whole transaction"])
+
+    def loses(self, statement, *options):
+        fault, listed = "kill after the commit", ("--contract", '{"effects": {"channel:paid": 1}}')
+        self.shop(PASS, fault, *options, *CONTRACT, *handler("notifies", "once", statement),
+                  says=["if a notification to the channel paid may be lost", '"channel:paid": 1'])
+        self.shop(FAIL, fault, *options, *listed, *handler("notifies", "once", statement), says=["a lost message"])
+        self.shop(PASS, fault, *options, *listed, *handler("notifies", "always", statement))
+
+    def test_a_lost_notify_fails_if_it_is_listed(self):
+        self.loses("select pg_notify('paid', 'ORDER')")
+        self.loses("NOTIFY paid")
+
+    @needs(f"which redis-server && {sys.executable} -c 'import redis'")
+    def test_a_lost_publish_fails_if_it_is_listed(self):
+        proxy = "--proxy", f"redis=127.0.0.1:{self.site.redis()}"
+        self.loses("publish paid ORDER", *proxy)
+        self.loses("publish paid news", *proxy)
+
+    def test_a_notification_that_is_not_sent_is_no_effect(self):
+        for statement in "notify paid; rollback", "select pg_notify('paid', 'ORDER') where false":
+            self.assertNotIn("channel", self.shop(PASS, REDELIVERY, *handler("notifies", "once", statement)))
+
+    def test_a_burst_has_a_name(self):
+        burst = "--fault", "many payments at once", "--report", "html=r.html", "--report", "json=r.json", "--verbose"
+        self.trial(FAIL, "", *burst, *handler("credits", "delivery", "charge"), says=["Fault: many payments at once"])
+        self.trial(PASS, "", *burst, *handler("renews", "id"), says=["PASS: this fault"])
+
+
+class Orders(Shop):
+    FIRST = "second event type first at the delivery"
+    RACES = "second event type race at the 2nd query", "second event type first race at the 2nd query"
+
+    def test_another_type_can_come_first(self):
+        self.shop(FAIL, self.FIRST, *handler("two_types", "order"), says=["payments twice"])
+
+    def test_two_types_can_come_at_once(self):
+        self.shop(PASS, self.FIRST, *handler("two_types", "race"))
+        for race in self.RACES:
+            self.shop(FAIL, race, *handler("two_types", "race"), says=["payments twice"])
+
+    def test_an_earlier_type_must_not_prevent_a_listed_effect(self):
+        self.shop(PASS, self.FIRST, *handler("two_types", "marks"), says=["may prevent the effect on payments"])
+        self.shop(FAIL, self.FIRST, "--contract", '{"effects": {"payments": 1}}', *handler("two_types", "marks"))
+
+    def test_a_skip_covers_all_orders(self):
+        for fault in self.FIRST, self.RACES[0]:
+            self.shop(ERROR, fault, "--skip", SIBLINGS, *handler("two_types", "race"), says=["there is no fault"])
+
+    def test_a_shared_key_passes(self):
+        self.shop(PASS, "", "--quick", "--verbose", "--contract", '{"effects": {"payments": 1}}',
+                  *handler("two_types", "none"), says=["second event type race (", "second event type first race ("])
+
+
+class Versions(Trials):
+    INVOICE = "--event", "invoice.paid"
+
+    def test_a_version_has_only_its_fields(self):
+        for status, version in (PASS, "2024-06-20"), (FAIL, "2025-03-31.basil"):
+            self.trial(status, SIBLINGS, *self.INVOICE, "--stripe-version", version, *handler("renews", "id"))
+
+    def test_a_pass_names_the_removed_field_that_it_needs(self):
+        for field, removed in ("subscription", "invoice.subscription."), ("id", "payment_intent.invoice."):
+            self.trial(PASS, "", "--quick", *CONTRACT, *self.INVOICE, *handler("renews", field),
+                       says=["older than 2025-03-31, which removed " + removed])
+        self.assertNotIn("removed", self.trial(PASS, "", "--quick", *self.INVOICE, *handler("renews", "parent")))
+
+
 class Senders(Trials):
     def test_a_rest_api_checks_the_members_of_a_result(self):
         shutil.copy(GUEST, self.folder)
         gateway = "--lambda", "known_apis.gateway", "--trigger", "rest-api"
         self.trial(FAIL, "fail before the charge", source=gateway, says=["never charged"])
         self.trial(ERROR, "", "--env", 'MEMBERS={"message": "ok"}', source=gateway, says=["502", "no other members"])
-        self.trial(FAIL, "second event type after the acknowledgment", source=gateway, says=["charged twice"])
+        for fault in "after the acknowledgment", "first at the delivery", "race after the charge":
+            self.trial(FAIL, "second event type " + fault, source=gateway, says=["charged twice"])
 
     def test_a_body_has_the_state_of_its_event(self):
         self.trial(ERROR, "", "--shopify", "orders/cancelled", *handler("shows", "cancelled_at"), says=["2025-01-01"])

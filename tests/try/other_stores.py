@@ -83,6 +83,18 @@ class Aws(Trials):
     def test_a_conflict_is_no_duplicate(self):
         self.endpoint(FAIL, "fail at the AWS item.*CancellationReasons", "takesConflictForDuplicate", "--quick")
 
+    def test_a_denial_has_the_status_of_a_failed_condition(self):
+        self.function(FAIL, "never written", "takes400ForDuplicate", "--fault", "fail at the AWS request of job 1")
+
+    def test_throttling_outlasts_the_retries_of_the_sdk(self):
+        fault = "--fault", "rate limit outage at the AWS request of job 1"
+        self.endpoint(FAIL, "throttling outlasts", "dropsThrottled", *fault)
+        self.endpoint(PASS, "PASS", "token", *fault)
+
+    def test_a_fifo_topic_drops_a_known_id(self):
+        self.function(FAIL, "another payment has used its MessageDeduplicationId", "fifo", "--env", "ONE_ID=paid")
+        self.function(PASS, "drops the message", "fifo", *KILL)
+
     def test_a_dropped_publish_is_lost(self):
         self.function(FAIL, "the topic paid", "dropsPublish")
 
@@ -151,6 +163,12 @@ class Mongo(Trials):
 
     def test_a_write_without_the_session_is_repeated(self):
         self.endpoint(FAIL, "wallets.balance", "forgetsSession")
+
+    def test_an_upsert_needs_a_unique_index(self):
+        for status, design in (FAIL, "upsert"), (FAIL, "findsAndUpserts"), (PASS, "uniqueUpsert"):
+            self.setUp()
+            self.endpoint(status, "payments twice.*no unique index" if status == FAIL else "PASS", design,
+                          "--fault", "twin before the commit of job 1")
 
     def test_another_database_is_unread(self):
         self.endpoint(INCONCLUSIVE, "other_test.credits", "writesElsewhere", "--quick", *CONTRACT)

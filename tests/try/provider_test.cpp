@@ -2,6 +2,7 @@
 #include "tests/try/sdk.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/provider_book.hpp"
+#include "try/services/provider/stripe_version.hpp"
 
 using namespace ackboard::trial;
 
@@ -49,6 +50,26 @@ Events events_for(const Settings& settings) {
 }
 
 Fields for_job(const std::string& event) { return Fields::parse(fill_template(event, kJob)); }
+
+TEST_CASE("a Stripe version has only its own fields") {
+  const Fields event = stripe_event("invoice.paid", Fields::object(), 123'456'789);
+  const auto in_version = [](const Fields& body, const char* version, const char* requested = "") {
+    TrialOptions options;
+    options.settings["stripe-version"] = version;
+    return Fields::parse(in_stripe_version(json_text(body), options, {}, requested));
+  };
+  const Fields invoice = field_along(event, "data.object");
+  CHECK(json_text(in_version(event, "")) == json_text(event));
+  CHECK(text_at(in_version(event, "2025-04-30"), "api_version") == "2025-04-30.basil");
+  CHECK(in_version(invoice, "2025-02-24.acacia").contains("subscription"));
+  CHECK(!in_version(invoice, "2025-02-24.acacia").contains("parent"));
+  CHECK(in_version(invoice, "2025-03-31").contains("parent"));
+  CHECK(!in_version(invoice, "2025-03-31").contains("subscription"));
+  CHECK(!in_version(invoice, "2025-03-31")["lines"]["data"][0].contains("price"));
+  CHECK(in_version(invoice, "2025-03-31", "2024-06-20").contains("subscription"));
+  for (const char* const bad : {"basil", "2025-13-01", "2025-03-31.", "2025-3-31", "2020-08-27"})
+    CHECK(!stripe_version_error(bad).empty());
+}
 
 }  // namespace
 

@@ -83,4 +83,24 @@ TEST_CASE("the hint names no row without which the consumer went on") {
   CHECK(has_hint_after("insert into errors values (1)"));
 }
 
+TEST_CASE("the channel of a notification is a name, a string or a parameter") {
+  using Channels = std::vector<std::string>;
+  CHECK(notified_channels("NOTIFY \"paid\", 'a'; select pg_catalog.pg_notify('sent', $1)", {}) ==
+        Channels{"paid", "sent"});
+  CHECK(notified_channels("select pg_notify($2::text, $1)", {"7", "paid"}) == Channels{"paid"});
+  for (const char* const sql : {"select pg_notify($1 || '.a', '')", "select pg_notify(concat($1), '')",
+                                "select pg_notify($0, '')", "select 'notify a'", "select pg_notify($"})
+    CHECK(notified_channels(sql, {"paid"}).empty());
+}
+
+TEST_CASE("a ping or a look at the catalog is no step of a payment") {
+  for (const char* const sql :
+       {"select 1", "select version()", "select format_type(oid) from pg_catalog.pg_type",
+        "select pg_advisory_unlock_all()"})
+    CHECK(is_housekeeping(sql));
+  for (const char* const sql :
+       {"select bonus from plans", "select next_number()", "select pg_advisory_xact_lock(7)"})
+    CHECK(!is_housekeeping(sql));
+}
+
 }  // namespace ackboard::trial::sql_text_test

@@ -179,6 +179,11 @@ struct Run : FaultSchedule {
   [[nodiscard]] bool hits_at(const Moment& at) const {
     return hits < faults.size() && faults[hits].moment == at && !is_extra(faults[hits].action);
   }
+  // Whether the next fault may be due before any request names its payment.
+  [[nodiscard]] bool awaits_early_step() const {
+    return hits < faults.size() &&
+           (faults[hits].moment.kind == MomentKind::connecting || is_unnamed_read(faults[hits].moment.kind));
+  }
   // Whether the job was first sent after the last fault, and therefore must succeed without any help.
   [[nodiscard]] bool is_fresh(const Job& job) const {
     if (faults.empty() || !has_hit() || job.attempts > 1) return false;

@@ -150,7 +150,8 @@ Diagnosis diagnosis_of_siblings(const Symptom& seen) {
   if (seen.row.outcome == Outcome::lost)
     return {"An event of another type makes your consumer skip the purchase.",
             "Record a purchase as done only together with its effect, or deduplicate by its ID together with "
-            "the event type."};
+            "the event type. If the other type rightly does the work in another place, add --skip \"second "
+            "event type first,second event type race\"."};
   if (seen.has_two_copies() && seen.passes_with(FaultAction::sibling_events) &&
       seen.passes_with(FaultAction::siblings_first))
     return {"Two types of event for one purchase both pass the check before either has written.",

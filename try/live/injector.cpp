@@ -62,6 +62,7 @@ bool Injector::is_effect_of_start(Consumer& consumer, const std::string& form, b
 // Any other step ends the start. The requests and mails that come this far belong to a payment.
 bool Injector::is_step_of_start(MomentKind point, Consumer& consumer) {
   if (point == MomentKind::delivered && !kind_.has_queue) return false;
+  if (is_unnamed_read(point)) return consumer.is_starting() && options.setting("enqueue").empty();
   const bool is_work = party_at(point) == Party::source ||
                        party_at(point) == party_at(MomentKind::requested) ||
                        party_at(point) == party_at(MomentKind::mailing) || point == MomentKind::published;
@@ -87,7 +88,8 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
     traits.further.works_in_child = true;
   traits.may_handle_sigterm = traits.may_handle_sigterm || !dies_at_sigterm(consumer.group);
   if (point == MomentKind::delivered) mentions_at_delivery_ = recorder.mentions();
-  if (job.number > 1 && job.sights.size() == 1)
+  if (job.number > 1 &&
+      std::ssize(job.sights) - std::ranges::count_if(job.sights, is_unnamed_read, &Sight::kind) == 1)
     traits.names_payment_first = recorder.mentions() != mentions_at_delivery_;
 }
 

@@ -68,9 +68,12 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
     co_await mark_http_request(point, job);
   if (history.runs.size() == 1 && supervisor_.stores.queue().exists()) co_await follow_job(job);
   // An endpoint may go on with its start until it takes the first step for the payment.
-  const bool ends_start = run.moments.size() == 2 && run.moments.front().kind == MomentKind::delivered &&
-                          !source_of(options).has_queue && !point_of(point, source_of(options)).is_inbound &&
-                          point != MomentKind::acknowledged && loop.since(first_marked_at_) > Timeouts::kPoll;
+  const bool ends_start =
+      !is_unnamed_read(point) &&
+      std::ssize(run.moments) - std::ranges::count_if(run.moments, is_unnamed_read, &Moment::kind) == 2 &&
+      run.moments.front().kind == MomentKind::delivered && !source_of(options).has_queue &&
+      !point_of(point, source_of(options)).is_inbound && point != MomentKind::acknowledged &&
+      loop.since(first_marked_at_) > Timeouts::kPoll;
   if ((run.moments.size() == 1 && point == MomentKind::delivered) || ends_start) {
     const Elapsed start = loop.now();
     supervisor_.is_probing = true;

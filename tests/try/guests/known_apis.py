@@ -10,6 +10,7 @@ import urllib.parse
 import urllib.request
 from base64 import b64decode
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any
 from urllib.error import HTTPError
 
 PURCHASE = "checkout.session.completed", "payment_intent.succeeded", "invoice.paid"
@@ -153,6 +154,72 @@ def transaction(event, after_deadlock):
                     database.rollback()
                 left = {"restarts": list(statements), "repeats": left, "commits": []}[after_deadlock]
         database.commit()
+
+
+def query(sql: str, *values: object) -> list[Any]:
+    with contextlib.closing(connect()) as database, database:
+        cursor = database.cursor()
+        cursor.execute(sql, values)
+        return cursor.fetchall() if cursor.description else []
+
+
+def credit_once(key: str, amount: int = 999) -> bool:
+    return bool(query("insert into payments values (%s, %s) on conflict do nothing returning id", key, amount))
+
+
+def adds_bonus(event: Any, on_error: str) -> None:
+    query("select 1")
+    bonus = 0
+    try:
+        bonus = query("select bonus from plans")[0][0]
+    except Exception:
+        assert on_error == "swallows"
+    credit_once(order_of(event), 999 + bonus)
+
+
+def locks_wallet(event: Any) -> None:
+    """Repeats only the locking read after a deadlock."""
+    with contextlib.closing(connect()) as database:
+        cursor = database.cursor()
+        cursor.execute("insert into ledger values (%s, 999)", [order_of(event)])
+        for _ in range(2):
+            with contextlib.suppress(database.OperationalError):
+                cursor.execute("select amount from credits where id = 'shop' for update")
+                break
+        cursor.execute("insert into credits values (%s, 999)", [order_of(event)])
+        database.commit()
+
+
+def notifies(event: Any, when: str, statement: str) -> None:
+    if not credit_once(order_of(event)) and when == "once":
+        return
+    statement = statement.replace("ORDER", order_of(event))
+    if statement.startswith("publish"):
+        import redis
+        redis.from_url(os.environ["REDIS_URL"]).execute_command(*statement.split())
+    else:
+        query(statement)
+
+
+def two_types(event: Any, flaw: str) -> None:
+    order, is_session = order_of(event), event["type"] == PURCHASE[0]
+    if event["type"] not in PURCHASE:
+        return
+    if flaw == "none":
+        credit_once(order)
+    elif flaw == "marks":
+        if query("insert into seen values (%s) on conflict do nothing returning id", order) and not is_session:
+            credit_once(order)
+    elif (flaw == "order" and not is_session) or not query("select 1 from payments where id like %s", "%" + order):
+        credit_once(event["data"]["object"]["id"])
+
+
+def renews(event: Any, field: str) -> None:
+    """Credits an invoice that has this field, and a payment intent that has no `invoice`."""
+    paid = event["data"]["object"]
+    if (event["type"] == "invoice.paid" and paid.get(field)) or (
+            field == "id" and event["type"] == PURCHASE[1] and not paid.get("invoice")):
+        charge(order_of(event), paid["id"])
 
 
 def reads_push(event):

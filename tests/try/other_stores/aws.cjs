@@ -48,6 +48,15 @@ const designs = {
   takesConflictForDuplicate: (payment) => transact(payment).catch((error) => {
     if (error.name !== "TransactionCanceledException") throw error;
   }),
+  takes400ForDuplicate: (payment) => db.put(record(payment)).catch((error) => {
+    if (error.$metadata?.httpStatusCode !== 400) throw error;
+  }),
+  dropsThrottled: (payment) => designs.inbox(payment).catch((error) => {
+    if (error.name !== "ProvisionedThroughputExceededException") throw error;
+  }),
+  fifo: ({ id }) => sns().publish({
+    TopicArn: `${TopicArn}.fifo`, Message: id, MessageGroupId: "shop", MessageDeduplicationId: process.env.ONE_ID ?? id,
+  }),
   dropsPublish: ({ id }) => sns().publish({ TopicArn, Message: id }).catch(() => {}),
   ignoresUnprocessed: (payment) => db.batchWrite({ RequestItems: entries(payment) }),
   ignoresFailedEvent: (payment) => bus().putEvents({ Entries: events(payment) }),
@@ -88,6 +97,7 @@ async function migrate(otherWallets) {
   for (let done = 0; done < otherWallets; done += 25)
     await db.batchWrite({ RequestItems: { wallets: Array.from({ length: 25 }, (_, n) => ({ PutRequest: { Item: { id: `a${done + n}` } } })) } });
   await sns().createTopic({ Name: "paid" });
+  await sns().createTopic({ Name: "paid.fifo", Attributes: { FifoTopic: "true" } });
 }
 
 for (const [name, design] of Object.entries(designs)) {

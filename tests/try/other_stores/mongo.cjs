@@ -14,6 +14,9 @@ const designs = {
   split: (payment) => both(payment).catch(unlessDuplicate),
   swallowsErrors: (payment) => transaction((session) => both(payment, session)).catch(() => {}),
   forgetsSession: (payment) => transaction((session) => record(payment, session).then(() => credit(payment))).catch(unlessDuplicate),
+  upsert: ({ id, amount }) => payments.updateOne({ intent: id }, { $setOnInsert: { amount } }, { upsert: true }),
+  findsAndUpserts: ({ id, amount }) => payments.findOneAndUpdate({ intent: id }, { $set: { amount } }, { upsert: true }),
+  uniqueUpsert: (payment) => payments.createIndex({ intent: 1 }, { unique: true }).then(() => designs.upsert(payment)),
   async writesElsewhere(payment) {
     await designs.correct(payment);
     await client.db(process.env.OTHER ?? "other_test").collection("credits").insertOne({ payment: payment.id });

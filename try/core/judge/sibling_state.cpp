@@ -17,7 +17,12 @@ bool has_early_sibling(const Run& run) {
 
 // An effect with a selector is left out, because each type may describe the purchase in its own words.
 bool is_prevented(const History& history, const ContractEffect& effect, const Run& run) {
-  return has_early_sibling(run) && !effect.place.selects_value() && falls_short(history, effect, run);
+  const auto accepts_loss = [&](const Acceptance& each) {
+    return each.kinds.contains(Allowance::missing) && each.place.name == effect.place.name;
+  };
+  return has_early_sibling(run) && !effect.place.selects_value() &&
+         std::ranges::none_of(history.baseline.standard->contract.accepted, accepts_loss) &&
+         falls_short(history, effect, run);
 }
 
 class SiblingState : public EndState {

@@ -9,8 +9,6 @@
 namespace ackboard::trial {
 
 std::uint32_t read_int32(std::string_view bytes);
-// The parameters of a Bind message. A null is empty.
-std::vector<std::string> bound_values(const PostgresMessage& message);
 
 struct PostgresMessage {
   char type = 0;  // the startup message has none
@@ -18,6 +16,9 @@ struct PostgresMessage {
 
   [[nodiscard]] std::string_view body() const { return std::string_view(bytes).substr(type == 0 ? 4 : 5); }
 };
+
+// The parameters of a Bind message. A null is empty.
+std::vector<std::string> bound_values(const PostgresMessage& message);
 
 // The body consists of zero-terminated strings.
 PostgresMessage message_with(char type, std::initializer_list<std::string_view> texts);

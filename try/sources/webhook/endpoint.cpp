@@ -82,12 +82,8 @@ Task<> Endpoint::until_loaded(ConsumerPointer consumer) {
 // Whether a step of a starting process can belong to this request.
 bool Endpoint::has_taken(const Exchange& exchange) const {
   const Consumer& consumer = *exchange.connection->consumer;
-  // A login comes before the query that names the payment.
-  const Run& run = *consumer.run;
-  const bool refuses_login =
-      run.hits < run.faults.size() && run.faults[run.hits].moment.kind == MomentKind::connecting;
   if (listens_early() && traits.names_payment_first && recorder.mentions() == exchange.mentions &&
-      !refuses_login)
+      !consumer.run->awaits_early_step())
     return false;
   ErrorCode closed;
   return unread_bytes(consumer.port, exchange.connection->socket.local_endpoint(closed).port(),

@@ -361,8 +361,7 @@ class WebhookSender : public Source, private SourceContext {
   [[nodiscard]] bool must_outlast_start(const Run& run) const {
     return endpoint_.listens_early() && run.hits < run.faults.size() &&
            (!traits.names_payment_first || !run.is_serial() ||
-            run.faults[run.hits].moment.kind == MomentKind::delivered ||
-            run.faults[run.hits].moment.kind == MomentKind::connecting);
+            run.faults[run.hits].moment.kind == MomentKind::delivered || run.awaits_early_step());
   }
 
   // An endpoint may keep rejecting an additional event, which then has no effect either.
