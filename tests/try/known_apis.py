@@ -294,10 +294,13 @@ class Databases(Trials):
 
 
 class Shop(Trials):
+    url = ""
+
     def shop(self, status, fault, *words, **more):
-        url = self.site.database("create table payments (id text primary key, amount int); "
-                                 "create table seen (id text primary key); create table plans as select 50 as bonus")
-        return self.trial(status, fault, "--database", url, *words, **more)
+        self.url = self.url or self.site.database(
+            "create table payments (id text primary key, amount int); create table seen (id text primary key); "
+            "create table plans as select 50 as bonus")
+        return self.trial(status, fault, "--database", self.url, *words, **more)
 
 
 class Steps(Shop):

@@ -7,6 +7,11 @@
 
 namespace ackboard::trial {
 
+// Whether the job's second copy repeats a step, as it does while it waits for a lock. `before` is an earlier
+// value of Job::seen_of_copy.
+bool is_copy_in_loop(const History& history, const Job& job,
+                     const std::map<MomentKind, std::uint32_t>& before);
+
 class Injector : private TrialContext {
  public:
   Injector(const TrialContext& context, Supervisor& supervisor, Waiter& waiter, EffectProbe& probe)

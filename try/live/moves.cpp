@@ -7,6 +7,13 @@
 
 namespace ackboard::trial {
 
+bool is_copy_in_loop(const History& history, const Job& job,
+                     const std::map<MomentKind, std::uint32_t>& before) {
+  return std::ranges::any_of(job.seen_of_copy, [&](const auto& each) {
+    return each.second > count_of(before, each.first) + history.baseline.sights.size();
+  });
+}
+
 void Injector::announce(Run& run, std::string_view text) {
   recorder.trace(run, std::string(text), StoryLine::Kind::fault);
 }
@@ -252,10 +259,7 @@ Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPoi
   std::map<MomentKind, std::uint32_t> before;
   const auto is_accepted = [&] { return job.seen_of_copy.contains(MomentKind::acknowledged); };
   const Condition is_over = [&] {
-    const auto is_in_loop = [&](const auto& each) {
-      return each.second > count_of(before, each.first) + history.baseline.sights.size();
-    };
-    return (is_accepted() && !works_after_ack(history)) || std::ranges::any_of(job.seen_of_copy, is_in_loop);
+    return (is_accepted() && !works_after_ack(history)) || is_copy_in_loop(history, job, before);
   };
   for (const Elapsed since = loop.now(); loop.is_ok();) {
     co_await waiter_.until_blocked(receiver, race_window(), is_over);

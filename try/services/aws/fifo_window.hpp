@@ -25,12 +25,15 @@ class FifoWindow : private TrialContext {
     recorder.trace(recorder.run_of(job),
                    "The MessageDeduplicationId is known, so " + name + " drops the message.");
     if (job.run >= history.fault_free_runs) return false;
-    traits.notes.insert("Without any fault, two messages to " + name +
-                        " had one MessageDeduplicationId, so only the first was delivered. Derive that ID "
-                        "from the payment and the kind of message.");
-    if (first->second.job != job.id)
+    if (first->second.job == job.id) {
+      traits.conditions["the second message of a payment to " + name + " may be dropped"] =
+          "Two messages of one payment to " + name +
+          " have the same MessageDeduplicationId, so only the first is delivered. If both matter, add the "
+          "kind of message to that ID.";
+    } else {
       traits.certain_losses["message:" + name] =
           "a message to " + name + " is lost, because another payment has used its MessageDeduplicationId";
+    }
     return false;
   }
 

@@ -192,7 +192,11 @@ class LambdaSource : public Source, private SourceContext {
     loop.spawn(api_.invoke(second, batch));
     while (job.attempts == attempts && !second->is_dead && loop.is_ok())
       co_await loop.changed(Timeouts::kRetirePoll);
-    const Condition has_ended = [&] { return !api_.is_busy(second); };
+    const auto steps = job.seen_of_copy;
+    // Only a duplicate's wait may outlast a lease.
+    const Condition has_ended = [&] {
+      return !api_.is_busy(second) || (run.has_other_types() && is_copy_in_loop(history, job, steps));
+    };
     const Elapsed end = loop.now() + Timeouts::kIdleLimit;
     for (std::size_t before = 0; !has_ended() && before != run.progress() && loop.now() < end;) {
       before = run.progress();

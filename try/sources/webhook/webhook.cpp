@@ -243,14 +243,16 @@ class WebhookSender : public Source, private SourceContext {
   // Each is sent once, when the one before has its response or waits for the paused event.
   Task<ConsumerPointer> send_siblings_beside(Run& run, Message message, ConsumerPointer paused) {
     const ConsumerPointer receiver = receiver_beside(paused);
-    const Condition is_answered = [this] { return overtakers_ == 0; };
+    const Job& job = run.job_of(message);
     for (std::size_t index = 0; receiver && index < events_.siblings.size(); ++index) {
       rival_ = &add_event(run, message);
       rival_->index = index;
       finish_event(*rival_);
       recorder.trace(run, type_sentence(request_for(*rival_).body));
+      const auto before = job.seen_of_copy;
+      const Condition rests = [&] { return overtakers_ == 0 || is_copy_in_loop(history, job, before); };
       send_beside(*rival_, paused);
-      co_await waiter.until_blocked(receiver, waiter.blocked_window(), is_answered);
+      co_await waiter.until_blocked(receiver, waiter.blocked_window(), rests);
     }
     co_return receiver;
   }
