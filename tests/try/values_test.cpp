@@ -49,7 +49,8 @@ class Lookalikes {
                                 "R-%Y-%d",
                                 "until %Y-%m-%d",
                                 "%A at %H:%M",
-                                "plan %j"};
+                                "plan %j",
+                                "[%s]"};
     constexpr std::array<std::int64_t, 8> kDistances{0,    0,        kHour,     -kDay,
                                                      kDay, 8 * kDay, 30 * kDay, -400 * kDay};
     constexpr std::array<std::int64_t, 8> kChanges{kHour, -kHour,   5 * kHour, kDay,
@@ -191,14 +192,15 @@ TEST_CASE("a period from the present may replace a fixed date on any day", "[con
 }
 
 TEST_CASE("the dates of an event may be renewed after the clock has skipped", "[contract]") {
-  const std::string handler = new_row("(select ends from temp.event)");
+  const std::string handler =
+      new_row(GENERATE("(select ends from event)", "(select json_array(ends - 2592000, ends) from event)"));
   Shop shop = strict_shop(
       {kTable +
            std::string("create temp table event as select strftime('%s', 'now', '+30 days') - 40 as ends"),
        handler});
   shop.skip(2 * kHour);
   CHECK(shop.after("update event set ends = ends + 3600;" + handler) == passes());
-  CHECK(shop.after("update event set ends = ends + 7200;" + handler) == too_much("t.x"));
+  CHECK(is_break(shop.after("update event set ends = ends + 7200;" + handler).outcome));
 }
 
 TEST_CASE("a shared row may show the time of its last change, and a total may begin each day", "[contract]") {
@@ -244,8 +246,9 @@ TEST_CASE("an effect is compared as written, and a stored placeholder keeps its 
 
 TEST_CASE("a number of a series may spell the date", "[contract]") {
   const std::string serial = "(strftime('%Y%m') - 12 + (select count(*) from t))";
+  const std::string receipt = "printf('R-%d-%02d', " + serial + " / 100, " + serial + " % 100)";
   for (const Shop::Design& design :
-       {Shop::Design{kTable, new_row("printf('R-%d-%02d', " + serial + " / 100, " + serial + " % 100)")},
+       {Shop::Design{kTable, new_row(receipt)},
         Shop::Design{kTable + std::string("insert into t values (1, strftime('%Y%m') - 11)"),
                      "update t set x = x + 1"}}) {
     Shop shop = strict_shop(design);

@@ -9,7 +9,7 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr double kZoneStepSeconds = 1'800;
+constexpr double kZoneStepSeconds = 1'800, kWidestZoneSeconds = 15 * kHourSeconds;
 // A snapshot's time is rounded down, and a server's clock may differ a little.
 constexpr double kClockErrorSeconds = 2;
 constexpr const char* kClockCharacters = "0123456789:.";
@@ -84,6 +84,7 @@ bool may_start_time(const std::string& text, std::size_t at) {
 struct TimeInText {
   double seconds = 0;  // since 1970, or since midnight
   bool has_date = true;
+  bool is_number = false;  // it may also be an amount or an ID
 };
 
 struct SplitValue {
@@ -91,13 +92,26 @@ struct SplitValue {
   std::string rest{};
 };
 
-// Finds ISO dates, timestamps and times of day, however far they are from the present.
+// The digits with which the text starts, if they can be a Unix time in seconds or milliseconds.
+std::string_view unix_time_at(std::string_view text) {
+  const std::string_view digits = text.substr(0, text.find_first_not_of("0123456789"));
+  return (digits.size() == 10 || digits.size() == 13) && (digits[0] == '1' || digits[0] == '2') ? digits : "";
+}
+
+// Finds ISO dates, timestamps, Unix times and times of day, however far they are from the present.
 SplitValue split_at_times(const FactValue& value) {
-  if (value.unix_time_s) return {{{*value.unix_time_s}}};
+  if (value.unix_time_s) return {{{*value.unix_time_s, true, value.number.has_value()}}};
+  if (value.number) return {{}, value.text};
   SplitValue split;
   const std::string& text = value.written;
   for (std::size_t at = 0; at < text.size();) {
     const std::string_view rest = may_start_time(text, at) ? std::string_view(text).substr(at) : "";
+    if (const std::string_view digits = unix_time_at(rest); !digits.empty()) {
+      split.times.push_back({number_in(digits).value_or(0) / (digits.size() == 10 ? 1 : 1'000), true, true});
+      split.rest += kAnyClock;
+      at += digits.size();
+      continue;
+    }
     const bool has_date = has_shape(rest, kDateShape);
     if (!has_date && !has_shape(rest, "00:00")) {
       split.rest += text[at++];
@@ -114,14 +128,16 @@ SplitValue split_at_times(const FactValue& value) {
   return split;
 }
 
+bool is_near(double time_s, const Present& present, double zones_s = kWidestZoneSeconds) {
+  return time_s > present.begin_s - zones_s && time_s < present.latest_s() + zones_s;
+}
+
 // When a clock showed this time, if that can be shortly before the end of its run. The time may be in any
 // zone, or whole days away.
-std::optional<double> stamped_at(const TimedValue& time) {
+std::optional<double> stamped_at(double time_s, const Present& present) {
   constexpr double kLongestStartSeconds = 900;
-  const auto& [value, present] = time;
-  if (!value.unix_time_s) return std::nullopt;
   const double age_s =
-      std::remainder(present.end_s - *value.unix_time_s, value.is_present ? kZoneStepSeconds : kDaySeconds);
+      std::remainder(present.end_s - time_s, is_near(time_s, present) ? kZoneStepSeconds : kDaySeconds);
   if (age_s < -kClockErrorSeconds || age_s > kLongestStartSeconds) return std::nullopt;
   return present.end_s - age_s;
 }
@@ -136,9 +152,7 @@ class ClockMove {
         // It is midnight somewhere every half hour, which must not excuse an extra day in a short trial. If
         // it was the consumer's own midnight, the control run shows that.
         has_any_zone_(both_.end_s - both_.begin_s >= kHourSeconds || usual.value.is_present ||
-                      usual.value.text.find(kAnyDate) != std::string::npos),
-        may_be_amount_(usual.value.number && !usual.value.is_present && !stamped_at(usual)),
-        stamp_s_(stamped_at(usual)) {}
+                      usual.value.text.find(kAnyDate) != std::string::npos) {}
 
   [[nodiscard]] bool has_midnight() const {
     return has_any_zone_ ? both_.may_have_midnight()
@@ -174,13 +188,14 @@ class ClockMove {
   // The times in the built-in events are constant until the trial skips time.
   [[nodiscard]] bool is_stamped_again(const TimeInText& usual, double shift) const {
     const bool is_rounded = std::fmod(usual.seconds, kZoneStepSeconds) == 0;
-    return stamp_s_ && !is_rounded && shift > earliest_stamp_s() &&
-           *stamp_s_ + shift <= to_.end_s + kClockErrorSeconds;
+    const std::optional<double> stamp_s = stamped_at(usual.seconds, from_);
+    return usual.has_date && stamp_s && !is_rounded && shift > earliest_stamp_s() &&
+           *stamp_s + shift <= to_.end_s + kClockErrorSeconds;
   }
 
   [[nodiscard]] bool moves_by(const TimeInText& usual, double shift, double slack_s) const {
     if (usual.has_date && ticks_by(shift, kDaySeconds)) return true;
-    if (may_be_amount_) return false;
+    if (usual.is_number && !is_near(usual.seconds, from_) && !stamped_at(usual.seconds, from_)) return false;
     const double error_s = std::max(slack_s, kClockErrorSeconds);
     constexpr std::array<double, 6> kUnits{60, 300, 600, 900, 1'800, kHourSeconds};
     return (shift >= least_s() - error_s && shift <= most_s() + error_s) ||
@@ -205,8 +220,7 @@ class ClockMove {
   }
 
   Present from_, to_, both_;
-  bool has_any_zone_, may_be_amount_;
-  std::optional<double> stamp_s_;
+  bool has_any_zone_;
 };
 
 }  // namespace
@@ -276,9 +290,9 @@ FactValue read_value(const std::string& written, const Present& present, DateSha
 
 bool is_present_time(const std::string& value, const Present& present) {
   const bool is_date = value.size() == kDateShape.size() && has_shape(value, kDateShape);
-  const double zones_s = (is_date ? 27 : 15) * kHourSeconds;  // a date stands for its noon
   const std::optional<double> time = time_in(value, std::llround(present.end_s));
-  return time && *time > present.begin_s - zones_s && *time < present.latest_s() + zones_s;
+  // A date stands for its noon.
+  return time && is_near(*time, present, kWidestZoneSeconds + (is_date ? kDaySeconds / 2 : 0));
 }
 
 bool has_time(const FactValue& value) { return value.is_masked() || !split_at_times(value).times.empty(); }
@@ -305,7 +319,8 @@ TimeMatch match_times(const TimedValue& usual, const TimedValue& actual, double 
 }
 
 bool shows_running_clock(const TimedValue& time) {
-  return time.value.is_present && stamped_at(time) >= time.present.begin_s - kClockErrorSeconds;
+  return time.value.is_present && stamped_at(time.value.unix_time_s.value_or(0), time.present) >=
+                                      time.present.begin_s - kClockErrorSeconds;
 }
 
 bool is_later(const FactValue& one, const FactValue& other) {
