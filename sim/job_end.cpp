@@ -85,6 +85,30 @@ EffectSet effects_of_other_statuses(const EndRules& rules, const JobEffects& job
   return others;
 }
 
+// A handler whose `on_giving_up` has ended the job in a listed status owes nothing more. This returns the
+// job's transitions without those of that handler.
+std::uint32_t binding_transitions(const EndRules& rules, const JobEffects& job) {
+  const std::vector<StatusRules::Transition>& all = rules.statuses.transitions;
+  std::uint32_t binding = job.transitions;
+  for (std::size_t last = 0; last < all.size(); ++last) {
+    const StatusRules::Transition& end = all[last];
+    if (!end.is_giving_up || (job.transitions >> last & 1U) == 0 || !job.standing[end.status] ||
+        !rules.listed[end.status] || rules.required[end.status])
+      continue;
+    for (std::size_t at = 0; at < all.size(); ++at) {
+      if (all[at].queue == end.queue && !all[at].is_giving_up && all[at].status != end.status)
+        binding &= ~(1U << at);
+    }
+  }
+  return binding;
+}
+
+// The effects that the transitions of a job in an allowed outcome still call for.
+EffectSet owed_after_recovery(const EndRules& rules, JobEffects job) {
+  job.transitions = binding_transitions(rules, job);
+  return owed_after(rules.statuses, job, rules.statuses.all).to_apply;
+}
+
 JobEnd end_with_status(const EndRules& rules, const JobEffects& job) {
   const StatusRules& statuses = rules.statuses;
   const EffectSet written = EffectSet(job.standing).reset(statuses.first), gone = job.undone & ~job.standing;
@@ -95,7 +119,10 @@ JobEnd end_with_status(const EndRules& rules, const JobEffects& job) {
       lacking.any() ? owed_after(statuses, job, job.standing).to_apply & lacking : lacking;
   const bool has_effects = (written & ~statuses.all & ~job.waived).any();
   JobEnd end;
-  end.outcome = matching_outcome(rules, job);
+  // The empty outcome does not fit a job that has stopped between two statuses.
+  const bool is_stuck = (job.standing & rules.listed).none() && (written & statuses.all).any() &&
+                        (lacking & statuses.all).any();
+  if (!is_stuck) end.outcome = matching_outcome(rules, job);
   end.is_wrong = !rules.allowed.empty() && !end.outcome;
   end.is_declined = job.is_declined;
   end.is_undone = gone.any() && (end.outcome || is_subset(gone, owed.to_undo) ||
@@ -105,6 +132,8 @@ JobEnd end_with_status(const EndRules& rules, const JobEffects& job) {
   end.missing = end.is_undone || end.is_declined ? (of_present_status | job.must_apply) & ~job.applied
                 : is_recovered                   ? lacking & owed.to_apply
                                                  : lacking;
+  if (is_recovered && !end.is_undone && !end.is_declined && end.missing.any())
+    end.missing &= owed_after_recovery(rules, job);
   if (end.outcome) {
     end.not_undone &= ~rules.listed;
     if ((end.missing & statuses.all).none()) end.missing &= ~effects_of_other_statuses(rules, job);

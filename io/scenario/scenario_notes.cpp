@@ -12,6 +12,7 @@
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "sim/parts/effect_notes.hpp"
 
 namespace ackboard {
 namespace {
@@ -114,6 +115,35 @@ std::string why_pointless(const Goal& goal) {
   return {};
 }
 
+// A status that no outcome lists is ignored, which matters if no step leads out of it.
+std::string unlisted_final_status(const Board& board) {
+  for (const Part& origin : board.parts) {
+    const EndRules& rules = origin.end_rules;
+    if (rules.allowed.empty()) continue;
+    EffectSet final_ones = rules.statuses.all & ~rules.listed;
+    final_ones.reset(rules.statuses.first);
+    for (const StatusRules::Flow& flow : rules.statuses.flows) {
+      for (const StatusRules::Step& step : flow.steps) {
+        if (step.transition && step.effect) final_ones &= ~EffectSet(step.from).reset(*step.effect);
+      }
+    }
+    for (std::size_t at = 0; at < origin.effects.size(); ++at) {
+      if (final_ones[at])
+        return "do not list the status `" + origin.effects[at].name +
+               "`, so a job that ends in it is judged only by its other effects";
+    }
+  }
+  return {};
+}
+
+// Such a doubt is about damage that no goal counts, so another variant without it does not excuse it.
+std::string doubt_about_effects(const Board& board, const Part& part) {
+  for (const BoardStep& step : part.steps) {
+    if (const Sentence doubt = doubt_about_effect(board, part, step); !doubt.empty()) return said(doubt);
+  }
+  return {};
+}
+
 }  // namespace
 
 void NoteCollector::add(const Variant& variant) {
@@ -123,6 +153,13 @@ void NoteCollector::add(const Variant& variant) {
       const Member& member = parts->members[at];
       const PartKind& kind = *board.parts[at].kind;
       add_params(board, at, kind.params(), member.value, "board." + member.name, kind.lacks);
+      const Node* const handler = member.value.find("handler");
+      if (const std::string doubt = doubt_about_effects(board, board.parts[at]);
+          handler != nullptr && !doubt.empty())
+        notes_.push_back({handler->place,
+                          "board." + member.name + ".handler",
+                          doubt + " (in variant " + in_quotes(variant.name) + ")",
+                          {}});
     }
   }
   if (const Node* links = variant.document.find("links")) {
@@ -136,6 +173,8 @@ void NoteCollector::add(const Variant& variant) {
                  "faults." + std::to_string(at));
     }
   }
+  if (const Node* outcomes = variant.document.find("outcomes"))
+    add_value(*outcomes, "outcomes", unlisted_final_status(board));
   add_goals(variant);
 }
 
@@ -219,6 +258,11 @@ void NoteCollector::add_overridden(const VariantPatch& patch,
 }
 
 std::vector<Problem> NoteCollector::take() {
+  // A note that holds for every variant names none.
+  std::erase_if(notes_, [this](const Problem& note) {
+    const auto common = values_.find({note.place, note.path});
+    return common != values_.end() && !common->second.empty() && note.message.starts_with(common->second);
+  });
   for (auto& [key, why] : values_) {
     if (!why.empty()) notes_.push_back({key.first, key.second, std::move(why), {}});
   }

@@ -306,8 +306,8 @@ void lay_out_relay(Board& board, PartId id) {
 extern const PartKind relay_part;
 const PartKind relay_part = part_kind<RelayParams, RelayState>({
     .name = "relay",
-    .meaning =
-        "An outbox relay: it reads a database's outbox and publishes the messages to a broker, in order.",
+    .meaning = "An outbox relay: it publishes the unsent rows of a database's outbox to a broker, in order, "
+               "and has no cursor that could skip a late commit.",
     .role = Role::relay,
     .params = relay_params,
     .defaults = [] { return std::any(RelayParams{}); },
