@@ -6,6 +6,7 @@
 #include "explain/diagram/event_words.hpp"
 #include "explain/story/claims.hpp"
 #include "explain/story/detour.hpp"
+#include "explain/story/mistake.hpp"
 #include "explain/story/outcome.hpp"
 #include "explain/story/webhook.hpp"
 
@@ -203,6 +204,10 @@ class Headline {
 
   void tell_end_state() {
     if (harm_.empty()) harm_ = lack_words(events_.missing);
+    if (const std::string flaw = why_always_lost(chronicle_, track_); !flaw.empty()) {
+      reason_ = flaw;
+      return trigger_.clear();
+    }
     if (!cause_.harm.evidence.empty()) return make_room_for_mistake();
     if (events_.undo != kNoEntry && track_.standing.effects().any()) return tell_undo();
     if (events_.missing.none() && tell_scan()) return;

@@ -15,6 +15,7 @@
 #include "explain/story/webhook.hpp"
 #include "io/text/unit_text.hpp"
 #include "sim/part_kind.hpp"
+#include "sim/parts/broker.hpp"
 #include "sim/step_kind.hpp"
 
 namespace ackboard {
@@ -22,9 +23,18 @@ namespace {
 
 // ---- why the record did not stop a repeat ----
 
-bool has_step(const Part& part, StepRole role) {
-  return std::any_of(part.steps.begin(), part.steps.end(),
-                     [role](const BoardStep& step) { return step.kind->role == role; });
+const BoardStep* first_step_with(const Part& part, StepRole role) {
+  const auto found = std::find_if(part.steps.begin(), part.steps.end(),
+                                  [role](const BoardStep& step) { return step.kind->role == role; });
+  return found == part.steps.end() ? nullptr : &*found;
+}
+
+bool has_step(const Part& part, StepRole role) { return first_step_with(part, role) != nullptr; }
+
+const BoardStep& step_that_applies(const Part& part, std::uint8_t effect) {
+  return *std::find_if(part.steps.begin(), part.steps.end(), [effect](const BoardStep& step) {
+    return has_effect(step.role) && step.effect == effect;
+  });
 }
 
 // Who keeps the record says so: the consumer's database, or the consumer itself where it has none.
@@ -66,7 +76,10 @@ std::string why_not_in_record(KeyOf key) {
 }
 
 // Somebody else's system knows a payment by the key that it is given, and by nothing of ours.
-std::string why_not_recognized(const Part& consumer, std::uint8_t effect, const std::string& asked) {
+std::string why_not_recognized(const Part& consumer, std::uint8_t effect, const Part& service) {
+  const std::string& asked = service.name;
+  if (find_param_value(service, "idempotency_keys") == Value{false})
+    return say("{1} does not support idempotency keys", {asked});
   const auto call =
       std::find_if(consumer.steps.begin(), consumer.steps.end(), [effect](const BoardStep& step) {
         return step.kind->role == StepRole::calls && step.effect == effect;
@@ -87,7 +100,7 @@ std::string why_not_recognized(const Part& consumer, std::uint8_t effect, const 
     case KeyOf::business_id:
       break;
   }
-  return say("{1} does not support idempotency keys", {asked});
+  return say("{1} processed it again", {asked});
 }
 
 bool came_with_new_id(const Chronicle& chronicle, const JobTrack& track, EntryId again) {
@@ -97,18 +110,39 @@ bool came_with_new_id(const Chronicle& chronicle, const JobTrack& track, EntryId
          (chronicle[cause].detail & kNewId) != 0;
 }
 
+// A broker that assigns message IDs renews one at each redrive, and a producer at each publish. A relay keeps
+// the ID of an outbox row, which the trace does not name; the result is then empty.
+std::optional<bool> has_same_message_id(const Chronicle& chronicle, const JobTrack& track,
+                                        const DeliveryTrack& first, const DeliveryTrack& repeat) {
+  const PartId broker = chronicle[repeat[What::sent]].part;
+  if (chronicle.board().params<BrokerParams>(broker).names_messages) {
+    const std::span<const EntryId> all = chronicle.entries_of(track.job);
+    return first.message == repeat.message && std::none_of(all.begin(), all.end(), [&](EntryId id) {
+             return chronicle[id].what == What::redriven && first[What::sent] < id && id < repeat[What::sent];
+           });
+  }
+  if (track.message(first.message).publish == track.message(repeat.message).publish) return true;
+  return chronicle.board().parts[index(broker)].origin == broker ? std::optional(false) : std::nullopt;
+}
+
 // Whether both know what the other recorded.
 bool share_record(const Board& board, const Part& one, const Part& other) {
   return &board.record_keeper(one) == &board.record_keeper(other);
 }
 
-// The repeat looked nothing up before its effect, but some step of its handler records the key.
+// The handler records the key, but the repeat came to no step that could have found it in time.
+std::string why_looked_too_late(const Chronicle& chronicle, const Part& consumer, EntryId again) {
+  const BoardStep* const check = first_step_with(consumer, StepRole::looks_up);
+  const BoardStep& late = check != nullptr ? *check : *first_step_with(consumer, StepRole::records);
+  const BoardStep& effect = step_that_applies(consumer, chronicle[again].detail);
+  if (&late < &effect) return say("its key was not in the deduplication table");
+  return say("nothing looks for the key before the {1}, because `{2}` comes after `{3}`",
+             {effect_noun(chronicle, again), late.kind->name, effect.kind->name});
+}
+
+// The repeat inserted its key before its effect counted.
 std::string why_recorded_in_vain(const Chronicle& chronicle, const DeliveryTrack& first,
-                                 const DeliveryTrack& repeat, EntryId again) {
-  if (!repeat.has(What::key_recorded) || repeat[What::key_recorded] > again) {
-    return say("its key is recorded only after the {1}, in a commit of its own",
-               {effect_noun(chronicle, again)});
-  }
+                                 const DeliveryTrack& repeat) {
   const Part& consumer = chronicle.part_of(repeat[What::attempt_started]);
   const bool was_there = first.has(What::key_recorded) || first.has(What::key_taken_up);
   if (was_there && !has_unique_record(chronicle.board(), consumer))
@@ -144,36 +178,39 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
   const DeliveryTrack& first = track.delivery(chronicle[before]);
   const bool is_forgotten = has_forgotten(
       chronicle, asked.role == Role::called ? asked : chronicle.board().record_keeper(other), first, again);
-  const bool remembers =
-      asked.role == Role::called || has_step(part, StepRole::records) || has_step(part, StepRole::looks_up);
-  if (remembers && came_with_new_id(chronicle, track, again)) return say("it came with a new business id");
-  if (is_forgotten)
-    return say("{1} had forgotten its key by then",
-               {asked.role == Role::called ? asked.name : say("the deduplication table")});
-  if (asked.role == Role::called) return why_not_recognized(part, chronicle[again].detail, asked.name);
+  const DeliveryTrack& repeat = track.delivery(chronicle[again]);
+  const auto came_first = [&](What what) { return repeat.has(what) && repeat[what] < again; };
+  const bool is_call = asked.role == Role::called, looked = came_first(What::key_not_found);
+  const BoardStep* const record = first_step_with(part, StepRole::records);
   const std::string noun = effect_noun(chronicle, before);
   const std::string effect = nth > 2 ? say("the {1}s before it", {noun}) : say("the first {1}", {noun});
-  if (!remembers) return say("nothing remembered {1}", {effect});
+  // What became of a key matters only if some step stores it, and some step looks for it in time.
+  if (!is_call && record == nullptr)
+    return looked ? say("its check found nothing, because no step records the key")
+                  : say("nothing remembered {1}", {effect});
+  if (!is_call && !looked && !came_first(What::key_recorded) && !came_first(What::key_taken_up))
+    return why_looked_too_late(chronicle, part, again);
+  const KeyOf key = is_call ? step_that_applies(part, chronicle[again].detail).key : record->key;
+  const bool has_same_key = key == KeyOf::business_id || key == KeyOf::entity ||
+                            (key == KeyOf::message_id &&
+                             has_same_message_id(chronicle, track, first, repeat).value_or(is_forgotten));
+  if ((record != nullptr || has_same_key) && came_with_new_id(chronicle, track, again))
+    return say("it came with a new business id");
+  if (is_forgotten && has_same_key)
+    return say("{1} had forgotten its key by then", {is_call ? asked.name : say("the deduplication table")});
+  if (is_call) return why_not_recognized(part, chronicle[again].detail, asked);
   if (!share_record(chronicle.board(), part, other)) {
     return say("the deduplication table of {1} did not have {2}, which {3} made",
                {part.name, effect, other.name});
   }
-  const DeliveryTrack& repeat = track.delivery(chronicle[again]);
-  if (repeat.has(What::key_taken_up) && repeat[What::key_taken_up] < again)
+  if (came_first(What::key_taken_up))
     return say("its key was in the deduplication table without a result, so its handler continued");
-  const auto record = std::find_if(part.steps.begin(), part.steps.end(), [](const BoardStep& step) {
-    return step.kind->role == StepRole::records;
-  });
-  if (record != part.steps.end() && record->key != KeyOf::business_id && record->key != KeyOf::entity)
-    return why_not_in_record(record->key);
-  const bool looked = repeat.has(What::key_not_found) && repeat[What::key_not_found] < again;
-  if (looked && has_step(part, StepRole::records)) {
-    return why_nothing_found(first, repeat[What::key_not_found],
-                             nth > 2 ? say("the {1} before it", {noun}) : effect);
-  }
-  if (!has_step(part, StepRole::records))
-    return say("its check found nothing, because no step records the key");
-  return why_recorded_in_vain(chronicle, first, repeat, again);
+  if (!came_first(What::key_recorded) && first_step_with(part, StepRole::looks_up)->key != record->key)
+    return say("`check` and `record` use different keys");
+  if (!has_same_key) return why_not_in_record(record->key);
+  if (!looked) return why_recorded_in_vain(chronicle, first, repeat);
+  return why_nothing_found(first, repeat[What::key_not_found],
+                           nth > 2 ? say("the {1} before it", {noun}) : effect);
 }
 
 // ---- why there was a repeat ----

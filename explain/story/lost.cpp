@@ -6,6 +6,7 @@
 #include "explain/story/comeback.hpp"
 #include "explain/story/detour.hpp"
 #include "explain/story/draft.hpp"
+#include "explain/story/mistake.hpp"
 #include "explain/story/outcome.hpp"
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
@@ -479,6 +480,13 @@ class LostWrite {
 
   // The repeat was stopped by a key whose effect never came.
   Story tell_recorded_first(const MessageTrack& message, const DeliveryTrack& repeat) {
+    if (const std::string flaw = why_always_lost(chronicle_, track_); !flaw.empty()) {
+      draft_.clause().say(
+          "{1} skipped it as a duplicate {2}",
+          {chronicle_.part_of(repeat[What::attempt_started]).name, at_time(repeat[What::suppressed])});
+      draft_.mention(repeat[What::key_recorded]).clause().say("{1}", {flaw});
+      return finish(message.gone);
+    }
     if (const DeliveryTrack* const others = recorded_by_others(repeat)) {
       draft_.clause().say(
           "{1} skipped it as a duplicate {2}, because {3} had recorded the same key in their shared table",

@@ -41,7 +41,12 @@ class MistakeFinder {
     if (Mistake found = race(first, again); !found.words.empty()) return found;
     const std::vector<BoardStep>& steps = worker_at(again).steps;
     if (is_same_delivery(first, again) || is_call(again)) return {};
+    // A guard stops only the writes that are not committed before it.
+    bool is_open = false, is_written = false;
     for (const BoardStep& step : steps) {
+      is_open = step.role == StepRole::opens || (is_open && step.role != StepRole::closes);
+      is_written = is_written || (has_effect(step.role) && step.effect == chronicle_[again].detail);
+      if (is_written && !is_open) break;
       if (step.kind->sets_status && step.from.empty())
         return {say("no guard protects the status `{1}`", {name_at(step.effect)}), {again}};
       if (std::count(step.from.begin(), step.from.end(), step.effect) > 0)
@@ -186,9 +191,13 @@ class MistakeFinder {
         chronicle_[first].part != chronicle_[second].part || is_status_in(first) != is_status_in(second))
       return {};
     // A guarded transition is meant to replace a status, unless the job keeps work that belongs to the old
-    // one.
+    // one and that no step of this worker undoes.
     const auto is_left_over = [&](EntryId id) {
-      return is_same_delivery(id, first) && track_.standing.stands(chronicle_[id].detail) &&
+      const auto undoes_it = [&](const BoardStep& each) {
+        return each.undoes && each.effect == chronicle_[id].detail;
+      };
+      return std::none_of(worker.steps.begin(), worker.steps.end(), undoes_it) &&
+             is_same_delivery(id, first) && track_.standing.stands(chronicle_[id].detail) &&
              !share_an_outcome(chronicle_[id].detail, step->effect);
     };
     if (worker.drafted == worker_at(first).drafted ||
@@ -213,6 +222,22 @@ class MistakeFinder {
     });
   }
 
+  // Whether a guard on the way to the step that wrote this status rejects it.
+  [[nodiscard]] bool shuts_out_retries(EntryId written) const {
+    const Part& worker = worker_at(written);
+    const std::uint8_t status = chronicle_[written].detail;
+    bool is_rejected = false;
+    for (std::size_t at = 0; at < worker.steps.size(); ++at) {
+      const BoardStep& step = worker.steps[at];
+      if (!step.from.empty() && std::count(step.from.begin(), step.from.end(), status) == 0)
+        is_rejected = true;
+      // The last step of `on_giving_up` leaves no work for a retry.
+      if (step.kind->sets_status && step.effect == status)
+        return is_rejected && (at < worker.handler_steps || at + 1 < worker.steps.size());
+    }
+    return false;
+  }
+
   // A status can be committed together with the database's work, but not with the undo of a call. For that,
   // the guard must let a later delivery through.
   [[nodiscard]] Mistake stopped_by_own_status(EntryId written, EntryId stopped) const {
@@ -222,6 +247,13 @@ class MistakeFinder {
         return {say("the guard of {1} rejects `{2}`, so no retry undoes `{3}`",
                     {worker.drafted, name_in(stopped), name_at(step.effect)}),
                 {written, stopped, last_write_of(step.effect)}};
+    }
+    for (const BoardStep& step : worker.steps) {
+      if (step.undoes && track_.standing.stands(step.effect) &&
+          &step < worker.steps.data() + worker.handler_steps)
+        return {
+            say("`{1}` was committed before the undo, so its guard stopped the retry", {name_in(written)}),
+            {written, stopped}};
     }
     return {say("`{1}` was committed early, so its guard stopped the retry", {name_in(written)}),
             {written, stopped}};
@@ -237,7 +269,8 @@ class MistakeFinder {
       const std::string& worker = worker_at(id).drafted;
       if (what == What::error_ignored) return {say("{1} only logged the error", {worker}), {id}};
       const auto own = std::find_if(writes_.begin(), writes_.end(), [&](EntryId write) {
-        return write < id && is_status_in(write) && worker_at(write).drafted == worker;
+        return write < id && is_status_in(write) && worker_at(write).drafted == worker &&
+               shuts_out_retries(write);
       });
       if (own != writes_.end()) return stopped_by_own_status(*own, id);
       if (!track_.standing.stands(chronicle_[id].detail))
@@ -274,6 +307,34 @@ Mistake mistake_behind_end(const Chronicle& chronicle, const JobTrack& track) {
     return end.is_declined ? Mistake{} : MistakeFinder(chronicle, track).early_acknowledgment();
   return end.is_wrong || end.is_partial || end.missing.any() ? MistakeFinder(chronicle, track).of_end()
                                                              : Mistake{};
+}
+
+std::string why_always_lost(const Chronicle& chronicle, const JobTrack& track) {
+  if (chronicle.board().effects_of(track.job).empty()) return say("no step of the handler does the work");
+  for (const MessageTrack& message : track.messages) {
+    for (const DeliveryTrack& each : message.deliveries) {
+      if (!each.has(What::key_recorded) || each[What::suppressed] < each[What::key_recorded]) continue;
+      const std::span<const BoardStep> steps = chronicle.part_of(each[What::attempt_started]).handler();
+      const auto record = std::find_if(steps.begin(), steps.end(),
+                                       [](const BoardStep& step) { return step.role == StepRole::records; });
+      const auto count_before = [&](StepRole role) {
+        return std::count_if(steps.begin(), record,
+                             [role](const BoardStep& step) { return step.role == role; });
+      };
+      bool is_committed = count_before(StepRole::opens) == count_before(StepRole::closes), has_found = false;
+      for (auto step = record; step != steps.end(); ++step) {
+        is_committed = is_committed || step->role == StepRole::closes;
+        has_found = has_found || (is_committed && step->role == StepRole::looks_up &&
+                                  step->key_space == record->key_space && step->key == record->key);
+        const bool is_work =
+            has_effect(step->role) || step->role == StepRole::publishes || step->role == StepRole::closes;
+        if (has_found && is_work)
+          return say(
+              "`check` comes after `record`, so it found the key that the same delivery had just recorded");
+      }
+    }
+  }
+  return {};
 }
 
 Mistake mistake_behind_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId first,

@@ -17,6 +17,9 @@ struct Mistake {
 // Why the job has effects that exclude each other, lacks some, or was canceled.
 Mistake mistake_behind_end(const Chronicle& chronicle, const JobTrack& track);
 
+// Why the job's handler loses it even without a fault. Empty if it does not.
+std::string why_always_lost(const Chronicle& chronicle, const JobTrack& track);
+
 // Why the write `again` repeated the write `first`.
 Mistake mistake_behind_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId first,
                                  EntryId again);

@@ -47,8 +47,10 @@ std::string nearest_outcome_words(const Board& board, const JobTrack& track) {
   const EffectSet& standing = track.standing.effects();
   const EndRules::Allowed& nearest = nearest_outcome(rules, standing);
   const std::string& name = board.outcomes[nearest.outcome].name;
+  // If no listed effect differs, the job is stuck in an unlisted status.
+  const EffectSet judged = (standing & rules.listed) == nearest.effects ? rules.statuses.all : rules.listed;
   const std::string missing = effect_list(board, track.job, nearest.effects & ~standing),
-                    extra = effect_list(board, track.job, standing & rules.listed & ~nearest.effects);
+                    extra = effect_list(board, track.job, standing & judged & ~nearest.effects);
   if (extra.empty()) return say("the nearest outcome is `{1}`, which also needs {2}", {name, missing});
   if (missing.empty()) return say("the nearest outcome is `{1}`, which does not allow {2}", {name, extra});
   return say("the nearest outcome is `{1}`, which also needs {2} and does not allow {3}",
@@ -83,6 +85,11 @@ Cause tell_wrong_outcome(const Chronicle& chronicle, const JobTrack& track) {
   if (const EffectSet listed = track.standing.effects() & rules.listed; listed.any()) {
     head.say("{1} ended with {2}, which is not an allowed outcome",
              {job, effect_list(board, track.job, listed)});
+  } else if (const EffectSet status =
+                 (track.standing.effects() & rules.statuses.all).reset(rules.statuses.first);
+             status.any()) {
+    head.say("{1} is stuck in the status {2}, which is not an allowed outcome",
+             {job, effect_list(board, track.job, status)});
   } else {
     head.say("{1} ended with none of the listed effects, which is not an allowed outcome", {job});
   }

@@ -32,7 +32,7 @@ TEST_CASE("the record does not help where it comes after the effect, in a commit
   CHECK(told_patched(kBoard, one_job(apart, crash_once("before", "record"))) ==
         Sentences{"Job 1 was charged at 0.151 s and again at 0.308 s: payments crashed at 0.151 s after the "
                   "second step `begin` and before step `record`, the broker delivered it again at 0.158 s, "
-                  "and its key is recorded only after the charge, in a commit of its own."});
+                  "and nothing looks for the key before the charge, because `record` comes after `effect`."});
 }
 
 TEST_CASE("the record does not help without a unique key, or if nothing is recorded") {
