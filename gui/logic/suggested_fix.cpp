@@ -7,7 +7,6 @@
 #include "io/document/node_edit.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/say.hpp"
-#include "io/values/goal_text.hpp"
 #include "verdict/repair/brief_repair.hpp"
 #include "verdict/repair/code/code.hpp"
 #include "verdict/search/scenario_search.hpp"
@@ -23,16 +22,11 @@ std::optional<BriefRepair> best_change(const Variant& variant, SearchOptions opt
                                        std::chrono::milliseconds budget) {
   auto end = std::chrono::steady_clock::now() + budget / 2;
   options.stop = [&end] { return std::chrono::steady_clock::now() >= end; };
-  const auto is_whole = [](const std::optional<BriefRepair>& found) {
-    return found && found->standing != BriefRepair::Standing::partial;
-  };
-  std::optional<BriefRepair> own = brief_repair(variant, {options}, {kEventsOfSuggestion});
-  if (is_whole(own)) return own;
+  if (std::optional<BriefRepair> own = brief_repair(variant, {options}, {kEventsOfSuggestion})) return own;
   end += budget / 2;
   // The first search has tried the changes that may lose work, whose dead ends would use up this one too.
   const auto loses_nothing = [](const Remedy& change) { return !change.may_lose; };
-  std::optional<BriefRepair> foreign = brief_repair(variant, {options}, {kEventsOfSuggestion, loses_nothing});
-  return is_whole(foreign) || !own ? std::move(foreign) : std::move(own);
+  return brief_repair(variant, {options}, {kEventsOfSuggestion, loses_nothing});
 }
 
 }  // namespace
@@ -46,7 +40,7 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
       best_change(for_own_faults ? *variant : variant_to_search(*variant, false), options, budget);
   if (!best) return std::nullopt;
   const Repair* const found = &best->repair;
-  SuggestedFix fix{session.scenario(), {}, {}, {}};
+  SuggestedFix fix{session.scenario(), {}, {}};
   for (const char* section : {"board", "links"})
     set_member(fix.scenario, section, node_at(found->design.variant.document, section));
   for (const Remedy& change : found->changes) {
@@ -59,8 +53,6 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
           say("{1} This fix sets its “{2}” to {3}. Check that the real system can do that.",
               {change.reason, term_words(setting.name), setting.value}));
   }
-  for (const MeasureKind* measure : found->screening.violated)
-    fix.unfixed.push_back(measure != nullptr ? label_text(*measure) : say("the run never finishes"));
   if (best->standing == BriefRepair::Standing::unchecked)
     fix.changes.push_back(say("Unchecked: the search has not confirmed this change."));
   if (!found->reliance.empty())

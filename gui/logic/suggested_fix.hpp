@@ -16,7 +16,6 @@ struct SuggestedFix {
   Node scenario;                         // for Session::change_variant()
   std::vector<std::string> changes;      // a sentence for each, with its reason
   std::vector<std::string> assumptions;  // changes to external systems, which the user may be unable to make
-  std::vector<std::string> unfixed;      // the labels of the goals that stay violated
   std::vector<std::string> code{};       // for each changed part, its name and then its lines of code
 };
 

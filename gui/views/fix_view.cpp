@@ -11,8 +11,6 @@ bool draw_fix(Player& player, const SuggestedFix& fix) {
   heading(ui, "Suggested fix");
   for (const std::string& change : fix.changes) wrapped(ui.theme.text, ui.fonts.small, "• " + change);
   for (const std::string& change : fix.assumptions) wrapped(ui.theme.warning, ui.fonts.small, "• " + change);
-  for (const std::string& goal : fix.unfixed)
-    wrapped(ui.theme.warning, ui.fonts.small, say("Still violated after this fix: {1}.", {goal}));
   const bool applies = button(ui, "Apply it and search again", ButtonLook::accent, nullptr, "apply fix");
   for (const std::string& code : fix.code) wrapped(ui.theme.text, ui.fonts.small, code);
   if (!applies) return false;

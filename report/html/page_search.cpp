@@ -37,31 +37,29 @@ std::string search_verdict_html(const std::string& verdict, const std::string& t
          "</span>: " + html_text(text) + "</p>";
 }
 
-std::string margins_html(std::vector<ExplainedMargin> margins, const Board& board) {
+std::string margins_html(std::vector<ExplainedMargin> margins, const Variant& variant,
+                         const SearchOptions& options) {
   for (ExplainedMargin& margin : margins) {
     for (std::string* const name : {&margin.where, &margin.culprit})
-      *name = with_curly_quotes(noun_phrase_for(board, *name));
+      *name = with_curly_quotes(noun_phrase_for(variant.board, *name));
   }
-  const std::vector<std::string> tightest = tightest_margin_sentences(margins),
-                                 all = margin_sentences(margins);
-  if (all == tightest) return search_list(all);
-  return search_list(tightest) + "<details><summary>All margins</summary>" + search_list(all) + "</details>";
+  const std::string all = search_list(margin_sentences(margins));
+  return search_list(duration_guarantees(variant, options, margins)) +
+         (all.empty() ? "" : "<details><summary>All margins</summary>" + all + "</details>");
 }
 
-std::string passed_search_html(const VariantSearch& judged, const Assumptions& assumed) {
+std::string passed_search_html(const VariantSearch& judged, const SearchOptions& options) {
   const SearchResult& result = judged.result;
-  std::string tried =
-      "no goal is violated by " +
-      (result.depths.size() > 2 ? all_tried_text(result) : schedules_text(result.depths.back().schedules, 1));
-  if (result.timings.safe > 0) tried += ", nor by " + tried_timings_text(result);
-  const auto length = [](std::optional<Duration> duration) { return exact_text(duration.value_or(0s)); };
+  std::vector<std::string> schedules;
+  for (std::size_t faults = 1; faults < result.depths.size(); ++faults)
+    schedules.push_back(schedules_text(result.depths[faults].schedules, faults));
+  std::string tried = "none of the " + listed(schedules) + " that were tried violates a goal";
+  if (result.timings.safe > 0) tried += ", nor do " + tried_timings_text(result);
   // A search can have other goals than a run, and a margin means nothing without them.
   tried += ". The search has these goals: " + checked_goals_text(judged.stated->goals);
   return search_verdict_html("pass", tried) + search_list(coverage_sentences(judged, *judged.stated)) +
-         margins_html(judged.margins, judged.stated->board) + "<p class=\"note\">The search covered " +
-         coverage_words(judged, judged.stated->board) + " It assumed outages of up to " +
-         length(assumed.outage) + ", pauses of up to " + length(assumed.pause) + ", client retries within " +
-         length(assumed.retry_within) + " and redrives within " + length(assumed.redrive_within) + ".</p>";
+         margins_html(judged.margins, *judged.stated, options) + "<p class=\"note\">The search covered " +
+         coverage_words(judged, judged.stated->board) + "</p>";
 }
 
 std::string counterexample_html(const BrokenGoal& broken, const Sequence& diagram,
@@ -114,10 +112,9 @@ std::string variant_search_html(const Variant& stated, std::uint64_t seed, const
 
 std::string search_result_html(const ScenarioSearch& search, const std::string& command) {
   const VariantSearch& searched = search.variants.front();
-  const SearchOptions options = options_for(*searched.stated, search.options);
   switch (conclusion_of(searched)) {
     case Conclusion::pass:
-      return passed_search_html(searched, options.assumed(searched.stated->board));
+      return passed_search_html(searched, search.options);
     case Conclusion::fail:
       return failed_search_html(searched, search);
     case Conclusion::inconclusive:

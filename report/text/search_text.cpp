@@ -110,14 +110,8 @@ std::string variant_findings(const VariantSearch& search, const ScenarioSearch& 
     if (is_verbose || note.is_gap) text += paragraph(note.label + ": ", printable(note.text), style.columns);
   }
   if (!search.scope.is_file() && (!search.broken.empty() || search.coverage.timed_jobs == 0)) {
-    const Coverage& covered = search.coverage;
-    const bool is_burst = covered.jobs_at_once > 0 && covered.first_jobs == 0 && covered.timed_jobs == 0;
-    text += paragraph(
-        "",
-        (is_burst ? "The file's own jobs pass, but they " + what_jobs_never_do(search.variant->board) + ". "
-                  : "") +
-            "This result is for " + scope_words(search.scope, search.variant->board) + ".",
-        style.columns);
+    text += paragraph("", "This result is for " + scope_words(search.scope, search.variant->board) + ".",
+                      style.columns);
   }
   if (search.coverage.stopped_early && !search.broken.empty())
     text += paragraph(
@@ -133,7 +127,7 @@ std::string variant_findings(const VariantSearch& search, const ScenarioSearch& 
 
 std::string fix_command_text(const VariantSearch& search, const Style& style) {
   const std::string& name = search.variant->name;
-  const std::string purpose = search.fix && search.fix->caveat.empty()
+  const std::string purpose = search.fix && search.fix->is_confirmed
                                   ? "For its code and for other repairs"
                                   : "For repairs that pass the whole search";
   return paragraph(
@@ -162,27 +156,13 @@ std::string warning_paragraphs(const OwnLimits& limits, const Style& style) {
 std::string brief_limits(const VariantSearch& search, const ScenarioSearch& whole, const Style& style) {
   if (has_open_values(*search.variant)) return {};
   const OwnLimits limits = own_limits(search, whole);
-  std::string text =
-      limits.assumed.empty() ? "" : paragraph("Assumed at most: ", limits.assumed + ".", style.columns);
-  text += run_on_list("Not tested", limits.untested, style) + warning_paragraphs(limits, style);
-  const std::vector<ExplainedMargin> margins = tightest_margins(search.margins);
-  if (margins.empty()) {
-    const bool are_all_unlimited = std::all_of(search.margins.begin(), search.margins.end(), has_no_limit);
-    if (!search.margins.empty())
-      text += paragraph("Margins: ",
-                        are_all_unlimited ? unlimited_margins_sentence(search.margins)
-                                          : "No duration that was simulated violates a goal.",
-                        style.columns);
-    return text + hint_paragraph("--verbose lists all margins and limits.", style);
+  std::string text;
+  if (conclusion_of(search) == Conclusion::pass) {
+    for (const std::string& sentence : duration_guarantees(*search.variant, whole.options, search.margins))
+      text += paragraph("- ", printable(sentence), style.columns);
   }
-  text += paragraph("", "Margins for one sampled fault (--verbose lists all). The design stays safe while",
-                    style.columns);
-  for (const ExplainedMargin& margin : margins)
-    text += paragraph("  ",
-                      printable(margin_condition(margin) + " " + exact_text(margin.safe_up_to) + "; " +
-                                margin_beyond(margin)),
-                      style.columns);
-  return text;
+  return text + run_on_list("Not tested", limits.untested, style) + warning_paragraphs(limits, style) +
+         hint_paragraph("--verbose lists all margins and limits.", style);
 }
 
 // What follows the first counterexample, unless the text is verbose. The rest of the result takes

@@ -78,15 +78,12 @@ TEST_CASE("a suggested fix never trades a duplicate for a loss, or a loss for a 
   }
 }
 
-TEST_CASE("the fix for a run also survives a crash elsewhere, or says that it does not") {
+TEST_CASE("the fix for a run also survives a crash elsewhere, or there is none") {
   const auto explained = [](const std::string& file, const std::string& variant) {
     return ackboard_says({"explain", source_path(file), "--variant", variant}).out;
   };
-  const std::string complete = explained("levels/data/nobody-retries.json", "untouched");
-  CHECK(says(complete, R"(Set board.worker.handler to [{"step": "call", "key": "business_id"}, "ack"].)"));
-  CHECK(says(complete, "Fix: (partial) In"));
-  CHECK(says(explained("scenarios/designs/sqs-workers.json", "visibility-30-s"),
-             R"(it still fails the search: other faults violate "Duplicates")"));
+  CHECK_FALSE(contains(explained("levels/data/nobody-retries.json", "untouched"), "Fix:"));
+  CHECK_FALSE(contains(explained("scenarios/designs/sqs-workers.json", "visibility-30-s"), "Fix:"));
 }
 
 TEST_CASE("advice that the budget cannot confirm is marked as unchecked", "[large]") {
@@ -126,7 +123,6 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
     for (const Variant& each : read.scenario.value().variants) {
       if (each.name != variant) continue;
       const FixAdvice fix = fix_for_run(each, 1, {}).value_or(FixAdvice{});
-      CHECK_FALSE(contains(fix.evidence, "the same run still violates"));
       std::string settings;
       for (const FixSetting& change : fix.settings)
         settings += (settings.empty() ? "" : " ") + change.path + "=" + change.value;
@@ -137,11 +133,11 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
   CHECK(contains(advice("older-event-overwrites", "blind"), R"("only_if": "newer")"));
   CHECK(contains(advice("webhook-before-the-order", "answers-200"), R"("if_missing": "requeue")"));
   CHECK(advice("offset-passes-work-in-flight", "own-offset") == R"(board.endpoint.commits="lowest_open")");
-  CHECK(advice("renewal-has-an-end", "default-limit") == R"(board.worker.max_renewal="never")");
   CHECK(advice("sender-never-retries", "deploy") ==
         R"(board.github.dead_letter_queue=true board.github.redrive_every="5 min")");
-  CHECK(advice("function-times-out-in-its-batch", "as-deployed", "board.workflows.idempotency_keys") ==
-        "board.endpoint.batch=15");
+  // A longer renewal or a smaller batch would pass these runs, but other faults would still make duplicates.
+  CHECK(advice("renewal-has-an-end", "default-limit").empty());
+  CHECK(advice("function-times-out-in-its-batch", "as-deployed", "board.workflows.idempotency_keys").empty());
   // An idempotency key alone would pass too, but each full batch would still be killed once.
   CHECK(advice("function-times-out-in-its-batch", "as-deployed").starts_with("board.endpoint.batch=15 "));
   CHECK(advice("marker-released-on-error", "released-crash") ==

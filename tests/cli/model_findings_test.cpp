@@ -104,7 +104,7 @@ TEST_CASE("a function on SQS FIFO stops at a failed message and reports the rest
       says(ackboard_says({"explain", "-", "--verbose"}, own_table).out, "Job 3 was lost: its batch failed"));
   const Answer going_on = answer_to("run", model(name, R"("function": {"rest_of_batch": "handle"})"));
   CHECK(going_on.status == 1);
-  CHECK(says(going_on.out, "stop a batch at its first failure"));
+  CHECK(says(going_on.out, "after job 3, which was published later"));
 }
 
 TEST_CASE("the explanation of a half-done dead letter names the effect that was rolled back") {

@@ -55,7 +55,7 @@ TEST_CASE("a wrong use of a status is an error with its place") {
 TEST_CASE("a key that expires during a forced pause sets a margin", "[large]") {
   const Answer answer = single_faults("search", "a-scan-brings-a-two-day-pause", "with-scan");
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "collector stalls for up to 1 d"));
+  CHECK(says(answer.out, "spot checks pass up to 1 d (then: duplicate). - Client retries"));
   CHECK(single_faults("search", "fix-switches-dunning-off", "correct", R"({"search": null})").status == 0);
 }
 
@@ -181,6 +181,58 @@ TEST_CASE("a pause that is longer than assumed is labelled, and shown only if no
                                         "check-then-write", "--faults", "1"});
   CHECK(says(renewal.out, "Counterexample: let bank decline"));
   CHECK_FALSE(says(renewal.out, "to meet a scan"));
+}
+
+TEST_CASE("a guard is not blamed for the transition that it is there for") {
+  CHECK(says(single_faults("search", "cause-blames-a-correct-guard", "default").out,
+             "`void` was committed before the undo, so its guard stopped the retry"));
+}
+
+TEST_CASE("a job that its compensation has ended in an allowed outcome loses no write") {
+  CHECK(single_faults("search", "redrive-makes-a-rejected-job-lost", "default").status == 0);
+}
+
+TEST_CASE("the empty outcome does not fit a job that is stuck between two statuses") {
+  const Answer stuck = answer_on("stuck-status-counts-as-untouched", {"run"});
+  CHECK(stuck.status == 1);
+  CHECK(says(stuck.out, "Job 1 is stuck in the status `exporting`"));
+  CHECK_FALSE(says(stuck.error, "do not list"));
+  CHECK(says(
+      answer_on("redrive-makes-a-rejected-job-lost", {"check"}, R"({"outcomes": {"rejected": null}})").error,
+      "do not list the status `rejected`"));
+}
+
+TEST_CASE("a variant does not hide the note on another variant's second subscription") {
+  CHECK(says(answer_on("a-variant-hides-a-note", {"run", "--variant", "topic"}).error,
+             R"((in variant "topic"))"));
+  const std::string alone = answer_on("a-variant-hides-a-note", {"run"}, R"({"variants": null})").error;
+  CHECK(says(alone, "from another subscription"));
+  CHECK_FALSE(says(alone, "in variant"));
+}
+
+TEST_CASE("a failure in a burst does not claim that the file's own jobs pass", "[large]") {
+  const Answer answer = answer_on("own-jobs-do-not-pass", {"search"});
+  CHECK(answer.status == 1);
+  CHECK_FALSE(says(answer.out, "own jobs pass"));
+}
+
+TEST_CASE("a search gives no advice that fails a fault which the design survived", "[large]") {
+  const Answer answer = answer_on("partial-fix-drops-late-payments", {"search"});
+  CHECK_FALSE(contains(answer.out, "Fix:"));
+  CHECK(says(answer.out, "run ackboard fix FILE"));
+}
+
+TEST_CASE("fix confirms the advice of the search, and does not outlast the search", "[long]") {
+  CHECK(answer_on("fix-misses-the-advised-repair", {"fix"}).out.starts_with("REPAIR FOUND"));
+  CHECK(answer_on("fix-outlasts-the-search", {"fix"}).out.starts_with("NO REPAIR FOUND"));
+}
+
+TEST_CASE("a pass speaks of outages in one sentence") {
+  const std::string out =
+      ackboard_says({"search", mini_board(), "--variant", "id-check", "--faults", "1"}).out;
+  CHECK(
+      says(out, "Outages of up to 1 s pass the search, and spot checks pass up to 38 s (limited by broker)"));
+  for (const char* other : {"outage", "is down", "long faults"}) CHECK_FALSE(says(out, other));
 }
 
 }  // namespace ackboard::testing::status_findings_test

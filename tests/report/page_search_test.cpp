@@ -30,11 +30,12 @@ std::string search_section(const std::string& page) {
 
 TEST_CASE("a page lists the margins of a variant that passes its search", "[page]") {
   const std::string section = search_section(page_of(InboxScenario{}));
-  CHECK(contains(section, "pass</span>: no goal is violated by 36 single faults, nor by "));
+  CHECK(contains(section, "pass</span>: none of the 36 single faults that were tried violates a goal"));
   CHECK(contains(section, "<li>Safe while a client retries within 1 h; then “db” has forgotten"));
   CHECK(contains(section,
                  "<li>All other outages, pauses and delays that were tried are safe for up to 30 d.</li>"));
-  CHECK(contains(section, "client retries within 10 min"));
+  CHECK(contains(section,
+                 "Client retries within 10 min pass the search, and spot checks pass up to 1 h (then"));
 }
 
 TEST_CASE("a page states the goals of its search, which can differ from those of its table", "[page]") {
@@ -66,7 +67,7 @@ TEST_CASE("a page says when the search fails only with more jobs", "[page]") {
 
 TEST_CASE("a page searches long traffic at chosen jobs", "[page][large]") {
   const std::string section = search_section(page_of(idempotent_consumer()));
-  CHECK(contains(section, "pass</span>: no goal is violated by "));
+  CHECK(contains(section, "pass</span>: none of the "));
   CHECK(contains(section, " of 2,000 jobs"));
   CHECK_FALSE(contains(section, "every-delivery"));  // its run fails already
 }

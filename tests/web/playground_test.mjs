@@ -78,7 +78,7 @@ for (const width of [360, 1280]) {
     playground(fragment(design()), {viewport: {width, height: 800}}, async page => {
       await outcome(page);
       await page.getByLabel('Template').selectOption('stripe-webhook-postgres');
-      await page.locator('#search').getByText('Safe while').first().waitFor();
+      await page.locator('#search').getByText('Outages of up to').first().waitFor();
       await page.locator('#editor').getByText('"record"', {exact: true}).first().click({position: {x: 1, y: 5}});
       for (let left = '"record", '.length; left > 0; --left) await page.keyboard.press('Delete');
       assert.equal(await outcome(page), 'fail');

@@ -19,14 +19,6 @@
 namespace ackboard {
 namespace {
 
-constexpr std::uint64_t kEventsOfAdvice = 6'000'000;
-
-bool can_be_set(const Remedy& change) {
-  const auto removes = [](const ParamSetting& setting) { return setting.value == "null"; };
-  return !change.is_foreign && !change.change_structure &&
-         std::none_of(change.settings.begin(), change.settings.end(), removes);
-}
-
 std::vector<FixSetting> settings_of(const Repair& repair) {
   const Variant& fixed = repair.design.variant;
   std::vector<FixSetting> settings;
@@ -54,46 +46,57 @@ std::string evidence_for(const BriefRepair& found) {
   if (found.standing == BriefRepair::Standing::confirmed)
     return "The search passes with this change: no violation in " +
            tried_schedules_text(screening.search.result) + ".";
-  if (found.standing == BriefRepair::Standing::unchecked)
-    return "This change removes the failure above, but the search has not confirmed it; `ackboard fix` "
-           "checks it in full.";
-  const bool fails_run = !screening.violated_in_run.empty();
-  return std::string("This change helps, but ") +
-         (fails_run ? "the same run still violates " : "it still fails the search: other faults violate ") +
-         goal_labels(fails_run ? screening.violated_in_run : screening.violated) +
-         ". `ackboard fix` looks further.";
+  return "This change removes the failure above, but the search has not confirmed it; `ackboard fix` checks "
+         "it in full.";
 }
 
-// A change that has only met the first jobs may still fail under the file's backlog.
-void check_on_traffic(FixAdvice& fix, const Variant& fixed, SearchOptions options) {
+// Whether the variant's own faults violate a goal only after the changes.
+bool worsens_own_run(const Variant& variant, const std::vector<Remedy>& changes, SearchOptions options) {
+  options.most_faults = 0;
+  Screener screen(variant, {std::move(options)});
+  const std::optional<TriedDesign> before = screen.read(variant.document, {}),
+                                   after = screen.read(changed_document(variant, changes), changes);
+  if (!before || !after) return true;
+  const Screening old_run = screen.examine(*before, Timings::none),
+                  new_run = screen.examine(*after, Timings::none);
+  const auto is_judged = [](const Screening& run) {
+    return run.passes || run.failure;
+  };  // an endless run is not
+  if (is_judged(old_run) && !is_judged(new_run)) return true;
+  const MeasureList &known = old_run.violated_in_run, &now = new_run.violated_in_run;
+  return std::any_of(now.begin(), now.end(),
+                     [&known](const MeasureKind* each) { return !includes(known, each); });
+}
+
+// A change that has only met the first jobs may still fail under the file's backlog. Returns false if it
+// does.
+bool check_on_traffic(FixAdvice& fix, const Variant& fixed, SearchOptions options) {
   std::atomic<std::uint64_t> spent{0};
   options.threads = 1;
   options.spent_events = &spent;
-  options.stop = [&spent, stop = options.stop] { return spent > kEventsOfAdvice || (stop && stop()); };
+  options.stop = [&spent, stop = options.stop] { return spent > kLimitsOfAdvice.events || (stop && stop()); };
   options.progress = nullptr;
   options.stage = nullptr;
   const SearchResult result = search_at_busiest_job(fixed.board, fixed.goals, options);
   options.stop = nullptr;
-  if (!result.breaks.empty()) {
-    fix.caveat = "partial";
-    fix.evidence = "This change removes only the failure above.";
-  }
+  if (!result.breaks.empty()) return false;
   fix.evidence += " " + traffic_sentence(fixed, options, result);
+  return true;
 }
 
-std::optional<FixAdvice> advice_for(const Variant& variant, const ScreenOptions& options,
-                                    const JudgedSearch* failed) {
-  const std::optional<BriefRepair> found =
-      brief_repair(variant, options, {kEventsOfAdvice, can_be_set}, failed);
-  if (!found) return std::nullopt;
+std::optional<FixAdvice> advice_for(const Variant& variant, const Variant& in_file,
+                                    const ScreenOptions& options, const JudgedSearch* failed) {
+  const std::optional<BriefRepair> found = brief_repair(variant, options, kLimitsOfAdvice, failed);
+  if (!found || (&in_file != &variant && worsens_own_run(in_file, found->repair.changes, options.search)))
+    return std::nullopt;
   FixAdvice fix{{}, settings_of(found->repair), evidence_for(*found)};
   for (const Remedy& change : found->repair.changes) add_once(fix.advice, change.reason);
-  if (found->standing != BriefRepair::Standing::confirmed)
-    fix.caveat = found->standing == BriefRepair::Standing::partial ? "partial" : "unchecked";
+  fix.is_confirmed = found->standing == BriefRepair::Standing::confirmed;
   const Variant& fixed = found->repair.design.searched;
-  if (found->standing == BriefRepair::Standing::unchecked && failed != nullptr &&
-      searched_variant(*failed, variant).board.jobs < variant.board.jobs)
-    check_on_traffic(fix, fixed, options_for(fixed, options.search));
+  if (!fix.is_confirmed && failed != nullptr &&
+      searched_variant(*failed, variant).board.jobs < variant.board.jobs &&
+      !check_on_traffic(fix, fixed, options_for(fixed, options.search)))
+    return std::nullopt;
   if (!found->repair.caution().empty()) fix.evidence += " " + found->repair.caution();
   return fix;
 }
@@ -111,17 +114,17 @@ std::string goal_labels(const std::vector<const MeasureKind*>& measures) {
 std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context) {
   SearchOptions options = search_options_of(seed, {}, context);
   options.stop = context.interrupt;
-  return advice_for(variant, {options, false}, nullptr);
+  return advice_for(variant, variant, {options, false}, nullptr);
 }
 
-std::optional<FixAdvice> fix_for_search(const Variant& variant, const JudgedSearch& failed,
-                                        const SearchOptions& options) {
-  return advice_for(variant, {options, true}, &failed);
+std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& in_file,
+                                        const JudgedSearch& failed, const SearchOptions& options) {
+  return advice_for(variant, in_file, {options, true}, &failed);
 }
 
 std::vector<std::string> fix_sentences(const FixAdvice& fix) {
   std::vector<std::string> sentences = fix.advice;
-  if (!fix.caveat.empty()) sentences.front().insert(0, "(" + fix.caveat + ") ");
+  if (!fix.is_confirmed) sentences.front().insert(0, "(unchecked) ");
   for (const FixSetting& setting : fix.settings)
     sentences.push_back("Set " + usual_key(setting.path, KeyScope::part) + " to " + setting.value + ".");
   sentences.push_back(fix.evidence);

@@ -21,16 +21,17 @@ struct FixSetting {
 struct FixAdvice {
   std::vector<std::string> advice;  // one sentence for each change to the design
   std::vector<FixSetting> settings;
-  std::string evidence;  // a sentence that says what was simulated with these settings, and the result
-  std::string caveat{};  // "unchecked" or "partial"; empty if the whole search passes
+  std::string evidence;       // a sentence that says what was simulated with these settings, and the result
+  bool is_confirmed = false;  // the whole search passes; otherwise no run has failed, but the budget ended
 };
 
 // Advice for a variant whose run fails with its own faults and this seed. Nothing if no known change helps.
 std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context);
 
-// Advice for a variant from variant_to_search(), whose search with these options has failed.
-std::optional<FixAdvice> fix_for_search(const Variant& variant, const JudgedSearch& failed,
-                                        const SearchOptions& options);
+// Advice for a variant from variant_to_search(), whose search with these options has failed. `in_file` is
+// that variant with its own faults, whose run the advice must not make worse.
+std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& in_file,
+                                        const JudgedSearch& failed, const SearchOptions& options);
 
 // "Duplicates" and "Lost writes", with the quotes. Null stands for a run that never finishes.
 std::string goal_labels(const std::vector<const MeasureKind*>& measures);

@@ -11,7 +11,6 @@ struct BriefRepair {
   enum class Standing : std::uint8_t {
     confirmed,  // the whole search passes it
     unchecked,  // it removes the failure and no run has failed it, but the search has not come to a verdict
-    partial,    // it removes the failure and does no new kind of harm, but still violates screening.violated
   };
   Standing standing;
   Repair repair;
@@ -21,6 +20,10 @@ struct BriefLimits {
   std::uint64_t events = 0;
   bool (*allows)(const Remedy&) = nullptr;  // see RepairLimits
 };
+
+// The commands advise only what --set can change.
+bool can_be_set(const Remedy& change);
+inline constexpr BriefLimits kLimitsOfAdvice{6'000'000, can_be_set};
 
 // `failed` is the variant's search, if the caller has it. The result is the same on every machine, unless
 // options.search.stop ends the work.

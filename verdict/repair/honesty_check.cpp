@@ -155,7 +155,14 @@ bool HonestyCheck::hides_recovery(const Variant& variant, ReachLog& reached) {
   const Reach& before = *original_reach_;
   const std::string hidden =
       recovery_out_of_reach(runs_.original().board, before, variant.board, reached.sum());
-  if (hidden.empty()) return false;
+  if (hidden.empty()) {
+    const bool outlasts_search = reached.sum().hit_work_limit && !before.hit_work_limit &&
+                                 std::any_of(variant.board.parts.begin(), variant.board.parts.end(),
+                                             [](const Part& part) { return part.compensates(); });
+    if (outlasts_search)
+      add_once(rejections_, "the search no longer reaches the last attempt of a step that keeps failing");
+    return outlasts_search;
+  }
   if (variant.assume.pause) {
     Variant unlimited = variant;
     unlimited.assume = {};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "verdict/repair/brief_repair.hpp"
 #include "verdict/repair/delivery_choices.hpp"
 #include "verdict/repair/traffic_check.hpp"
 #include "verdict/search/forced_faults.hpp"
@@ -138,6 +139,23 @@ void prefer_original_goals(RepairReport& report, const Variant& variant, const S
   }
 }
 
+// Smaller changes that fail only the complete search can use up the confirmations, so the change that
+// `ackboard search` advises gets one of its own.
+void add_advised_repair(RepairReport& report, const Variant& variant, const ScreenOptions& options) {
+  const Variant searched = variant_to_search(variant, options.keeps_faults);
+  const JudgedSearch failed = judge_search(searched, options.search);
+  if (conclusion_of(failed) != Conclusion::fail) return;
+  const std::optional<BriefRepair> advice =
+      brief_repair(searched, {options.search, true}, kLimitsOfAdvice, &failed);
+  if (!advice) return;
+  std::optional<Repair> repair =
+      best_design(variant, options, {.designs = 0, .start = advice->repair.changes});
+  if (!repair || repair->changes.empty()) return;
+  report.outcome = RepairOutcome::repaired;
+  report.violated_by_own_faults = repair->screening.violated_in_run;
+  report.repairs.push_back(std::move(*repair));
+}
+
 // A compensation runs only once, so a second fault can defeat even a correct one. The missing undo or
 // condition is still worth showing.
 void add_repair_of_single_faults(RepairReport& report, const Variant& variant, const ScreenOptions& options) {
@@ -193,6 +211,9 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
   if (uncertain.rule_out_repair) limits.designs = 0;
   ScreenOptions lenient = options;
   RepairReport report = search_repairs_of_both(variant, lenient, limits);
+  if (report.outcome == RepairOutcome::not_found && report.has_untried && !uncertain.rule_out_repair &&
+      options.search.most_faults > 0)
+    add_advised_repair(report, variant, lenient);
   if (report.outcome == RepairOutcome::not_found) {
     lenient = tolerating_targets(variant, lenient);
     if (uncertain.rule_out_repair) {

@@ -119,7 +119,7 @@ void RepairSearch::try_attempt(const Extension& attempt) {
   }
   Repair repair{attempt.changes, std::move(*design), size, std::move(screening)};
   if (repair.screening.passes) return add_promising(std::move(repair));
-  if (limits_.is_brief && (repair.screening.failure || screen_.is_stopped()))
+  if (limits_.is_brief && !repair.screening.failure && screen_.is_stopped())
     leads_.push_back(std::move(repair));
 }
 
@@ -189,7 +189,7 @@ void RepairSearch::confirm_smallest() {
   screens_timings_ = screens_timings_ || repair.screening.search.result.timings.broken > 0;
   if (repair.screening.failure) extend(repair.design, repair.changes, *repair.screening.failure, false);
   repair.screening.passes = !repair.screening.failure;
-  if (limits_.is_brief) leads_.insert(leads_.begin(), std::move(repair));
+  if (limits_.is_brief && repair.screening.passes) leads_.insert(leads_.begin(), std::move(repair));
   queue_.insert(queue_.end(), covered_.begin(), covered_.end());
   covered_.clear();
   if (confirmed_.empty())

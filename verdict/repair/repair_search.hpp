@@ -56,8 +56,7 @@ class RepairSearch {
   // `failed` is the search of the original, if the caller has it.
   std::vector<Repair> run(const JudgedSearch* failed = nullptr);
 
-  // The designs that did better than the one before them, but were not confirmed. A lead passes its screening
-  // if it passed the screen and no later search has failed it.
+  // The designs that no run has failed, but that were not confirmed. Some have not finished their screening.
   [[nodiscard]] std::vector<Repair> leads() const;
   Screener& screener() { return screen_; }
 

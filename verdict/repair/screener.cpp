@@ -297,43 +297,19 @@ Screening Screener::adopt(const TriedDesign& original, const JudgedSearch& searc
   return run.failure ? std::move(run) : learn(variant, variant.goals, search, search.scope);
 }
 
-Screening Screener::harms_of(const TriedDesign& design) {
-  constexpr std::uint64_t kMostSchedules = 400, kMostEvents = 20'000;
-  Screening harms = run_with_own_faults(design);
-  const bool has_run = harms.passes || harms.failure;
-  const Variant& variant = *runs_.in_scope(design, runs_.smallest_scope(design));
+bool Screener::passes_at_one_job(const TriedDesign& design) {
+  constexpr std::uint64_t kMostSchedules = 400;
+  if (is_stopped() || !run_with_own_faults(design).passes || honesty_.disables_recovery(design) ||
+      honesty_.postpones_failure(design, known_, ever_violated_))
+    return false;
+  const Scope scope = runs_.smallest_scope(design);
+  const Variant& variant = *runs_.in_scope(design, scope);
+  ReachLog reached(variant.board.parts.size());
   SearchOptions options = runs_.limited_options(variant);
   options.most_schedules = kMostSchedules;
-  options.event_limit = kMostEvents;
-  std::vector<Goal> goals = goals_of_pass(variant);
-  std::erase_if(goals, [](const Goal& goal) { return !counts_harm(*goal.measure); });
-  for (const Break& found : search(variant.board, goals, options).breaks) {
-    if (found.bit != kUnsettled)
-      add_missing(harms.violated, {goals.at(static_cast<std::size_t>(std::countr_zero(found.bit))).measure});
-  }
-  harms.passes = has_run && !is_stopped();
-  return harms;
-}
-
-Screening Screener::compare_with_original(const TriedDesign& design, const Violation& failure) {
-  if (!improves_on(design, failure) || honesty_.disables_recovery(design) ||
-      honesty_.postpones_failure(design, known_, ever_violated_))
-    return {};
-  if (!original_harms_) original_harms_ = harms_of(runs_.original_design());
-  Screening harms = harms_of(design);
-  const auto are_among = [](const MeasureList& some, const MeasureList& all) {
-    return std::all_of(some.begin(), some.end(),
-                       [&all](const MeasureKind* each) { return includes(all, each); });
-  };
-  const auto without_faults = [this](const Variant& variant) {
-    return judge_schedule(variant.board, variant.goals, runs_.limited_options(variant), {});
-  };
-  const MissedGoals unprovoked = without_faults(design.searched);
-  harms.passes = harms.passes && !includes(harms.violated_in_run, failure.measure) &&
-                 are_among(harms.violated, original_harms_->violated) &&
-                 are_among(harms.violated_in_run, original_harms_->violated_in_run) &&
-                 (unprovoked == 0 || (unprovoked & ~without_faults(runs_.original_design().searched)) == 0);
-  return harms;
+  options.reached = &reached;
+  return search_variant(variant, options, scope).passes && search_recoveries(design, reached).passes &&
+         !is_stopped();
 }
 
 std::string Screener::reliance_of(const TriedDesign& design, const std::vector<Remedy>& changes) {

@@ -63,10 +63,9 @@ class Screener {
   // Takes the place of examine() and confirm() for the original, whose complete search has failed already.
   Screening adopt(const TriedDesign& original, const JudgedSearch& search);
 
-  // Checks a design that no search has passed. The result has the goals that its own faults and the single
-  // faults of one job violate. It passes if the design removes `failure`, violates no goal in either that the
-  // original does not, and keeps each recovery working.
-  Screening compare_with_original(const TriedDesign& design, const Violation& failure);
+  // A short check for a design whose screening was cut off: its own faults, and the single and forced faults
+  // of one job.
+  bool passes_at_one_job(const TriedDesign& design);
 
   // If a duplicate or a loss returns once faults outlast the timers and limits that the changes raise, this
   // is a sentence that says so. Otherwise it is empty.
@@ -79,7 +78,6 @@ class Screener {
 
  private:
   Screening run_with_own_faults(const TriedDesign& design);
-  Screening harms_of(const TriedDesign& design);
   Screening search_known_places(const TriedDesign& design);
   Screening search_recoveries(const TriedDesign& design, ReachLog& reached);
   Screening search_scopes(const TriedDesign& design, Timings timings);
@@ -92,7 +90,6 @@ class Screener {
   std::vector<std::uint32_t> original_hits_;  // of the variant's own faults
   MeasureList ever_violated_;                 // by any design
   std::vector<KnownFailure> known_;
-  std::optional<Screening> original_harms_;
 };
 
 }  // namespace ackboard

@@ -17,7 +17,9 @@ void find_fixes(ScenarioSearch& search, const Context& context) {
   SearchOptions options = search.options;
   options.stop = [&context] { return context.should_stop(); };
   for (VariantSearch& each : search.variants) {
-    if (!each.broken.empty()) each.fix = fix_for_search(*each.stated, each, options);
+    if (!each.broken.empty())
+      each.fix = fix_for_search(*each.stated, each.with_own_faults ? *each.with_own_faults : *each.stated,
+                                each, options);
   }
 }
 
@@ -147,13 +149,14 @@ void choose_variants(const Scenario& scenario, ScenarioSearch& search) {
     } else if (!settings.takes_all_variants && any_goals && !has_written_goal(variant)) {
       search.without_goals.push_back(variant.name);
     } else {
-      if (!settings.keeps_faults && !variant.board.faults.empty())
-        search.without_faults.push_back(variant.name);
       Variant chosen = variant_to_search(variant, settings.keeps_faults);
       if (settings.restart_after) chosen.assume.outage = settings.restart_after;
       VariantSearch& planned = search.variants.emplace_back();
       planned.stated = std::make_shared<const Variant>(std::move(chosen));
       planned.variant = planned.stated.get();
+      if (settings.keeps_faults || variant.board.faults.empty()) continue;
+      search.without_faults.push_back(variant.name);
+      planned.with_own_faults = std::make_shared<const Variant>(variant);
     }
   }
 }

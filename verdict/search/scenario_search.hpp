@@ -52,6 +52,7 @@ struct VariantSearch : JudgedSearch {
   std::shared_ptr<const Variant> stated{};
   std::vector<BrokenGoal> broken{};  // result.breaks, and other goals of later_failures, explained
   std::optional<FixAdvice> fix{};
+  std::shared_ptr<const Variant> with_own_faults{};  // null unless the search has left some out
 };
 
 // The counterexample that --out asked for.

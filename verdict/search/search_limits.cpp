@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "io/text/layout.hpp"
+#include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "verdict/run/run_words.hpp"
 #include "verdict/search/forced_faults.hpp"
@@ -36,30 +37,57 @@ std::string scope_of_search(const SearchOptions& options) {
          (is_tried(options, {"slow"}) ? ", or a slow step with a crash." : ".");
 }
 
-// One clause for each assumption that limits a fault of the search.
-std::vector<std::string> assumed_clauses(const VariantSearch& search, const SearchOptions& options,
-                                         bool is_brief) {
-  const Assumptions assumed = options_for(*search.variant, options).assumed(search.variant->board);
-  std::vector<std::string> clauses;
-  const auto add = [&](const char* brief, const char* full, std::optional<Duration> duration) {
-    clauses.push_back((is_brief ? brief : full) + exact_text(duration.value_or(Duration())));
+struct AssumedDuration {
+  Assumption assumption;
+  std::string noun, bound;  // "outages", "of up to"
+  Duration longest;
+};
+
+// The assumptions that limit a fault of the search.
+std::vector<AssumedDuration> assumed_durations(const Variant& variant, const SearchOptions& options) {
+  const Assumptions assumed = options_for(variant, options).assumed(variant.board);
+  std::vector<AssumedDuration> all;
+  const auto add = [&](Assumption assumption, const char* noun, const char* bound) {
+    all.push_back({assumption, noun, bound, (assumed.*assumption).value_or(Duration())});
   };
-  if (is_tried(options, {"crash", "disconnect"})) {
-    if (assumed.outage == kEndless) {
-      clauses.emplace_back("a crashed component stays down");
-    } else {
-      add("outage ", "outages of up to ", assumed.outage);
-    }
+  if (is_tried(options, {"crash", "disconnect"})) add(&Assumptions::outage, "outages", "of up to");
+  if (is_tried(options, {"slow", "freeze", "disconnect"})) add(&Assumptions::pause, "pauses", "of up to");
+  if (is_tried(options, {"repeat"})) add(&Assumptions::retry_within, "client retries", "within");
+  if (is_tried(options, {"redrive"})) add(&Assumptions::redrive_within, "redrives", "within");
+  return all;
+}
+
+std::string guarantee_sentence(const AssumedDuration& assumed, const std::vector<ExplainedMargin>& margins) {
+  if (assumed.longest == kEndless) return capitalized(assumed.noun) + " that never end pass the search.";
+  const ExplainedMargin* shortest = nullptr;
+  for (const ExplainedMargin& each : margins) {
+    if (each.assumption == assumed.assumption &&
+        (shortest == nullptr || each.safe_up_to < shortest->safe_up_to))
+      shortest = &each;
   }
-  if (is_tried(options, {"slow", "freeze", "disconnect"})) add("pause ", "pauses of up to ", assumed.pause);
-  if (is_tried(options, {"repeat"}))
-    add("client retry after ", "client retries within ", assumed.retry_within);
-  if (is_tried(options, {"redrive"})) add("redrive after ", "redrives within ", assumed.redrive_within);
-  return clauses;
+  const std::string start = capitalized(assumed.noun) + " " + assumed.bound + " ",
+                    searched = start + exact_text(assumed.longest) + " pass the search";
+  if (shortest == nullptr || (shortest->harm.empty() && shortest->safe_up_to <= assumed.longest))
+    return searched + ".";
+  // The search may excuse a pause that misses a deadline, but a margin does not.
+  const std::string length = exact_text(shortest->safe_up_to),
+                    sampled = shortest->safe_up_to < assumed.longest
+                                  ? start + length + " pass spot checks"
+                                  : searched + ", and spot checks pass up to " + length;
+  if (shortest->harm.empty()) return sampled + ".";
+  // A pass fits half a screen, which leaves room for only one reason.
+  if (assumed.assumption != &Assumptions::outage) return sampled + " (then: " + shortest->harm + ").";
+  return sampled + (shortest->where.empty() ? "" : " (limited by " + shortest->where + ")") + "; " +
+         margin_beyond(*shortest) + ".";
 }
 
 std::string assumptions_of_search(const VariantSearch& search, const SearchOptions& options) {
-  const std::vector<std::string> clauses = assumed_clauses(search, options, false);
+  std::vector<std::string> clauses;
+  for (const AssumedDuration& each : assumed_durations(*search.variant, options)) {
+    const bool stays_down = each.assumption == &Assumptions::outage && each.longest == kEndless;
+    clauses.push_back(stays_down ? "a crashed component stays down"
+                                 : each.noun + " " + each.bound + " " + exact_text(each.longest));
+  }
   if (clauses.empty()) return {};
   return "Assumed: " + listed(clauses) + ". Change this with \"search\": {\"assume\": ...}.";
 }
@@ -201,15 +229,13 @@ std::vector<std::string> untested_faults(const VariantSearch& search, const Sear
       !unforced_faults_of_search(search.variant->board).empty())
     gaps.emplace_back(R"(a call that fails for good (list "outcomes"))");
   if (excuses_slowness(*search.stated)) gaps.emplace_back(R"(deadlines during a pause (assume a "pause"))");
-  add_once(gaps, unsimulated_durations(search.margins));
   return gaps;
 }
 
 }  // namespace
 
 OwnLimits own_limits(const VariantSearch& search, const ScenarioSearch& whole) {
-  OwnLimits limits{
-      joined(assumed_clauses(search, whole.options, true), ", "), untested_faults(search, whole.options), {}};
+  OwnLimits limits{untested_faults(search, whole.options), {}};
   if (search.draws > 0) limits.untested.emplace_back("other seeds (--seed N)");
   if (std::count(whole.without_faults.begin(), whole.without_faults.end(), search.stated->name) > 0)
     limits.untested.emplace_back("the file's own faults");
@@ -223,14 +249,20 @@ OwnLimits own_limits(const VariantSearch& search, const ScenarioSearch& whole) {
   return limits;
 }
 
-std::vector<ExplainedMargin> tightest_margins(std::vector<ExplainedMargin> margins) {
-  std::erase_if(margins, [](const ExplainedMargin& margin) { return margin.harm.empty(); });
-  margins.resize(std::min(margins.size(), kTightestMargins));
-  return margins;
+std::vector<std::string> duration_guarantees(const Variant& variant, const SearchOptions& options,
+                                             const std::vector<ExplainedMargin>& margins) {
+  std::vector<std::string> sentences;
+  for (const AssumedDuration& each : assumed_durations(variant, options))
+    sentences.push_back(guarantee_sentence(each, margins));
+  return sentences;
 }
 
 std::vector<std::string> tightest_margin_sentences(const std::vector<ExplainedMargin>& margins) {
-  std::vector<std::string> sentences = margin_sentences(tightest_margins(margins));
+  std::vector<std::string> sentences;
+  for (const ExplainedMargin& margin : margins) {
+    if (!margin.harm.empty() && sentences.size() < kTightestMargins)
+      sentences.push_back(margin_sentence(margin));
+  }
   if (const std::string gap = unsimulated_durations(margins); !gap.empty())
     sentences.push_back("Not tested: " + gap + ".");
   return sentences.empty() ? margin_sentences(margins) : sentences;

@@ -13,16 +13,17 @@ std::vector<std::string> limits_of_search(const ScenarioSearch& search);
 
 // The limits of one variant's result that another board or other options would not have.
 struct OwnLimits {
-  std::string assumed;                // "outage 1 s, pause 15 s"; empty if no fault had a duration
   std::vector<std::string> untested;  // noun phrases
   std::vector<std::string> warnings;  // sentences
 };
 OwnLimits own_limits(const VariantSearch& search, const ScenarioSearch& whole);
 
-// The three shortest margins beyond which a goal is violated.
-std::vector<ExplainedMargin> tightest_margins(std::vector<ExplainedMargin> margins);
-// Those as sentences. A further one says if some fault was not simulated for as long, or that none has a
-// limit.
+// One sentence for each kind of duration, such as outages: how long it may be, and what has tested that.
+std::vector<std::string> duration_guarantees(const Variant& variant, const SearchOptions& options,
+                                             const std::vector<ExplainedMargin>& margins);
+
+// The three shortest margins beyond which a goal is violated, as sentences. A further one says if some fault
+// was not simulated for as long, or that none has a limit.
 std::vector<std::string> tightest_margin_sentences(const std::vector<ExplainedMargin>& margins);
 
 // Says why a fault of the counterexample is longer than assumed. Empty if none is.
