@@ -3,14 +3,16 @@
 #   cmake -D OUTPUT=level_files.cpp -P embed_levels.cmake
 #
 # levels/data/levels.txt lists the names of the levels, one a line, in the order of play. "# Chapter: TITLE" begins a
-# chapter. After "# Retired:" a line is "NAME ORIGINAL-NAME ORIGINAL-PLACE" of a file in ../retired. Another "#" begins a
-# comment.
+# chapter. After "# Retired:" a line is "NAME ORIGINAL-NAME ORIGINAL-PLACE" of a file in ../retired. "# Path: NAME..." names
+# the levels of the path. Another "#" begins a comment.
 set(FOLDER "${CMAKE_CURRENT_LIST_DIR}/../levels/data")
 file(STRINGS "${FOLDER}/levels.txt" lines)
 set(arrays "")
 set(rows "")
 set(chapters "")
 set(chapter "")
+set(path_names "")
+set(path "")
 set(first 0)
 set(number 0)
 set(retired_rows "")
@@ -44,6 +46,9 @@ foreach(line IN LISTS lines)
     set(first ${number})
     continue()
   endif()
+  if(line MATCHES "^# Path: *(.*)$")
+    separate_arguments(path_names UNIX_COMMAND "${CMAKE_MATCH_1}")
+  endif()
   if(line MATCHES "^# Retired:")
     set(is_retired ON)
   endif()
@@ -69,12 +74,21 @@ foreach(line IN LISTS lines)
   endif()
   add_text("kText${number}" "${FOLDER}/${name}.json")
   string(APPEND rows "      {\"${name}\", text_of(kText${number})},\n")
+  list(FIND path_names "${name}" on_path)
+  if(on_path GREATER -1)
+    list(REMOVE_AT path_names ${on_path})
+    string(APPEND path "${number}, ")
+  endif()
   math(EXPR number "${number} + 1")
 endforeach()
+if(path_names)
+  message(FATAL_ERROR "The path in levels.txt names \"${path_names}\", which is not a current level.")
+endif()
 end_chapter()
 file(WRITE "${OUTPUT}.new"
 "// Written by cmake/embed_levels.cmake from ${number} files; do not edit it.
 #include \"levels/level/level.hpp\"
+#include \"levels/level/path.hpp\"
 #include \"levels/level/retired.hpp\"
 
 namespace ackboard {
@@ -98,6 +112,11 @@ std::span<const RetiredLevelFile> retired_level_files() {
   static const RetiredLevelFile files[] = {
 ${retired_rows}  };
   return files;
+}
+
+std::span<const std::size_t> path_levels() {
+  static constexpr std::size_t places[] = {${path}};
+  return places;
 }
 
 std::span<const Chapter> chapters() {

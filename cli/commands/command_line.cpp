@@ -215,20 +215,23 @@ ExitStatus report_unknown_command(const Arguments& arguments, Console& console) 
                       nearest_name(arguments.front(), names), console);
 }
 
-constexpr const char* kMainFooter =
-    "Terms:\n"
+constexpr const char* kMainTerms =
+    "\nTerms:\n"
     "  scenario  a JSON file with a board, faults, goals and variants\n"
     "  board     a system design: components and the links between them\n"
     "  fault     an injected failure, such as a crash or a lost message\n"
     "  goal      a limit on a measured value, such as no duplicates\n"
     "  variant   a named change to the scenario, to compare with others\n"
     "  job       one unit of work, such as a payment\n"
-    "  effect    the change that a job must make once, such as a charge\n\n"
+    "  effect    the change that a job must make once, such as a charge\n\n";
+
+constexpr const char* kMainExamples =
     "Examples:\n"
     "  ackboard try --webhook /webhook -- python3 app.py\n"
     "  ackboard new design.json\n"
     "  ackboard run design.json\n"
-    "  ackboard search design.json\n\n";
+    "  ackboard search design.json\n\n"
+    "To play the game, or to watch a scenario, run ackboard-player.";
 
 // Parses and does what was asked for.
 ExitStatus dispatch(const Arguments& arguments, Console& console) {
@@ -237,12 +240,15 @@ ExitStatus dispatch(const Arguments& arguments, Console& console) {
   use_help_layout(app);
   app.set_version_flag("--version", kEngine, "Print the version and exit");
   app.set_help_flag("--help,-h", "Print this help and exit");
-  app.footer(kMainFooter + exit_status_help());
+  app.footer(kMainExamples);
   std::vector<std::pair<CLI::App*, CommandAction>> actions;
   for (const Command* command : commands()) {
     CLI::App* subcommand = app.add_subcommand(command->name, command->summary);
     actions.emplace_back(subcommand, command->declare(*subcommand));
   }
+  // A terminal keeps the end of the help in view, so the commands and examples come last. The subcommands
+  // have inherited the layout without this opening.
+  use_help_layout(app, kMainTerms + exit_status_help() + "\n");
   try {
     app.parse(Arguments(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::CallForHelp&) {

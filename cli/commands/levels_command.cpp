@@ -376,6 +376,7 @@ CommandAction declare_levels(CLI::App& app) {
 }  // namespace
 
 extern const Command levels_command;
-const Command levels_command{"levels", "List and show the exercises, and grade answers", declare_levels};
+const Command levels_command{"levels", "Show and grade the game's levels, and write exercises",
+                             declare_levels};
 
 }  // namespace ackboard

@@ -7,7 +7,10 @@
 
 #include "explain/counts/run_summary.hpp"
 #include "explain/diagram/prose.hpp"
+#include "explain/playback/pauses.hpp"
+#include "explain/story/draft.hpp"
 #include "explain/story/outcome.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -60,10 +63,42 @@ class CauseChooser {
     add(cause_of(story), harms_.insert(harm).second ? harmed.size() - 1 : 0);
   }
 
-  void add(const Cause& cause, std::uint64_t others) {
-    if (chosen_.size() < most_)
-      chosen_.push_back(
-          {in_prose(sequence_of(chronicle_, cause), recording_.board()), cause.decided, others});
+  void add(Cause cause, std::uint64_t others) {
+    if (chosen_.size() == most_) return;
+    const std::string contradiction = contradiction_words(cause.harm);
+    if (!contradiction.empty()) cause.harm.words = contradiction;
+    Sequence sequence = sequence_of(chronicle_, cause);
+    if (!contradiction.empty())
+      replace_in(sequence, nearest_outcome_words(board_, chronicle_.track(cause.harm.job)), contradiction);
+    for (SequenceRow& row : sequence.rows) {
+      if (const Fault* const pause = pause_at(board_, chronicle_[row.entry]);
+          pause != nullptr && row.mark == RowMark::fault)
+        row.text = say("paused for {1}", {rounded_text(pause->amount)});
+    }
+    chosen_.push_back({in_prose(std::move(sequence), recording_.board()), cause.decided, others});
+  }
+
+  // The reader of a debrief has not seen the list of outcomes. Empty unless effects exclude each other.
+  [[nodiscard]] std::string contradiction_words(const StoryHarm& harm) const {
+    if (harm.kind != StoryHarm::Kind::end_state || harm.job == kNoJob) return {};
+    const JobTrack track = chronicle_.track(harm.job);
+    if (nearest_outcome_words(board_, track).empty()) return {};
+    const EndRules& rules = end_rules_of(board_, harm.job);
+    const EffectSet all = track.standing.effects() & rules.listed,
+                    fitting = all & nearest_outcome(rules, all).effects;
+    if (fitting.none() || fitting == all) return {};
+    return say("{1} has {2}, but also {3}", {job_text(harm.job), effect_list(board_, harm.job, fitting),
+                                             effect_list(board_, harm.job, all & ~fitting)});
+  }
+
+  static void replace_in(Sequence& sequence, const std::string& words, const std::string& with) {
+    for (SequenceRow& row : sequence.rows) {
+      if (row.text != with_curly_quotes(words)) continue;
+      row.text = with;
+      std::string& step = sequence.steps[row.step].text;
+      if (const std::size_t at = step.find(words); at != std::string::npos)
+        step.replace(at, words.size(), with);
+    }
   }
 
   // Jobs have the same harm if the same write was repeated, or if they are left with the same effects.

@@ -29,6 +29,20 @@ std::string stale_effect(const Recording& recording) {
   return recording.board().effects_of(stale->newest)[stale->effect].name;
 }
 
+RunSummary::Contradiction contradiction_in(const Board& board, const Customer& customer, JobId job) {
+  const std::uint8_t money = money_of(board);
+  if (!customer.standing.end().is_wrong || customer.times(money) == 0) return {};
+  const std::vector<Effect>& effects = board.effects_of(job);
+  bool is_charged = false;
+  for (const Taken& taken : customer.taken) {
+    if (taken.ink != Writing::ink) continue;
+    const Effect& effect = effects[taken.effect];
+    if (effect.is_status && effect.queue != effects[money].queue) return {job, effect.name, !is_charged};
+    is_charged = is_charged || taken.effect == money;
+  }
+  return {};
+}
+
 }  // namespace
 
 RunSummary summary_of(const Recording& recording) {
@@ -43,7 +57,6 @@ RunSummary summary_of(const Recording& recording) {
     if (entry.what == What::received &&
         board.parts[index(entry.part)].first_replica == index(worker_of(board)))
       ++deliveries[index(entry.job)];
-    if (entry.what == What::lease_ended && entry.detail == 0) summary.has_expired_lease = true;
     if (entry.what == What::undone_again && summary.refunded_twice == kNoJob)
       summary.refunded_twice = entry.job;
     if (entry.what == What::undone && summary.wrongly_refunded == kNoJob &&
@@ -57,6 +70,8 @@ RunSummary summary_of(const Recording& recording) {
     if (charges > 1) summary.paid_twice.push_back(JobId{job});
     if (charges == 0 && !customer.set_aside && customer.standing.end().expects(money_of(board)))
       summary.unpaid.push_back(JobId{job});
+    if (summary.contradiction.job == kNoJob)
+      summary.contradiction = contradiction_in(board, customer, JobId{job});
     if (deliveries[job] > 1) summary.repeated.push_back(JobId{job});
   }
   summary.hazard = hazard_of(recording, summary);

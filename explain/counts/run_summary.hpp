@@ -31,7 +31,13 @@ struct RunSummary {
   JobId refunded_twice = kNoJob;       // the first job with an undo that had nothing to cancel
   std::string stale{};  // the effect whose newer value was overwritten, if that violates a goal
   Hazard hazard = Hazard::none;
-  bool has_expired_lease = false;
+  // The first charged job with a wrong outcome to which another worker gave a status, such as "canceled".
+  struct Contradiction {
+    JobId job = kNoJob;
+    std::string status{};
+    bool is_charged_later = false;
+  };
+  Contradiction contradiction{};
 };
 
 RunSummary summary_of(const Recording& recording);

@@ -7,6 +7,7 @@
 
 #include "explain/story/comeback.hpp"
 #include "explain/story/highlights.hpp"
+#include "explain/story/trouble.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -18,19 +19,19 @@ std::string count_of_things(std::uint64_t count, std::string_view one, std::stri
          std::string(count == 1 ? one : many);
 }
 
-// Returns "payment 4", "each of payments 5 and 6" or "each of 200 payments".
+// Returns "payment 4", "payments 5 and 6" or "200 payments".
 std::string named_jobs(const std::set<JobId>& jobs, const std::string& noun) {
   constexpr std::size_t kMostNamed = 6;
-  if (jobs.size() > kMostNamed) return "each of " + count_of_things(jobs.size(), noun, noun + "s");
+  if (jobs.size() > kMostNamed) return count_of_things(jobs.size(), noun, noun + "s");
   std::vector<std::string> numbers;
   numbers.reserve(jobs.size());
   for (const JobId job : jobs) numbers.push_back(std::to_string(job_number(job)));
-  return (jobs.size() == 1 ? noun + " " : "each of " + noun + "s ") + listed(numbers);
+  return (jobs.size() == 1 ? noun + " " : noun + "s ") + listed(numbers);
 }
 
 // The redeliveries that have the same explanation, apart from its times.
 struct RedeliveryGroup {
-  std::string cause;
+  std::string cause;  // empty: a lost message broke their connection
   std::set<JobId> jobs{};
   std::uint64_t count = 0;
 };
@@ -41,7 +42,10 @@ void add_redelivery(std::vector<RedeliveryGroup>& groups, const Chronicle& chron
   if (!came_back(before)) return;
   StoryDraft why(chronicle);
   say_comeback(why, chronicle, before);
-  const std::string cause = why.outline();
+  const EntryId closed = chronicle[before.given_back()].cause, root = root_of_disconnect(chronicle, closed);
+  const bool broke_connection = root != closed && (chronicle[root].what == What::acknowledgment_lost ||
+                                                   chronicle[root].what == What::delivery_lost);
+  const std::string cause = broke_connection ? "" : why.outline();
   auto group = std::find_if(groups.begin(), groups.end(),
                             [&](const RedeliveryGroup& each) { return each.cause == cause; });
   if (group == groups.end() && groups.size() == kMostGroups) return;
@@ -120,8 +124,10 @@ std::string explain_deliveries(const Chronicle& chronicle, const Counters& count
   }
   const std::string noun(job_noun(chronicle.board()));
   for (const RedeliveryGroup& group : groups) {
-    text += " " + capitalized(named_jobs(group.jobs, noun)) + " was redelivered because " +
-            with_noun(group.cause, noun) + ".";
+    const std::string jobs = named_jobs(group.jobs, noun);
+    text += group.cause.empty() ? " The connection broke, so " + jobs + " came again."
+                                : " " + capitalized(group.jobs.size() > 1 ? "each of " + jobs : jobs) +
+                                      " was redelivered because " + with_noun(group.cause, noun) + ".";
     untold -= group.count;
   }
   std::erase(text, '`');

@@ -44,14 +44,11 @@ std::string covered_words(const SearchOptions& options) {
 
 std::string star_summary(const SearchResult& result) {
   const std::uint64_t tried = single_faults_tried(result);
-  if (fails_only_by_timing(result))
-    return say("A fault violates a goal if its timing is unlucky. Choose the red square to see it.");
+  if (fails_only_by_timing(result)) return say("A fault violates a goal if its timing is unlucky.");
   if (tried > 0 && result.depths[1].broken > 0)
-    return say("{1} of {2} faults violate a goal. Choose a red square to see one.",
-               {result.depths[1].broken, tried});
+    return say("{1} of {2} faults violate a goal.", {result.depths[1].broken, tried});
   if (!result.exhausted) return say("One run never ends, so not every fault could be tried.");
-  if (result.timings.safe == 0) return say("{1} faults tried, no harm", {tried});
-  return say("{1} faults and {2} other timings tried, no harm", {tried, result.timings.safe});
+  return say("{1} faults tried, no harm", {tried});
 }
 
 }  // namespace ackboard

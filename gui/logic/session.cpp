@@ -40,6 +40,23 @@ bool has_value_at(const Node& node, Place place) {
                      [place](const Member& each) { return has_value_at(each.value, place); });
 }
 
+// A label from the file no longer describes a variant whose switches were flipped.
+void label_by_switches(Variant& variant, const Node& original_file) {
+  const std::vector<std::string> names = variant_names(original_file);
+  if (std::find(names.begin(), names.end(), variant.name) == names.end()) return;
+  const Node original = seen_by(original_file, variant.name);
+  const std::string consumer = first_consumer(variant.document);
+  if (consumer != first_consumer(original)) return;
+  std::string label;
+  for (const Switch which : kSwitches) {
+    const std::optional<bool> now = is_on(handler_in(variant.document, consumer), which),
+                              before = is_on(handler_in(original, consumer), which);
+    if (now && before && now != before)
+      label.append(label.empty() ? "" : ", ") += position_words(which, *now);
+  }
+  if (!label.empty()) variant.label = say("{1} (changed)", {label});
+}
+
 // Problems with a file that is too large to be shown.
 std::vector<Problem> problems_of_size(const Scenario& scenario) {
   for (const Variant& variant : scenario.variants) {
@@ -236,8 +253,12 @@ void Session::run() {
   seed_ = scenario_->seed;
   Variant first = scenario_->variants[std::min(in_hand_, scenario_->variants.size() - 1)];
   std::optional<Variant> second = compares_ ? other_variant(*scenario_) : std::nullopt;
-  if (const std::optional<Switch> which = both_ways(); second && which)
+  if (const std::optional<Switch> which = both_ways(); second && which) {
     first.label = position_words(*which, is_on(*which).value_or(false));
+  } else {
+    label_by_switches(first, edits_->first());
+    if (second) label_by_switches(*second, edits_->first());
+  }
   std::vector<std::shared_ptr<BoardRun>> runs{std::make_shared<BoardRun>(std::move(first), seed_)};
   if (second) runs.push_back(std::make_shared<BoardRun>(std::move(*second), seed_));
   runs_ = std::move(runs);

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::array kWords{
     SwitchWords{
-        later("Deduplication"), later("each payment is remembered"), later("every delivery runs the effect"),
+        later("ID check"), later("each payment is remembered"), later("every delivery runs the effect"),
         later("Switch it (I). On: begin and record first, commit before the ack. Off: without these.")},
     SwitchWords{
         later("Idempotency key"), later("a repeated call charges nothing"),

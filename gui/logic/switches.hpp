@@ -24,7 +24,7 @@ struct SwitchWords {
   std::string_view hint;
 };
 const SwitchWords& words_of(Switch which);
-// "Deduplication on".
+// "ID check on".
 std::string position_words(Switch which, bool on);
 
 // All of them take the value of the member "handler", as those of handler_edit.hpp do. Nothing: the handler

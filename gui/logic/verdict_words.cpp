@@ -5,11 +5,11 @@
 
 #include "explain/counts/main_causes.hpp"
 #include "explain/counts/protection.hpp"
-#include "explain/product_terms.hpp"
 #include "gui/logic/customer_names.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/values/goal_text.hpp"
+#include "levels/level/card_words.hpp"
 #include "levels/level/judge.hpp"
 #include "sim/parts/broker.hpp"
 #include "verdict/run_doubts.hpp"
@@ -31,12 +31,16 @@ std::string free_words(const std::vector<JobId>& free) {
   return say_count(free.size(), "{1} customer paid nothing.", "{1} customers paid nothing.");
 }
 
-// The headline for a wrong balance or refund; empty if the run has neither.
+// The headline for a wrong balance, charge or refund; empty if the run has none.
 std::string wrong_money_words(const RunReport& report, const RunSummary& summary) {
   if (report.met) return {};
   if (violates(report, {"wrong_totals"}) && summary.hazard == Hazard::lost_update)
     return say("A lost update left the balance wrong.");
   if (violates(report, {"below_minimum"})) return say("The balance is overdrawn.");
+  if (const auto& [job, status, is_charged_later] = summary.contradiction; job != kNoJob)
+    return say(is_charged_later ? later("{1}’s order was {2}, and then {1} was charged anyway.")
+                                : later("{1} was charged, and then the order was {2} anyway."),
+               {customer_name(job), with_words(status)});
   if (summary.wrongly_refunded != kNoJob)
     return say("{1} was refunded for a payment that succeeded.", {customer_name(summary.wrongly_refunded)});
   if (summary.refunded_twice == kNoJob) return {};
@@ -96,7 +100,7 @@ std::vector<Telling> tell_failures(const BoardRun& run) {
   constexpr std::size_t kMostCauses = 2;  // a phone has no room for more
   std::vector<Telling> told;
   for (const auto& [sequence, decided, others] : main_causes(run.playback.recording(), kMostCauses)) {
-    Sequence diagram = with_customer_names(sequence, run.playback.board());
+    Sequence diagram = with_customer_names(in_card_words(sequence), run.playback.board());
     std::string sentence = diagram.headline.empty() ? diagram.cause : diagram.headline;
     if (others > 0)
       sentence += " " + say_count(others, "{1} other customer had this kind of problem.",
@@ -165,9 +169,24 @@ std::string goal_words(const GoalResult& goal, const Board& board) {
                                        measure_text(goal.goal, goal.value), goal_phrase(goal.goal)});
 }
 
-std::size_t fixed_steps(const Level& level) {
-  const Board& board = level.untouched.board;
-  return handler_steps(board) - handler_steps(board.parts[index(worker_of(board))]);
+std::string risk_words(const MeasureKind& measure, const Board& board) {
+  const bool has_only_charges = board.most_effects == 1;
+  switch (measure.told_by) {
+    case ToldBy::duplicate:
+      if (!counts_harm(measure)) break;
+      return has_only_charges ? say("A customer can pay twice.") : say("Work can be done twice.");
+    case ToldBy::lost_write:
+      if (has_only_charges) return say("A payment can be lost.");
+      [[fallthrough]];
+    case ToldBy::unapplied:
+    case ToldBy::half_done:
+      return say("A payment can stay unfinished.");
+    case ToldBy::wrong_outcome:
+      return say("An order can end in a wrong state.");
+    default:
+      break;
+  }
+  return say("The board can miss its goal for {1}.", {measure_words(measure, board)});
 }
 
 std::string par_words(const Level& level) {
@@ -201,7 +220,7 @@ Saying tell_outcome(const BoardRun& run, const RunSummary& summary) {
   const auto dead = static_cast<std::uint64_t>(value_of(report, "dead_lettered").value_or(0));
   for (const GoalResult& goal : report.goals) {
     if (goal.met) continue;
-    return {dead > 0                     ? dead_letter_words(board, dead)
+    return {dead > 0 && goal.goal.measure->told_by != ToldBy::duplicate ? dead_letter_words(board, dead)
             : summary.paid == board.jobs ? say("Everybody paid once, but a goal is violated.")
                                          : say("Nobody paid twice, but a goal is violated."),
             capitalized(goal_words(goal, board)) + "."};
@@ -219,11 +238,6 @@ std::vector<Telling> tell_why(const BoardRun& run) {
   const std::optional<Protection> protection = protection_of(run.playback.recording());
   if (!protection) return {};
   return {tell_protection(run, *protection)};
-}
-
-std::string tell_lease(const Board& board, const RunSummary& summary) {
-  if (terms_of(board).lease != ProductTerms{}.lease || !summary.has_expired_lease) return {};
-  return say("A lease expires when the visibility timeout runs out.");
 }
 
 std::string tell_hazard(Hazard hazard) {

@@ -23,9 +23,8 @@ std::string measure_words(const MeasureKind& measure, const Board& board);
 // "completion time: 42.1 s (needs: under 40 s)".
 std::string goal_words(const GoalResult& goal, const Board& board);
 
-// How many steps of the level's board belong to handlers that the player cannot change. Counts leave them
-// out.
-std::size_t fixed_steps(const Level& level);
+// "A customer can pay twice.": what a violated goal on this measure means.
+std::string risk_words(const MeasureKind& measure, const Board& board);
 
 // What the third star of a level asks for: "completion time under 9 s · at most 3 steps".
 std::string par_words(const Level& level);
@@ -38,9 +37,6 @@ struct Telling {
 };
 // If a goal is missed, these are headlines of `ackboard explain`.
 std::vector<Telling> tell_why(const BoardRun& run);
-
-// Connects an explanation's "lease" with the stage's "visibility timeout"; empty unless a lease expired.
-std::string tell_lease(const Board& board, const RunSummary& summary);
 
 // What a rollback cannot undo; empty unless the handler has both a transaction and a call.
 std::string tell_reach(const Board& board);

@@ -189,7 +189,7 @@ const std::array kCommands{
                kNoKey, [](Player& p) { p.session.cursor().clock().slower(); }},
     KeyCommand{"Boards", "E", later("free play: edit the board, or watch it run"), plain('E'), kNoKey,
                toggle_editor},
-    KeyCommand{"Boards", "I", later("switch deduplication"), plain('I'), kNoKey,
+    KeyCommand{"Boards", "I", later("switch the ID check"), plain('I'), kNoKey,
                [](Player& p) { p.session.flip(Switch::id_check); }},
     KeyCommand{"Boards", "U", later("switch the idempotency key"), plain('U'), kNoKey,
                [](Player& p) { p.session.flip(Switch::call_key); }},

@@ -7,6 +7,7 @@
 #include "gui/views/player.hpp"
 #include "gui/views/stars.hpp"
 #include "io/text/unit_text.hpp"
+#include "levels/level/path.hpp"
 
 namespace ackboard {
 namespace {
@@ -46,6 +47,18 @@ void draw_best_boards(Player& player, const Level& level) {
   }
 }
 
+void draw_command_to_copy(Player& player, const std::string& purpose, const std::string& command,
+                          const char* name, ButtonLook look) {
+  Ui& ui = player.ui;
+  wrapped(ui.theme.text, ui.fonts.body, purpose);
+  wrapped(ui.theme.accent, ui.fonts.bold, command);
+  if (button(ui, (say("Copy the command") + "##" + name).c_str(), look, nullptr, name)) {
+    ImGui::SetClipboardText(command.c_str());
+    player.tell(say("The command is copied. Run it in a terminal."));
+  }
+  ImGui::Dummy({0, ui.px(6)});
+}
+
 }  // namespace
 
 void draw_hint(Player& player) {
@@ -69,19 +82,23 @@ void draw_hint(Player& player) {
   ImGui::EndChild();
 }
 
-// After the last level: a last word, and what there is to do now.
+// The end of the path leads to real code.
 void draw_ending(Player& player) {
   const std::size_t won = player.progress.progress.stars_won_on(player.levels.levels());
   const std::size_t all = kStars * player.levels.levels().size();
   Ui& ui = player.ui;
-  wrapped(ui.theme.text, ui.fonts.body,
-          say("At-least-once delivery loses no message, and delivers some twice. These are the terms for "
-              "what you did about it."));
+  draw_command_to_copy(
+      player, say("Install Ackboard, and fix a small Python or Node webhook with a bug that you know:"),
+      "ackboard levels exercise " + std::to_string(first_level_with_exercise() + 1), "copy exercise",
+      ButtonLook::accent);
+  draw_command_to_copy(player, say("Then inject the same faults into your own consumer:"),
+                       "ackboard try --webhook /webhook -- python3 app.py", "copy try", ButtonLook::plain);
+  thin_separator();
   wrapped(ui.theme.faint, ui.fonts.body, say("{1} of {2} stars.", {won, all}));
   if (button(player.ui, say("Levels").c_str(), ButtonLook::plain, nullptr, "ending levels"))
     player.overlay = Overlay::levels;
   ImGui::SameLine();
-  if (button(player.ui, say("A board of your own").c_str(), ButtonLook::accent, nullptr, "free play"))
+  if (button(player.ui, say("A board of your own").c_str(), ButtonLook::plain, nullptr, "free play"))
     player.overlay = Overlay::designs;
   const bool copies = button(ui, say("Copy my result").c_str(), ButtonLook::plain, nullptr, "copy result");
   std::string result = say("Ackboard: {1} of {2} stars", {won, all});

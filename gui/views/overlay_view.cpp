@@ -17,7 +17,7 @@ struct Look {
 Look look_of(Overlay overlay) {
   switch (overlay) {
     case Overlay::levels:
-      return {later("Levels"), {760, 560}, draw_levels};
+      return {later("Levels"), {980, 696}, draw_levels};
     case Overlay::settings:
       return {later("Settings"), {540, 320}, draw_settings};
     case Overlay::keys:
@@ -37,7 +37,7 @@ Look look_of(Overlay overlay) {
     case Overlay::hint:
       return {later("Hint"), {560, 400}, draw_hint};
     case Overlay::ending:
-      return {later("That was the last level."), {760, 640}, draw_ending};
+      return {later("Next: real code"), {760, 640}, draw_ending};
     case Overlay::designs:
       return {later("Free play"), {620, 460}, draw_designs};
     case Overlay::none:

@@ -1,6 +1,7 @@
 #include "gui/views/stage_actions.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "gui/logic/document_edit.hpp"
@@ -8,6 +9,8 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "io/counterexample/counterexample.hpp"
+#include "levels/level/coverage_words.hpp"
+#include "levels/level/path.hpp"
 
 namespace ackboard {
 namespace {
@@ -95,9 +98,19 @@ bool lacks_a_star(const Player& player) {
   return !player.levels.is_searching() && player.levels.stars().count() < kStars;
 }
 
+std::string costly_fault(const Player& player) {
+  const std::optional<FinishedSearch>& found = player.levels.found();
+  if (!found || found->result.breaks.empty()) return {};
+  const std::vector<Injection>& faults = found->result.breaks.front().faults;
+  const std::array kind{faults.size() == 1
+                            ? kind_that_hits(found->variant.board, found->options.kinds, faults.front().point)
+                            : nullptr};
+  return kind.front() != nullptr ? fault_kinds_words(kind) : say("fault");
+}
+
 void go_onward(Player& player) {
-  const std::size_t next = *player.levels.place() + 1;
-  next < player.levels.levels().size() ? player.open_level(next) : player.show(Overlay::ending);
+  const std::optional<std::size_t> next = level_after(*player.levels.place());
+  next ? player.open_level(*next) : player.show(Overlay::ending);
 }
 
 void press_next(Player& player) {
@@ -117,6 +130,7 @@ void press_next(Player& player) {
       if (is_harmless_mishap(stage))
         return stage.is_challenge() ? stage.retry_challenge() : run_level(player);
       if (stage.is_disturbed() || !player.levels.stars()[Star::goals]) return stage.build();
+      if (!costly_fault(player).empty()) return play_break(player, 0);
       return lacks_a_star(player) ? stage.build() : go_onward(player);
   }
 }

@@ -19,6 +19,9 @@ void begin_level(Player& player);
 void press_next(Player& player);
 // The search has ended, and the board has not won all stars. The blue button then leads back to the board.
 bool lacks_a_star(const Player& player);
+// The fault that costs a board with one star its second, such as "crash"; empty if none was found. The blue
+// button then plays it.
+std::string costly_fault(const Player& player);
 // To the next level, or to the ending.
 void go_onward(Player& player);
 // The person made mishaps of their own, and the board met its goals all the same.

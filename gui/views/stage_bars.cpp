@@ -8,6 +8,7 @@
 #include "gui/views/stage_drawing.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "levels/level/path.hpp"
 
 namespace ackboard {
 namespace {
@@ -84,7 +85,7 @@ void draw_menu(const StageDrawing& drawing) {
 namespace {
 
 std::string onward_label(const Player& player) {
-  return *player.levels.place() + 1 < player.levels.levels().size() ? say("Next level") : say("The end");
+  return level_after(*player.levels.place()) ? say("Next level") : say("Real code");
 }
 
 std::string next_label(const StageDrawing& drawing) {
@@ -103,6 +104,7 @@ std::string next_label(const StageDrawing& drawing) {
   }
   if (is_harmless_mishap(drawing.stage)) return say("Run again");
   if (drawing.stage.is_disturbed() || !player.levels.stars()[Star::goals]) return say("Fix it");
+  if (!costly_fault(player).empty()) return say("Watch it fail");
   return lacks_a_star(player) ? say("Improve it") : onward_label(player);
 }
 

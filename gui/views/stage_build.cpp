@@ -134,12 +134,18 @@ class BuildPainter {
         d_, line,
         {{tile.from.x + inset, tile.from.y + d_.px(1)}, {tile.to.x - inset / 2, tile.to.y - d_.px(1)}},
         is_used ? theme_.faint : theme_.text, theme_.faint);
-    // A click adds behind the chosen step, else at the end; dragging places.
     if (touched.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left, d_.px(6)) && !d_.player.dragged_step)
       d_.player.dragged_step = Player::DraggedStep{{}, node};
     if (!touched.pressed || d_.player.dragged_step) return;
-    const std::size_t place = d_.player.selected_step ? *d_.player.selected_step + 1 : steps_.size();
-    change(with_step(handler_, place, node), "with " + line.name, std::min(place, steps_.size()));
+    const std::size_t place = place_of_click();
+    change(with_step(handler_, place, node), "with " + line.name, place);
+  }
+
+  // A click adds a step after the chosen one, or else last, but never after the acknowledgment.
+  [[nodiscard]] std::size_t place_of_click() const {
+    std::size_t ack = 0;
+    while (ack < steps_.size() && lines_[ack].role != StepRole::acknowledges) ++ack;
+    return d_.player.selected_step ? std::min(*d_.player.selected_step + 1, ack) : ack;
   }
 
   void draw_choice(const Knob& knob, std::size_t at, Box tile) {

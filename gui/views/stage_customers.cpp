@@ -32,6 +32,10 @@ struct Seen {
   }
 };
 
+bool is_contradicted(const StageDrawing& drawing, const Seen& seen) {
+  return seen.has_wrong_outcome() && drawing.stage.summary().contradiction.job == seen.job;
+}
+
 // Which customer the worker is busy with now.
 bool is_in_focus(const StageDrawing& drawing, JobId job) {
   if (drawing.stage.act() != Act::run && drawing.stage.act() != Act::arrival) return false;
@@ -104,6 +108,13 @@ float draw_chip(const StageDrawing& drawing, const Taken& taken, const Seen& see
 float draw_chips(const StageDrawing& drawing, const Seen& seen, ImVec2 right, bool is_small) {
   std::vector<Taken> all(seen.customer.taken);
   std::stable_partition(all.begin(), all.end(), [&](const Taken& each) { return each.effect != seen.money; });
+  // A contradiction shows as the other worker's status beside the money.
+  const RunSummary::Contradiction& contradiction = drawing.stage.summary().contradiction;
+  const std::vector<Effect>& effects = drawing.stage.run().playback.board().effects_of(seen.job);
+  if (is_contradicted(drawing, seen))
+    std::erase_if(all, [&](const Taken& each) {
+      return each.effect != seen.money && effects[each.effect].name != contradiction.status;
+    });
   const std::size_t most = is_small ? 2 : 4;
   float x = right.x;
   std::size_t drawn = 0;
@@ -185,6 +196,9 @@ void draw_tile(const StageDrawing& drawing, const Seen& seen, Box tile) {
     const std::string where = has_sender(drawing.stage.run().playback.board()) ? say("failed") : say("DLQ");
     return signs.centred(label, 12, theme.warning, number + " " + where, true);
   }
+  if (is_contradicted(drawing, seen))
+    return signs.centred(label, 12, theme.bad, with_words(drawing.stage.summary().contradiction.status),
+                         true);
   const bool fits = signs.size_of(13, both, true).x < tile.width() - drawing.px(4);
   const bool has_name = index(seen.job) < kMostRows && fits;
   signs.centred(label, 13, theme.text, has_name ? both : number, is_bold);

@@ -1,6 +1,7 @@
 // What lies behind the worker: its outbox, the relay, the second queue and the consumer of that queue.
 // On a board without a relay, a scheduler takes that row.
 #include <algorithm>
+#include <span>
 
 #include "gui/views/stage_drawing.hpp"
 #include "io/text/unit_text.hpp"
@@ -37,16 +38,43 @@ void draw_station(const StageDrawing& drawing, const Station& station, Box box, 
   signs.centred(at, 13, theme.pencil, std::to_string(job_number(station.uncommitted)), true);
 }
 
+void draw_stations(const StageDrawing& drawing, std::span<const Station> stations, const Scene* scene) {
+  const Box& row = drawing.layout.downstream;
+  const auto count = static_cast<float>(stations.size());
+  Signs signs = drawing.signs;
+  const float gap = drawing.px(drawing.layout.is_stacked ? 14 : 44),
+              width = (row.width() - (count - 1) * gap) / count;
+  float x = row.from.x;
+  for (const Station& station : stations) {
+    const bool is_down =
+        scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
+                                        [&](const Broken& each) { return each.part == station.part; });
+    draw_station(drawing, station, {{x, row.from.y}, {x + width, row.to.y}}, is_down);
+    if (x > row.from.x)
+      signs.arrow({x - gap * 0.9F, row.middle().y}, {x - gap * 0.1F, row.middle().y}, drawing.theme.faint);
+    x += width + gap;
+  }
+}
+
+// A deadline has a queue and a consumer of its own.
+void draw_deadline(const StageDrawing& drawing, const Board& board, const Part& queue, const Scene* scene) {
+  const PartId id = board.schedulers.front();
+  const Link& link = board.links[index(board.queues[index(queue.queues.front())].consumers.front())];
+  Station stations[] = {
+      {say("Deadline"), say("after {1}", {exact_text(board.params<SchedulerParams>(id).older_than)}), id},
+      {say("Queue"), queue.drafted, link.server},
+      {say("Consumer"), board.parts[index(link.client)].drafted, link.client}};
+  if (scene != nullptr) stations[0].jobs = scene->selected;
+  draw_stations(drawing, stations, scene);
+}
+
 void draw_sweeper(const StageDrawing& drawing, const Board& board, const Scene* scene) {
   const PartId id = board.schedulers.front();
   const auto& params = board.params<SchedulerParams>(id);
   Station station{say("Sweeper: scans every {1}", {exact_text(params.every)}),
                   say("republishes unfinished payments after {1}", {exact_text(params.older_than)})};
-  const bool republishes =
-      board.links[index(board.parts[index(id)].links.front())].server == broker_of(board);
-  if (!republishes)
-    station = {say("Deadline: scans every {1}", {exact_text(params.every)}),
-               say("cancels unpaid orders after {1}", {exact_text(params.older_than)})};
+  const PartId queue = board.links[index(board.parts[index(id)].links.front())].server;
+  if (queue != broker_of(board)) return draw_deadline(drawing, board, board.parts[index(queue)], scene);
   if (scene != nullptr) station.jobs = scene->selected;
   const bool is_down = scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
                                                        [id](const Broken& each) { return each.part == id; });
@@ -55,7 +83,7 @@ void draw_sweeper(const StageDrawing& drawing, const Board& board, const Scene* 
                is_down);
   Signs signs = drawing.signs;
   const float x = layout.queue.middle().x;
-  if (scene != nullptr && !layout.is_stacked && republishes)
+  if (scene != nullptr && !layout.is_stacked)
     signs.arrow({x, layout.downstream.from.y}, {x, layout.queue.to.y - drawing.px(16)}, drawing.theme.faint);
 }
 
@@ -93,18 +121,7 @@ void draw_downstream(const StageDrawing& drawing, const Board& board, const Scen
         stations[0].uncommitted = writer->job;
     }
   }
-  Signs signs = drawing.signs;
-  const float gap = drawing.px(drawing.layout.is_stacked ? 14 : 44), width = (row.width() - 3 * gap) / 4;
-  float x = row.from.x;
-  for (const Station& station : stations) {
-    const bool is_down =
-        scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
-                                        [&](const Broken& each) { return each.part == station.part; });
-    draw_station(drawing, station, {{x, row.from.y}, {x + width, row.to.y}}, is_down);
-    if (x > row.from.x)
-      signs.arrow({x - gap * 0.9F, row.middle().y}, {x - gap * 0.1F, row.middle().y}, drawing.theme.faint);
-    x += width + gap;
-  }
+  draw_stations(drawing, stations, scene);
 }
 
 }  // namespace ackboard

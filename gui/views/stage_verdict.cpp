@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
-#include <map>
 #include <utility>
 
 #include "gui/logic/search_words.hpp"
@@ -12,9 +11,7 @@
 #include "gui/views/sequence_view.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_drawing.hpp"
-#include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
-#include "levels/level/census.hpp"
 #include "levels/level/coverage_words.hpp"
 #include "levels/level/judge.hpp"
 #include "levels/level/lesson.hpp"
@@ -24,6 +21,12 @@ namespace {
 
 bool shows_stars(const StageDrawing& drawing) {
   return drawing.player.levels.stars()[Star::goals] && !drawing.stage.is_disturbed();
+}
+
+// The lesson and its code give the solution away.
+bool shows_lesson(const StageDrawing& drawing) {
+  const LevelPlay& levels = drawing.player.levels;
+  return shows_stars(drawing) && (levels.stars()[Star::faults] || levels.is_shown_solution());
 }
 
 bool has_room_for_diagram(const StageDrawing& drawing) {
@@ -39,7 +42,7 @@ std::optional<std::size_t> shown_diagram(const StageDrawing& drawing) {
   return 0;
 }
 
-// The full story follows the diagram. One that replaces the result also has its steps, and a way back.
+// A diagram that replaces the result also has its headline, and a way back.
 void draw_diagram_panel(const StageDrawing& drawing, Box box, std::size_t cause, bool replaces_result) {
   const Sequence& diagram = drawing.stage.why()[cause].diagram;
   Signs(drawing.signs).panel(box.from, box.to, drawing.theme.panel, drawing.theme.border);
@@ -51,9 +54,8 @@ void draw_diagram_panel(const StageDrawing& drawing, Box box, std::size_t cause,
   if (replaces_result &&
       button(drawing.ui, "← Result", ButtonLook::plain, nullptr, "close diagram", {0, drawing.px(36)}))
     drawing.stage.chosen_diagram.reset();
-  if (replaces_result) draw_explanation(drawing.ui, diagram);
+  if (replaces_result) wrapped(drawing.theme.text, drawing.ui.fonts.bold, diagram.headline);
   const EntryId clicked = draw_sequence(drawing.ui, diagram, true);
-  wrapped(drawing.theme.faint, drawing.ui.fonts.small, diagram.cause);
   scroll_by_dragging();
   ImGui::EndChild();
   if (clicked != kNoEntry) drawing.stage.watch(drawing.stage.film().beat_of(clicked).from);
@@ -70,7 +72,7 @@ class VerdictPainter {
         box_(box),
         left_(box.from.x + drawing.px(drawing.layout.is_stacked ? 50 : 76)) {}
 
-  // Where room is short, the squares take fewer rows, then the census or the asides go, then the goals that
+  // Where room is short, the squares take fewer rows, then the asides go, then the goals that
   // a failed run met, then the steps, which the diagram has too, and only then does the text shrink.
   void draw() {
     if (!d_.layout.is_stacked)
@@ -170,28 +172,22 @@ class VerdictPainter {
     const std::uint64_t each = mishaps_each(all);
     std::string words =
         found ? star_summary(found->result) : say("{1} of {2} faults tried, no harm so far", {tried, all});
-    // A phone has no room for a second line.
-    if (found && d_.layout.is_stacked && holds(found->result))
-      words = say("{1} faults tried, no harm", {all});
     if (!found && is_past_single_faults_)
       words = say("Races and other timings: {1} of {2} tried", {tried, all});
+    if (found) words += risk_of(*found);
     if (each > 1) words += " " + say("(each square is {1})", {each});
-    if (found) words += broken_goals(*found);
     paragraph(left_, 14, theme_.faint, words);
     draw_squares(tried, all, broken);
     if (has_extras_ || !d_.layout.is_stacked) return paragraph(left_, 13, theme_.faint, untried_words(kinds));
     paragraph(left_, 13, theme_.faint, say("Not covered: other faults, and pairs."));
   }
 
-  [[nodiscard]] std::string broken_goals(const FinishedSearch& found) const {
-    std::string names;
+  // This describes the failure that the blue button plays.
+  [[nodiscard]] std::string risk_of(const FinishedSearch& found) const {
+    if (found.result.breaks.empty()) return {};
     const std::vector<Goal>& goals = found.variant.goals;
-    for (const Break& broken : found.result.breaks) {
-      const auto at = static_cast<std::size_t>(std::countr_zero(broken.bit));
-      if (at < goals.size())
-        names.append(names.empty() ? "" : ", ") += measure_words(*goals[at].measure, run_.playback.board());
-    }
-    return names.empty() ? names : " " + say("At risk: {1}.", {names});
+    const auto at = static_cast<std::size_t>(std::countr_zero(found.result.breaks.front().bit));
+    return at < goals.size() ? " " + risk_words(*goals[at].measure, run_.playback.board()) : "";
   }
 
   [[nodiscard]] std::size_t square_columns() const {
@@ -263,74 +259,6 @@ class VerdictPainter {
     if (is_at_par && levels_.found() && !levels_.stars()[Star::faults])
       all.emplace_back(false, say("the second star comes first"));
     remarks(all);
-    draw_census();
-  }
-
-  // From one bar to the next: there is to be room for what stands below.
-  [[nodiscard]] float step_of(Quantity quantity) const {
-    return d_.px(quantity == Quantity::money ? 42 : d_.layout.is_stacked ? 18 : 22);
-  }
-
-  // How many boards of this level hold, by one thing that they differ in; one's own bar is bright. Returns
-  // where it ends.
-  float draw_bars(const std::map<std::int64_t, std::uint64_t>& boards, std::int64_t own, Quantity quantity,
-                  ImVec2 at) {
-    const float step = step_of(quantity), height = d_.px(d_.layout.is_stacked ? 16 : 24);
-    std::uint64_t most = 1;
-    for (const auto& [value, count] : boards) most = std::max(most, count);
-    for (const auto& [value, count] : boards) {
-      // Of 3 and 3,000 boards both are to be seen.
-      const double share = std::log1p(static_cast<double>(count)) / std::log1p(static_cast<double>(most));
-      const float top = at.y + height - std::max(d_.px(3), height * static_cast<float>(share));
-      const ImU32 colour = value == own ? theme_.accent : theme_.border;
-      d_.list.AddRectFilled({at.x, top}, {at.x + step - d_.px(4), at.y + height}, colour, d_.px(1));
-      signs_.centred({at.x + step / 2 - d_.px(2), at.y + height + d_.px(8)}, 11,
-                     value == own ? theme_.text : theme_.faint, rounded_text(quantity, value));
-      at.x += step;
-    }
-    return at.x;
-  }
-
-  void draw_census() {
-    const Census* census = census_of(levels_.level()->name);
-    const bool is_known = census != nullptr && !census->counts.empty() && levels_.stars()[Star::faults];
-    if (!is_known || !has_extras_) return;
-    const Level& level = *levels_.level();
-    const std::size_t fixed = fixed_steps(level);
-    std::map<std::int64_t, std::uint64_t> by_steps, by_cost;
-    std::uint64_t all = 0;
-    for (const CensusCount& each : census->counts) {
-      by_steps[static_cast<std::int64_t>(each.steps - fixed)] += each.boards;
-      by_cost[each.monthly_cost_micro_usd] += each.boards;
-      all += each.boards;
-    }
-    const Board& board = run_.playback.board();
-    // A board that was not among those counted would stand nowhere.
-    const auto own_steps = static_cast<std::int64_t>(handler_steps(board) - fixed);
-    const bool compares_steps = by_steps.size() > 1, compares_cost = by_cost.size() > 1;
-    const bool is_counted =
-        by_steps.count(own_steps) > 0 && by_cost.count(board.monthly_cost_micro_usd()) > 0;
-    if (!is_counted || (!compares_steps && !compares_cost)) return;
-    const auto tell = [&](float x, const std::string& words) {
-      signs_.beside({x, y_ + d_.px(d_.layout.is_stacked ? 11 : 16)}, 13, theme_.faint, words);
-      return x + signs_.size_of(13, words).x + d_.px(10);
-    };
-    // The census tries no longer handlers.
-    paragraph(left_, 13, theme_.faint,
-              say("Boards of up to {1} steps that win two stars: {2}",
-                  {handler_steps(level.solution.board) - fixed + 1, all}));
-    float x = left_;
-    if (compares_steps) {
-      x = tell(x, say("Steps:"));
-      x = draw_bars(by_steps, own_steps, Quantity::count, {x, y_}) + d_.px(16);
-    }
-    const float for_cost = signs_.size_of(13, say("Cost:")).x + d_.px(10) +
-                           step_of(Quantity::money) * static_cast<float>(by_cost.size());
-    if (compares_cost && x + for_cost <= box_.to.x) {
-      x = tell(x, say("Cost:"));
-      draw_bars(by_cost, board.monthly_cost_micro_usd(), Quantity::money, {x, y_});
-    }
-    y_ += d_.px(d_.layout.is_stacked ? 32 : 40);
   }
 
   // Without the first star: what was wanted, and what it came to.
@@ -348,7 +276,8 @@ class VerdictPainter {
 
   void draw_why() {
     const std::vector<Telling>& why = d_.stage.why();
-    const bool is_small = d_.layout.is_stacked, is_won = shows_stars(d_), has_idea = is_won && !is_small;
+    const bool is_small = d_.layout.is_stacked, is_won = shows_stars(d_),
+               has_idea = shows_lesson(d_) && !is_small;
     const std::string reach = is_incorrect(run_.playback.report()) ? tell_reach(run_.playback.board()) : "";
     if (why.empty() && reach.empty() && !has_idea) return;
     y_ += d_.px(6);
@@ -358,7 +287,7 @@ class VerdictPainter {
     if (has_idea) paragraph(left, 15, theme_.text, say(levels_.level()->lesson.idea), true);
     for (std::size_t at = 0; at < why.size(); ++at) {
       paragraph(left, is_won ? 14 : 15, theme_.text, why[at].sentence, !why[at].diagram.steps.empty());
-      if (has_steps_ && shown_diagram(d_).value_or(0) == at) {
+      if (has_steps_ && at == 0 && !shown_diagram(d_)) {
         for (const std::string& step : numbered_steps(why[at].diagram))
           paragraph(left, 14, theme_.text, step);
       }
@@ -368,8 +297,6 @@ class VerdictPainter {
     if (is_incorrect(run_.playback.report()))
       paragraph(left, 14, theme_.warning, tell_hazard(d_.stage.summary().hazard));
     if (!has_extras_ && !is_won) return;
-    if (!run_.playback.report().met)
-      paragraph(left, 14, theme_.faint, tell_lease(run_.playback.board(), d_.stage.summary()));
     paragraph(left, 14, theme_.faint, reach);
     if (const auto& topic = levels_.level()->lesson.at_work;
         topic && !is_small && !run_.playback.report().met)
@@ -419,10 +346,10 @@ void draw_verdict(const StageDrawing& drawing) {
   const StageLayout& layout = drawing.layout;
   Box stars = layout.is_stacked ? layout.worker : Box{layout.queue.from, layout.worker.to};
   Box customers = layout.customers;
-  if (shows_stars(drawing) && layout.is_stacked) {
+  if (shows_lesson(drawing) && layout.is_stacked) {
     stars.to.y = draw_concept(drawing, {stars.from, customers.to}).from.y - drawing.px(8);
     customers = {};
-  } else if (shows_stars(drawing)) {
+  } else if (shows_lesson(drawing)) {
     stars.to.x = std::round(stars.from.x + (customers.to.x - stars.from.x) * 0.52F);
     customers.from.x = stars.to.x + drawing.px(16);
     customers.from.y = draw_concept(drawing, customers).to.y + drawing.px(32);

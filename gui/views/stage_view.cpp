@@ -200,6 +200,12 @@ float draw_voice(const StageDrawing& drawing) {
                             drawing.theme.faint, words, width);
   };
   add(drawing.layout.is_stacked ? 14 : 16, saying.sentence);
+  if (drawing.stage.act() == Act::build && drawing.player.levels.place() == std::size_t{0})
+    height += signs.lines(
+        {drawing.layout.headline.x, drawing.layout.headline.y + height}, 14, drawing.theme.accent,
+        drawing.layout.is_stacked ? say("Tap a step to add it, and drag it into place.")
+                                  : say("Click a step to add it to the worker, and drag it into place."),
+        width);
   // Elsewhere it stands beside "Run".
   if (drawing.layout.is_stacked && drawing.stage.act() == Act::build)
     add(13, say("{1}: {2}", {say("The third star needs"), par_words(*drawing.player.levels.level())}));
@@ -233,21 +239,23 @@ void draw_speech(const StageDrawing& drawing) {
   signs.centred(middle, 15, theme.background, words, true);
 }
 
-// What was said, and why it came out as it did.
-std::string guess_words(const StageDrawing& drawing) {
-  const Level& level = *drawing.player.levels.level();
-  Prediction prediction = *level.lesson.prediction;
+// The headline answers the level's question. The guess and the reason follow.
+Saying guess_saying(const StageDrawing& drawing) {
+  const Playback& playback = drawing.stage.run().playback;
+  Prediction prediction = *drawing.player.levels.level()->lesson.prediction;
   prediction.because = say(prediction.because);
-  const std::string why = because_words(prediction, drawing.stage.run().playback.report());
-  const std::optional<std::int64_t> guessed = guessed_in(drawing);
-  if (!guessed) return why;
-  const std::string value = rounded_text(prediction.measure->unit, *guessed);
-  const bool is_right = value_in(drawing.stage.run().playback.report(), *prediction.measure) == guessed;
-  if (is_right) return say("You said {1}, and you were right.", {value}) + " " + why;
-  const auto came = value_in(drawing.stage.run().playback.report(), *prediction.measure);
-  return (came ? say("You said {1}, and it was {2}.", {value, rounded_text(prediction.measure->unit, *came)})
-               : say("You said {1}.", {value})) +
-         " " + why;
+  const MeasureKind& measure = *prediction.measure;
+  const std::optional<std::int64_t> guessed = guessed_in(drawing),
+                                    answer = value_in(playback.report(), measure);
+  Saying saying{capitalized(say("{1}: {2}",
+                                {measure_words(measure, playback.board()), measure_text(measure, answer)})) +
+                    ".",
+                because_words(prediction, playback.report())};
+  if (guessed)
+    saying.sentence +=
+        " " + say(guessed == answer ? later("You said {1}, and you were right.") : later("You said {1}."),
+                  {rounded_text(measure.unit, *guessed)});
+  return saying;
 }
 
 Saying verdict_saying(const StageDrawing& drawing) {
@@ -270,7 +278,9 @@ Saying verdict_saying(const StageDrawing& drawing) {
   if (levels.is_shown_solution() && run.playback.report().met)
     return {outcome.headline,
             say("This board was shown to you, so its stars do not count. Restart the level to win them.")};
-  if (drawing.stage.answers_guess()) return {outcome.headline, guess_words(drawing)};
+  if (drawing.stage.answers_guess()) return guess_saying(drawing);
+  if (const std::string fault = costly_fault(drawing.player); !fault.empty())
+    return {say("This run passed, but one {1} can break your board.", {fault}), {}};
   return outcome;
 }
 

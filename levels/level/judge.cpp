@@ -4,6 +4,7 @@
 #include <any>
 #include <utility>
 
+#include "explain/counts/run_summary.hpp"
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
@@ -214,6 +215,11 @@ std::size_t handler_steps(const Board& board) {
       steps += handler_steps(board.parts[at]);  // replicas share theirs
   }
   return steps;
+}
+
+std::size_t fixed_steps(const Level& level) {
+  const Board& board = level.untouched.board;
+  return handler_steps(board) - handler_steps(board.parts[index(worker_of(board))]);
 }
 
 GoalResult judged(const Goal& goal, const RunReport& report) {

@@ -76,5 +76,7 @@ GoalResult judged(const Goal& goal, const RunReport& report);
 std::size_t handler_steps(const Board& board);
 // Conditions and the steps of `on_giving_up` do not count.
 std::size_t handler_steps(const Part& part);
+// How many steps belong to handlers that the player cannot change. The counts that a player reads omit them.
+std::size_t fixed_steps(const Level& level);
 
 }  // namespace ackboard

@@ -8,6 +8,7 @@
 
 #include "explain/diagram/prose.hpp"
 #include "io/text/say.hpp"
+#include "levels/level/card_words.hpp"
 #include "levels/level/coverage_words.hpp"
 #include "levels/level/judge.hpp"
 #include "verdict/search_verdict.hpp"
@@ -18,7 +19,8 @@ namespace {
 // A headline may leave its trigger out, so the first sentence names the kind of fault.
 std::string counterexample_words(const Level& level, const Variant& searched, const Break& broken,
                                  const Goal& goal) {
-  const std::string headline = prose_sequence(searched, level.seed, goal.measure, broken.faults).headline;
+  const std::string headline =
+      in_card_words(prose_sequence(searched, level.seed, goal.measure, broken.faults)).headline;
   const std::array kind{
       kind_that_hits(searched.board, untried_kinds(level.lesson.fault_kinds), broken.faults.front().point)};
   if (broken.faults.size() > 1 || kind.front() == nullptr)

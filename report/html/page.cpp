@@ -116,7 +116,13 @@ class Boards {
       const bool is_told = std::any_of(told().story.begin(), told().story.end(),
                                        [&](const FilmStep& each) { return each.what == step.what; });
       if (pair.other == pair.told || !step.is_saved || is_told) continue;
-      add(pair.other, step, "With “" + variants_[pair.other]->label + "”: " + step.text);
+      const std::string with = "With “" + variants_[pair.other]->label + "”: ";
+      // As a step of its own before the damage, it would read like an event of the same board.
+      if (!steps.empty() && steps.back().is_bad) {
+        steps.back().text.append(" ").append(with).append(step.title).append(". ") += step.text;
+      } else {
+        add(pair.other, step, with + step.text);
+      }
       break;
     }
     std::stable_sort(steps.begin(), steps.end(),
@@ -297,6 +303,12 @@ std::string effect_note(const Variant& variant) {
              : "The effect is the work that a job causes.";
 }
 
+// The labels "ID check off" and "ID check on" make the switch "ID check:".
+std::string switch_name(const std::string& off, const std::string& on) {
+  const std::string name = on.substr(0, on.rfind(' '));
+  return on == name + " on" && off == name + " off" ? name + ":" : on;
+}
+
 struct Demo {
   std::string html;
   Json json;
@@ -314,7 +326,7 @@ Demo demo_of(const RunScenario& run, const PageOptions& options) {
   demo.html = filled_template(
       page_file("demo"),
       {{"summary", html_text(paragraph_of(run.scenario.summary))},
-       {"label", html_text(variants[with].label)},
+       {"label", html_text(switch_name(variants[without].label, variants[with].label))},
        {"effect", effect_note(variants[with])},
        {"noun", std::string(job_noun(board))},
        {"fault", board.faults.size() == 1 ? fault_noun(board.faults.front()) : "fault"},

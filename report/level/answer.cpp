@@ -1,9 +1,13 @@
 #include "report/level/answer.hpp"
 
+#include <algorithm>
+
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "levels/level/board_code.hpp"
+#include "levels/level/card_words.hpp"
 #include "levels/level/coverage_words.hpp"
+#include "levels/level/path.hpp"
 #include "report/json/run_json.hpp"
 #include "report/level/level_output.hpp"
 #include "report/text/comparison.hpp"
@@ -55,9 +59,10 @@ std::string faults_words(const AnswerResult& result) {
 std::string par_words(const AnswerResult& result) {
   const Judgement& judgement = result.judgement;
   const Par& par = result.level->lesson.par;
-  std::string text =
-      par.steps ? counted(judgement.steps, "step") + " (goal: at most " + std::to_string(*par.steps) + ')'
-                : "";
+  const std::size_t fixed = fixed_steps(*result.level);
+  std::string text = par.steps ? counted(judgement.steps - fixed, "step") + " (goal: at most " +
+                                     std::to_string(*par.steps - fixed) + ')'
+                               : "";
   for (const Goal& goal : par.goals) {
     text += (text.empty() ? "" : "; ") + std::string(goal.measure->label) + ": " +
             measure_text(goal, judged(goal, judgement.report).value) + " (goal: " + goal_phrase(goal) + ')';
@@ -74,11 +79,28 @@ std::string star_text(const AnswerResult& result, Star star, const std::string& 
                          words + '.', style.columns));
 }
 
-std::string broken_text(const BrokenGoal& broken, const AnswerResult& result, const Style& style) {
-  const Board& board = result.answer.variant->board;
-  std::string text = "\n" + paragraph("", missed_words(broken, board, result.search), style.columns);
-  for (const std::string& fault : broken.faults) text += paragraph("  - ", fault, style.columns);
-  return text + cause_text(broken.explanation, style);
+// One failure often violates several goals, and is told only for the first.
+std::string broken_text(const std::vector<BrokenGoal>& all, const AnswerResult& result, const Style& style) {
+  std::string text;
+  for (auto broken = all.begin(); broken != all.end(); ++broken) {
+    const auto has_told_it = [&](const BrokenGoal& each) {
+      return !each.causes.empty() && tells_the_same(each.explanation, broken->explanation);
+    };
+    if (std::any_of(all.begin(), broken, has_told_it)) continue;
+    text += "\n" +
+            paragraph("", missed_words(*broken, result.answer.variant->board, result.search), style.columns);
+    for (const std::string& fault : broken->faults) text += paragraph("  - ", fault, style.columns);
+    text += cause_text(in_card_words(broken->explanation), style);
+  }
+  return text;
+}
+
+std::string next_level_line(const Level& level) {
+  const std::optional<std::size_t> place = find_level(level.name);
+  if (!place) return {};
+  const std::optional<std::size_t> next = level_after(*place);
+  return std::string("\nNext: ackboard levels ") + (next ? "show " : "exercise ") +
+         std::to_string(next.value_or(first_level_with_exercise()) + 1) + "\n";
 }
 
 }  // namespace
@@ -100,13 +122,11 @@ std::string answer_text(const AnswerResult& result, const Style& style) {
     text += paragraph("", untried_words(level.lesson.fault_kinds), style.columns);
     if (!result.limit.empty()) text += paragraph("", result.limit, style.columns);
   }
-  for (const BrokenGoal& missed : result.missed) text += broken_text(missed, result, style);
-  if (const VariantSearch* faults = result.faults()) {
-    for (const BrokenGoal& broken : faults->broken) text += broken_text(broken, result, style);
-  }
+  text += broken_text(result.missed, result, style);
+  if (const VariantSearch* faults = result.faults()) text += broken_text(faults->broken, result, style);
   text += "\n" + changes_text(result, style) + "\n" + table_text(result, style);
   if (stars < kStars) text += "\nFor a hint: ackboard levels show " + level.name + " --hint 1\n";
-  return text;
+  return result.judgement.stars[Star::faults] ? text + next_level_line(level) : text;
 }
 
 namespace {

@@ -12,6 +12,8 @@
 #include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
 #include "levels/level/coverage_words.hpp"
+#include "levels/level/judge.hpp"
+#include "levels/level/path.hpp"
 #include "levels/level/retired.hpp"
 #include "report/json/problems_json.hpp"
 #include "report/text/problems_text.hpp"
@@ -109,7 +111,8 @@ std::string stars_text(const Level& level, const Style& style) {
   text += paragraph("  2  ",
                     "Meet them under any one additional " + fault_kinds_words(level.lesson.fault_kinds) + '.',
                     style.columns);
-  std::string besides = par.steps ? "At most " + counted(*par.steps, "step") + " in the handlers" : "";
+  std::string besides =
+      par.steps ? "At most " + counted(*par.steps - fixed_steps(level), "step") + " in your handler" : "";
   if (!par.goals.empty()) besides += (besides.empty() ? "" : "; ") + goals_words(par.goals);
   text += paragraph("  3  ", besides + '.', style.columns);
   return text;
@@ -268,6 +271,7 @@ Json level_head_json(const Level& level) {
   return {{"place", at ? Json(*at + 1) : Json()},
           {"name", level.name},
           {"chapter", at ? Json(chapter_of(*at).title) : Json()},
+          {"on_path", at && is_on_path(*at)},
           {"title", level.lesson.title},
           {"task", level.lesson.task},
           {"idea", level.lesson.idea},
@@ -388,12 +392,19 @@ std::string level_list_text(const Style& style) {
     const Level level = built_in_level(at);
     const std::string place = std::to_string(at + 1);
     text += paragraph((place.size() < 2 ? " " : "") + place + "  ",
-                      level.lesson.title + " (" + level.name + ")", style.columns) +
+                      level.lesson.title + " (" + level.name + (is_on_path(at) ? ")" : "), a side trip"),
+                      style.columns) +
             paragraph("    ", level.lesson.task, style.columns);
   }
   std::vector<std::string> retired;
   for (const RetiredLevelFile& file : retired_level_files()) retired.emplace_back(file.name);
+  std::vector<std::string> path;
+  for (const std::size_t at : path_levels()) path.push_back(std::to_string(at + 1));
   return text + "\n" +
+         paragraph("The path: ",
+                   "levels " + listed(path) + ", then ackboard levels exercise " +
+                       std::to_string(first_level_with_exercise() + 1),
+                   style.columns) +
          paragraph("", "Retired levels, which still open by name: " + listed(retired) + '.', style.columns);
 }
 

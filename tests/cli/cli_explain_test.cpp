@@ -15,7 +15,7 @@ TEST_CASE("explain tells what went wrong in each variant, or that nothing did") 
   CHECK(answer.status == 0);
   CHECK(answer.error.empty());
   CHECK(answer.out.starts_with(
-      R"(Variant every-delivery ("Every delivery runs the effect"): 1 duplicate and 1 violated goal.
+      R"(Variant every-delivery ("ID check off"): 1 duplicate and 1 violated goal.
 Goal violated: Duplicates is 1, expected none.
 Cause: Job 4 was charged twice: it was redelivered after its acknowledgment was lost, and nothing
        remembered the first charge.
@@ -29,7 +29,7 @@ In full:
   at 0.601 s, the broker delivered it again at 0.608 s, and nothing remembered the first charge.
 Fix: )"));
   CHECK(answer.out.ends_with(R"(
-Variant id-check ("Key checked before the effect"): no duplicates, lost writes or dead letters.
+Variant id-check ("ID check on"): no duplicates, lost writes or dead letters.
 
 Limits:
   - This is one run of "mini-board", with the file's faults and seed 1.
@@ -90,7 +90,7 @@ TEST_CASE("stories that are alike are told three times and then counted, unless 
 TEST_CASE("with --job explain tells the whole story of a job, with its connection, and its sentences") {
   const Answer answer = ackboard_says({"explain", mini_board(), "--variant", "every-delivery", "--job", "4"});
   CHECK(answer.status == 0);
-  CHECK(contains(answer.out, R"(every-delivery ("Every delivery runs the effect"), job 4: 1 duplicate.
+  CHECK(contains(answer.out, R"(every-delivery ("ID check off"), job 4: 1 duplicate.
 Cause: Job 4 was charged twice: )"));
   CHECK(contains(answer.out, R"(
 In full:

@@ -6,6 +6,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "levels/level/level.hpp"
+#include "levels/level/path.hpp"
 #include "report/level/level_output.hpp"
 #include "tests/levels/level_samples.hpp"
 #include "tests/support/cli_session.hpp"
@@ -45,7 +46,8 @@ TEST_CASE("levels list names the chapters, and every level with its place, its t
   for (std::size_t at = 0; at < level_files().size(); ++at) {
     const Level level = level_at(at);
     const std::string place = std::to_string(at + 1);
-    CHECK(says(answer.out, place + " " + level.lesson.title + " (" + level.name + ") " + level.lesson.task));
+    CHECK(says(answer.out, place + " " + level.lesson.title + " (" + level.name +
+                               (is_on_path(at) ? ") " : "), a side trip ") + level.lesson.task));
     CHECK(json["levels"][at]["name"] == level.name);
     CHECK(json["levels"][at]["place"] == at + 1);
   }

@@ -147,7 +147,7 @@ TEST_CASE("fix writes the repair in place, and keeps the rest of the file") {
   const std::string after = file_text(out), expectation = R"( "expect": {"fail": "duplicates"}})";
   const std::size_t at = before.find(expectation);
   CHECK(after.starts_with(before.substr(0, before.find(R"("every_delivery_runs_the_effect")"))));
-  CHECK(contains(after, R"("every-delivery": {"label": "Every delivery runs the effect"},)"));
+  CHECK(contains(after, R"("every-delivery": {"label": "ID check off"},)"));
   CHECK(after.ends_with(before.substr(at + expectation.size())));
   CHECK(ackboard_says({"run", out}).status == 0);
   CHECK(says(ackboard_says({"search", out, "--faults", "1"}).out, "2 variants pass"));

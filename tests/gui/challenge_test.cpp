@@ -54,7 +54,7 @@ TEST_CASE("a setting that starts unset can be turned back", "[player][stage]") {
   CHECK(driver.player.levels.code() == untouched);
 }
 
-TEST_CASE("level 23 leads to level 24, and the ending follows the last level", "[player][stage]") {
+TEST_CASE("the blue button follows the path, which ends at an exercise", "[player][stage]") {
   Driver driver;
   const auto win = [&](std::size_t number) {
     driver.open_to_build(std::to_string(number));
@@ -63,11 +63,13 @@ TEST_CASE("level 23 leads to level 24, and the ending follows the last level", "
     driver.key(Key::end);  // the first star is enough, so the test does not wait for the search
     driver.click("next");
   };
-  win(23);
-  CHECK(driver.player.levels.level()->name == "the-redis-guard");
+  win(4);
+  CHECK(driver.player.levels.level()->name == "somebody-elses-books");
   CHECK(driver.player.overlay == Overlay::none);
-  win(level_files().size());
+  win(23);
   CHECK(driver.player.overlay == Overlay::ending);
+  driver.click("copy exercise");
+  CHECK(std::string(ImGui::GetClipboardText()) == "ackboard levels exercise 2");
 }
 
 }  // namespace ackboard::challenge_test

@@ -152,6 +152,7 @@ class Reader {
     names_.add(driver_.player);
     for (const std::string& line : lines_on_screen()) {
       if (!seen_.insert(line).second || line.starts_with('/')) continue;  // a path
+      if (line.starts_with("ackboard ")) continue;                        // a command to type
       if (line.find("${") == std::string::npos)  // a JavaScript template needs its backticks
         CHECK_THAT(readable(line), !Catch::Contains("`"));
       std::set<std::string> words;

@@ -113,7 +113,6 @@ void add_levels(Texts& texts) {
       for (const Effect& effect : part.effects) add(texts, name_as_words(effect.name));
     }
   }
-  for (const Chapter& chapter : chapters()) add(texts, chapter.title);
 }
 
 // The boards of free play.

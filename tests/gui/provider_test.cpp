@@ -170,13 +170,13 @@ TEST_CASE("the ID check takes out and puts in what it is about, and leaves the c
   Driver driver;
   open_in_player(driver, "confirm-lost-payment-id");
   const std::vector<std::string> before = steps_in_hand(driver);
-  driver.click("Deduplication");
+  driver.click("ID check");
   CHECK(steps_in_hand(driver) == std::vector<std::string>{"call · business_id", "effect · ledger", "ack"});
   CHECK(duplicates(driver.player.session) == 1);  // of the ledger row; the provider knows the key
-  driver.click("both ways Deduplication");
-  CHECK(driver.player.session.board(1).playback.variant().label == "Deduplication on");
+  driver.click("both ways ID check");
+  CHECK(driver.player.session.board(1).playback.variant().label == "ID check on");
   CHECK(duplicates(driver.player.session, 1) == 0);
-  driver.click("Deduplication");
+  driver.click("ID check");
   CHECK(steps_in_hand(driver) == before);
 }
 

@@ -142,8 +142,9 @@ TEST_CASE("a debrief starts with its headline and steps, and calls a webhook's f
     play_untouched(driver, level);
     const Sequence& first = driver.player.stage.why().at(0).diagram;
     CHECK(shows(with_curly_quotes(first.headline)));
-    // Level 26 violates five goals, which leaves the steps to the diagram.
-    if (std::string(level) != "26") CHECK(shows("1. " + with_curly_quotes(first.steps.at(0).text)));
+    // A wide screen leaves the steps to the diagram, and so does level 26, which violates five goals.
+    if (std::string(level) != "26")
+      CHECK(shows("1. " + with_curly_quotes(first.steps.at(0).text)) == is_phone);
   }
   CHECK_FALSE(shows("dead-letter"));
   CHECK(shows("unpaid and not logged as failed: 0"));
@@ -166,7 +167,7 @@ TEST_CASE("the stage shows the deadline that races a payment", "[player][recover
   CHECK(shows("checked before"));
   watch_first(driver, What::selected);
   CHECK(shows("A scan finds payment 2 overdue."));
-  CHECK(shows("Deadline: scans every 10 s"));
+  for (const char* words : {"Deadline", "after 1 min", "canceler"}) CHECK(shows(words));
 }
 
 TEST_CASE("a crash by hand follows the chosen step, and not its condition", "[player][recovery]") {

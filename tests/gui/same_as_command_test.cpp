@@ -185,6 +185,7 @@ TEST_CASE("the start of every level has the counts and causes of ackboard explai
     INFO(level.name << ": " << headline);
     const std::string expected = level.name == "the-lost-update"        ? "A lost update"
                                  : level.name == "the-older-event-wins" ? "The plan has a stale value"
+                                 : level.name == "paid-or-canceled"     ? "Ben’s order was canceled"
                                  : level.name == "the-wrong-refund"
                                      ? "Ben was refunded"
                                      : expected_headline(explained, level.untouched.board);

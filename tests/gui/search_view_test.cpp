@@ -53,7 +53,7 @@ TEST_CASE("a pass shows its margins, and the fault just beyond each of them repl
   FinishedSearch& found = search_in(driver, {});
   CHECK(driver.sees("holds"));
   CHECK(driver.sees("margin"));
-  CHECK(star_summary(found.result).starts_with("36 faults and "));
+  CHECK(star_summary(found.result) == "36 faults tried, no harm");
   int replayed = 0;
   for (const ExplainedMargin& margin : found.margins) {
     if (margin.limit.faults.empty()) continue;

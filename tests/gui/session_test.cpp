@@ -71,10 +71,10 @@ TEST_CASE("the switch goes on and off, and the other way on the other board", "[
   CHECK(session.is_on(Switch::id_check) == true);
   session.set_compares(true);
   REQUIRE(session.boards() == 2);
-  CHECK(session.board(0).playback.variant().label == "Deduplication on");
-  CHECK(session.board(1).playback.variant().label == "Deduplication off");
+  CHECK(session.board(0).playback.variant().label == "ID check on");
+  CHECK(session.board(1).playback.variant().label == "ID check off");
   session.flip(Switch::id_check);
-  CHECK(session.board(0).playback.variant().label == "Deduplication off");
+  CHECK(session.board(0).playback.variant().label == "ID check off");
 }
 
 TEST_CASE("a handler in the making is kept and told, and the last board stays until it can run",

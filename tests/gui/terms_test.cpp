@@ -120,7 +120,7 @@ TEST_CASE("cards, settings and results show their terms in full", "[player][stag
   }
 }
 
-TEST_CASE("with one star the result names the concept, and the blue button leads back to the board",
+TEST_CASE("with one star the result hides the solution, and the blue button plays the crash",
           "[player][stage]") {
   Driver driver(360, 740);
   driver.open_to_build("charged-once");
@@ -129,11 +129,51 @@ TEST_CASE("with one star the result names the concept, and the blue button leads
   driver.frames(2);
   driver.run_to_verdict();
   REQUIRE(driver.player.levels.stars().count() == 1);
-  check_result(driver);
+  CHECK_FALSE(driver.sees("concept card"));
+  check_shows(text_on_screen(driver), "one crash can break your board");
+  check_shows(text_on_screen(driver), "A payment can be lost.");
   const bool goes_on = GENERATE(false, true);
   driver.click(goes_on ? "onward" : "next");
   CHECK(driver.player.levels.level()->name == (goes_on ? "poison" : "charged-once"));
-  CHECK(driver.player.stage.act() != Act::verdict);
+  if (goes_on) return;
+  CHECK(driver.player.stage.act() == Act::run);
+  driver.key(Key::end);
+  check_shows(text_on_screen(driver), "Ana paid nothing.");
+  driver.click("next");
+  CHECK(driver.player.stage.act() == Act::build);
+}
+
+TEST_CASE("a click adds no step after the ack", "[player][stage]") {
+  Driver driver;
+  driver.open_to_build("1");
+  driver.click("add check");
+  driver.click("step 3 ack");
+  driver.click("add record");
+  CHECK(driver.sees("step 4 ack"));
+}
+
+TEST_CASE("a result answers the question, in the words of the cards", "[player][stage]") {
+  Driver driver;
+  driver.player.open("16");
+  driver.frames(2);
+  driver.click("guess 6");
+  driver.key(Key::end);
+  const std::string screen = text_on_screen(driver);
+  check_shows(screen, "Duplicate charges: 18.");
+  for (const char* word : {"lease", "broker"}) CHECK(screen.find(word) == std::string::npos);
+  driver.open_to_build("31");
+  driver.run_to_verdict();
+  check_shows(text_on_screen(driver), "Ben’s order was canceled, and then Ben was charged anyway.");
+  CHECK(text_on_screen(driver).find("outcome") == std::string::npos);
+}
+
+TEST_CASE("a variant's title follows the ID check", "[player]") {
+  Driver driver;
+  driver.player.open(ACKBOARD_SOURCE_DIR "/scenarios/mini-board.json");
+  for (const char* title : {"ID check on (changed)", "ID check off"}) {
+    driver.letter('I');
+    CHECK(driver.player.session.board(0).playback.variant().label == title);
+  }
 }
 
 TEST_CASE("the level list and the ending name the concepts", "[player][stage]") {

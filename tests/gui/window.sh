@@ -51,8 +51,8 @@ while ((SECONDS < limit_seconds)) && kill -0 "$running" 2>/dev/null; do
   at 300 283   # the green triangle, as soon as the clock waits there
   at 1172 684  # "Fix it", once Dan has paid twice
   press ctrl+BackSpace  # whatever clicks of too early have left
-  at 200 284   # record, to the end of the steps
-  press ctrl+Up ctrl+Up
+  at 200 284   # record, which lands before the ack
+  press ctrl+Up
   press space
   press End
   for _ in $(seq 5); do

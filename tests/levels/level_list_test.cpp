@@ -8,6 +8,7 @@
 
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
+#include "levels/level/path.hpp"
 #include "levels/level/proof.hpp"
 #include "levels/level/retired.hpp"
 #include "tests/support/catch.hpp"
@@ -85,6 +86,15 @@ TEST_CASE("every level is in one chapter, in the order of play") {
     next = chapter.last + 1;
   }
   CHECK(next == level_files().size());
+}
+
+TEST_CASE("the path leads from level 1 to level 23, and a side trip leads back to it") {
+  std::vector<std::size_t> numbers;
+  for (std::optional<std::size_t> place = 0; place; place = level_after(*place))
+    numbers.push_back(*place + 1);
+  CHECK(numbers == std::vector<std::size_t>{1, 2, 3, 4, 8, 9, 12, 16, 17, 23});
+  CHECK(level_after(find_level("7").value()) == find_level("8"));
+  CHECK(first_level_with_exercise() == find_level("2"));
 }
 
 // Version a3dc9fe printed each line: a level's number, its name, and the code of its solution.

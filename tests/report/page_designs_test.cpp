@@ -61,16 +61,12 @@ TEST_CASE("a page explains its deliveries and its completion time", "[page]") {
   };
   const std::string prefetched = page_of("mini-board", "board.payments.prefetch=3");
   CHECK(contains(prefetched, "1 card was charged twice after one lost acknowledgment"));
-  CHECK(contains(
-      prefetched,
-      "The 13 deliveries are 10 first deliveries and 3 redeliveries. Payment 4 was redelivered because its "
-      "acknowledgment was lost with its connection. Each of payments 5 and 6 was redelivered because its "
-      "connection was lost with the acknowledgment of payment 4, while its own message was still "
-      "buffered.</p>"));
+  CHECK(contains(prefetched,
+                 "The 13 deliveries are 10 first deliveries and 3 redeliveries. The connection broke, so "
+                 "payments 4, 5 and 6 came again.</p>"));
   CHECK(contains(prefetched, "Completion time runs from the start until every payment"));
   CHECK(contains(page_of("mini-board", "board.payments.prefetch=1"),
-                 "1 redelivery. Payment 4 was redelivered because its acknowledgment was lost with its "
-                 "connection.</p>"));
+                 "1 redelivery. The connection broke, so payment 4 came again.</p>"));
   CHECK(contains(page_of("idempotent-consumer", "board.users.jobs=100"),
                  "The 110 deliveries are 100 first deliveries and 10 redeliveries. Each of 10 payments was "
                  "redelivered because its acknowledgment was lost, so its lease expired.</p>"));

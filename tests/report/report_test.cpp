@@ -21,8 +21,7 @@ std::vector<std::string> missing_run(const std::vector<std::string>& more) {
 // Texts from outside that mean something in XML, markdown and the commands of a workflow.
 std::string hostile_board() {
   std::string text = file_text(mini_board());
-  const std::string label = "Every delivery runs the effect",
-                    expect = "\"expect\": {\"fail\": \"duplicates\"}";
+  const std::string label = "ID check off", expect = "\"expect\": {\"fail\": \"duplicates\"}";
   text.replace(text.find(label), label.size(),
                R"(</testcase><b>%0A::error::x\u0001 & ]]> | `a` @you #1 ,\n\uffff)");
   text.replace(text.find(expect), expect.size(), "\"expect\": \"meet\"");
@@ -94,9 +93,10 @@ TEST_CASE("the JSON of every run is valid by its schema") {
 
 TEST_CASE("GitHub is shown ten failures at most, at the lines of their goals") {
   const Answer one = ackboard_says(missing_run({"--quiet", "--report", "github=-"}));
-  CHECK(contains(one.out, "::error file=" + mini_board() +
-                              ",line=21,title=ackboard%3A Every delivery runs the "
-                              "effect::Duplicates 1 (goal: none).%0ACause: Job 4 was charged"));
+  CHECK(contains(
+      one.out,
+      "::error file=" + mini_board() +
+          ",line=21,title=ackboard%3A ID check off::Duplicates 1 (goal: none).%0ACause: Job 4 was charged"));
   CHECK(ackboard_says({"run", mini_board(), "--quiet", "--report", "github=-"}).out.empty());
 
   const TemporaryFolder folder;

@@ -30,10 +30,10 @@ before(async () => {
   ackboard(['page', scenarios.consumer, '--demo', scenarios.mini, '--level', '1', '--out', join(folder, 'front')]);
   const bad = readFileSync(join(root, scenarios.mini), 'utf8')
     .replace('"Ten payments, one lost acknowledgment."', JSON.stringify(hostile))
-    .replace('"Every delivery runs the effect"', JSON.stringify(hostile))
+    .replace('"ID check off"', JSON.stringify(hostile))
     .replace('"mini-board"', JSON.stringify('mini-board' + hostile));
   ackboard(['page', '-', '--out', join(folder, 'hostile'), '--title', hostile], bad);
-  const long = readFileSync(join(root, scenarios.mini), 'utf8').replace('Every delivery runs the effect', 'W'.repeat(200));
+  const long = readFileSync(join(root, scenarios.mini), 'utf8').replace('ID check off', 'W'.repeat(200));
   ackboard(['page', '-', '--out', join(folder, 'long')], long);
   server = await serve({pages: folder, site});
   browser = await open();
@@ -109,8 +109,8 @@ test('in print the boards have all their texts', () => visit('mini/', {}, async 
 
 test('on a phone one board is shown, and the switch shows the other', () => visit('mini/', phone, async (page) => {
   assert.deepEqual(await page.locator('.board:visible').count(), 1);
-  await page.getByRole('radio', {name: 'Key checked before the effect'}).check();
-  assert.match(await page.locator('.board:visible svg').getAttribute('aria-label'), /^Key checked.*Card 4 charged once/);
+  await page.getByRole('radio', {name: 'ID check on'}).check();
+  assert.match(await page.locator('.board:visible svg').getAttribute('aria-label'), /^ID check on.*Card 4 charged once/);
 }));
 
 test('a step sets both boards to its moment', () => visit('mini/', {}, async (page) => {
@@ -143,7 +143,7 @@ test('it plays and pauses', () => visit('mini/', {}, async (page) => {
 test('the keyboard is enough', () => visit('mini/?at=0', {}, async (page) => {
   await page.locator('#scrub').focus();
   await page.keyboard.press('PageUp');
-  assert.match(await page.locator('#scrub').getAttribute('aria-valuetext'), /step 2 of 6: Card 4 is charged/);
+  assert.match(await page.locator('#scrub').getAttribute('aria-valuetext'), /step 2 of 5: Card 4 is charged/);
   await page.keyboard.press('ArrowRight');
   await page.locator('.steps :checked').focus();
   await page.keyboard.press('ArrowDown');
@@ -163,7 +163,7 @@ test('a tap runs the engine anew', () => visit('mini/', {}, async (page) => {
   await page.locator('.switch').click();
   await page.locator('.which').getByRole('radio', {name: '10'}).check();
   await page.getByText('11 deliveries, 10 payments applied, 1 charged twice').waitFor();
-  assert.match(await page.locator('.out .off').innerText(), /Payment 10 was.*11 deliveries are 10 first deliveries and 1 redelivery\. Payment 10 was redelivered because its acknowledgment was lost/s);
+  assert.match(await page.locator('.out .off').innerText(), /Payment 10 was.*11 deliveries are 10 first deliveries and 1 redelivery\. The connection broke, so payment 10 came again/s);
 }));
 
 test('a page that is one file runs the engine too', () => visit('single.html', {}, async (page) => {
@@ -194,7 +194,7 @@ test('it can be read without a script', () => visit('mini/', {javaScriptEnabled:
   assert.equal(await page.locator('.board:visible').count(), 2);
   const {goals} = JSON.parse(readFileSync(join(root, scenarios.mini), 'utf8').replace(/^ *\/\/.*/gm, ''));
   assert.equal(await page.locator('tbody tr').count(), Object.keys(goals).length);
-  assert.equal(await page.locator('.steps li:visible').count(), 6);
+  assert.equal(await page.locator('.steps li:visible').count(), 5);
   assert.equal(await page.locator('.transport').isVisible(), false);
   await page.locator('.switch').click();
   assert.match(await page.locator('.out .on').innerText(), /Payment 4 was\s+delivered twice,\s+charged once/);

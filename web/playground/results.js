@@ -60,9 +60,9 @@ export function scrollToDamage(section) {
 /** Makes each step that has a line in the scenario a button. @param {HTMLElement} section */
 function enableSteps(section) {
   for (const step of section.querySelectorAll('li[data-line]')) {
-    step.setAttribute('role', 'button');
-    step.setAttribute('tabindex', '0');
-    step.setAttribute('title', `Line ${step.getAttribute('data-line')}`);
+    const button = element('div', {tabIndex: 0, title: `Line ${step.getAttribute('data-line')}`}, ...step.childNodes);
+    button.setAttribute('role', 'button');
+    step.append(button);
   }
 }
 
