@@ -51,7 +51,7 @@ Supervisor::Supervisor(const TrialContext& context, const ProcessGuard& guard, A
 Supervisor::~Supervisor() {
   for (const ConsumerPointer& consumer : all_) {
     if (consumer->is_reaped || consumer->group <= 0) continue;
-    kill_group(consumer->group);
+    signal_all(consumer->group, SIGKILL);
     waitpid(consumer->group, nullptr, 0);
   }
 }
@@ -105,7 +105,7 @@ Task<ConsumerPointer> Supervisor::running(Run& run) {
 void Supervisor::kill(Consumer& consumer) {
   if (!std::exchange(consumer.is_dead, true)) {
     kill_external(consumer, loop, guard_);
-    kill_group(consumer.group);
+    signal_all(consumer.group, SIGKILL);
     ErrorCode ignored;
     for (tcp::acceptor& acceptor : consumer.acceptors) acceptor.close(ignored);
     for (const auto& each : consumer.connections) {

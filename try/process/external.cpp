@@ -135,7 +135,7 @@ void prepare_external(Consumer& consumer, Launch& launch, const TrialOptions& op
 void signal_consumer(const Consumer& consumer, int signal, Loop& loop, const ProcessGuard& guard) {
   if (consumer.is_dead) return;
   if (!consumer.is_external()) {
-    ::kill(-consumer.group, signal);
+    signal_all(consumer.group, signal);
     return;
   }
   const std::string script = consumer.control_files + (signal == SIGSTOP   ? ".STOP"

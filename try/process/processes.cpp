@@ -156,6 +156,14 @@ LastWords::~LastWords() {
 
 void ProcessGuard::forget(pid_t group) const { tell(pipe_, -group); }
 
+void signal_all(pid_t group, int signal) {
+  if (group <= 0) return;
+  ::kill(-group, signal);
+  for (const pid_t process : processes_of(group)) {
+    if (const pid_t own = getpgid(process); own > 1 && own != group) ::kill(-own, signal);
+  }
+}
+
 void kill_group(pid_t group) {
   if (group > 0) ::kill(-group, SIGKILL);
 }
@@ -346,7 +354,7 @@ std::vector<pid_t> processes_of(pid_t group) {
   const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir("/proc"), closedir);
   while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
     const pid_t id = std::atoi(entry->d_name);
-    if (id != 0 && getpgid(id) == group) members.push_back(id);  // much faster than to read its line
+    if (id != 0 && getsid(id) == group) members.push_back(id);  // much faster than to read its line
   }
   return members;
 }
@@ -410,7 +418,7 @@ Activity activity_of(pid_t group) {
   for (const pid_t id : processes_of(group)) {
     const std::string folder = "/proc/" + std::to_string(id);
     const ProcessLine process = process_line(folder);
-    if (process.group != group || process.state == 'Z' || process.state == 'X') continue;
+    if (process.group <= 0 || process.state == 'Z' || process.state == 'X') continue;
     activity.is_alive = true;
     for (const auto& thread : std::filesystem::directory_iterator(folder + "/task", failed)) {
       const char state = process_line(thread.path().string()).state;

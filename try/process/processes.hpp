@@ -75,6 +75,9 @@ std::string program_path(const std::string& name);
 std::optional<Launch> behind_shim(const std::vector<std::string>& command, pid_t process);
 
 std::vector<pid_t> processes_of(pid_t group);
+// A launched process leads a session. Like processes_of(), this includes the children that have formed a
+// process group of their own in it, as RQ's do.
+void signal_all(pid_t group, int signal);
 // The processes that a deployment would signal: the group's leader or, behind a shell or a package manager,
 // the programs that it started.
 std::vector<pid_t> main_processes(pid_t group);
