@@ -82,6 +82,7 @@ struct StoreCatalog {
   std::map<std::string, LaterChanges> after;  // by provider operation
   std::set<StorePlace> periodic;              // time alone changes their shared rows, and no payment does
   std::set<FoundQueue> queue_libraries;
+  std::set<StorePlace> job_places;     // their names could be the application's, but they have had a job
   std::string queue_library;           // the name of the one that has the jobs
   std::set<std::string> queue_places;  // their changes were left out of the runs
   std::set<std::string> job_lookups;   // the queries that returned a job which they did not name

@@ -25,7 +25,8 @@ const std::vector<KnownQueue>& known_queues() {
       all.push_back({each.at("name").get<std::string>(),
                      each.at("signs").get<std::vector<KnownQueue::Names>>(), names("places"), names("always"),
                      names("jobs"), names("job"), names("queue"), names("due"), names("schedules"),
-                     rows("given_up"), rows("done"), each.at("advice").get<Values>()});
+                     names("heartbeat"), rows("given_up"), rows("done"), each.at("advice").get<Values>(),
+                     each.value("leases_by_worker", false), each.value("recovers_by_chance", false)});
     }
     return all;
   }();
@@ -49,6 +50,10 @@ std::optional<std::string> variable_in(const std::string& sign, const std::strin
   return variable.starts_with('*') ? std::nullopt : std::optional(variable);
 }
 
+bool has_columns(const RowValues& row, const KnownQueue::Names& columns) {
+  return std::ranges::all_of(columns, [&](const std::string& column) { return row.contains(column); });
+}
+
 }  // namespace
 
 void recognize_queues(const std::vector<StorePlace>& places, StoreCatalog& stores) {
@@ -68,6 +73,20 @@ void recognize_queues(const std::vector<StorePlace>& places, StoreCatalog& store
   }
 }
 
+bool KnownQueue::is_job(const RowValues& row) const { return has_columns(row, job); }
+
+void recognize_job_place(const RowChange& row, StoreCatalog& stores) {
+  for (const FoundQueue& each : stores.queue_libraries) {
+    const KnownQueue& library = known_queues().at(each.library);
+    const auto fits = [&](const std::string& pattern) {
+      return fits_queue_name(pattern, each.variable, row.place.name);
+    };
+    if (each.store == row.place.store && library.is_job(row.after) &&
+        std::ranges::any_of(library.jobs, fits) && std::ranges::none_of(library.places, fits))
+      stores.job_places.insert(row.place);
+  }
+}
+
 std::optional<LibraryPlace> library_of(const StoreCatalog& stores, const StorePlace& place) {
   std::optional<LibraryPlace> found;
   for (const FoundQueue& each : stores.queue_libraries) {
@@ -75,11 +94,33 @@ std::optional<LibraryPlace> library_of(const StoreCatalog& stores, const StorePl
     const auto fits = [&](const std::string& pattern) {
       return fits_queue_name(pattern, each.variable, place.name);
     };
-    if (each.store != place.store || std::ranges::none_of(library.places, fits)) continue;
-    found = {&library, std::ranges::any_of(library.jobs, fits)};
+    if (each.store != place.store) continue;
+    const bool has_jobs = std::ranges::any_of(library.jobs, fits);
+    if (std::ranges::none_of(library.places, fits) && !(has_jobs && stores.job_places.contains(place)))
+      continue;
+    found = {&library, has_jobs};
     if (found->has_jobs) break;
   }
   return found;
+}
+
+// The form of a job's key can also be that of a key of the application.
+const KnownQueue* library_of_row(const StoreCatalog& stores, const RowChange& row) {
+  for (const FoundQueue& each : stores.queue_libraries) {
+    const KnownQueue& library = known_queues().at(each.library);
+    if (each.store == row.place.store && !library.heartbeat.empty() &&
+        has_columns(row.after.empty() ? row.before : row.after, library.heartbeat))
+      return &library;
+  }
+  const std::optional<LibraryPlace> place = library_of(stores, row.place);
+  if (!place) return nullptr;
+  const bool is_job = place->library->is_job(row.after) || place->library->is_job(row.before);
+  return is_job || !stores.job_places.contains(row.place) ? place->library : nullptr;
+}
+
+const KnownQueue* library_with_jobs(const StoreCatalog& stores) {
+  const auto found = std::ranges::find(known_queues(), stores.queue_library, &KnownQueue::name);
+  return found == known_queues().end() ? nullptr : &*found;
 }
 
 bool is_default_queue_name(const std::string& name) {

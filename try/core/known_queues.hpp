@@ -12,13 +12,18 @@ struct KnownQueue {
 
   std::string name;
   std::vector<Names> signs;
-  Names places, always, jobs, job, queue, due, schedules;
+  Names places, always, jobs, job, queue, due, schedules, heartbeat;
   std::vector<Values> given_up, done;
   Values advice;
+  bool leases_by_worker = false, recovers_by_chance = false;
+
+  [[nodiscard]] bool is_job(const RowValues& row) const;
 };
 
 // Adds the libraries whose signs are among these places to StoreCatalog::queue_libraries.
 void recognize_queues(const std::vector<StorePlace>& places, StoreCatalog& stores);
+// Adds the row's place to StoreCatalog::job_places if only the row shows that it is a library's.
+void recognize_job_place(const RowChange& row, StoreCatalog& stores);
 
 struct LibraryPlace {
   const KnownQueue* library;
@@ -26,6 +31,10 @@ struct LibraryPlace {
 };
 // The recognized library to which the place belongs.
 std::optional<LibraryPlace> library_of(const StoreCatalog& stores, const StorePlace& place);
+const KnownQueue* library_of_row(const StoreCatalog& stores, const RowChange& row);
+
+// The library that has the trial's jobs. It is null if their queue is inferred.
+const KnownQueue* library_with_jobs(const StoreCatalog& stores);
 
 // Whether a name shows by itself that it belongs to a library.
 bool is_default_queue_name(const std::string& name);

@@ -50,6 +50,7 @@ void QueueWatch::use(Snapshot snapshot, Snapshot before) {
   last_ = std::move(snapshot);
   for (const auto& [place, table] : last_.tables) history.stores.places.try_emplace(place, table->info);
   rows_ = changes_between(before, last_, stores_.known_ids(), nullptr, IdSearch::also_in_base64);
+  for (const RowChange& row : rows_) recognize_job_place(row, history.stores);
 }
 
 Task<bool> QueueWatch::read() {
@@ -164,7 +165,9 @@ void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
   remove_queue_state(run.stores.rows);
   const std::set<StorePlace> left = places_of(run.stores.rows);
   for (const StorePlace& place : changed) {
-    if (!left.contains(place) && run.end != RunEnd::undecided) history.stores.queue_places.insert(place.name);
+    if (left.contains(place) || run.end == RunEnd::undecided) continue;
+    const std::optional<LibraryPlace> known = library_of(history.stores, place);
+    history.stores.queue_places.insert(known ? known->library->name + " in " + place.store : place.name);
   }
 }
 
@@ -172,8 +175,8 @@ void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
 void QueueWatch::remove_queue_state(RowChanges& rows) {
   std::erase_if(rows, [this](const RowChange& row) {
     if (!exists_ || is_named_by_user(row.place)) return false;
-    if (const std::optional<LibraryPlace> place = library_of(history.stores, row.place)) {
-      if (history.stores.queue_library.empty()) history.stores.queue_library = place->library->name;
+    if (const KnownQueue* const library = library_of_row(history.stores, row)) {
+      if (history.stores.queue_library.empty()) history.stores.queue_library = library->name;
       return true;
     }
     if (history.has_contract || !state_.side_places().contains(row.place) || rule_.says(row.place.name))

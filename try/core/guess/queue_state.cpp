@@ -38,10 +38,7 @@ bool fits_one_of(const RowValues& row, const std::vector<Values>& patterns) {
 
 std::optional<QueueEntry> library_entry(const RowChange& row, const LibraryPlace& place) {
   const KnownQueue& library = *place.library;
-  if (!place.has_jobs || !std::ranges::all_of(library.job, [&](const std::string& column) {
-        return row.after.contains(column);
-      }))
-    return std::nullopt;
+  if (!place.has_jobs || !library.is_job(row.after)) return std::nullopt;
   QueueEntry entry{row, EntryStatus::pending, &library, row.place.name};
   if (fits_one_of(row.after, library.done)) entry.status = EntryStatus::done;
   if (fits_one_of(row.after, library.given_up)) entry.status = EntryStatus::given_up;
