@@ -63,7 +63,11 @@ bool opens_redelivery(const Run& run, const Moment& moment) {
 class Pairs {
  public:
   explicit Pairs(const Choices& choices) : choices_(choices) {
-    for (const Point& point : points_of(choices.history.fault_free())) usual_.insert(point.identity);
+    for (const Point& point : points_of(choices.history.fault_free())) {
+      usual_.insert(point.identity);
+      if (!is_left_to_library(choices.history, {FaultAction::twin, point.moment}))
+        own_.insert(point.identity);
+    }
   }
 
   std::vector<Candidate> list() {
@@ -139,7 +143,7 @@ class Pairs {
     found_.push_back(
         {std::move(schedule), (choices_.options.most_faults > 1 && !is_slow && !point.is_of_start) ||
                                   has_common_cause(run, second)});
-    if (point.is_of_start) return;
+    if (point.is_of_start || tests_only_library(run, point)) return;
     const FaultKind& cause = kind_of(first.action);
     if (!cause.has_moves()) {
       // The first related payment is an ordinary one, and the natural order is the reference for the others.
@@ -159,6 +163,12 @@ class Pairs {
       if (second.action == FaultAction::cut && point.moment.kind == MomentKind::acknowledged)
         request_if_write_is_lost(run, index);
     }
+  }
+
+  // The application has no say in how a library stores a retry, or what it does if that fails too.
+  [[nodiscard]] bool tests_only_library(const Run& run, const Point& point) const {
+    return sight_at(run, point.moment).queue.is_of_library && !own_.contains(point.identity) &&
+           choices_.options.setting("exhaustive").empty();
   }
 
   // A write that may be lost without harm can still be what stops a duplicate. Only a redelivery shows that.
@@ -194,6 +204,7 @@ class Pairs {
 
   const Choices& choices_;
   std::set<std::string> usual_;  // the points of the fault-free run
+  std::set<std::string> own_;    // those of them that the application's code causes
   std::set<std::tuple<WorkloadKind, std::string, FaultAction>> taken_;
   std::set<std::size_t> slowed_;  // the runs that a move which takes seconds already follows
   std::set<FaultAction> repeated_errors_;

@@ -1,6 +1,7 @@
 // Compares the runs of a trial with everything that the planner could have asked for.
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/order.hpp"
 #include "try/core/plan/planner.hpp"
@@ -84,8 +85,10 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   if (omitted.on_later_payments > 0)
     answer.add_standing_limit(counted(omitted.on_later_payments, "fault") +
                               " on payments that repeat the steps of an earlier one (add --exhaustive)");
-  if (std::ranges::any_of(choices.history.fault_free().moments,
-                          [&](const Moment& each) { return is_one_time_point(choices.history, each); }))
+  if (std::ranges::any_of(choices.history.fault_free().moments, [&](const Moment& each) {
+        return is_one_time_point(choices.history, each) &&
+               !sight_at(choices.history.fault_free(), each).queue.is_of_library;
+      }))
     gaps.emplace_back("steps that only the very first payment took, such as creating a shared row");
   const std::string pairs =
       std::to_string(omitted.pairs) + " of " + counted(omitted.all_pairs, "pair") + " of faults";
