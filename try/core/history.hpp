@@ -170,8 +170,9 @@ struct Run : FaultSchedule {
   bool gave_up_early = false;   // on missing effects, because no relay was known
   bool absorbed_error = false;  // the consumer survived it and asked for no redelivery, so it may retry later
   RunEnd end = RunEnd::undecided;
-  Elapsed skipped{0};  // the idle time that the trial's clock has passed over in this run
-  Millis horizon{0};   // not 0 if Ackboard has waited that long for work that did not come
+  Elapsed skipped{0};            // the idle time that the trial's clock has passed over in this run
+  Millis horizon{0};             // not 0 if Ackboard has waited that long for work that did not come
+  bool awaited_restart = false;  // its library kept a job for a live worker until Ackboard restarted that
 
   [[nodiscard]] bool is_baseline() const { return index == 0; }
   [[nodiscard]] bool is_serial() const { return pace == Pace::serial; }

@@ -34,6 +34,7 @@ struct Timeouts {
   // Work that comes late.
   static constexpr Millis kWatch{3'000};        // the default of --watch
   static constexpr Millis kLateEffect{10'000};  // after the acknowledgment, without faults
+  static constexpr Millis kSlowRelay{330'000};  // the same where time is skipped, for a poll every 5 min
   static constexpr Millis kLease{35'000};       // the longest wait for a lease, a relay or a retry queue
   static constexpr Millis kHorizon{7'200'000}, kLongestHorizon{604'800'000};  // the default of --horizon
   static constexpr Millis kShortestLease{500};

@@ -144,8 +144,9 @@ Task<> Driver::send(Run& run, const Wave& wave) {
   // The payment has all its usual events already, so only a pause shows the end of the work.
   const ConsumerPointer consumer = supervisor.current();
   const Millis window = std::clamp(2 * traits.work_after_ack, Timeouts::kAfterJob, Timeouts::kHold);
-  if (repeats_payment && consumer && !run.is_stuck)
-    co_await waiter.until_idle(consumer, window, Timeouts::kIdleLimit + window);
+  if (!repeats_payment || !consumer || run.is_stuck) co_return;
+  co_await waiter.until_idle(consumer, window, Timeouts::kIdleLimit + window);
+  co_await waiter.await_relay(run);
 }
 
 // A source would redeliver a declined or unreadable message for as long as a lease can last.
@@ -197,6 +198,7 @@ Task<> Driver::finish_declined() {
   const ConsumerPointer consumer = co_await supervisor.running(run);
   const Millis window = std::max(Timeouts::kRetryTimer, 2 * traits.work_after_ack);
   if (consumer) co_await waiter.until_idle(consumer, window, Timeouts::kUnknownRelay + window);
+  co_await waiter.await_relay(run);
   co_await waiter.retire_all();
 }
 

@@ -130,7 +130,7 @@ Task<> LateRows::outlast_timers(Run& run) {
   }
   ConsumerPointer consumer;
   std::size_t hits = run.hits;
-  for (Patience wait = waiter.patience(run); wait.elapsed() < watch_time();) {
+  for (Patience wait = waiter.idle_patience(run); wait.elapsed() < watch_time();) {
     const bool goes_on = co_await waiter.tick(run, wait, watch_time());
     if (!goes_on) co_return;
     if (consumer != supervisor.current() || hits != run.hits || run.is_duplicating || run.is_stalled)
@@ -159,8 +159,10 @@ Task<> LateRows::watch(Run& run) {
   co_await supervisor.stores.update();
   const ChangeSum before = sum_of_changes(run, {0});
   const bool began_earlier = has_displaced_commits(run);
-  while (loop.is_ok() && loop.now() < end && !waiter.is_over_budget()) {
-    co_await loop.sleep(std::min(Timeouts::kAfterFirstJob, std::chrono::ceil<Millis>(end - loop.now())));
+  const auto left = std::chrono::ceil<Millis>(end - loop.now());
+  for (Patience wait = waiter.idle_patience(run);
+       loop.is_ok() && wait.elapsed() < left && !waiter.is_over_budget();) {
+    co_await wait.step(std::min(Timeouts::kAfterFirstJob, left - wait.elapsed()), left);
     if (!traits.sqlite_files.empty()) co_await look_at_own_rows(run);
   }
   const ConsumerPointer consumer = supervisor.current();

@@ -53,7 +53,7 @@ Millis LateWork::patience(const Run& run) const {
   const bool expects_relay = (lacks_only_messages || (run.absorbed_error && stores_after_fault(run))) &&
                              longest_failed_wait_ < Timeouts::kMessageRelay;
   return std::max(expects_relay ? Timeouts::kMessageRelay : Timeouts::kUnknownRelay, options.wait) +
-         std::max(2 * traits.work_after_ack, longest_delay_);
+         std::max({2 * traits.work_after_ack, 2 * waiter.relay_period(), longest_delay_});
 }
 
 // A process that survived an error may have set a timer that charges again, which no connection shows. It
@@ -130,8 +130,9 @@ Task<> LateWork::until_committed(Run& run) {
   };
   for (Patience wait = waiter.patience(run);
        !omits_commits_ && std::ranges::any_of(run.jobs, lacks_commit);) {
-    const Millis usual =
-        traits.has_relay ? Timeouts::kLease : Timeouts::kUnknownRelay + 2 * traits.work_after_ack;
+    const Millis usual = traits.has_relay ? Timeouts::kLease
+                                          : Timeouts::kUnknownRelay +
+                                                2 * std::max(traits.work_after_ack, waiter.relay_period());
     // The relay repeats its work only when its lease ends.
     const Millis limit = traits.has_relay ? wait.limit(usual) : usual;
     const bool goes_on = co_await tick(run, wait, limit);

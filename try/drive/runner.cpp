@@ -1,4 +1,5 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
+#include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/message_effects.hpp"
@@ -29,6 +30,7 @@ namespace {
 struct Foreknowledge {
   std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
   bool has_late_rows = false;
+  bool may_have_slow_relay = true;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
 };
@@ -38,6 +40,7 @@ class Runner {
   Runner(const TrialOptions& options, Foreknowledge known)
       : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
     history_.traits.privileged_program = known_.privileged_program;
+    waiter_.may_have_slow_relay = known_.may_have_slow_relay;
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
@@ -94,7 +97,7 @@ class Runner {
   }
 
   [[nodiscard]] Foreknowledge knowledge() const {
-    return {history_.traits.privileged_program, known_.has_late_rows};
+    return {history_.traits.privileged_program, known_.has_late_rows, waiter_.may_have_slow_relay};
   }
   // Why the trial must begin again with new servers and in real time, or an empty string.
   [[nodiscard]] std::string need_for_real_time() const {
@@ -338,7 +341,11 @@ class Runner {
   [[nodiscard]] bool may_keep_process(const Run& run) const {
     const Traits& traits = history_.traits;
     // A new connection may be set up by other code than the first one.
-    const bool has_reconnected = run.makes(Move::cut) && run.exits == 0;
+    const bool has_reconnected =
+        run.exits == 0 && std::ranges::any_of(run.faults, [&](const TrialFault& each) {
+          return kind_of(each.action).makes(Move::cut) && run.is_serial() &&
+                 !sight_at(run, each.moment).queue.is_of_library;
+        });
     if (!source_->can_keep_processes() ||
         (source_of(options_).has_queue && (has_reconnected || may_depend_on_process_age(history_))))
       return false;

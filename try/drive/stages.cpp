@@ -1,5 +1,6 @@
 #include "try/drive/stages.hpp"
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/findings.hpp"
@@ -13,11 +14,13 @@
 namespace ackboard::trial {
 namespace {
 
-// The events of a job up to this one. A pool that is already filled needs no new connection.
+// The events of a job up to this one. A pool that is already filled needs no new connection. The
+// responses to a pipeline come between any of its requests, and a queue library has a routine of its own.
 std::vector<Moment> path_to(const Moment& last, const Run& run) {
   std::vector<Moment> path(run.moments.begin(), std::ranges::find(run.moments, last));
   std::erase_if(path, [&](const Moment& each) {
-    return each.job != last.job || each.kind == MomentKind::connecting ||
+    return each.job != last.job || each.kind == MomentKind::connecting || each.kind == MomentKind::called ||
+           each.kind == MomentKind::unnamed_called || sight_at(run, each).queue.is_of_library ||
            (is_unnamed_read(each.kind) && each.kind != last.kind);
   });
   return path;
@@ -179,8 +182,10 @@ Task<> Stages::control_skipping(const Run& run) {
   if (!loop.is_ok() || skipped <= std::max<Elapsed>(controlled_time_, Timeouts::kLateEffect)) co_return;
   FaultSchedule schedule{workload_of(WorkloadKind::plain, 1)};
   add_fresh_payment(schedule);
-  controlled_time_ = schedule.idle_time = std::min(skipped + skipped / 4, waiter.skipper.horizon());
-  co_await execute_(schedule, false);
+  // A new process also shows the timers that fire only once, which could explain a failure.
+  const bool may_reuse = trusts_reuse_ && controlled_time_ > Millis(0) && !has_wrong_effects(history, run);
+  controlled_time_ = schedule.idle_time = std::min(skipped + skipped / 2, waiter.skipper.horizon());
+  co_await execute_(schedule, may_reuse);
   co_await count();
   if (!loop.is_ok()) co_return;
   leave_out_periodic_changes(history, history.runs.back());

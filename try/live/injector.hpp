@@ -56,7 +56,7 @@ class Injector : private TrialContext {
   [[nodiscard]] const ServiceError* spread_error(const Moment& moment, const Job& job) const;
   Task<> send_rival(TrialFault fault, Job& job, ConsumerPointer paused);
   Task<> until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver);
-  [[nodiscard]] Millis race_window() const;
+  Task<> until_overtaken(ConsumerPointer receiver, const Condition& is_over);
   Task<> race(Job& job, ConsumerPointer paused);
   [[nodiscard]] bool takes_over_in_race(const Job& job, const Consumer& consumer) const;
   Task<> yield_to_paused(Job& job);

@@ -161,7 +161,7 @@ Task<> Injector::race(Job& job, ConsumerPointer paused) {
     return is_race_over_ || (other.is_settled && !works_after_ack(history)) ||
            other.sights.size() > 3 * history.baseline.sights.size();
   };
-  if (receiver) co_await waiter_.until_blocked(receiver, race_window(), is_over);
+  if (receiver) co_await until_overtaken(receiver, is_over);
   if (run.has_two_processes &&
       (!receiver || receiver->start.is_loading || other.seen.empty() || paused->last_job == &other))
     run.gap = "some races between two processes (the second process did not receive the payment)";
@@ -226,6 +226,10 @@ Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer)
   co_await source_->redeliver(job, consumer);
   const Millis relay_poll = std::min(Timeouts::kHold, 2 * traits.work_after_ack);
   co_await loop.sleep(relay_poll);  // a relay may produce the duplicate
+  {
+    const Skipper::Hold release = waiter_.skipper.release_paused_request();
+    co_await waiter_.await_relay(run);
+  }
   run.is_duplicating = false;
   if (run.hits_at(fault.moment)) co_return;
   recorder.trace(run, fault.moment.kind == MomentKind::published
@@ -262,7 +266,7 @@ Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPoi
     return (is_accepted() && !works_after_ack(history)) || is_copy_in_loop(history, job, before);
   };
   for (const Elapsed since = loop.now(); loop.is_ok();) {
-    co_await waiter_.until_blocked(receiver, race_window(), is_over);
+    co_await until_overtaken(receiver, is_over);
     if (is_accepted() || receiver->is_dead || !job.first_rejected_at || job.seen_of_copy == before ||
         !waiter_.holds_for_lease(since, true))
       co_return;
@@ -272,8 +276,15 @@ Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPoi
   }
 }
 
-Millis Injector::race_window() const {
-  return std::max(waiter_.blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
+// A race must not outlast the timeouts of the paused request, except for one poll of a second relay.
+Task<> Injector::until_overtaken(ConsumerPointer receiver, const Condition& is_over) {
+  Run& run = *receiver->run;
+  const Millis window =
+      std::max(waiter_.blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
+  co_await waiter_.until_blocked(receiver, window, is_over);
+  const Millis poll = run.has_two_processes ? waiter_.relay_period() : Millis(0);
+  const Skipper::Hold release = waiter_.skipper.release_paused_request();
+  co_await waiter_.await_relay(run, is_over, poll + Timeouts::kGrace);
 }
 
 }  // namespace ackboard::trial

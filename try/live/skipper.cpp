@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/text/unit_text.hpp"
+#include "try/core/known_queues.hpp"
 #include "try/process/clock/sleepers.hpp"
 
 namespace ackboard::trial {
@@ -30,12 +31,27 @@ Elapsed regular_recovery(const History& history) {
   return Elapsed(0);
 }
 
+// For how much of a silence the clock may take long steps, which leave out polls. A known library recovers
+// its jobs by their times, however often it polls.
+Elapsed time_for_long_steps(const History& history, const Run& run) {
+  if (run.idle_time > Millis(0)) return Elapsed::max();
+  const KnownQueue* const library = library_with_jobs(history.stores);
+  if (library == nullptr) return regular_recovery(history) * 19 / 20;
+  const bool has_lost_worker =
+      run.needs_restart() || run.exits > 0 || run.makes(Move::redeliver) || run.awaited_restart;
+  return library->recovers_by_chance && has_lost_worker ? Elapsed(0) : Elapsed::max();
+}
+
 // To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a
-// hundredth of the silence so far keeps the number of steps low.
-Elapsed step_to(Elapsed deadline, Elapsed silence, Elapsed recovery) {
-  const Elapsed longest_pause = silence < recovery - recovery / 20 ? kLongestKnownSkip : kLongestSkip;
+// twentieth of the silence so far keeps the number of steps low.
+Elapsed step_to(Elapsed deadline, Elapsed silence, Elapsed long_steps) {
+  const Elapsed longest_pause = silence < long_steps ? kLongestKnownSkip : kLongestSkip;
   return std::max(std::min<Elapsed>(deadline - trial_now(), kLongestSkip),
-                  std::min(silence / 100, longest_pause));
+                  std::min(silence / 20, longest_pause));
+}
+
+std::string real_time_note(const std::string& reason) {
+  return "Ackboard waited in real time, because " + reason + ".";
 }
 
 }  // namespace
@@ -103,9 +119,10 @@ bool Skipper::is_held(const Run& run) const {
 // are equal, and the loop had nothing to do between them, none is under way.
 Task<bool> Skipper::until_still(Sleepers& sleepers, const std::function<bool()>& must_stop) {
   for (Elapsed pause = kSkipRetry; !must_stop(); pause = std::min<Elapsed>(2 * pause, Timeouts::kCpuSample)) {
-    sleepers.are_still();
-    const bool is_loop_idle = co_await loop.yield();
-    if (is_loop_idle && sleepers.are_still()) co_return !must_stop();
+    bool is_idle = sleepers.glance();
+    if (is_idle) is_idle = co_await loop.yield();
+    if (is_idle && sleepers.are_still()) co_return !must_stop();
+    if (sleepers.busy() != 0) busy_process_ = sleepers.busy();
     co_await loop.changed(pause);
   }
   co_return false;
@@ -145,7 +162,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   std::vector<pid_t> groups;
   for (const ConsumerPointer& each : supervisor_.all()) groups.push_back(each->group);
   Sleepers sleepers(*clock_, groups);
-  const Elapsed recovery = run.idle_time > Millis(0) ? run.idle_time : regular_recovery(history);
+  const Elapsed long_steps = time_for_long_steps(history, run);
   is_skipping_ = true;
   for (;;) {
     const bool is_still = co_await until_still(sleepers, must_stop);
@@ -156,8 +173,9 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
       continue;
     }
     const Elapsed step =
-        std::min(step_to(waits.first_deadline, trial_now() - last_event_at_, recovery), end - trial_now());
-    if (waits.is_blocked || step <= Elapsed(0)) {
+        std::min(step_to(waits.first_deadline, trial_now() - last_event_at_, long_steps), end - trial_now());
+    busy_process_ = waits.blocked;
+    if (waits.blocked != 0 || step <= Elapsed(0)) {
       co_await loop.changed(Timeouts::kExitPoll);
       continue;
     }
@@ -177,6 +195,14 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   co_await loop.yield();
 }
 
+// A user who has chosen temporary servers learns of any obstacle. Others learn what they would gain.
+void Skipper::explain_wait(Millis real_time) {
+  const bool is_long = real_time > Timeouts::kLateEffect;
+  if (!obstacle_.empty() && (is_long || could_skip_)) traits.notes.insert(real_time_note(obstacle_));
+  const std::string busy = is_long && is_on() && holds_ == 0 ? process_name(busy_process_) : "";
+  if (!busy.empty()) traits.notes.insert(real_time_note(busy + " did not become idle"));
+}
+
 void Patience::restart() {
   start_ = context_.loop.now_with_skips();
   last_skip_at_ = context_.loop.now();
@@ -194,8 +220,7 @@ Task<> Patience::step(Millis pause, Millis limit) {
     co_await context_.loop.sleep(pause);
   }
   if (skipped_time != before) last_skip_at_ = context_.loop.now();
-  if (elapsed() > Timeouts::kLateEffect && !run_.is_baseline() && !skipper_.obstacle().empty())
-    context_.traits.notes.insert("Ackboard waited in real time, because " + skipper_.obstacle() + ".");
+  if (!run_.is_baseline()) skipper_.explain_wait(context_.loop.since(last_skip_at_));
 }
 
 Millis Patience::limit(Millis usual) const {

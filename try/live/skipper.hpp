@@ -1,7 +1,7 @@
 // Skips idle time. It is the only code that advances the trial's clock, and it does so only while a wait asks
 // for that and every process of the trial is idle.
 //
-// Loop::now() stays on real time, and so does everything that the fault-free runs measure.
+// Loop::now() stays on real time, and so do the steps of a delivery that the fault-free runs measure.
 #pragma once
 
 #include "try/live/supervisor.hpp"
@@ -46,6 +46,8 @@ class Skipper : private TrialContext {
   // Takes about `pause` of real time, or less if the run has an event or `most` has passed on the trial's
   // clock.
   Task<> pass(Run& run, Millis pause, Elapsed most);
+  // Adds a note with the reason why a wait has taken this much real time.
+  void explain_wait(Millis real_time);
 
   bool has_verdict = false;    // a failure is confirmed, so later runs need not wait until the horizon
   Millis longest_recovery{0};  // on the trial's clock
@@ -59,6 +61,8 @@ class Skipper : private TrialContext {
   SharedClock* clock_ = SharedClock::current();
   std::string obstacle_ = options.why_real_time;
   bool must_restart_ = false, is_skipping_ = false;
+  const bool could_skip_ = obstacle_to_skipping(options).empty();
+  pid_t busy_process_ = 0;  // the last one that kept the clock from a step
   int holds_ = 0;
   Millis horizon_ = Timeouts::kHorizon;
   std::pair<std::size_t, std::size_t> last_event_{};  // a run and its progress
@@ -68,8 +72,8 @@ class Skipper : private TrialContext {
 // A wait for work that a timer of the consumer or its queue may still bring back.
 class Patience {
  public:
-  Patience(const TrialContext& context, Skipper& skipper, Run& run)
-      : context_(context), skipper_(skipper), run_(run) {}
+  Patience(const TrialContext& context, Skipper& skipper, Run& run, bool may_skip)
+      : context_(context), skipper_(skipper), run_(run), may_skip_(may_skip) {}
 
   void restart();
   // Call this when the work has come.
@@ -77,9 +81,7 @@ class Patience {
   [[nodiscard]] Millis elapsed() const {
     return std::chrono::floor<Millis>(context_.loop.now_with_skips() - start_);
   }
-  [[nodiscard]] bool skips() const {
-    return run_.index >= context_.history.fault_free_runs && skipper_.is_on();
-  }
+  [[nodiscard]] bool skips() const { return may_skip_ && skipper_.is_on(); }
 
   // One step of the wait. It skips no further than to `limit` after the start.
   Task<> step(Millis pause, Millis limit);
@@ -94,6 +96,7 @@ class Patience {
   TrialContext context_;
   Skipper& skipper_;
   Run& run_;
+  bool may_skip_;
   Elapsed start_ = context_.loop.now_with_skips(), last_skip_at_ = context_.loop.now();
 };
 

@@ -18,6 +18,13 @@ bool is_being_served(const Consumer& consumer) {
   });
 }
 
+// A commit that names no payment can be a heartbeat.
+bool has_late_request(const Job& job) {
+  return std::any_of(
+      std::ranges::find(job.sights, MomentKind::settled, &Sight::kind), job.sights.end(),
+      [](const Sight& each) { return !each.operation.empty() && !is_unnamed_step(each.kind); });
+}
+
 }  // namespace
 
 Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
@@ -145,6 +152,30 @@ bool Waiter::has_usual_events(const Job& job) const {
   return is_complete(job.seen) || (is_complete(job.seen_of_copy) && !supervisor_.runs_two());
 }
 
+// Minutes of skipping expire keys and wake periodic tasks. Unless they also bring a relay's work, later runs
+// would not skip them, and could not be compared with this one.
+Task<> Waiter::until_stored_effects(const Job& job, ConsumerPointer consumer) {
+  Patience wait = idle_patience(history.runs.front());
+  const auto is_long = [&] {
+    return may_have_slow_relay && wait.skips() && !source_of(options).has_queue && !has_late_request(job);
+  };
+  for (;;) {
+    co_await supervisor_.stores.update();
+    if (!awaits_effect(options, history, job) || consumer->is_dead || !loop.is_ok()) co_return;
+    const Millis limit = is_long() ? Timeouts::kSlowRelay : Timeouts::kLateEffect;
+    if (wait.has_passed(limit, Timeouts::kLateEffect)) break;
+    if (wait.skips()) {
+      co_await wait.step(Timeouts::kPoll, limit);
+    } else {
+      co_await loop.changed();
+    }
+  }
+  if (!is_long() || wait.elapsed() < 2 * Timeouts::kLateEffect || !has_effect(options, history, job))
+    co_return;
+  may_have_slow_relay = false;
+  loop.fail(TrialEnd::interrupted);
+}
+
 // The effects may come long after the acknowledgment. Returns false if there is nothing to count.
 Task<bool> Waiter::until_baseline_effects(const Job& job, ConsumerPointer consumer) {
   Run& run = history.runs.front();
@@ -153,11 +184,7 @@ Task<bool> Waiter::until_baseline_effects(const Job& job, ConsumerPointer consum
   const Elapsed end = loop.now() + Timeouts::kLateEffect;
   if (!counts_rows) {
     if (!is_first && !has_effect(options, history, first)) co_return true;
-    co_await supervisor_.stores.update();
-    while (awaits_effect(options, history, job) && !consumer->is_dead && loop.now() < end) {
-      co_await loop.changed();
-      co_await supervisor_.stores.update();
-    }
+    co_await until_stored_effects(job, consumer);
     co_return !is_first || has_effect(options, history, job) || consumer->is_dead;
   }
   const auto lacks_row = [&](const Job& each) {
@@ -181,7 +208,7 @@ Task<bool> Waiter::until_baseline_effects(const Job& job, ConsumerPointer consum
 Task<bool> Waiter::until_processed(const Job& job) {
   const ConsumerPointer consumer = supervisor_.current();
   if (!consumer) co_return true;
-  const Run& run = history.runs[job.run];
+  Run& run = history.runs[job.run];
   Millis& after_ack = traits.work_after_ack;
   Millis window = Timeouts::kAfterJob;
   if (run.is_baseline()) {
@@ -196,9 +223,10 @@ Task<bool> Waiter::until_processed(const Job& job) {
   window = std::max(window, 2 * after_ack);
   const Condition is_complete = [&] { return !run.is_baseline() && has_usual_events(job); };
   const Elapsed end = loop.now() + Timeouts::kLongIdleLimit + window;
-  while (!is_complete() && loop.now() < end) {
+  for (bool has_awaited_relay = false; !is_complete() && loop.now() < end;) {
     const std::size_t before = run.moments.size();
     co_await until_idle(consumer, window, Timeouts::kIdleLimit + window, is_complete);
+    if (!std::exchange(has_awaited_relay, true)) co_await await_relay(run, is_complete);
     if (run.moments.size() == before) co_return true;
   }
   co_return false;
@@ -326,8 +354,36 @@ Task<bool> Waiter::tick(Run& run, Patience& patience, Millis limit) {
   co_return consumer != nullptr&& loop.is_ok();
 }
 
+// Late rows in SQLite or in a command's output can come without an event that would show their delay.
+Patience Waiter::idle_patience(Run& run) {
+  const bool sees_late_work = traits.sqlite_files.empty() && supervisor_.commands().empty();
+  return {*this, skipper, run, sees_late_work || run.index >= history.fault_free_runs};
+}
+
+Millis Waiter::relay_period() const {
+  const Run& run = history.fault_free();
+  Millis longest{0};
+  if (run.skipped == Elapsed(0) || !works_after_ack(history)) return longest;
+  std::map<std::uint32_t, Elapsed> acknowledged_at;
+  for (const StoryLine& line : run.story) {
+    if (!line.moment) continue;
+    if (line.moment->kind == MomentKind::acknowledged) acknowledged_at[line.moment->job] = line.at;
+    if (!acknowledged_at.contains(line.moment->job)) continue;
+    const auto delay = std::chrono::ceil<Millis>(line.at - acknowledged_at.at(line.moment->job));
+    if (delay > run.jobs.at(line.moment->job - 1).work_after_ack() + Timeouts::kFastPoll)
+      longest = std::max(longest, delay);
+  }
+  return longest;
+}
+
+Task<> Waiter::await_relay(Run& run, const Condition& is_done, Millis most) {
+  const ConsumerPointer consumer = supervisor_.current();
+  const Condition is_over = [&] { return !consumer || consumer->is_dead || is_done(); };
+  co_await idle_for(run, std::min(2 * relay_period(), most), is_over);
+}
+
 Task<> Waiter::idle_for(Run& run, Millis time, const Condition& is_done) {
-  Patience wait = patience(run);
+  Patience wait = idle_patience(run);
   const Millis usual = wait.skips() ? std::max(Timeouts::kLease, options.wait) : time;
   while (loop.is_ok() && !is_done() && !wait.has_passed(time, usual))
     co_await wait.step(std::min(Timeouts::kRelayPoll, time - wait.elapsed()), time);

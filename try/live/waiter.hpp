@@ -18,7 +18,17 @@ class Waiter : private TrialContext {
       : TrialContext(context), skipper(context, supervisor), supervisor_(supervisor) {}
 
   Skipper skipper;
-  Patience patience(Run& run) { return {*this, skipper, run}; }
+  // It becomes false, and the trial begins again, if the first run has skipped minutes and found no relay.
+  bool may_have_slow_relay = true;
+
+  Patience patience(Run& run) { return {*this, skipper, run, run.index >= history.fault_free_runs}; }
+  // For a wait outside of a delivery, which can also be skipped in a run without faults.
+  Patience idle_patience(Run& run);
+  // From an acknowledgment to the end of its late work in the first run, if that wait was skipped. Otherwise
+  // it is 0, and Traits::work_after_ack has the time.
+  [[nodiscard]] Millis relay_period() const;
+  // Gives such a relay two of its periods, but no more than `most`.
+  Task<> await_relay(Run& run, const Condition& is_done = kNever, Millis most = Millis::max());
   // Lets this time pass on the trial's clock, unless the run ends or `is_done`.
   Task<> idle_for(Run& run, Millis time, const Condition& is_done = kNever);
   // Before the first payment, a queue shows its routine writes.
@@ -72,6 +82,7 @@ class Waiter : private TrialContext {
  private:
   [[nodiscard]] bool has_usual_events(const Job& job) const;
   Task<std::string> query_behind_lock(const Run& run);
+  Task<> until_stored_effects(const Job& job, ConsumerPointer consumer);
   Task<bool> until_baseline_effects(const Job& job, ConsumerPointer consumer);
 
   Supervisor& supervisor_;

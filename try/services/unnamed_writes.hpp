@@ -49,7 +49,7 @@ class UnnamedWrites {
   // injection points would never recur.
   Job* job_of(Run& run, const Write& write, Elapsed now) {
     Job* const job = run.is_serial() && !run.is_watched ? run.current() : nullptr;
-    if (job == nullptr && run.is_baseline()) note_idle_write(run, write, now);
+    if (job == nullptr && run.is_baseline()) note_idle_write(run, write, now + skipped_time);
     if (job == nullptr || (!has_stored_queue_ && !job->seen.contains(MomentKind::delivered))) return nullptr;
     const bool may_be_starting = job->seen.empty() || run.is_duplicating;
     const auto idle = idle_.find(write.form);
@@ -127,9 +127,9 @@ class UnnamedWrites {
       if (std::exchange(named_step_at_, job.last_seen_at) != job.last_seen_at)
         skipped_at_step_ = skipped_time;
     }
-    if (has_worker_ || has_stored_queue_)
-      return now - named_step_at_ + skipped_time - skipped_at_step_ < Timeouts::kBlockedInBaseline;
-    return has_named_late_step(job) && now - named_step_at_ < Timeouts::kWarmUp;
+    const Elapsed gap = now - named_step_at_ + skipped_time - skipped_at_step_;
+    if (has_worker_ || has_stored_queue_) return gap < Timeouts::kBlockedInBaseline;
+    return has_named_late_step(job) && gap < Timeouts::kWarmUp;
   }
 
   void update_suspected(const Run& run) {

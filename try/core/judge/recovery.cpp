@@ -19,21 +19,11 @@ Millis recovery_in(const Run& run) {
   return std::chrono::floor<Millis>(last->at - fault->at);
 }
 
-}  // namespace
-
-std::string recovery_text(Millis time) {
-  using std::chrono::minutes;
-  using std::chrono::round;
-  if (time < minutes(2)) return std::to_string(round<std::chrono::seconds>(time).count()) + " s";
-  const auto count = round<minutes>(time).count();
-  return count < 120 || count % 60 != 0 ? std::to_string(count) + " min" : std::to_string(count / 60) + " h";
-}
-
-std::string recovery_sentences(const History& history, const SourceKind& source) {
+std::string delay_sentence(const History& history, const SourceKind& source) {
   Millis after_crash{0}, after_error{0};
   for (const Run& run : finished_runs(history)) {
     if (run.skipped == Elapsed(0) || run.faults.size() != 1 || !run.is_serial() || run.is_stuck ||
-        run.horizon > Millis(0) ||
+        run.horizon > Millis(0) || run.awaited_restart ||
         !std::ranges::all_of(run.jobs, &std::set<std::string>::empty, &Job::missed))
       continue;
     const FaultAction action = run.faults.front().action;
@@ -47,6 +37,23 @@ std::string recovery_sentences(const History& history, const SourceKind& source)
     return tells_error ? "After an error, " + event + recovery_text(after_error) + " later." : "";
   return "After a crash, " + event + recovery_text(after_crash) + " later" +
          (tells_error ? "; after an error, " + recovery_text(after_error) + " later." : ".");
+}
+
+}  // namespace
+
+std::string recovery_text(Millis time) {
+  using std::chrono::minutes;
+  using std::chrono::round;
+  if (time < minutes(2)) return std::to_string(round<std::chrono::seconds>(time).count()) + " s";
+  const auto count = round<minutes>(time).count();
+  return count < 120 || count % 60 != 0 ? std::to_string(count) + " min" : std::to_string(count / 60) + " h";
+}
+
+std::string recovery_sentences(const History& history, const SourceKind& source) {
+  std::string delay = delay_sentence(history, source);
+  if (std::ranges::none_of(finished_runs(history), &Run::awaited_restart)) return delay;
+  return delay + (delay.empty() ? "" : " ") + "After a failed request of " + history.stores.queue_library +
+         " itself, the job waited until the worker was restarted.";
 }
 
 void leave_out_periodic_changes(History& history, const Run& control) {
@@ -64,6 +71,11 @@ void leave_out_periodic_changes(History& history, const Run& control) {
 }
 
 std::string damage_of_time(const History& history, const Run& control) {
+  // A new worker that does not even take the payment before the idle time is blocked by what the fault has
+  // left behind, such as a lock file.
+  if (control.is_stuck && !control.is_reused &&
+      std::ranges::all_of(control.jobs.front().sights, is_unnamed_step, &Sight::kind))
+    return "";
   TrialRow row;
   judge_end_state(history, control, row);
   if (is_break(row.outcome)) return row.found;

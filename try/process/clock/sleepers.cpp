@@ -152,16 +152,20 @@ void Sleepers::find_threads() {
 
 // Only a thread that has run can have started another one, and then the machine's last ID has changed. That
 // ID is read first, so that a start during the look changes it again.
-bool Sleepers::are_still() {
+bool Sleepers::look(bool is_thorough) {
   constexpr std::size_t kStateReach = 48;  // the ID, and the name in parentheses
   const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
   bool is_still = !threads_.empty();
+  busy_ = 0;
   for (auto& [id, thread] : threads_) {
+    // A thread that was woken and has no processor yet shows only in its state.
+    if (!is_thorough && thread.state == 'S' && thread.statistics.read() == thread.last_statistics) continue;
     const std::string status = thread.status.read();
     const std::size_t name_end = status.rfind(')', kStateReach);
     const char state = name_end == status.npos ? 'X' : status.at(name_end + 2);
     if (state == 'R' || state == 'D') {
       thread.state = state;
+      busy_ = thread.process;
       return false;
     }
     // The numbers grow each time that the thread gets a processor.
@@ -210,7 +214,7 @@ void Sleepers::add_unpublished_wait(Thread& thread, const Process& process, Wait
   const WaitKind kind = kind_of_wait(thread.last_call);
   if (kind == WaitKind::input) return;
   if (kind == WaitKind::other) {
-    waits.is_blocked = waits.is_blocked || !(process.is_go && is_restarted_call(thread.last_call));
+    if (!process.is_go || !is_restarted_call(thread.last_call)) waits.blocked = thread.process;
   } else if (!process.is_go) {
     waits.obstacle = "a thread of " + process.program + " waits in a way that Ackboard cannot shorten";
   } else if (kind == WaitKind::poll_with_timeout) {
@@ -225,7 +229,7 @@ Sleepers::Waits Sleepers::waits() {
   pid_t checked = 0;
   for (auto& [id, thread] : threads_) {
     if (thread.state != 'S') {
-      waits.is_blocked = waits.is_blocked || thread.state == 't';  // a tracer has stopped it
+      if (thread.state == 't') waits.blocked = thread.process;  // a tracer has stopped it
       continue;
     }
     Process& process = processes_.at(thread.process);

@@ -32,13 +32,20 @@ class Sleepers {
 
   // Returns true if no thread has run since the last call. One look alone could miss a thread that wakes
   // another.
-  bool are_still();
+  bool are_still() { return look(true); }
+  // A cheaper first look, for the next call of are_still() to compare with. Returns false if a thread runs.
+  bool glance() {
+    look(false);
+    return busy_ == 0;
+  }
+  // A process that the last look found at work, or 0.
+  [[nodiscard]] pid_t busy() const { return busy_; }
 
   // What the threads wait for. Call this right after are_still() has returned true.
   struct Waits {
     Elapsed first_deadline = Elapsed::max();  // on the trial's clock; a server's housekeeping does not count
-    bool is_blocked = false;                  // a thread waits for something else than time or input
-    std::string obstacle;                     // why time cannot be skipped for this consumer
+    pid_t blocked = 0;     // a process with a thread that waits for something else than time or input
+    std::string obstacle;  // why time cannot be skipped for this consumer
   };
   Waits waits();
 
@@ -69,6 +76,7 @@ class Sleepers {
     bool is_signaled_while_stopped = false;
   };
 
+  bool look(bool is_thorough);
   void find_threads();
   void add_tree(pid_t process, Side side, std::map<pid_t, Process>& found, std::vector<pid_t>& threads);
   void check_process(pid_t id, Process& process) const;
@@ -78,6 +86,7 @@ class Sleepers {
   SharedClock& clock_;
   std::vector<pid_t> consumers_;
   ProcFile load_{"/proc/loadavg"};
+  pid_t busy_ = 0;
   std::string last_id_;  // of any thread on this machine
   std::map<pid_t, Process> processes_;
   std::map<pid_t, Thread> threads_;

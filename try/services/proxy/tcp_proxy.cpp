@@ -472,7 +472,8 @@ class AnyProxy : public Service, private ServiceContext {
   Task<> record_field_expiries(ProxiedServer& server) {
     const Job& job = history.fault_free().jobs.back();
     if (job.seen.empty()) co_return;
-    const Millis age = loop.since(job.last_seen_at);
+    const Run& run = history.fault_free();
+    const Millis age = loop.since(run.start + run.story.back().at - run.skipped);
     for (const auto& each : server.expiring_fields) traits.expiring_keys.erase(each.first);
     server.expiring_fields = co_await server.reader.expiring_fields(job.id);
     for (const auto& [name, left] : server.expiring_fields)

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <csignal>
 
+#include "try/core/popped_jobs.hpp"
 #include "try/live/referee.hpp"
+#include "try/sources/enqueue/last_resort.hpp"
 #include "try/sources/enqueue/stored_queue.hpp"
 
 namespace ackboard::trial {
@@ -29,10 +31,11 @@ bool has_taken_paused_job(const Run& run) {
   return std::any_of(run.moments.begin(), pause - 1, is_named) && next != run.moments.end() && next->job == 1;
 }
 
-constexpr const char* kRecipeNote =
-    "Your queue did not recover a job by itself within --horizon, so Ackboard let its active jobs time out. "
-    "Check "
-    "how long a job may stay active, and that your queue's maintenance runs.";
+// A library's poll can come long before the job.
+bool waits_for_poll(const Job* job) {
+  return std::ranges::all_of(
+      job->sights, [](const Sight& each) { return each.queue.is_of_library && is_unnamed_step(each.kind); });
+}
 
 // A kill before the job is taken, or after it is finished, says nothing about its lease.
 bool was_hit_at_work(const Run& run) {
@@ -42,7 +45,8 @@ bool was_hit_at_work(const Run& run) {
 
 class EnqueueSource : public Source, private SourceContext {
  public:
-  explicit EnqueueSource(const SourceContext& context) : SourceContext(context), queue_(context) {
+  explicit EnqueueSource(const SourceContext& context)
+      : SourceContext(context), queue_(context), last_resort_(context) {
     traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
   }
 
@@ -62,7 +66,7 @@ class EnqueueSource : public Source, private SourceContext {
   // A library's worker holds nothing of a job that its queue has finished.
   [[nodiscard]] bool can_keep_processes() const override { return !history.stores.queue_library.empty(); }
   Task<bool> is_clean_after(const Run& run) override {
-    co_return run.unsettled() == nullptr && !supervisor.runs_two();
+    co_return run.unsettled() == nullptr && (run.has_two_processes || !supervisor.runs_two());
   }
 
   void attach(const ConsumerPointer& /*consumer*/) override {}
@@ -112,7 +116,7 @@ class EnqueueSource : public Source, private SourceContext {
     paused->is_retired = true;
     supervisor.send_signal(*paused, SIGSTOP);
     Patience wait = waiter.patience(run);
-    if (!wait.skips() || needs_recipe_) co_await queue_.expire(run);
+    if (last_resort_.uses_recipe(run)) co_await queue_.expire(run);
     bool may_have_lease = true;
     if (longest_recovery_ == Millis(0)) may_have_lease = co_await queue_.may_have_lease(run);
     const Elapsed started_at = loop.now();
@@ -121,7 +125,10 @@ class EnqueueSource : public Source, private SourceContext {
     const Condition has_job = [&job] { return job.is_settled || !job.seen_of_copy.empty(); };
     if (second) co_await until_restarted(waiter, second);
     co_await waiter.until_idle_after_start(second, has_job);
-    const bool knows_recovery = longest_recovery_ > Millis(0);
+    // A sweeper that runs on a schedule or by chance can take much longer than it did before.
+    const bool may_take_longer =
+        wait.skips() && longest_recovery_ > Timeouts::kLateEffect && !waiter.skipper.has_verdict;
+    const bool knows_recovery = longest_recovery_ > Millis(0) && !may_take_longer;
     const Millis usual = std::min(patience_, lease_patience_);
     Millis limit = knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop : wait.limit(usual);
     const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.is_ok(); };
@@ -167,16 +174,18 @@ class EnqueueSource : public Source, private SourceContext {
       supervisor.send_signal(*paused, SIGSTOP);
       co_await enqueue(job, Form::usual);
     }
-    const ConsumerPointer receiver = run.has_two_processes ? supervisor.start(run) : paused;
+    const ConsumerPointer receiver = run.has_two_processes ? worker_beside(paused) : paused;
     if (!receiver) co_return nullptr;
     const Condition has_job = [&job] { return !job.seen.empty(); };
     co_await until_restarted(waiter, receiver);
     co_await waiter.until_idle_after_start(receiver, has_job);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
+    if (receiver != paused && was_popped(run.jobs.front()) && waiter.patience(run).skips())
+      co_await while_paused(run, Timeouts::kGrace, has_job);  // the frozen worker's blocking pop times out
     if (!adds_first) co_await enqueue(job, Form::usual);
-    const Elapsed end = loop.now() + Timeouts::kGrace;  // outlasts the usual polling intervals
-    while (job.seen.empty() && !receiver->is_dead && !receiver->is_reaped && loop.now() < end)
-      co_await loop.changed();
+    const Condition is_over = [&] { return has_job() || receiver->is_dead || receiver->is_reaped; };
+    const Millis poll = receiver != paused ? longest_job_ : Millis(0);
+    co_await while_paused(run, Timeouts::kGrace + poll, is_over);
     if (receiver != paused) supervisor.send_signal(*paused, SIGCONT);
     if (receiver != paused && has_taken_paused_job(run)) {
       if (adds_first) traits.gaps.emplace(kPausedJobTaken);
@@ -187,6 +196,20 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
  private:
+  // After an earlier race, both workers still run, and either can have taken the job.
+  ConsumerPointer worker_beside(const ConsumerPointer& paused) {
+    supervisor.set_current(paused);
+    for (const ConsumerPointer& each : supervisor.all()) {
+      if (each != paused && !each->is_dead) return each;
+    }
+    return supervisor.start(*paused->run);
+  }
+
+  Task<> while_paused(Run& run, Millis time, const Condition& is_done) {
+    const Skipper::Hold release = waiter.skipper.release_paused_request();
+    co_await waiter.idle_for(run, time, is_done);
+  }
+
   Task<> enqueue(Job& job, Form form) {
     const std::string payload = shell_word(payload_of(options, job, form));
     ++job.attempts;
@@ -235,19 +258,19 @@ class EnqueueSource : public Source, private SourceContext {
     const bool is_dropped =
         queue_.keeps_dropped_jobs() && run.hits > 0 && !run.is_stalled &&
         silence > std::max({Timeouts::kLateEffect, 2 * waiter.blocked_window(), options.wait});
-    if (waiter.patience(run).skips() && !needs_recipe_) co_return;  // the queue's own timers do it
+    if (!last_resort_.uses_recipe(run)) co_return;  // the queue's own timers do it
     if (consumer->is_dead || is_dropped) co_await queue_.expire(run);
   }
 
   Task<> until_finished(Run& run, std::vector<Job*> jobs) {
-    const Elapsed start = loop.now();
     const std::size_t hits_before = run.hits;
     Referee events(*this, run), referee(*this, run);
-    const Elapsed skipped_before = run.skipped;
-    Patience wait = waiter.patience(run);
+    Patience wait = waiter.patience(run), poll = waiter.idle_patience(run);
     for (std::size_t hits = run.hits; referee.goes_on() && !jobs.empty();) {
       const Millis usual = patience_ + traits.longest_start;
-      co_await wait.step(Timeouts::kPoll, wait.limit(usual));
+      Patience& next =
+          !wait.skips() && poll.skips() && std::ranges::all_of(jobs, waits_for_poll) ? poll : wait;
+      co_await next.step(Timeouts::kPoll, wait.limit(usual));
       if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
       co_await expire_abandoned(run, events.silence(run.progress()));
       const ConsumerPointer consumer = co_await supervisor.running(run);
@@ -267,10 +290,9 @@ class EnqueueSource : public Source, private SourceContext {
       if (jobs.empty()) break;
       const std::string trouble = "the queue still holds " + jobs.front()->name();
       if (consumer && wait.has_reached_horizon()) {
-        const bool has_recipe = co_await try_recipe(run);
-        bool has_given_up = false;
-        if (!has_recipe) has_given_up = co_await queue_.reach_horizon(jobs);
-        if (!has_recipe && !has_given_up) co_return referee.stop_at_horizon(trouble);
+        bool goes_on = last_resort_.apply(run, queue_.has_recipe());
+        if (!goes_on) goes_on = co_await queue_.reach_horizon(jobs);
+        if (!goes_on) co_return referee.stop_at_horizon(trouble);
         wait.restart();
       }
       const Backlog backlog{.trouble = trouble,
@@ -278,22 +300,10 @@ class EnqueueSource : public Source, private SourceContext {
                             .is_retry = !run.is_baseline()};
       if (referee.gives_up(consumer, backlog)) co_return mark_retries(run, jobs);
     }
-    if (run.is_baseline()) longest_job_ = std::max(longest_job_, loop.since(start));
+    if (run.is_baseline()) longest_job_ = std::max(longest_job_, poll.elapsed());
     if (run.is_serial() && run.hits > hits_before && run.makes(Move::kill) &&
         (!wait.skips() || was_hit_at_work(run)))
-      longest_recovery_ = std::max(
-          longest_recovery_, loop.since(start) + std::chrono::floor<Millis>(run.skipped - skipped_before));
-  }
-
-  // Returns false if the library has no recipe, or if the run has had it.
-  Task<bool> try_recipe(Run& run) {
-    if (!queue_.has_recipe() || needs_recipe_) co_return false;
-    needs_recipe_ = true;
-    traits.notes.insert(kRecipeNote);
-    co_await queue_.expire(run);
-    // A new worker looks for abandoned jobs at once.
-    if (const ConsumerPointer consumer = supervisor.current()) supervisor.kill(*consumer);
-    co_return true;
+      longest_recovery_ = std::max(longest_recovery_, poll.elapsed());
   }
 
   void mark_retries(const Run& run, const std::vector<Job*>& jobs) {
@@ -303,7 +313,7 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
   StoredQueue queue_;
-  bool needs_recipe_ = false;           // the library's own timers did not recover a job within the horizon
+  LastResort last_resort_;
   bool is_job_taken_at_start_ = false;  // a second worker took the paused job before the other one was added
   bool shows_start_ = options.setting("ready").empty();
   const std::string command_ = options.setting("enqueue");

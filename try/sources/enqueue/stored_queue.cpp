@@ -183,9 +183,10 @@ Task<std::vector<Job*>> StoredQueue::unfinished(std::vector<Job*> jobs) {
   const auto is_left = [&](const Job* job) { return std::ranges::count(left, job) > 0; };
   const bool is_in_transit =
       std::ranges::any_of(jobs, [&](const Job* job) { return !is_left(job) && may_be_in_transit(*job); });
-  const ConsumerPointer consumer = supervisor.current();
-  if (is_in_transit && consumer) {
-    co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
+  if (is_in_transit) {
+    const std::vector<ConsumerPointer> workers = supervisor.all();
+    for (const ConsumerPointer& consumer : workers)
+      co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
     left = co_await read_unfinished(jobs);
   }
   std::vector<Job*> open;

@@ -88,7 +88,7 @@ Task<ConsumerPointer> WorkerQueue::running(Run& run) {
                                    ? nullptr
                                    : supervisor.current();
   if (last) co_await supervisor.until_stopped(last);
-  if (last && last->is_dead && !run.is_baseline() && !waiter.patience(run).skips()) {
+  if (last && last->is_dead && !run.is_baseline() && last_resort_.uses_recipe(run)) {
     co_await supervisor.until_gone(last);
     const std::vector<QueuedJob> jobs = co_await list(run);
     co_await expire(run, jobs);
@@ -145,7 +145,7 @@ Task<> WorkerQueue::until_drained(Run& run) {
       wait.restart();
     }
     if (std::exchange(events, run.progress()) != run.progress()) last_event = loop.now();
-    if (!wait.skips() && !held.front().library->renews_locks && run.hits > 0 &&
+    if (last_resort_.uses_recipe(run) && !held.front().library->renews_locks && run.hits > 0 &&
         loop.since(last_event) > dropped_after) {
       co_await expire(run, held);
       last_event = loop.now();
@@ -160,6 +160,8 @@ Task<> WorkerQueue::until_drained(Run& run) {
       for (const QueuedJob& each : held) outwaited_.insert(each.job->id);
       co_return;
     }
+    if (wait.has_reached_horizon() && last_resort_.apply(run, !held.front().library->expire.empty()))
+      wait.restart();
     if (wait.has_reached_horizon()) {
       co_await supervisor.stores.queue().read();
       for (const QueuedJob& each : held) {

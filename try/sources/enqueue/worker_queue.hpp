@@ -1,14 +1,14 @@
 // The queue between an endpoint and the process of --worker. Without that option, it does nothing.
 #pragma once
 
-#include "try/live/source.hpp"
+#include "try/sources/enqueue/last_resort.hpp"
 #include "try/sources/enqueue/queue_libraries.hpp"
 
 namespace ackboard::trial {
 
 class WorkerQueue : private SourceContext {
  public:
-  explicit WorkerQueue(const SourceContext& context) : SourceContext(context) {}
+  explicit WorkerQueue(const SourceContext& context) : SourceContext(context), last_resort_(context) {}
 
   [[nodiscard]] bool exists() const { return !options.setting("worker").empty(); }
   Task<> start();
@@ -33,6 +33,7 @@ class WorkerQueue : private SourceContext {
   Task<> until_first_work(const Run& run);
   void give_up(Run& run, const std::vector<QueuedJob>& held);
 
+  LastResort last_resort_;
   const std::string command_ = options.setting("unfinished");
   std::set<std::string> ignored_queues_;  // they keep a payment even without a fault, as for a reminder
   std::set<JobId> outwaited_;             // their rows in an inferred queue never came to look finished

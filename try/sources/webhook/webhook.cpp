@@ -399,6 +399,7 @@ class WebhookSender : public Source, private SourceContext {
                                       : std::max(Timeouts::kBeforeRedelivery, 2 * traits.work_after_ack);
       count_attempt(event);
       if (event.attempts > 1 && previous) co_await waiter.until_idle(previous, window, Timeouts::kResponse);
+      if (event.attempts == 2) co_await waiter.await_relay(run);
       const Elapsed before = loop.now();
       while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
       const ConsumerPointer consumer = co_await worker_.running(run);
@@ -487,11 +488,11 @@ class WebhookSender : public Source, private SourceContext {
       // The processes are stopped until all copies have arrived, so that none finishes before the next
       // begins.
       const std::array groups{first->group, second->group};
-      for (const pid_t group : groups) ::kill(-group, SIGSTOP);
+      for (const pid_t group : groups) signal_all(group, SIGSTOP);
       for (std::size_t copy = 0; copy < kCopies; ++copy)
         loop.spawn(send_once(*events[copy % events.size()], copy % 2 == 0 ? first : second, pending));
       co_await loop.sleep(Timeouts::kBurstArrival);
-      for (const pid_t group : groups) ::kill(-group, SIGCONT);
+      for (const pid_t group : groups) signal_all(group, SIGCONT);
       while (*pending > 0) co_await loop.changed(Timeouts::kSlowPoll);
       for (SentEvent* const event : events) {
         if (!event->is_done && !run.is_stuck) co_await send_until_accepted(run, *event);
