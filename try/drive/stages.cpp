@@ -27,10 +27,16 @@ std::vector<Moment> path_to(const Moment& last, const Run& run) {
 }
 
 bool went_as_usual(const History& history, const Run& run) {
-  const auto [action, moment] = run.faults.front();
+  const Moment& moment = run.faults.front().moment;
+  // A library's requests are numbered together with the application's.
+  const auto is_like = [&](const Run& usual) {
+    return path_to(moment, run) == path_to(moment, usual) &&
+           (moment.job > usual.jobs.size() ||
+            sight_at(usual, moment).queue.is_of_library == sight_at(run, moment).queue.is_of_library);
+  };
   return run.has_hit() && !run.is_stuck &&
-         (is_extra(action) || path_to(moment, run) == path_to(moment, history.fault_free()) ||
-          path_to(moment, run) == path_to(moment, history.runs[run.reference]));
+         (is_extra(run.faults.front().action) || is_like(history.fault_free()) ||
+          is_like(history.runs[run.reference]));
 }
 
 // An estimate for the progress line. The pairs are known only after the single faults. Each stage after them
@@ -179,12 +185,18 @@ Task<> Stages::repeat_if_taken_over(std::size_t& run) {
 // run without a fault skips at least as long between two payments.
 Task<> Stages::control_skipping(const Run& run) {
   const Millis skipped = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
-  if (!loop.is_ok() || skipped <= std::max<Elapsed>(controlled_time_, Timeouts::kLateEffect)) co_return;
+  if (!loop.is_ok() || skipped <= Timeouts::kLateEffect) co_return;
+  // Only a new process shows the timers that fire once, which could explain a failure.
+  const bool has_failed = run.is_stuck || has_wrong_effects(history, run);
+  Millis controlled{0};
+  for (const Run& each : history.runs) {
+    if (!has_failed || !each.is_reused) controlled = std::max(controlled, each.idle_time);
+  }
+  if (skipped <= controlled) co_return;
   FaultSchedule schedule{workload_of(WorkloadKind::plain, 1)};
   add_fresh_payment(schedule);
-  // A new process also shows the timers that fire only once, which could explain a failure.
-  const bool may_reuse = trusts_reuse_ && controlled_time_ > Millis(0) && !has_wrong_effects(history, run);
-  controlled_time_ = schedule.idle_time = std::min(skipped + skipped / 2, waiter.skipper.horizon());
+  const bool may_reuse = trusts_reuse_ && controlled > Millis(0) && !has_failed;
+  schedule.idle_time = std::min(skipped + skipped / 2, waiter.skipper.horizon());
   co_await execute_(schedule, may_reuse);
   co_await count();
   if (!loop.is_ok()) co_return;

@@ -47,7 +47,6 @@ class Stages : private SourceContext {
   Execute execute_;
   std::size_t planned_ = 0, expected_ = 0, done_ = 0, counted_runs_ = 0;
   Millis longer_start_limit_ = 3 * std::max(supervisor.start_limit, Timeouts::kStart);
-  Elapsed controlled_time_{0};  // a control run has skipped this much
   int useless_repeats_ = 0;
   Elapsed next_count_at_{0};
   std::map<std::size_t, Millis> known_leases_;  // when each run with a duplicate ended

@@ -76,12 +76,13 @@ bool Injector::is_step_of_start(MomentKind point, Consumer& consumer) {
 
 void Injector::learn_from_baseline(MomentKind point, const Job& job, const Connection& connection) {
   const Consumer& consumer = *connection.consumer;
-  // A library's poll can come long before the job.
-  const bool has_begun =
-      options.setting("enqueue").empty() || std::ranges::any_of(job.sights, [](const Sight& each) {
-        return !each.queue.is_of_library || !is_unnamed_step(each.kind);
-      });
-  if (!consumer.run->is_watched && job.seen.size() > 1 && has_begun)
+  // A library's poll can come long before the job, and Ackboard may see a job's end long after it.
+  const bool is_step =
+      options.setting("enqueue").empty() ||
+      (party_at(point) != Party::source && std::ranges::any_of(job.sights, [](const Sight& each) {
+         return !each.queue.is_of_library || !is_unnamed_step(each.kind);
+       }));
+  if (!consumer.run->is_watched && job.seen.size() > 1 && is_step)
     traits.longest_step =
         std::max(traits.longest_step, loop.since(std::max(job.last_seen_at, consumer.start.ended_at)));
   if (point_of(point, kind_).faults == PointFaults::kill_child && source_->is_from_child(connection))

@@ -223,12 +223,14 @@ Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer)
                     " and delivers the same payment " +
                     (kind_.has_queue || run.has_two_processes ? "to a second process." : "again."));
   run.is_duplicating = true;
+  // A paused handler that times out would never make its duplicate. A paused relay waits for the next poll.
+  const Millis longest_pause = job.is_settled ? Millis::max() : Timeouts::kHold;
   co_await source_->redeliver(job, consumer);
   const Millis relay_poll = std::min(Timeouts::kHold, 2 * traits.work_after_ack);
   co_await loop.sleep(relay_poll);  // a relay may produce the duplicate
   {
     const Skipper::Hold release = waiter_.skipper.release_paused_request();
-    co_await waiter_.await_relay(run);
+    co_await waiter_.await_relay(run, kNever, longest_pause);
   }
   run.is_duplicating = false;
   if (run.hits_at(fault.moment)) co_return;
@@ -282,7 +284,8 @@ Task<> Injector::until_overtaken(ConsumerPointer receiver, const Condition& is_o
   const Millis window =
       std::max(waiter_.blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
   co_await waiter_.until_blocked(receiver, window, is_over);
-  const Millis poll = run.has_two_processes ? waiter_.relay_period() : Millis(0);
+  const Millis poll =
+      run.has_two_processes && run.jobs.front().is_settled ? waiter_.relay_period() : Millis(0);
   const Skipper::Hold release = waiter_.skipper.release_paused_request();
   co_await waiter_.await_relay(run, is_over, poll + Timeouts::kGrace);
 }

@@ -181,6 +181,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
     }
     clock_->advance(step);
     run.skipped += step;
+    last_step_at_ = loop.now();
     // What a server has to say must arrive before the client's own timeout.
     if (sleepers.wake(Sleepers::Side::servers, trial_now())) {
       const Elapsed limit = loop.now() + pause;
@@ -205,7 +206,7 @@ void Skipper::explain_wait(Millis real_time) {
 
 void Patience::restart() {
   start_ = context_.loop.now_with_skips();
-  last_skip_at_ = context_.loop.now();
+  real_start_ = context_.loop.now();
 }
 
 void Patience::learn_recovery() const {
@@ -213,14 +214,12 @@ void Patience::learn_recovery() const {
 }
 
 Task<> Patience::step(Millis pause, Millis limit) {
-  const Elapsed before = skipped_time;
   if (skips()) {
     co_await skipper_.pass(run_, pause, std::max(limit - elapsed(), pause));
   } else {
     co_await context_.loop.sleep(pause);
   }
-  if (skipped_time != before) last_skip_at_ = context_.loop.now();
-  if (!run_.is_baseline()) skipper_.explain_wait(context_.loop.since(last_skip_at_));
+  if (!run_.is_baseline()) skipper_.explain_wait(skipper_.unskipped_since(real_start_));
 }
 
 Millis Patience::limit(Millis usual) const {
@@ -231,7 +230,7 @@ Millis Patience::limit(Millis usual) const {
 
 bool Patience::has_passed(Millis limit, Millis usual) const {
   if (!skips()) return elapsed() >= std::min(limit, usual);
-  return elapsed() >= limit || context_.loop.since(last_skip_at_) >= std::max(usual, Timeouts::kProgress);
+  return elapsed() >= limit || skipper_.unskipped_since(real_start_) >= std::max(usual, Timeouts::kProgress);
 }
 
 }  // namespace ackboard::trial

@@ -42,6 +42,10 @@ class Skipper : private TrialContext {
   [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
   [[nodiscard]] bool must_restart() const { return must_restart_; }
   [[nodiscard]] Millis horizon() const { return horizon_; }
+  // The real time since then, or since the clock's last step if that is later.
+  [[nodiscard]] Millis unskipped_since(Elapsed time) const {
+    return loop.since(std::max(time, last_step_at_));
+  }
 
   // Takes about `pause` of real time, or less if the run has an event or `most` has passed on the trial's
   // clock.
@@ -64,6 +68,7 @@ class Skipper : private TrialContext {
   const bool could_skip_ = obstacle_to_skipping(options).empty();
   pid_t busy_process_ = 0;  // the last one that kept the clock from a step
   int holds_ = 0;
+  Elapsed last_step_at_{0};
   Millis horizon_ = Timeouts::kHorizon;
   std::pair<std::size_t, std::size_t> last_event_{};  // a run and its progress
   Elapsed last_event_at_{0};                          // on the trial's clock
@@ -97,7 +102,7 @@ class Patience {
   Skipper& skipper_;
   Run& run_;
   bool may_skip_;
-  Elapsed start_ = context_.loop.now_with_skips(), last_skip_at_ = context_.loop.now();
+  Elapsed start_ = context_.loop.now_with_skips(), real_start_ = context_.loop.now();
 };
 
 }  // namespace ackboard::trial

@@ -338,7 +338,8 @@ Task<> Waiter::end_grace_period(ConsumerPointer consumer) {
   };
   const Millis grace = std::max({Timeouts::kGrace, options.wait, blocked_window()});
   co_await until_idle(consumer, grace, 2 * grace, has_drained);
-  co_await until_idle(consumer, std::max(blocked_window(), 2 * traits.work_after_ack), grace, has_exited);
+  const Millis window = std::max(blocked_window(), 2 * std::max(traits.work_after_ack, relay_period()));
+  co_await until_idle(consumer, window, grace, has_exited);
   co_await loop.sleep(Timeouts::kSignal);  // the proxies read what it sent last
   if (!consumer->is_dead)
     recorder.trace(*consumer->run,
@@ -390,6 +391,14 @@ Task<> Waiter::idle_for(Run& run, Millis time, const Condition& is_done) {
 }
 
 Task<> Waiter::warm_up_queue(Run& run) {
+  // A worker can sleep during its start, as Celery does while it looks for others.
+  if (!run.is_baseline()) {
+    const Elapsed limit = loop.now() + Timeouts::kQueueWarmUp / 2;
+    const Condition is_over = [&] {
+      return run.is_reused || run.exits > 0 || !skipper.is_on() || loop.now() > limit;
+    };
+    co_return co_await idle_for(run, Timeouts::kQueueWarmUp, is_over);
+  }
   const Elapsed real_end = loop.now() + (traits.sees_commits ? Timeouts::kQueueWarmUp : Millis(0));
   const Elapsed end = loop.now_with_skips() + Timeouts::kSkippedWarmUp,
                 limit = loop.now() + Timeouts::kProgress;
@@ -405,8 +414,8 @@ bool Waiter::may_wait_for_lease(const Job& job) const {
   if ((may_be_too_old || run.is_next_day || run.starts_with(FaultAction::related)) &&
       traits.longest_lease <= Timeouts::kShortestLease)
     return false;
-  return job.first_rejected_at && loop.since(*job.first_rejected_at) < lease_patience_ && !is_over_budget() &&
-         !options.interrupted() && job.run > 0;
+  return job.first_rejected_at && skipper.unskipped_since(*job.first_rejected_at) < lease_patience_ &&
+         !is_over_budget() && !options.interrupted() && job.run > 0;
 }
 
 // Whether to keep a first copy paused until its lease expires. The earlier kill at the same point has shown

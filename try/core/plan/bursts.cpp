@@ -12,10 +12,13 @@ constexpr std::uint32_t kSaturatingJobs = 23;
 // A burst meets a race by chance, so --fault sends it several times.
 constexpr int kRoundsOfSelectedBurst = 5;
 
-std::uint32_t burst_size(Pace pace, const Traits& traits) {
+std::uint32_t burst_size(Pace pace, const Choices& choices) {
+  constexpr std::uint32_t kFewestJobs = kEventsBeforeFault + 2;
   if (pace != Pace::concurrent) return pace == Pace::overtaken ? kOvertakenJobs : kSaturatingJobs;
-  const auto jobs = Timeouts::kConcurrentRun / std::max(traits.longest_step, Millis(1));
-  return std::clamp(static_cast<std::uint32_t>(jobs), kEventsBeforeFault + 2, kMostConcurrentJobs);
+  // --enqueue starts a program for each job.
+  if (choices.options.is_quick && !choices.options.setting("enqueue").empty()) return kFewestJobs;
+  const auto jobs = Timeouts::kConcurrentRun / std::max(choices.history.traits.longest_step, Millis(1));
+  return std::clamp(static_cast<std::uint32_t>(jobs), kFewestJobs, kMostConcurrentJobs);
 }
 
 }  // namespace
@@ -24,8 +27,8 @@ std::vector<Candidate> bursts(const Choices& choices, Stage stage) {
   const History& history = choices.history;
   std::vector<Candidate> found;
   const auto add = [&](Pace pace, std::vector<TrialFault> faults) {
-    found.push_back({{burst_of(pace, burst_size(pace, history.traits)), std::move(faults)},
-                     choices.options.tries_many_at_once});
+    found.push_back(
+        {{burst_of(pace, burst_size(pace, choices)), std::move(faults)}, choices.options.tries_many_at_once});
     add_fresh_payment(found.back().schedule);
   };
   const bool can_attribute = history.traits.charges_name_jobs;

@@ -167,8 +167,12 @@ class Pairs {
 
   // The application has no say in how a library stores a retry, or what it does if that fails too.
   [[nodiscard]] bool tests_only_library(const Run& run, const Point& point) const {
-    return sight_at(run, point.moment).queue.is_of_library && !own_.contains(point.identity) &&
-           choices_.options.setting("exhaustive").empty();
+    const QueueStep& step = sight_at(run, point.moment).queue;
+    const auto place = [&](const Moment& moment) { return std::ranges::find(run.moments, moment); };
+    const bool is_in_handler = place({MomentKind::delivered, point.moment.job}) < place(point.moment) &&
+                               place(point.moment) < place({MomentKind::settled, point.moment.job});
+    return (step.is_of_library || step.is_deferred) && !(step.stores_job && is_in_handler) &&
+           !own_.contains(point.identity) && choices_.options.setting("exhaustive").empty();
   }
 
   // A write that may be lost without harm can still be what stops a duplicate. Only a redelivery shows that.

@@ -67,7 +67,8 @@ bool is_left_to_library(const History& history, const TrialFault& fault) {
   const auto at = std::ranges::find_if(sights, [&](const Sight& each) {
     return each.kind == fault.moment.kind && ++count == fault.moment.count;
   });
-  if (at == sights.end() || !at->queue.is_of_library) return false;
+  if (at == sights.end()) return false;
+  if (!at->queue.is_of_library) return at->queue.is_deferred;  // the faults at its EXEC stand for it
   // The application may be the one that adds a job, between two of its own steps.
   const auto is_own = [](const Sight& each) {
     return !each.queue.is_of_library && party_at(each.kind) != Party::source;

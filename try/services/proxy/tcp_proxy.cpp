@@ -358,7 +358,8 @@ class AnyProxy : public Service, private ServiceContext {
 
   // A script belongs to a library only if all its keys do.
   QueueStep queue_step_of(ProxyLink& link, std::string_view request, const std::string& command) {
-    if (history.stores.queue_libraries.empty()) return {};
+    if (history.stores.queue_libraries.empty())
+      return {.is_deferred = unnamed_.has_stored_queue() && link.is_in_multi && command != "EXEC"};
     if (command == "EXEC")
       return {.is_of_library = link.is_multi_of_library, .stores_job = link.multi_stores_job};
     if (command == "MULTI") {

@@ -78,7 +78,7 @@ class EnqueueSource : public Source, private SourceContext {
     if (first && first->start.is_overdue) co_return Referee(*this, run).stop(RunEnd::start_deadline);
     co_await waiter.until_idle_after_start(first);
     if (first) supervisor.end_start(*first);
-    if (run.is_baseline() && first && !first->is_dead) co_await waiter.warm_up_queue(run);
+    if (first && !first->is_dead) co_await waiter.warm_up_queue(run);
   }
 
   // A worker that sleeps during its start looks idle, so it must first use a store. One whose queue is out of
@@ -256,7 +256,7 @@ class EnqueueSource : public Source, private SourceContext {
     co_await supervisor.until_stopped(consumer);
     if (consumer->is_dead) co_await supervisor.until_gone(consumer);
     const bool is_dropped =
-        queue_.keeps_dropped_jobs() && run.hits > 0 && !run.is_stalled &&
+        !queue_.library().renews_locks && run.hits > 0 && !run.is_stalled &&
         silence > std::max({Timeouts::kLateEffect, 2 * waiter.blocked_window(), options.wait});
     if (!last_resort_.uses_recipe(run)) co_return;  // the queue's own timers do it
     if (consumer->is_dead || is_dropped) co_await queue_.expire(run);
@@ -290,7 +290,7 @@ class EnqueueSource : public Source, private SourceContext {
       if (jobs.empty()) break;
       const std::string trouble = "the queue still holds " + jobs.front()->name();
       if (consumer && wait.has_reached_horizon()) {
-        bool goes_on = last_resort_.apply(run, queue_.has_recipe());
+        bool goes_on = last_resort_.apply(run, queue_.library());
         if (!goes_on) goes_on = co_await queue_.reach_horizon(jobs);
         if (!goes_on) co_return referee.stop_at_horizon(trouble);
         wait.restart();

@@ -4,20 +4,32 @@
 #include "try/core/known_queues.hpp"
 
 namespace ackboard::trial {
+namespace {
 
-// No code of the application can handle an error in the library's own request. A worker that has stopped
-// using its store is stuck, which a restart must not hide.
-bool LastResort::is_kept_by_live_worker(const Run& run) const {
-  const KnownQueue* const library = library_with_jobs(history.stores);
-  if (library == nullptr || !library->leases_by_worker || !run.is_serial() || run.hits == 0) return false;
+// No code of the application can handle an error there. A request that stores a job may come from a task.
+bool has_error_in_library(const Run& run) {
+  if (!run.is_serial() || run.hits == 0) return false;
   const auto& [action, moment] = run.faults.at(run.hits - 1);
-  const ConsumerPointer hit = injector.last_hit();
-  return (action == FaultAction::cut || is_error(action)) && sight_at(run, moment).queue.is_of_library &&
-         hit && !hit->is_dead && traits.last_query_at > (injector.last_hit_at() + loop.now()) / 2;
+  const QueueStep& step = sight_at(run, moment).queue;
+  return (action == FaultAction::cut || is_error(action)) && step.is_of_library && !step.stores_job;
 }
 
-bool LastResort::apply(Run& run, bool has_recipe) {
-  if (has_recipe && !needs_recipe_) {
+}  // namespace
+
+// A worker that has stopped using its store is stuck, which a restart must not hide.
+bool LastResort::is_kept_by_live_worker(const Run& run) const {
+  const KnownQueue* const library = library_with_jobs(history.stores);
+  const ConsumerPointer hit = injector.last_hit();
+  const Elapsed middle_of_wait = (injector.last_hit_at() + loop.now()) / 2;
+  return library != nullptr && library->leases_by_worker && has_error_in_library(run) && hit &&
+         !hit->is_dead && traits.last_query_at > middle_of_wait;
+}
+
+bool LastResort::apply(Run& run, const QueueLibrary& library) {
+  // A job that hangs in a worker which renews its lock would never time out.
+  const bool can_time_out =
+      !library.renews_locks || run.needs_restart() || run.exits > 0 || has_error_in_library(run);
+  if (!library.expire.empty() && can_time_out && !needs_recipe_) {
     needs_recipe_ = true;
     traits.notes.insert(
         "Your queue did not recover a job by itself within --horizon, so Ackboard let its active jobs time "

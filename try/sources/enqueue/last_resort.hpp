@@ -3,6 +3,7 @@
 #pragma once
 
 #include "try/live/source.hpp"
+#include "try/sources/enqueue/queue_libraries.hpp"
 
 namespace ackboard::trial {
 
@@ -11,7 +12,7 @@ class LastResort : private SourceContext {
   explicit LastResort(const SourceContext& context) : SourceContext(context) {}
 
   // Returns false if nothing is left to try. Otherwise it has killed the worker, and the wait begins again.
-  bool apply(Run& run, bool has_recipe);
+  bool apply(Run& run, const QueueLibrary& library);
   // Whether the caller must time out abandoned jobs with the library's recipe, instead of waiting for them.
   [[nodiscard]] bool uses_recipe(Run& run) { return needs_recipe_ || !waiter.patience(run).skips(); }
 

@@ -24,8 +24,7 @@ class StoredQueue : private SourceContext {
   // Times out the run's active jobs without waiting for the queue's timers, if a command for that is known.
   // It does nothing with --unfinished.
   Task<> expire(Run& run);
-  [[nodiscard]] bool has_recipe() const { return !library_.expire.empty(); }
-  [[nodiscard]] bool keeps_dropped_jobs() const { return !library_.renews_locks; }
+  [[nodiscard]] const QueueLibrary& library() const { return library_; }
   // Whether a job that a frozen worker has claimed could time out. That needs a time in a store.
   Task<bool> may_have_lease(const Run& run);
   [[nodiscard]] std::string hint() const;

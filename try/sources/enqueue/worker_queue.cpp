@@ -26,8 +26,8 @@ Task<> WorkerQueue::until_ready(Run& run) {
   const ConsumerPointer consumer = supervisor.current();
   if (!exists() || !consumer) co_return;
   co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kSubscribe);
-  if (!run.is_baseline() || consumer->is_dead) co_return;
-  if (!command_.empty()) co_await supervisor.run_command("unfinished", command_);
+  if (consumer->is_dead) co_return;
+  if (run.is_baseline() && !command_.empty()) co_await supervisor.run_command("unfinished", command_);
   co_await waiter.warm_up_queue(run);
 }
 
@@ -160,8 +160,7 @@ Task<> WorkerQueue::until_drained(Run& run) {
       for (const QueuedJob& each : held) outwaited_.insert(each.job->id);
       co_return;
     }
-    if (wait.has_reached_horizon() && last_resort_.apply(run, !held.front().library->expire.empty()))
-      wait.restart();
+    if (wait.has_reached_horizon() && last_resort_.apply(run, *held.front().library)) wait.restart();
     if (wait.has_reached_horizon()) {
       co_await supervisor.stores.queue().read();
       for (const QueuedJob& each : held) {

@@ -399,7 +399,7 @@ class WebhookSender : public Source, private SourceContext {
                                       : std::max(Timeouts::kBeforeRedelivery, 2 * traits.work_after_ack);
       count_attempt(event);
       if (event.attempts > 1 && previous) co_await waiter.until_idle(previous, window, Timeouts::kResponse);
-      if (event.attempts == 2) co_await waiter.await_relay(run);
+      if (event.attempts == 2) co_await waiter.await_relay(run, kNever, Timeouts::kResponse);
       const Elapsed before = loop.now();
       while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
       const ConsumerPointer consumer = co_await worker_.running(run);
