@@ -44,6 +44,25 @@ class Skipping(Trials):
         self.assertIn("after 5 min (--horizon)", self.trial(1, "", "--horizon", "5min"))
 
 
+class Relays(unittest.TestCase):
+    """The relay polls every two minutes, so even the runs without faults must skip to its work."""
+
+    def trial(self, status, fault, **variables):
+        command = [ACKBOARD, "try", "--webhook", "/webhook", "--database", "temporary", "--migrate", "outbox.sql",
+                   "--jobs", "1", "--fault", fault, "--", sys.executable, "-B", "outbox.py"]
+        result = subprocess.run(command, cwd=WORKER.parents[1] / "known", text=True, timeout=900,
+                                env={**os.environ, "POLL_SECONDS": "120", "LEASE_SECONDS": "300", **variables},
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertEqual(result.returncode, status, result.stdout)
+        return " ".join(result.stdout.split())
+
+    def test_a_correct_relay_recovers(self):
+        self.assertIn("the work went on 6 min later", self.trial(0, "kill after the charge of job 1"))
+
+    def test_a_relay_with_a_new_key_charges_twice(self):
+        self.assertIn("charged twice", self.trial(1, "kill after the charge of job 1", BUG="1"))
+
+
 class Horizon(Trials):
     def test_a_lease_of_an_hour(self):
         self.assertRegex(self.trial(0, "", LEASE="1 hour"), r"the job ran again 6[01] min later")
@@ -53,6 +72,12 @@ class Horizon(Trials):
 
     def test_a_file_ages_with_the_clock(self):
         self.assertRegex(self.trial(0, "lock_file"), r"the job ran again 1[01] min later")
+
+    def test_a_lock_that_outlives_the_crash_fails(self):
+        self.assertIn("after 5 min (--horizon)", self.trial(1, "lasting_lock", "--horizon", "5min", LEASE="1 min"))
+
+    def test_a_kill_reaches_a_child_with_its_own_process_group(self):
+        self.assertIn("the job ran again", self.trial(0, "own_group", "--horizon", "5min", LEASE="1 min"))
 
     def test_periodic_rows_are_no_effect_of_the_fault(self):
         self.assertIn("the job ran again", self.trial(0, "counts_hours", LEASE="10 min"))
@@ -66,6 +91,10 @@ class RealTime(Trials):
     def test_an_unknown_wait_keeps_its_verdict(self):
         self.assertNotIn("later", self.trial(0, "unknown_wait", LEASE="15 s"))
         self.assertIn("waits in a way that Ackboard cannot shorten", self.notes)
+
+    def test_a_busy_process_is_named(self):
+        self.trial(0, "", WAIT="bash -c 'while ((SECONDS < 15)); do :; done'")
+        self.assertIn("did not become idle", self.notes)
 
     def test_a_runtime_that_shows_after_a_skip_restarts_the_trial(self):
         self.assertNotIn("later", self.trial(0, "", WAIT="perl -e 'sleep 12'"))

@@ -71,7 +71,8 @@ class Celery(Library, Installed):
 
 
 class Dramatiq(Library, Installed):
-    pass
+    def test_a_lost_fetch_waits_for_a_restart(self):
+        self.trial("Dramatiq", PASS, "until the worker was restarted", "--fault", "cut after the request of job 1")
 
 
 class RQ(Library, Installed):

@@ -52,10 +52,30 @@ TEST_CASE_METHOD(Queue, "a library owns its names only after its signs, and none
   has_places({"retry", "queue:default", "shop:credits", "driver_job"});
   CHECK(stores.queue_libraries.empty());
   has_places({"shop:bull:hooks:meta", "shop:bull:hooks:id", "shop:bull:hooks:events", "jobs.river_job"});
-  CHECK(owns("shop:bull:hooks:*"));
+  CHECK(owns("shop:bull:hooks:*:lock"));
   CHECK(owns("jobs.river_leader"));
   CHECK_FALSE(owns("shop:credits"));
   CHECK_FALSE(owns("retry"));
+}
+
+TEST_CASE_METHOD(Queue, "the application's keys under a queue's prefix are not the library's") {
+  has_places({"shop:orders:meta", "shop:orders:id", "shop:orders:events"});
+  const RowChange job = row("shop:orders:*", kLater, {{"name", "pay"}, {"timestamp", "1"}}),
+                  order = row("shop:orders:*", kLater, {{"credits", "999"}}),
+                  total = row("shop:orders:total", 0, {{"value", "999"}});
+  for (const RowChange& each : {job, order, total}) recognize_job_place(each, stores);
+  CHECK(is_open({job}));
+  CHECK(library_of_row(stores, job) != nullptr);
+  CHECK(library_of_row(stores, order) == nullptr);
+  CHECK(library_of_row(stores, total) == nullptr);
+}
+
+TEST_CASE_METHOD(Queue, "a worker's record is known by its columns") {
+  const RowChange record = row("web:*:*", 0, {{"beat", "1"}, {"busy", "0"}, {"quiet", "false"}});
+  CHECK(library_of_row(stores, record) == nullptr);
+  has_places({"processes", "queues"});
+  CHECK(library_of_row(stores, record) != nullptr);
+  CHECK(library_of_row(stores, row("web:*:*", 0, {{"busy", "0"}})) == nullptr);
 }
 
 TEST_CASE_METHOD(Queue, "a library's job is open until each of its queues has finished it or given it up") {

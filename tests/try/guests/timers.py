@@ -1,5 +1,6 @@
 """A worker whose queue is a table. Its arguments choose how it takes over the job of a crashed process."""
 import ctypes
+import fcntl
 import os
 import select
 import signal
@@ -104,20 +105,31 @@ def maintain():
 
 if "unknown_wait" in HABITS:
     threading.Thread(target=lambda: signal.sigtimedwait([signal.SIGUSR1], 3600), daemon=True).start()
+if "own_group" in HABITS:
+    if os.fork():
+        sys.exit(os.wait()[1])
+    os.setpgrp()
+    only_worker = open("worker", "w")
+    fcntl.flock(only_worker, fcntl.LOCK_EX)
+    sys.excepthook = lambda *_: time.sleep(3600)  # a survivor of the kill would keep the lock
 database = psycopg2.connect(os.environ["DATABASE_URL"])
 started_at = time.time()
+while "lasting_lock" in HABITS and os.path.exists("lock"):
+    time.sleep(1)
 while True:
     if query("select id from jobs where until is not null") and may_take_over():
         query("update jobs set until = null")
     is_due = "until is null or until < now()" if "LEASE" in os.environ else "until is null"
     for (payment,) in query(f"select id from jobs where {is_due} limit 1"):
         query("update jobs set until = now() + %s where id = %s", os.environ.get("LEASE", "0"), payment)
-        if "lock_file" in HABITS:
+        if "lock_file" in HABITS or "lasting_lock" in HABITS:
             open("lock", "w").close()
         if "finishes_late" in HABITS:
             query("insert into ledger (payment) values (%s)", payment)
             query("delete from jobs where id = %s", payment)
         else:
             query("insert into ledger (payment) values (%s); delete from jobs where id = %s", payment, payment)
+        if "lasting_lock" in HABITS:
+            os.remove("lock")
     maintain()
     time.sleep(1)

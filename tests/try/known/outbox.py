@@ -1,4 +1,7 @@
-"""An endpoint whose relay claims rows with a lease of 1 s. With $BUG, each attempt has another idempotency key."""
+"""An endpoint whose relay claims rows with a lease. With $BUG, each attempt has another idempotency key.
+
+$LEASE_SECONDS and $POLL_SECONDS lengthen its timers.
+"""
 import contextlib
 import os
 import threading
@@ -8,7 +11,8 @@ import psycopg2
 
 from shop import BUG, charge, serve
 
-CLAIM = """update outbox set attempts = attempts + 1, locked_until = now() + interval '1 s'
+LEASE, POLL = float(os.environ.get("LEASE_SECONDS", 1)), float(os.environ.get("POLL_SECONDS", 0.2))
+CLAIM = f"""update outbox set attempts = attempts + 1, locked_until = now() + interval '{LEASE:g} s'
            where status = 'pending' and locked_until <= now() returning order_id, attempts"""
 
 
@@ -29,7 +33,7 @@ def relay():
     while True:
         with contextlib.suppress(OSError, psycopg2.Error), connect() as db, db.cursor() as sql:
             while True:
-                time.sleep(0.2)
+                time.sleep(POLL)
                 sql.execute(CLAIM)
                 for order, attempts in sql.fetchall():
                     with contextlib.suppress(OSError):
