@@ -72,6 +72,7 @@ TEST_CASE("a copy that arrives after the end of a lease may repeat a mail") {
   };
   CHECK(!is_avoidable_with(Millis(1'000), Millis(1'500), MomentKind::written));
   CHECK(is_avoidable_with(Millis(1'000), Millis(20), MomentKind::written));
+  CHECK(is_avoidable_with(Millis(40), Millis(300), MomentKind::written));
   CHECK(is_avoidable_with(Millis(0), Millis(1'500), MomentKind::written));
   CHECK(is_avoidable_with(Millis(1'000), Millis(1'500), MomentKind::queried));
 }

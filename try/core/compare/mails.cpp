@@ -73,7 +73,8 @@ bool outlasts_lease(const History& history, const Job& job, SendPoints points) {
 }
 
 // A copy can be so slow to begin, as when its process first loads the handler, that it finds the lease of the
-// first copy already ended. Other runs have shown how long that lease is.
+// first copy already ended. Other runs have shown how long that lease is. A few quick rejections are no
+// lease.
 bool arrives_after_lease(const History& history, const Job& job, SendPoints points) {
   const std::vector<StoryLine>& story = history.runs[job.run].story;
   const auto is_step = [&](const StoryLine& line) {
@@ -88,7 +89,7 @@ bool arrives_after_lease(const History& history, const Job& job, SendPoints poin
   const auto claim = std::find_if(story.begin(), pause, may_take_lease),
              arrival = std::find_if(pause, story.end(), is_step);
   const Millis lease = history.traits.longest_lease;
-  return lease > Millis(0) && job.seen_of_copy.contains(points.before) && claim != pause &&
+  return lease > Timeouts::kShortestLease && job.seen_of_copy.contains(points.before) && claim != pause &&
          arrival != story.end() && arrival->at - pause->at >= lease;
 }
 
