@@ -4,6 +4,7 @@
 
 #include "tests/try/recording.hpp"
 #include "tests/try/sqlite_shop.hpp"
+#include "try/core/compare/series.hpp"
 #include "try/core/compare/standard.hpp"
 
 namespace ackboard::trial::values_test {
@@ -165,12 +166,12 @@ TEST_CASE("any change of a constant value ends the pass of a recording", "[contr
 }
 
 TEST_CASE("a time may move with the trial's clock, also across several midnights", "[contract]") {
-  const std::string time =
-      GENERATE("datetime()", "date()", "time()", "strftime('%s')", "strftime('%H:%M', 'now', '+20 minutes')",
-               "strftime('%Y-%m-%d %H:00:00')", "date('now', '-6 hours')", "date('now', '+8 days')",
-               "date('now', '+1 month')", "datetime('now', '+2 hours')", "datetime('now', '+1 day')",
-               "strftime('%s', 'now', '+30 days')", "'until ' || date('now', '+30 days')",
-               "strftime('%d.%m.%Y')", "strftime('%Y%m%d')");
+  const std::string time = GENERATE(
+      "datetime()", "date()", "time()", "strftime('%s')", "strftime('%H:%M', 'now', '+20 minutes')",
+      "strftime('%Y-%m-%d %H:00:00')", "date('now', '-6 hours')", "date('now', '+8 days')",
+      "date('now', '+1 month')", "datetime('now', '+2 hours')", "datetime('now', '+1 day')",
+      "strftime('%s', 'now', '+30 days')", "'until ' || date('now', '+30 days')", "strftime('%d.%m.%Y')",
+      "strftime('%Y%m%d')", "((strftime('%H') + 11) % 12 + 1) || strftime(':%M:%S')");
   for (const Shop::Design& design :
        {Shop::Design{kTable, new_row(time)}, Shop::Design{kTable, update(time), new_row("datetime()")}}) {
     Shop shop = strict_shop(design);
@@ -216,6 +217,14 @@ TEST_CASE("a shared row may show the time of its last change, and a total may be
     shop.skip_in_next_run(seconds);
     CHECK(shop.after_repeat() == too_much("sums.n"));
   }
+}
+
+TEST_CASE("the time of a change excuses no second row for a total on the same day", "[contract]") {
+  Shop shop =
+      strict_shop({"create table sums(n, at); insert into sums values (0, datetime('now', '+5 hours'))",
+                   "update sums set n = n + 5, at = datetime('now', '+5 hours') where rowid = 1"});
+  shop.skip(kHour);
+  CHECK(shop.after("insert into sums values (5, datetime('now', '+5 hours'))") == too_much("sums"));
 }
 
 TEST_CASE("a short extension of a long period fails, also on a later day", "[contract]") {
@@ -272,6 +281,23 @@ TEST_CASE("only what each start writes is left out of its table", "[contract]") 
   CHECK(shop.after(paid + "insert into wallets values ('other', 999, null)") == too_much("wallets"));
 }
 
+TEST_CASE("a start may write the date, and close the row of the start before", "[contract]") {
+  const std::string
+      paid = new_row("1"),
+      at_start =
+          GENERATE("insert or ignore into starts (n, day) values (0, date());",
+                   "insert or replace into starts values (1, 0, strftime('%d.%m.%Y'), null);",
+                   "update starts set state = 'ended'; insert into starts (n, state) values (0, 'running');");
+  INFO(at_start);
+  Shop shop =
+      strict_shop({kTable + std::string("create table starts(id integer primary key, n, day unique, state)"),
+                   paid, "", "", at_start});
+  shop.skip_in_next_run(kDay);
+  CHECK(shop.after(paid + at_start) == passes());
+  CHECK(is_break(shop.after(paid + "insert into starts (n) values (999)").outcome));
+  CHECK(is_break(shop.after(paid + "update starts set n = n + 999").outcome));
+}
+
 TEST_CASE("a running balance has no gap, but a sequence may", "[contract]") {
   const auto entry = [](int balance, int number) {
     return "insert into ledger select '{id}', 999, coalesce(max(balance), 0) + " + std::to_string(balance) +
@@ -282,6 +308,10 @@ TEST_CASE("a running balance has no gap, but a sequence may", "[contract]") {
   CHECK(shop.after(entry(999, 100)) == passes());
   CHECK(shop.after(entry(1'998, 50)) == wrong("ledger.balance"));
   CHECK(shop.after(entry(999, 50)) == passes());
+
+  // A run without faults continues the balance too, as when it checks another version of an event.
+  shop.skip(0);
+  CHECK(broken_balances(shop.history, shop.history.runs.back()).empty());
 }
 
 TEST_CASE("a list is compared whole, however much a run adds", "[contract]") {

@@ -69,7 +69,7 @@ bool has_balance(const History& history, const Run& run, const SeriesValue& seri
     const Run& earlier = history.runs[index];
     if (std::ranges::any_of(earlier.stores.rows, ends_with_it)) return true;
     if (earlier.faults.empty() && earlier.is_serial() && !earlier.is_control &&
-        earlier.idle_time == Millis(0))
+        earlier.idle_time == Millis(0) && earlier.omitted_fields.empty() && index != run.index)
       break;
   }
   return std::ranges::any_of(run.stores.rows, starts_with_it) ||

@@ -94,12 +94,15 @@ const ColumnMeasure& measure_in(const std::map<std::string, ColumnMeasure>& know
                                                                                              : of_other;
 }
 
-// Whether the new row has today's date, and that may not be the date on which the trial began.
+// Whether the new row has today's date, and that may not be the date on which the trial began. A date or a
+// rounded time can be of any zone. An exact time shows how long ago its day began.
 bool may_begin_day(const Fact& fact) {
-  return Present{fact.old_since_s, fact.present.end_s}.may_have_midnight() &&
-         std::ranges::any_of(fact.columns, [](const auto& column) {
+  const Present trial{fact.old_since_s, fact.present.end_s};
+  return trial.may_have_midnight() && std::ranges::any_of(fact.columns, [&](const auto& column) {
            const std::optional<FactValue>& value = column.second.after;
-           return value && (value->is_present || value->text.find(kAnyDate) != std::string::npos);
+           if (!value || !value->is_present) return value && value->text.find(kAnyDate) != std::string::npos;
+           const double of_day_s = std::fmod(value->unix_time_s.value_or(0), kDaySeconds);
+           return std::fmod(of_day_s, kHourSeconds / 2) == 0 || of_day_s <= trial.end_s - trial.begin_s;
          });
 }
 

@@ -112,8 +112,8 @@ SplitValue split_at_times(const FactValue& value) {
       at += digits.size();
       continue;
     }
-    const bool has_date = has_shape(rest, kDateShape);
-    if (!has_date && !has_shape(rest, "00:00")) {
+    const bool has_date = has_shape(rest, kDateShape), has_short_hour = has_shape(rest, "0:00:00");
+    if (!has_date && !has_short_hour && !has_shape(rest, "00:00")) {
       split.rest += text[at++];
       continue;
     }
@@ -121,7 +121,8 @@ SplitValue split_at_times(const FactValue& value) {
     const bool has_clock = !has_date || has_shape(rest, "0000-00-00?00:00");
     const std::string time(
         rest.substr(0, has_clock ? rest.find_first_not_of(kClockCharacters, clock) : kDateShape.size()));
-    split.times.push_back({time_in(has_date ? time : "1970-01-01 " + time, 0).value_or(0), has_date});
+    const char* const prefix = has_date ? "" : has_short_hour ? "1970-01-01 0" : "1970-01-01 ";
+    split.times.push_back({time_in(prefix + time, 0).value_or(0), has_date});
     split.rest += kAnyClock;
     at += time.size();
   }
