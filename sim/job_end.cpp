@@ -119,9 +119,11 @@ JobEnd end_with_status(const EndRules& rules, const JobEffects& job) {
       lacking.any() ? owed_after(statuses, job, job.standing).to_apply & lacking : lacking;
   const bool has_effects = (written & ~statuses.all & ~job.waived).any();
   JobEnd end;
-  // The empty outcome does not fit a job that has stopped between two statuses.
-  const bool is_stuck = (job.standing & rules.listed).none() && (written & statuses.all).any() &&
-                        (lacking & statuses.all).any();
+  // The empty outcome does not fit a job that has stopped between two statuses. After a recovery's status,
+  // only the rest of that recovery is due, even if a redrive could still finish the job.
+  const EffectSet status = written & statuses.all;
+  const EffectSet& due = (status & rules.required).any() ? lacking : of_present_status;
+  const bool is_stuck = (job.standing & rules.listed).none() && status.any() && (due & statuses.all).any();
   if (!is_stuck) end.outcome = matching_outcome(rules, job);
   end.is_wrong = !rules.allowed.empty() && !end.outcome;
   end.is_declined = job.is_declined;

@@ -82,12 +82,14 @@ Cause tell_wrong_outcome(const Chronicle& chronicle, const JobTrack& track) {
     return tell_detour(chronicle, track, head);
   }
   if (rules.allowed.empty()) return tell_detour(chronicle, track);
+  const bool status_matters = (rules.listed & rules.statuses.all).any() ||
+                              (!rules.allowed.empty() && nearest_outcome(rules, {}).effects.none());
   if (const EffectSet listed = track.standing.effects() & rules.listed; listed.any()) {
     head.say("{1} ended with {2}, which is not an allowed outcome",
              {job, effect_list(board, track.job, listed)});
   } else if (const EffectSet status =
                  (track.standing.effects() & rules.statuses.all).reset(rules.statuses.first);
-             status.any()) {
+             status.any() && status_matters) {
     head.say("{1} is stuck in the status {2}, which is not an allowed outcome",
              {job, effect_list(board, track.job, status)});
   } else {

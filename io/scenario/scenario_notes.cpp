@@ -115,23 +115,34 @@ std::string why_pointless(const Goal& goal) {
   return {};
 }
 
-// A status that no outcome lists is ignored, which matters if no step leads out of it.
-std::string unlisted_final_status(const Board& board) {
+// The unlisted statuses in which a job can end without counting as stuck.
+EffectSet ignored_statuses(const EndRules& rules) {
+  EffectSet ignored = (rules.statuses.all & ~rules.listed).reset(rules.statuses.first);
+  for (const EndRules::Allowed& each : rules.allowed) {
+    if (each.effects.any() && (each.effects & rules.statuses.all).none()) return ignored;
+  }
+  for (const StatusRules::Flow& flow : rules.statuses.flows) {
+    for (const StatusRules::Step& step : flow.steps) {
+      if (!step.transition || !step.effect) continue;
+      // The usual steps do not have to move a job on from a recovery's status.
+      EffectSet moved_on = rules.required[*step.effect] ? step.from & rules.required : step.from;
+      ignored &= ~moved_on.reset(*step.effect);
+    }
+  }
+  return ignored;
+}
+
+std::string doubt_about_outcomes(const Board& board) {
   for (const Part& origin : board.parts) {
-    const EndRules& rules = origin.end_rules;
-    if (rules.allowed.empty()) continue;
-    EffectSet final_ones = rules.statuses.all & ~rules.listed;
-    final_ones.reset(rules.statuses.first);
-    for (const StatusRules::Flow& flow : rules.statuses.flows) {
-      for (const StatusRules::Step& step : flow.steps) {
-        if (step.transition && step.effect) final_ones &= ~EffectSet(step.from).reset(*step.effect);
-      }
-    }
+    if (origin.end_rules.allowed.empty()) continue;
+    const EffectSet ignored = ignored_statuses(origin.end_rules);
+    std::string names;
     for (std::size_t at = 0; at < origin.effects.size(); ++at) {
-      if (final_ones[at])
-        return "do not list the status `" + origin.effects[at].name +
-               "`, so a job that ends in it is judged only by its other effects";
+      if (ignored[at]) names.append(names.empty() ? "`" : " or `").append(origin.effects[at].name) += '`';
     }
+    if (!names.empty())
+      return "do not list the status " + names +
+             ", so a job that ends in it is judged only by its other effects";
   }
   return {};
 }
@@ -174,7 +185,7 @@ void NoteCollector::add(const Variant& variant) {
     }
   }
   if (const Node* outcomes = variant.document.find("outcomes"))
-    add_value(*outcomes, "outcomes", unlisted_final_status(board));
+    add_value(*outcomes, "outcomes", doubt_about_outcomes(board));
   add_goals(variant);
 }
 

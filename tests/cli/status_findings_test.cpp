@@ -202,6 +202,32 @@ TEST_CASE("the empty outcome does not fit a job that is stuck between two status
       "do not list the status `rejected`"));
 }
 
+TEST_CASE("a compensated job is stuck only if its compensation stopped halfway") {
+  const auto run = [](const std::string& more_steps) {
+    return answer_on("stuck-status-counts-as-untouched", {"run"},
+                     R"({
+        "faults": [{"kind": "fail", "part": "exporter", "step": "effect", "job": 1, "delivery": "any"}],
+        "board": {"exporter": {
+          "handler": ["effect", {"step": "status", "from": ["new", "failed"], "becomes": "ready"}, "ack"],
+          "on_giving_up": [{"step": "status", "from": "new", "becomes": "failed"})" +
+                         more_steps + "]}}}");
+  };
+  const Answer finished = run("");
+  CHECK(finished.status == 0);
+  CHECK(says(finished.error, "do not list the status `failed`"));
+  const Answer halfway = run(
+      R"(, {"step": "effect", "name": "mail"}, {"step": "status", "from": "failed", "becomes": "closed"})");
+  CHECK(halfway.status == 1);
+  CHECK(says(halfway.out, "stuck in the status `failed`"));
+}
+
+TEST_CASE("the statuses that an outcome ignores get a note, and no blame") {
+  const Answer answer = answer_on("stuck-status-counts-as-untouched", {"run"},
+                                  R"({"outcomes": {"ready": ["file"], "untouched": null}})");
+  CHECK(says(answer.error, "do not list the status `exporting` or `ready`"));
+  CHECK(says(answer.out, "ended with none of the listed effects"));
+}
+
 TEST_CASE("a variant does not hide the note on another variant's second subscription") {
   CHECK(says(answer_on("a-variant-hides-a-note", {"run", "--variant", "topic"}).error,
              R"((in variant "topic"))"));
