@@ -33,11 +33,6 @@ const Censuses& built_in_censuses() {
   return all;
 }
 
-const Census* census_of(std::string_view level) {
-  const auto found = built_in_censuses().find(level);
-  return found != built_in_censuses().end() && !found->second.counts.empty() ? &found->second : nullptr;
-}
-
 bool has_fresh_census(const Level& level) {
   const auto found = built_in_censuses().find(level.name);
   return found != built_in_censuses().end() && found->second.subject == census_subject(level);

@@ -1,7 +1,6 @@
 // The census of a level: how many boards hold, by what they cost and how many steps they have.
 //
-// All boards are tried once, by `ackboard levels census --write`, and the counts are built in, so that the
-// player can show at once where one's own board stands among them.
+// All boards are tried once, by `ackboard levels census --write`, and the counts are built in.
 #pragma once
 
 #include <cstddef>
@@ -27,9 +26,6 @@ struct Census {
   std::string subject;              // census_subject() of the level that it is of
   std::vector<CensusCount> counts;  // the cheapest first, then the shortest; empty: there are too many boards
 };
-
-// The census that is built in. nullptr: the level has none, because there are too many boards to try.
-const Census* census_of(std::string_view level);
 
 // What decides a census, as a hash: the level without its texts and answers.
 std::string census_subject(const Level& level);

@@ -122,11 +122,7 @@ TEST_CASE("censuses are read from their file as they were written") {
 }
 
 TEST_CASE("what is built in is found by the name of the level, if it is of the level as it is") {
-  for (const LevelFile& file : level_files()) {
-    const Census* census = census_of(file.name);
-    if (census != nullptr) CHECK_FALSE(census->counts.empty());
-  }
-  CHECK(census_of("no such level") == nullptr);
+  CHECK(has_fresh_census(built_in_level(0)));
   CHECK_FALSE(has_fresh_census(sound_level()));
 }
 
