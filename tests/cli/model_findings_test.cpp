@@ -105,6 +105,9 @@ TEST_CASE("a function on SQS FIFO stops at a failed message and reports the rest
   const Answer going_on = answer_to("run", model(name, R"("function": {"rest_of_batch": "handle"})"));
   CHECK(going_on.status == 1);
   CHECK(says(going_on.out, "after job 3, which was published later"));
+  const Answer fixed = ackboard_says({"fix", "-", "--faults", "1", "--kinds", "fail"},
+                                     model(name, R"("function": {"rest_of_batch": "handle"})"));
+  CHECK(says(fixed.out, "stop a batch at its first failure"));
 }
 
 TEST_CASE("the explanation of a half-done dead letter names the effect that was rolled back") {
