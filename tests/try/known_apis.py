@@ -191,6 +191,12 @@ class Routes(Trials):
         self.sends(PASS, stripe("invoices/create_preview", {"customer": "cus_ORDER"}, needs="upcoming_in_"),
                    stripe("transfers", {"amount": 5}, KEY), says=["One message: sends 1 request to /v1/transfers"])
 
+    def test_a_preview_has_the_points_of_a_charge(self):
+        for route in "invoices/create_preview", "tax/calculations":
+            requests = stripe(route, {"customer": "cus_ORDER"}), stripe("transfers", {"amount": 5})
+            self.sends(PASS, *requests, fault="kill after the charge")
+            self.sends(FAIL, *requests, fault="kill after the 2nd charge")
+
     def test_a_lookup_without_a_payment_id_gets_an_error(self):
         price, transfer = stripe("prices/price_1Ackboard", None), stripe("transfers", {"amount": 5}, KEY)
         self.sends(PASS, price, transfer, fault="fail at the unnamed lookup", options=["--event", "invoice.paid"],
@@ -337,6 +343,16 @@ class Steps(Shop):
     def test_a_notification_that_is_not_sent_is_no_effect(self):
         for statement in "notify paid; rollback", "select pg_notify('paid', 'ORDER') where false":
             self.assertNotIn("channel", self.shop(PASS, REDELIVERY, *handler("notifies", "once", statement)))
+
+    def test_a_rollback_to_a_savepoint_drops_later_notifications(self):
+        script = "notify kept; savepoint a; notify undone; savepoint a; release a; rollback to savepoint a"
+        output = self.shop(PASS, REDELIVERY, *handler("notifies", "once", script), says=["channel kept"])
+        self.assertNotIn("channel undone", output)
+
+    def test_a_keep_alive_replaces_no_notification(self):
+        for status, payload in (FAIL, "ping"), (PASS, "changed 2"):
+            self.shop(status, "kill after the commit", "--contract", '{"effects": {"channel:paid": 1}}',
+                      *handler("notifies_later", payload))
 
     def test_a_burst_has_a_name(self):
         burst = "--fault", "many payments at once", "--report", "html=r.html", "--report", "json=r.json", "--verbose"

@@ -95,6 +95,14 @@ class Aws(Trials):
         self.function(FAIL, "another payment has used its MessageDeduplicationId", "fifo", "--env", "ONE_ID=paid")
         self.function(PASS, "drops the message", "fifo", *KILL)
 
+    def test_a_fifo_queue_can_deduplicate_by_group(self):
+        self.endpoint(FAIL, "has used its MessageDeduplicationId", "fifoGroups", "--env", "SCOPE=queue")
+        self.endpoint(PASS, "drops the message", "fifoGroups", "--env", "SCOPE=messageGroup", *KILL)
+
+    def test_a_setup_can_restart_the_deduplication_ids(self):
+        path = self.enterContext(tempfile.TemporaryDirectory()) + "/ids"
+        self.endpoint(PASS, "PASS", "fifoSequence", "--env", "IDS=" + path, "--setup", "cp /dev/null " + path, *KILL)
+
     def test_a_dropped_publish_is_lost(self):
         self.function(FAIL, "the topic paid", "dropsPublish")
 
@@ -165,7 +173,8 @@ class Mongo(Trials):
         self.endpoint(FAIL, "wallets.balance", "forgetsSession")
 
     def test_an_upsert_needs_a_unique_index(self):
-        for status, design in (FAIL, "upsert"), (FAIL, "findsAndUpserts"), (PASS, "uniqueUpsert"):
+        for status, design in ((FAIL, "upsert"), (FAIL, "findsAndUpserts"), (PASS, "uniqueUpsert"),
+                               (FAIL, "upsertsRandomId"), (PASS, "upsertsOwnId")):
             self.setUp()
             self.endpoint(status, "payments twice.*no unique index" if status == FAIL else "PASS", design,
                           "--fault", "twin before the commit of job 1")

@@ -4,6 +4,7 @@ import json
 import os
 import sqlite3
 import sys
+import threading
 import time
 import traceback
 import urllib.parse
@@ -199,6 +200,14 @@ def notifies(event: Any, when: str, statement: str) -> None:
         redis.from_url(os.environ["REDIS_URL"]).execute_command(*statement.split())
     else:
         query(statement)
+
+
+def notifies_later(event: Any, payload: str) -> None:
+    """After a redelivery, sends the payload while it is idle."""
+    if credit_once(order_of(event)):
+        query("notify paid, 'changed 1'")
+    else:
+        threading.Timer(2, query, ["select pg_notify('paid', %s)", payload]).start()
 
 
 def two_types(event: Any, flaw: str) -> None:

@@ -6,6 +6,12 @@ const config = { region: process.env.SHOP_REGION };  // not the region that Ackb
 const client = new DynamoDB(config), db = DynamoDBDocument.from(client);
 const sns = () => new (require("@aws-sdk/client-sns").SNS)(config);
 const bus = () => new (require("@aws-sdk/client-eventbridge").EventBridge)(config);
+const sqs = (action, body) => fetch(process.env.AWS_ENDPOINT_URL, {
+  method: "POST", body: JSON.stringify(body), headers: {
+    "Content-Type": "application/x-amz-json-1.0", "X-Amz-Target": `AmazonSQS.${action}`,
+    Authorization: `AWS4-HMAC-SHA256 Credential=test/20250101/${config.region}/sqs/aws4_request, Signature=0`,
+  },
+}).then((response) => response.ok ? response.json() : Promise.reject(new Error(response.statusText)));
 const TopicArn = `arn:aws:sns:${config.region}:123456789012:paid`;
 
 const record = ({ id, amount }) => ({ TableName: "payments", Item: { id, amount }, ConditionExpression: "attribute_not_exists(id)" });
@@ -57,6 +63,16 @@ const designs = {
   fifo: ({ id }) => sns().publish({
     TopicArn: `${TopicArn}.fifo`, Message: id, MessageGroupId: "shop", MessageDeduplicationId: process.env.ONE_ID ?? id,
   }),
+  fifoGroups: ({ id }) => sqs("SendMessage", {
+    QueueUrl: `${process.env.AWS_ENDPOINT_URL}/123456789012/${process.env.SCOPE}.fifo`,
+    MessageBody: id, MessageGroupId: id, MessageDeduplicationId: "paid",
+  }),
+  fifoSequence({ id }) {
+    const fs = require("fs");
+    fs.appendFileSync(process.env.IDS, id);
+    const MessageDeduplicationId = String(fs.readFileSync(process.env.IDS).indexOf(id));
+    return sns().publish({ TopicArn: `${TopicArn}.fifo`, Message: id, MessageGroupId: "shop", MessageDeduplicationId });
+  },
   dropsPublish: ({ id }) => sns().publish({ TopicArn, Message: id }).catch(() => {}),
   ignoresUnprocessed: (payment) => db.batchWrite({ RequestItems: entries(payment) }),
   ignoresFailedEvent: (payment) => bus().putEvents({ Entries: events(payment) }),
@@ -98,6 +114,8 @@ async function migrate(otherWallets) {
     await db.batchWrite({ RequestItems: { wallets: Array.from({ length: 25 }, (_, n) => ({ PutRequest: { Item: { id: `a${done + n}` } } })) } });
   await sns().createTopic({ Name: "paid" });
   await sns().createTopic({ Name: "paid.fifo", Attributes: { FifoTopic: "true" } });
+  for (const DeduplicationScope of ["queue", "messageGroup"])
+    await sqs("CreateQueue", { QueueName: `${DeduplicationScope}.fifo`, Attributes: { FifoQueue: "true", DeduplicationScope } });
 }
 
 for (const [name, design] of Object.entries(designs)) {

@@ -16,6 +16,8 @@ const designs = {
   forgetsSession: (payment) => transaction((session) => record(payment, session).then(() => credit(payment))).catch(unlessDuplicate),
   upsert: ({ id, amount }) => payments.updateOne({ intent: id }, { $setOnInsert: { amount } }, { upsert: true }),
   findsAndUpserts: ({ id, amount }) => payments.findOneAndUpdate({ intent: id }, { $set: { amount } }, { upsert: true }),
+  upsertsRandomId: ({ id }) => payments.updateOne({ intent: id }, { $setOnInsert: { _id: require("crypto").randomUUID() } }, { upsert: true }),
+  upsertsOwnId: ({ id }) => payments.updateOne({ intent: id }, { $setOnInsert: { _id: id } }, { upsert: true }),
   uniqueUpsert: (payment) => payments.createIndex({ intent: 1 }, { unique: true }).then(() => designs.upsert(payment)),
   async writesElsewhere(payment) {
     await designs.correct(payment);

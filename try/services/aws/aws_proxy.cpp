@@ -73,6 +73,7 @@ Task<> AwsProxy::serve(ConnectionPointer connection) {
     const std::optional<HttpRequest> request = co_await read_request(connection->socket, rest);
     if (!request || connection->consumer->is_dead) break;
     is_used_ = true;
+    co_await fifo_.note_groups(*request, emulator_);
     const AwsResponse response = co_await respond(*request, connection);
     if (!response) break;
     const bool is_written = co_await write_answer(connection->socket, *response, request->keep_alive);

@@ -83,7 +83,7 @@ ApiEffect effect_of(const ApiCall& call, const std::string& procedure, std::opti
   const std::optional<ApiEffect> of_host = call.host.file.rules.effect;
   const ApiEffect of_writes = of_host.value_or(ApiEffect::once);
   if (call.has_declared_effect()) return *call.route->rules.effect;
-  if (call.logs_in || known == ApiEffect::none) return ApiEffect::none;
+  if (call.logs_in || (known == ApiEffect::none && !call.only_computes)) return ApiEffect::none;
   // The provider's objects show whether an update changes anything, unless the user's response replaces them.
   if (call.host.is_provider() && !(known == ApiEffect::idempotent && call.has_response()))
     return call.request.is_lookup() ? ApiEffect::none : of_writes;
@@ -234,6 +234,7 @@ ApiCall::ApiCall(const MockedHost& to, const HttpRequest& http, Product product,
   logs_in = is_login_request(request, names_job);
   const std::string procedure = host.is_provider() ? "" : procedure_of(http);
   const std::optional<ApiEffect> known_effect = rules_for(request, {known}).effect;
+  only_computes = host.is_provider() && known_effect == ApiEffect::none && !has_declared_effect();
   effect = effect_of(*this, procedure, known_effect);
   request.sets = known_effect == ApiEffect::idempotent;
   appends = (has_declared_effect() ? effect : known_effect) == ApiEffect::once;

@@ -33,6 +33,9 @@ struct ApiCall {
   const MockRoute* route = nullptr;  // in the user's file
   ApiRules rules;
   bool appends = false;  // each execution is an effect, also if no stored object changes
+  // Each POST to the provider has the injection points of a charge, even one that is no effect, like a
+  // preview.
+  bool only_computes = false;
   bool logs_in = false;
   ApiEffect effect = ApiEffect::none;
   // "/v1/charges" at the provider. Elsewhere "slack.com/api/chat.postMessage" or "example.com/users/* (PUT)".

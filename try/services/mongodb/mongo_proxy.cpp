@@ -69,6 +69,23 @@ bool commits_mongo_write(const MongoLink& link) {
                               : link.command.name == "commitTransaction" && !link.work->writes().empty();
 }
 
+// What a filter or an update gives for the field with this dotted path, as text. Empty if it names none.
+std::string mongo_values_for(const std::string& path, const Fields& part) {
+  std::string values;
+  if (!part.is_structured()) return values;
+  for (const auto& member : part.items()) {
+    const std::string& name = member.key();
+    if (part.is_array() || name.starts_with('$')) {
+      values += mongo_values_for(path, member.value());
+    } else if (name == path || name.starts_with(path + ".")) {
+      values += json_text(member.value());
+    } else if (path.starts_with(name + ".")) {
+      values += mongo_values_for(path.substr(name.size() + 1), member.value());
+    }
+  }
+  return values;
+}
+
 class MongoProxy : public SqlProxy {
  public:
   using SqlProxy::SqlProxy;
@@ -189,12 +206,29 @@ class MongoProxy : public SqlProxy {
         text_at(command.fields, "$db") != database_.name)
       return "";
     const auto place = history.stores.places.find({"MongoDB", text_at(command.fields, command.name)});
-    const std::string filter = text_at(entry, "q") + text_at(entry, "query"), text = json_text(entry);
-    const auto is_set = [&](const std::string& field) {
-      return text.find('"' + field.substr(0, field.find('.'))) != text.npos;
+    const Fields& filter = field_at(entry, entry.contains("q") ? "q" : "query");
+    const auto is_in_filter = [&](const std::string& field) {
+      return !mongo_values_for(field, filter).empty();
     };
-    if (place == history.stores.places.end() || std::ranges::any_of(place->second.unique, is_set)) return "";
-    return place->first.name + " " + filter;
+    if (place == history.stores.places.end() || std::ranges::any_of(place->second.unique, is_in_filter))
+      return "";
+    return place->first.name + " " + json_text(filter);
+  }
+
+  static const Fields& update_of(const MongoMessage& upsert) {
+    const Fields& entry = lone_upsert(upsert);
+    return field_at(entry, entry.contains("u") ? "u" : "update");
+  }
+
+  // Two upserts cannot both insert if they set a unique field to one value, such as an _id made from the
+  // payment.
+  [[nodiscard]] bool collides(const MongoMessage& upsert, const Fields& other_update) const {
+    const auto place = history.stores.places.find({"MongoDB", text_at(upsert.fields, upsert.name)});
+    return place != history.stores.places.end() &&
+           std::ranges::any_of(place->second.unique, [&](const std::string& field) {
+             const std::string values = mongo_values_for(field, update_of(upsert));
+             return !values.empty() && values == mongo_values_for(field, other_update);
+           });
   }
 
   // An upsert searches and then inserts, and takes no lock in between. No proxy can pause it there. If an
@@ -219,9 +253,10 @@ class MongoProxy : public SqlProxy {
     if (link->query.writes) link->work->record_write(sql);
     const bool commits = passage.is_open && !passage.fails_at && commits_mongo_write(*link);
     const std::string upsert = unguarded_upsert(command);
-    const std::uint32_t inserts = count_of(upsert_inserts_, upsert);
+    const std::uint32_t inserts = upsert_inserts_[upsert].count;
     if (commits) passage = co_await pass_commit(MomentKind::committing, link);
-    if (count_of(upsert_inserts_, upsert) > inserts && link->run().is_serial())
+    if (upsert_inserts_[upsert].count > inserts && link->run().is_serial() &&
+        !collides(command, upsert_inserts_[upsert].last_update))
       bytes = overtaken_upsert(*link, bytes);
     if (!passage.is_open) co_return false;
     if (passage.fails_at) co_return co_await fail_command(link, commits && command.is_in_transaction());
@@ -278,7 +313,7 @@ class MongoProxy : public SqlProxy {
     if (is_query) note_documents(*link, reply);
     if (reply.fields.contains("upserted") || field_at(reply.fields, "lastErrorObject").contains("upserted")) {
       if (const std::string upsert = unguarded_upsert(link->command); !upsert.empty())
-        ++upsert_inserts_[upsert];
+        upsert_inserts_[upsert] = {upsert_inserts_[upsert].count + 1, update_of(link->command)};
     }
     if (!reply.error().empty() && (is_query || commits)) note_error(*link, reply.error());
     if (field_at(reply.fields, "code") == kWriteConflict) co_await delay_conflict(link);
@@ -291,11 +326,16 @@ class MongoProxy : public SqlProxy {
     co_return co_await write_bytes(link->client->socket, bytes);
   }
 
+  struct Inserts {
+    std::uint32_t count = 0;
+    Fields last_update;
+  };
+
   MongoClient client_{loop, database_};
   MongoReader reader_{client_, "MongoDB"};
   MongoTransactions transactions_{loop, traits, client_};
   std::map<std::string, std::shared_ptr<MongoWork>> sessions_;  // the latest transaction of each
-  std::map<std::string, std::uint32_t> upsert_inserts_;         // by the result of unguarded_upsert()
+  std::map<std::string, Inserts> upsert_inserts_;               // by the result of unguarded_upsert()
   bool seeks_primary_ = false, knows_primary_ = false;
 };
 

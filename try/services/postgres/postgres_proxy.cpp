@@ -5,13 +5,13 @@
 #include "try/core/net/address.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/process/processes.hpp"
-#include "try/services/notifications.hpp"
 #include "try/services/postgres/database_session.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/postgres/postgres_messages.hpp"
 #include "try/services/postgres/postgres_scripts.hpp"
 #include "try/services/postgres/postgres_snapshot.hpp"
 #include "try/services/postgres/result_rows.hpp"
+#include "try/services/postgres/unsent_notifications.hpp"
 #include "try/services/sql/sql_proxy.hpp"
 
 namespace ackboard::trial {
@@ -75,8 +75,7 @@ struct PostgresLink : SqlLink {
   bool is_refused = false;                             // the server has sent an error
   DatabaseSession session;
   ErrorRewriter errors;
-  std::vector<Notification> unsent;  // until the transaction commits
-  std::size_t unsent_before = 0;     // those of them that are older than the latest statement
+  UnsentNotifications unsent;
 };
 using PostgresLinkPointer = std::shared_ptr<PostgresLink>;
 
@@ -251,16 +250,10 @@ class PostgresProxy : public SqlProxy {
   Task<bool> forward_request(PostgresLinkPointer link, PostgresMessage message) {
     const std::string sql = link->session.sql_of(message.type, message.body());
     const std::string values = message.bytes + (message.type == 'B' ? binary_ids_in(message.bytes) : "");
-    const std::vector<std::string> channels = own_channels(sql, message);
-    link->notifies = !channels.empty();
+    link->notifies = !own_channels(sql, message).empty();
     const SqlPassage statement = co_await pass_statement(link, sql, values);
     if (!statement.is_open) co_return false;
-    if (!sql.empty()) link->unsent_before = link->unsent.size();
-    for (const std::string& channel : channels) {
-      if (link->notifies)
-        link->unsent.push_back(
-            {channel, link->job != nullptr ? link->job : statement.reader, link->job != nullptr});
-    }
+    if (!sql.empty()) queue_notifications(*link, sql, message, statement.reader);
     if (statement.fails_at) link->errors.reports_deadlock = statement.is_deadlock;
     if (statement.fails_at)
       message = *statement.fails_at == 0 ? ErrorRewriter::failing_query(message)
@@ -286,16 +279,27 @@ class PostgresProxy : public SqlProxy {
     return channels;
   }
 
+  void queue_notifications(PostgresLink& link, const std::string& sql, const PostgresMessage& message,
+                           Job* reader) const {
+    link.unsent.start_query();
+    for (const SqlTokens& words : statements_of(sql)) {
+      link.unsent.follow_savepoints(words);
+      if (!link.notifies) continue;
+      for (const std::string& channel : own_channels(boost::join(words, " "), message))
+        link.unsent.add({channel, notified_payload(words, bound_values(message)),
+                         link.job != nullptr ? link.job : reader, link.job != nullptr});
+    }
+  }
+
   // The server sends a notification when its transaction commits. pg_notify() runs once for each selected
   // row.
   void follow_notifications(PostgresLink& link, const PostgresMessage& response) {
     const bool is_void =
         response.type == 'E' || (response.type == 'C' && response.body().starts_with("SELECT 0"));
-    if (is_void && link.awaited_readiness <= 1)
-      link.unsent.resize(std::min(link.unsent.size(), link.unsent_before));
-    if (response.type != 'Z' || response.body() != "I") return;
-    for (const Notification& each : std::exchange(link.unsent, {})) {
-      if (!link.session.is_undone()) record_notification(traits, link.run(), each);
+    if (is_void && link.awaited_readiness <= 1) link.unsent.undo_query();
+    if (response.type != 'Z') return;
+    for (const Notification& each : link.unsent.follow_status(response.body())) {
+      if (!link.session.is_undone()) notifications_.record(traits, link.run(), each);
     }
   }
 
@@ -321,6 +325,7 @@ class PostgresProxy : public SqlProxy {
     if (std::ranges::count(id, '-') == 4) queue_ids_[std::string(id)] = &job;
   }
 
+  NotificationLog notifications_;
   PostgresReader reader_{loop, url_};
   PostgresScripts scripts_{loop, url_, options.command_environment};
   std::string certificate_ = folder + "/localhost.pem";

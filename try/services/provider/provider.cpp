@@ -264,7 +264,7 @@ class MockProvider : public Service, private ServiceContext {
     Run& run = recorder.run_of(job);
     if (operation_of("/" + answer.id) == "/*") owners_[run.index][answer.id] = &job;
     if (call.request.path.find(answer.id) == std::string::npos) created_.insert(answer.id);
-    if (!call.writes()) return;
+    if (!call.writes() || call.only_computes) return;
     Values terms = terms_for(job, call);
     carry_terms(terms, terms_of_objects_[answer.id]);
     std::vector<Values>& executions = job.charges[call.operation];
@@ -326,8 +326,9 @@ class MockProvider : public Service, private ServiceContext {
     trace_answer(run, call, answer);
     outside_.add_call(call, answer);
     run.reused_key = run.reused_key || answer.is_key_reused;
-    if (job != nullptr && call.writes()) add_key_notes(*this, *job, call, answer);
+    if (job != nullptr && call.writes() && !call.only_computes) add_key_notes(*this, *job, call, answer);
     if (job != nullptr && answer.is_new) record_effect(*job, call, answer);
+    if (call.only_computes) answer.is_new = false;
     const ProviderRequest& request = call.request;
     if (request.product == Product::paypal && request.method == "POST" && answer.is_new && !is_made_up)
       answer.status = 201;

@@ -415,17 +415,17 @@ class AnyProxy : public Service, private ServiceContext {
   void follow_publish(ProxyLink& link, std::string_view request, const std::string& command) {
     const Consumer& consumer = *link.client->consumer;
     const auto words = command.ends_with("PUBLISH") ? resp_words(request) : std::vector<std::string>();
-    if (words.size() > 1 && !is_library_channel(history.stores, words[1])) {
+    if (words.size() > 2 && !is_library_channel(history.stores, words[1])) {
       Job* const named = recorder.job_named_in(request);
       Job* const job = named != nullptr
                            ? named
                            : publishes_.job_of(consumer, redis_key_form(words[1]), nullptr, loop.now());
-      link.unsent.push_back({words[1], job, named != nullptr});
+      link.unsent.push_back({words[1], words[2], job, named != nullptr});
     }
     if (command == "DISCARD") link.unsent.clear();
     if (link.is_in_multi) return;
     for (const Notification& each : std::exchange(link.unsent, {}))
-      record_notification(traits, *consumer.run, each);
+      notifications_.record(traits, *consumer.run, each);
   }
 
   // In an unknown protocol, each request of a worker may be a write.
@@ -606,6 +606,7 @@ class AnyProxy : public Service, private ServiceContext {
   bool has_blocking_pop_ = false;
   UnnamedWrites unnamed_{options, traits};
   UnnamedReads publishes_;
+  NotificationLog notifications_;
 };
 
 std::unique_ptr<Service> make_tcp_proxy(const ServiceContext& context) {
