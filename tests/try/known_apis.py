@@ -215,6 +215,9 @@ class Declines(Trials):
         for status, cause in ("pending", "the contract does not accept"), ("paid", "comes before the charge"):
             self.trial(FAIL, "decline before the charge", *CONTRACT, *handler("records_first", status), says=[cause])
 
+    def test_a_preview_is_not_the_declined_request(self):
+        self.trial(PASS, "decline before the 2nd charge", *handler("previews_first"))
+
 
 class Siblings(Trials):
     def test_two_types_must_not_repeat_a_credit(self):

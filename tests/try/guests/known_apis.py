@@ -73,6 +73,14 @@ def records_first(event, status):
             database.execute("update orders set status = 'paid' where id = ?", [order_of(event)])
 
 
+def previews_first(event):
+    call(os.environ["PAYMENTS_URL"] + "/v1/tax/calculations", {"order": order_of(event)},
+         {"Authorization": "Bearer sk_test_x"})
+    with shop() as database:
+        database.execute("insert or ignore into credits values (?, 'quote', 999)", [order_of(event)])
+    charge(order_of(event))
+
+
 def falls_back(event, first, second):
     try:
         sends(event, first)

@@ -169,7 +169,9 @@ double expected_total(const Effect& effect, const Run& run) {
 std::vector<std::string> operations_from_decline(const History& history, const Job& job) {
   std::vector<std::string> operations;
   for (const Sight& sight : history.baseline.sights) {
-    if (sight.kind == MomentKind::requested &&
+    // A request that is never an effect, like a preview, is not the declined one.
+    const auto has_effect = [&](const Job& usual) { return usual.charges.contains(sight.operation); };
+    if (sight.kind == MomentKind::requested && std::ranges::any_of(history.fault_free().jobs, has_effect) &&
         (!operations.empty() || !job.charges.contains(sight.operation)))
       operations.push_back(sight.operation);
   }
