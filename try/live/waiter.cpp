@@ -223,7 +223,8 @@ Task<bool> Waiter::until_processed(const Job& job) {
   window = std::max(window, 2 * after_ack);
   const Condition is_complete = [&] { return !run.is_baseline() && has_usual_events(job); };
   const Elapsed end = loop.now() + Timeouts::kLongIdleLimit + window;
-  for (bool has_awaited_relay = false; !is_complete() && loop.now() < end;) {
+  // The second payment follows the first one's work at once, so that its wait shows a relay's whole period.
+  for (bool has_awaited_relay = run.is_baseline() && job.number == 1; !is_complete() && loop.now() < end;) {
     const std::size_t before = run.moments.size();
     co_await until_idle(consumer, window, Timeouts::kIdleLimit + window, is_complete);
     if (!std::exchange(has_awaited_relay, true)) co_await await_relay(run, is_complete);

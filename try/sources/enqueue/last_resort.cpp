@@ -11,7 +11,7 @@ bool has_error_in_library(const Run& run) {
   if (!run.is_serial() || run.hits == 0) return false;
   const auto& [action, moment] = run.faults.at(run.hits - 1);
   const QueueStep& step = sight_at(run, moment).queue;
-  return (action == FaultAction::cut || is_error(action)) && step.is_of_library && !step.stores_job;
+  return (kind_of(action).makes(Move::cut) || is_error(action)) && step.is_of_library && !step.stores_job;
 }
 
 }  // namespace
