@@ -70,6 +70,23 @@ TEST_CASE_METHOD(Queue, "the application's keys under a queue's prefix are not t
   CHECK(library_of_row(stores, total) == nullptr);
 }
 
+TEST_CASE_METHOD(Queue, "an inferred job is followed into a second queue that keeps its finished jobs") {
+  for (const char* const name : {"q:pay:jobs", "q:book:jobs"})
+    stores.places[{"store", name}] = {.key = {"key", "member"}, .is_key_value = true};
+  const auto job = [](const std::string& queue, JobId id, const std::string& status) {
+    return row("q:" + queue + ":jobs", id, {{"member", "1"}, {"value.status", status}});
+  };
+  state.learn_enqueued(kFirst, {job("pay", kFirst, "created")});
+  state.learn_step(kFirst, {job("pay", kFirst, "succeeded"), job("book", kFirst, "created")});
+  state.learn_finished(kFirst,
+                       {job("pay", kFirst, "succeeded"), job("book", kFirst, "succeeded"),
+                        row("q:pay:id", 0, {{"value", "1"}}), row("q:pay:visits", 0, {{"value", "1"}}),
+                        row("q:book:succeeded", 0, {{"member", "1"}})});
+  CHECK(is_open({job("pay", kLater, "succeeded"), job("book", kLater, "created")}));
+  CHECK_FALSE(is_open({job("pay", kLater, "succeeded"), job("book", kLater, "succeeded")}));
+  CHECK(state.side_places() == std::set<StorePlace>{{"store", "q:book:succeeded"}, {"store", "q:pay:id"}});
+}
+
 TEST_CASE_METHOD(Queue, "a worker's record is known by its columns") {
   const RowChange record = row("web:*:*", 0, {{"beat", "1"}, {"busy", "0"}, {"quiet", "false"}});
   CHECK(library_of_row(stores, record) == nullptr);

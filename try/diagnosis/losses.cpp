@@ -223,7 +223,8 @@ bool loses_popped_job(const Symptom& seen) {
 Diagnosis diagnosis_of_pop(const TrialAnswer& answer) {
   const std::string library = answer.queue_library.empty() ? "Your worker" : answer.queue_library;
   const std::string plain =
-      "Keep the job in Redis until it is done: take it with BLMOVE, and requeue the jobs of a dead worker. "
+      "Keep the job in Redis until it is done. If a library pops it, turn on its late acknowledgment, if it "
+      "has one. In your own loop, take it with BLMOVE, and requeue the jobs of a dead worker. "
       "If you accept this loss, as Sidekiq's default fetch does, add --skip pop.";
   if (is_stored_during_work(answer.sights))
     return {library +
@@ -241,10 +242,10 @@ MaybeDiagnosis diagnosis_of_taken_job(const Symptom& seen) {
   const std::string job =
       "the job in " + seen.text_of(Clue::taken_job) + " claimed, and nothing takes it up again.";
   if (seen.makes(Move::kill) || seen.makes(Move::kill_child) || seen.makes(Move::terminate))
-    return Diagnosis{
-        "A worker that ends leaves " + job,
-        in_own_terms(seen.answer, "rescue",
-                     "Give each claim a lease, and take a job again when its lease has expired.")};
+    return Diagnosis{"A worker that ends leaves " + job,
+                     in_own_terms(seen.answer, "rescue",
+                                  "Give each claim a lease, and take a job again when its lease has expired. "
+                                  "If your queue has a lease that outlasts --horizon, raise that.")};
   return Diagnosis{"An error leaves " + job,
                    in_own_terms(seen.answer, "rescue",
                                 "Release the job after an error, or give each claim a lease that expires.")};

@@ -54,6 +54,7 @@ void Referee::stop(RunEnd why, const std::string& trouble) {
 
 void Referee::stop_at_horizon(const std::string& trouble) {
   run_.horizon = waiter.skipper.horizon();
+  recorder.trace(run_, "The run ends at the horizon. Any later step follows a restart for another run.");
   stop(RunEnd::horizon, trouble);
 }
 

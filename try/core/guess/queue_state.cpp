@@ -57,6 +57,22 @@ std::string name_space_of(const std::string& name) {
   return word.ends_with('s') ? word.substr(0, word.size() - 1) : word;
 }
 
+// "value.data" for "value.data.order", because each queue has its own payload and options.
+std::set<std::string> fields_of_job(const Values& row) {
+  std::set<std::string> fields;
+  for (const auto& cell : row)
+    fields.insert(cell.first.substr(0, cell.first.find('.', cell.first.find('.') + 1)));
+  return fields;
+}
+
+// Whether a key beside that of a job lists the job's ID, or is the counter that gave it out.
+bool is_index_of_jobs(const RowChange& row, const StorePlace& queue, const std::string& id) {
+  const std::string prefix = queue.name.substr(0, queue.name.rfind(':') + 1);
+  if (prefix.empty() || !row.place.name.starts_with(prefix)) return false;
+  if (!row.after.contains("value")) return cell_or_empty(row.after, "member") == id;
+  return row.after.at("value") == id && has_word(row.place.name.substr(prefix.size()), " id ");
+}
+
 // The value of a column, or of a member of a JSON text that was not split into columns.
 std::string member_in(const RowValues& row, const std::string& name) {
   if (row.contains(name)) return row.at(name);
@@ -113,7 +129,8 @@ void QueueState::learn_step(JobId job, const RowChanges& rows) {
     places.insert(row.place);
     Home& home = homes_.try_emplace(row.place, Home{row.after.copy()}).first->second;
     home.unfinished.insert(marks_of(row));
-    if (home.enqueued > 0) learn_side_places(row, rows);
+    if (home.enqueued > 0 || (may_be_next_queue(row.place) && !has_payment_in_key(row)))
+      learn_side_places(row, rows);
     if (job == first_job_ && home.enqueued == 1 && row.after.copy() != home.first) home.is_touched = true;
     if (job == first_job_ && home.enqueued > 1) home.is_touched = home.is_touched || !marks_of(row).empty();
   }
@@ -168,8 +185,9 @@ void QueueState::learn_side_places(const RowChange& entry, const RowChanges& row
     if (row.owner == 0 && !id.empty() && !homes_.contains(row.place) &&
         row.place.store == entry.place.store &&
         name_space_of(row.place.name) == name_space_of(entry.place.name) &&
-        std::ranges::any_of(row.after, has_id) && std::ranges::none_of(row.after, is_amount) &&
-        role_of_place(row.place, {}, {}) != PlaceRole::business)
+        (is_index_of_jobs(row, entry.place, id) ||
+         (std::ranges::any_of(row.after, has_id) && std::ranges::none_of(row.after, is_amount) &&
+          role_of_place(row.place, {}, {}) != PlaceRole::business)))
       side_places_.insert(row.place);
   }
 }
@@ -198,11 +216,25 @@ void QueueState::learn_cursor(const RowChange& entry, const RowChanges& rows) {
   }
 }
 
+// The queues of one library have keys with the same prefix, and jobs with the same fields.
+bool QueueState::may_be_next_queue(const StorePlace& place) const {
+  const auto info = stores_.places.find(place);
+  return info != stores_.places.end() && info->second.is_key_value &&
+         std::ranges::any_of(homes_, [&](const auto& each) {
+           const auto& [first, home] = each;
+           return home.enqueued > 0 && first.store == place.store &&
+                  name_space_of(first.name) == name_space_of(place.name) &&
+                  fields_of_job(home.first) == fields_of_job(homes_.at(place).first);
+         });
+}
+
 // Beside a library's job, the other rows are the application's.
-bool QueueState::holds_jobs(const Home& home) const {
+bool QueueState::holds_jobs(const StorePlace& place) const {
+  const Home& home = homes_.at(place);
   if (has_library_job_) return false;
   if (home.enqueued > 0 || home.is_emptied) return true;
-  return first_job_ == 0 && !home.finished.empty() && !home.finished.contains({});
+  return (first_job_ == 0 || may_be_next_queue(place)) && !home.finished.empty() &&
+         !home.finished.contains({});
 }
 
 std::optional<EntryStatus> QueueState::inferred_status(const RowChange& row, const RowChanges& all) const {
@@ -220,7 +252,7 @@ std::optional<EntryStatus> QueueState::inferred_status(const RowChange& row, con
                                                           : std::nullopt;
   }
   const Home& home = found->second;
-  if (!holds_jobs(home)) return std::nullopt;
+  if (!holds_jobs(row.place)) return std::nullopt;
   if (cursor_ && cursor_->of == row.place) {
     const bool is_passed = std::ranges::any_of(all, [&](const RowChange& each) {
       return each.place == cursor_->place && amount_in(cell_or_empty(each.after, cursor_->column)) >=

@@ -75,7 +75,8 @@ class QueueState {
     std::string column, key;
   };
 
-  [[nodiscard]] bool holds_jobs(const Home& home) const;
+  [[nodiscard]] bool may_be_next_queue(const StorePlace& place) const;
+  [[nodiscard]] bool holds_jobs(const StorePlace& place) const;
   [[nodiscard]] std::optional<QueueEntry::Status> inferred_status(const RowChange& row,
                                                                   const RowChanges& all) const;
   [[nodiscard]] Marks marks_of(const RowChange& row) const;

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "try/core/compare/runs.hpp"
+#include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -68,6 +69,8 @@ bool is_left_to_library(const History& history, const TrialFault& fault) {
     return each.kind == fault.moment.kind && ++count == fault.moment.count;
   });
   if (at == sights.end()) return false;
+  // A delayed pop can only time out in the client. The race at the next step pauses the same work.
+  if (kind.makes(Move::overtake) && at == sights.begin() && is_destructive_pop(at->operation)) return true;
   if (!at->queue.is_of_library) return at->queue.is_deferred;  // the faults at its EXEC stand for it
   // The application may be the one that adds a job, between two of its own steps.
   const auto is_own = [](const Sight& each) {

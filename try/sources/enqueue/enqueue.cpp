@@ -21,6 +21,8 @@ constexpr std::array kEnqueuePoints{
     InjectionPoint{MomentKind::settled, PointFaults::none, "after the acknowledgment",
                    "after the queue finished {}"}};
 
+constexpr Millis kUsualBlockingPop{2'000};
+
 // Whether the second worker of a race began with the paused job, which the first one had already claimed.
 bool has_taken_paused_job(const Run& run) {
   const auto is_named = [](const Moment& each) {
@@ -72,6 +74,10 @@ class EnqueueSource : public Source, private SourceContext {
   void attach(const ConsumerPointer& /*consumer*/) override {}
 
   Task<> open(Run& run) override {
+    // An inferred queue may keep a job where Ackboard does not look, so only the horizon shows a loss.
+    if (history.stores.queue_library.empty() && options.setting("unfinished").empty() &&
+        waiter.patience(run).skips())
+      run.awaits_rows = true;
     // The worker may have to create the queue first.
     const ConsumerPointer first = co_await supervisor.running(run);
     if (first) co_await until_restarted(waiter, first);
@@ -104,6 +110,9 @@ class EnqueueSource : public Source, private SourceContext {
       if (next > 0)
         co_await waiter.between_jobs(run.job_of(groups[next - 1].back()), run.job_of(groups[next].front()));
       co_await process(run, groups[next]);
+    }
+    for (Job& job : run.jobs) {
+      if (run.end == RunEnd::horizon && job.attempts == 0) job.is_withheld = true;
     }
     if (!loop.is_ok() || run.is_stuck) co_return;
     if (run.is_serial()) co_await waiter.until_processed(run.job_of(wave.messages.back()));
@@ -180,8 +189,10 @@ class EnqueueSource : public Source, private SourceContext {
     co_await until_restarted(waiter, receiver);
     co_await waiter.until_idle_after_start(receiver, has_job);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
-    if (receiver != paused && was_popped(run.jobs.front()) && waiter.patience(run).skips())
-      co_await while_paused(run, Timeouts::kGrace, has_job);  // the frozen worker's blocking pop times out
+    // A library pops ahead while it works, and the frozen worker's pop must not get the job.
+    if (receiver != paused && can_keep_processes() && was_popped(run.jobs.front()) &&
+        waiter.patience(run).skips())
+      co_await while_paused(run, kUsualBlockingPop, has_job);
     if (!adds_first) co_await enqueue(job, Form::usual);
     const Condition is_over = [&] { return has_job() || receiver->is_dead || receiver->is_reaped; };
     const Millis poll = receiver != paused ? longest_job_ : Millis(0);
