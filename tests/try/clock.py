@@ -122,6 +122,16 @@ class Runtimes(Trials):
     def test_node(self):
         self.check("node", "-e", "const t = Date.now(); setTimeout(() => process.exit(+(Date.now() < t + 599e3)), 6e5)")
 
+    def test_each_alarm_wakes_the_main_thread(self):
+        self.check(sys.executable, "-c", """if True:
+            import signal, threading, time
+            threading.Thread(target=threading.Event().wait, daemon=True).start()
+            signal.signal(signal.SIGALRM, lambda *_: None)
+            end = time.time() + 600
+            while time.time() < end:
+                signal.alarm(1)
+                signal.pause()""")
+
     def test_ruby(self):
         self.check("ruby", "-e", "t = Time.now; Thread.new { sleep 600 }.join; exit Time.now > t + 599")
 

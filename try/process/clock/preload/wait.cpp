@@ -45,8 +45,19 @@ void publish_alarm(std::int64_t left) {
   alarm.deadline = has_alarm ? monotonic_now() + left : 0;
 }
 
+// The kernel gives an alarm to the main thread unless that blocks it. Our handler blocks every signal, so the
+// program's own mask must decide.
+void raise_alarm(const sigset_t& blocked) {
+  const long process = kernel_call(SYS_getpid);
+  if (kernel_call(SYS_gettid) == process && sigismember(&blocked, SIGALRM) == 0) {
+    kernel_call(SYS_tgkill, process, process, SIGALRM);
+  } else {
+    kernel_call(SYS_kill, process, SIGALRM);
+  }
+}
+
 // Takes the skipped time off the kernel's timer.
-void update_alarm() {
+void update_alarm(const sigset_t& blocked) {
   itimerval timer{};
   if (has_alarm) kernel_call(SYS_getitimer, ITIMER_REAL, &timer);
   if (length_of(timer.it_value) == 0) return publish_alarm(0);
@@ -55,13 +66,13 @@ void update_alarm() {
   timer.it_value = is_due ? timer.it_interval : timeval{left / kSecond, left % kSecond / kMicrosecond};
   kernel_call(SYS_setitimer, ITIMER_REAL, &timer);
   publish_alarm(length_of(timer.it_value));
-  if (is_due) kernel_call(SYS_kill, kernel_call(SYS_getpid), SIGALRM);
+  if (is_due) raise_alarm(blocked);
 }
 
 // The program must still see the EINTR of a signal of its own. If that came first, the context is the start
 // of its handler, and otherwise it is pending.
 void handle_signal(int /*signal*/, siginfo_t* /*info*/, void* context) {
-  update_alarm();
+  update_alarm(static_cast<ucontext_t*>(context)->uc_sigmask);
   if (current.deadline == 0) publish_wait();  // the slot may be left from a thread that was killed
   if (current.is_absolute) update_real_deadline();
   const mcontext_t& registers = static_cast<ucontext_t*>(context)->uc_mcontext;
