@@ -7,7 +7,7 @@ namespace ackboard::trial {
 namespace {
 
 // Turns "order.17.paid" into "order.*.paid", because the next job may have other digits.
-std::string without_numbers(const std::string& key) {
+std::string routing_key_form(const std::string& key) {
   std::string name;
   for (std::size_t start = 0; start <= key.size();) {
     const std::string word = key.substr(start, key.find('.', start) - start);
@@ -19,9 +19,9 @@ std::string without_numbers(const std::string& key) {
 
 // "shipments" for a queue, "events, order.paid" for an exchange. Reply queues have a new name each time.
 std::string destination_of(const std::string& exchange, const std::string& key) {
-  if (!exchange.empty()) return key.empty() ? exchange : exchange + ", " + without_numbers(key);
+  if (!exchange.empty()) return key.empty() ? exchange : exchange + ", " + routing_key_form(key);
   if (key.starts_with("amq.")) return "a reply queue";
-  return without_numbers(key) == "*" ? "a queue with a number in its name" : without_numbers(key);
+  return routing_key_form(key) == "*" ? "a queue with a number in its name" : routing_key_form(key);
 }
 
 struct Settlement {
