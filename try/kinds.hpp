@@ -78,6 +78,9 @@ inline constexpr std::array kCommonOptions{
     OptionSpec{"horizon", "TIME", "How long work may take to recover, where time is skipped (default: 2 h)",
                "How long work may take to recover after a fault, in a trial that skips idle time. The "
                "default is 2 h."},
+    OptionSpec{"outage", "TIME", "How long a long outage lasts (default: 60 s, or 15 s in real time)",
+               "How long the fault `long outage` fails a dependency of a queue consumer. The default is 60 s "
+               "where time is skipped, and otherwise 15 s."},
     OptionSpec{"real-time", "", "Do not skip idle time",
                "Whether to wait in real time instead of skipping idle time.", OptionSpec::Scope::portable,
                OptionSpec::Form::flag},

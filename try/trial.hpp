@@ -313,7 +313,7 @@ struct TrialAnswer : Ending {
   bool changes_keys = false;                    // a redelivered payment got another idempotency key
   bool asks_again = false;                      // a call that was cut off is repeated without a new delivery
   std::string queue_library{};                  // of --enqueue or --worker, if it is known
-  std::string advice_on_loss{};                 // for the consumer's client library, if that is known
+  std::string client_library{};                 // of a broker, if it is known
   std::vector<LocatedRun> located_runs;         // for judge_again(); their secrets are not masked
 
   [[nodiscard]] bool has_runs() const { return !rows.empty() || crowd.has_value(); }

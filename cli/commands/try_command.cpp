@@ -43,7 +43,8 @@ void set_try_help(CLI::App& app) {
        {"Connect stores and APIs", "--setup --proxy --emulator --mock --smtp --objects --key --allow-host"},
        {"Say what is right", "--contract --compare --effects --effect --state --strict"},
        {"Choose faults",
-        "--fail-fast --skip --faults --exhaustive --jobs --wait --watch --horizon --real-time --fresh"},
+        "--fail-fast --skip --faults --exhaustive --jobs --wait --watch --horizon --outage --real-time "
+        "--fresh"},
        {"Report and run in CI",
         "--format --report --budget --parallel --shard --save --mermaid --write-board --all"}});
   app.footer("Words in fault names such as \"kill after the charge of job 1\":\n" +

@@ -40,6 +40,10 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "Returns 429, or [the API's own form](try-mocks.md#known-apis), once for a charge, a lookup or an AWS "
      "request. The "
      "payment must still happen."},
+    {"long outage",
+     "Fails one dependency of a queue consumer until its retries run out, the message returns to the broker, "
+     "or `--outage` has passed.",
+     "A queue. It runs once for each database, API and mail server."},
     {"rate limit outage",
      "Throttles an AWS request and its retries until the redelivery, for at most 5 s or 10 attempts, "
      "whichever is longer.",

@@ -42,7 +42,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_v
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RowChange, place, before, after, owner)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreChanges, rows, unix_time_s, late_payments)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(LaterChanges, columns, effects)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after, periodic)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after, periodic, job_places)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Request, kind, text, key, terms, delivery, faults_before,
                                                 is_in_transaction, took_effect, error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
@@ -50,7 +50,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, 
                                                 messages, lines, counts, states, mails, uncommitted_messages,
                                                 missed, delay, message_terms, put_aside, role, is_withheld,
                                                 account, seeks, is_answered, accepted_mails, charge_fields,
-                                                message_fields, requests, is_out, due_later, notifications)
+                                                message_fields, requests, is_out, due_later, notifications,
+                                                parked_in)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Outage, errors, end, length, last_error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
@@ -58,7 +60,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     reused_key, awaits_retry, had_ack_timeout, has_lost_replica, gave_up_early, totals, absorbed_error,
     account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
     is_blocked, moments_of_first_wave, waited, stores, end, is_reused, is_unconfirmed, is_busy,
-    has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control)
+    has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control, awaited_restart, outage)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)

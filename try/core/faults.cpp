@@ -288,6 +288,15 @@ constexpr std::array kFaultKinds{
               .points_from = FaultAction::siblings_first,
               .form_of = FaultAction::sibling_events,
               .needs_clear_harm = true},
+    FaultKind{.action = FaultAction::long_outage,
+              .words = {"long outage", "errors until the retries run out", " received an error ",
+                        ", and for each retry during a long outage"},
+              .stage = Stage::unreadable,
+              .workload = WorkloadKind::single,
+              .moves = {Move::fail},
+              .spread = Spread::dependency,
+              .skipped_with = FaultAction::outage,
+              .form_of = FaultAction::fail},
 };
 
 constexpr bool is_indexed_by_action() {

@@ -27,7 +27,7 @@ enum class Move : std::uint8_t {
 };
 
 // The requests that get an error besides the one at the injection point.
-enum class Spread : std::uint8_t { none, retries, next_payment, all_attempts };
+enum class Spread : std::uint8_t { none, retries, next_payment, all_attempts, dependency };
 
 enum class Processes : std::uint8_t { one, two, two_if_possible };
 

@@ -68,6 +68,8 @@ struct Job {
   std::string due_later;               // the evidence that its queue will run it after the horizon
   std::vector<std::string> put_aside;  // the destinations from which it may still return
   PlaceInQueue in_queue;
+  std::string parked_in;       // where its message stays after a long outage
+  Elapsed skipped_at_step{0};  // the offset of the trial's clock at `last_seen_at`
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
   [[nodiscard]] bool can_succeed() const { return role == JobRole::usual || role == JobRole::fresh; }
@@ -139,6 +141,16 @@ enum class RunEnd : std::uint8_t {
   horizon,            // a message was still unfinished when --horizon had passed on the trial's clock
 };
 
+// How a long outage ended for its payment, from the worst case to the best.
+enum class OutageEnd : std::uint8_t { gave_up, returned, outlasted };
+
+struct Outage {
+  std::uint32_t errors = 0;
+  bool awaits_retry = false;  // the consumer may be silent, because it waits for its next attempt
+  OutageEnd end = OutageEnd::gave_up;
+  Millis length{0}, last_error{0};  // both from the first error
+};
+
 // One execution of a fault schedule, with new job IDs.
 struct Run : FaultSchedule {
   std::size_t index = 0;
@@ -169,6 +181,7 @@ struct Run : FaultSchedule {
   bool reused_key = false, awaits_retry = false, had_ack_timeout = false, has_lost_replica = false;
   bool gave_up_early = false;   // on missing effects, because no relay was known
   bool absorbed_error = false;  // the consumer survived it and asked for no redelivery, so it may retry later
+  Outage outage;
   RunEnd end = RunEnd::undecided;
   Elapsed skipped{0};            // the idle time that the trial's clock has passed over in this run
   Millis horizon{0};             // not 0 if Ackboard has waited that long for work that did not come
@@ -211,7 +224,7 @@ struct Run : FaultSchedule {
   }
   // Whether the job must have its effects. A job that was sent and is not owed may have any part of them.
   [[nodiscard]] bool owes(const Job& job) const {
-    return has_sent(job) && job.can_succeed() && (job.is_settled || !is_blocked);
+    return has_sent(job) && job.can_succeed() && job.parked_in.empty() && (job.is_settled || !is_blocked);
   }
   Job& job_of(const Message& message) { return jobs.at(message.payment - 1); }
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
@@ -292,7 +305,7 @@ struct Traits {
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset
   Elapsed last_query_at{0};
-  std::string advice_on_loss;  // replaces that of the source, if the source has recognized the client library
+  std::string client_library;  // the name of a broker's client in known_queues.jsonc, if it was recognized
   std::string shared_queue, filled_retry_queue;  // on the user's broker; one that still holds a job
 
   // Whether the consumer keeps its state on a server that Ackboard proxies.

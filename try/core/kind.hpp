@@ -83,7 +83,8 @@ struct SourceKind {
   std::string_view before_duplicate{};  // follows "Ackboard pauses the first copy here"
   std::string_view retry_window =
       "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
-  int retry_hours = 14 * 24;  // that window; a queue counts with the longest retention of SQS
+  int retry_hours = 14 * 24;         // that window; a queue counts with the longest retention of SQS
+  bool consumer_redelivers = false;  // a second delivery can be a retry of the consumer or its library
   bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
 };
 

@@ -23,10 +23,11 @@ const std::vector<KnownQueue>& known_queues() {
       const auto names = [&](const char* member) { return each.value(member, KnownQueue::Names()); };
       const auto rows = [&](const char* member) { return each.value(member, std::vector<Values>()); };
       all.push_back({each.at("name").get<std::string>(),
-                     each.at("signs").get<std::vector<KnownQueue::Names>>(), names("places"), names("always"),
+                     each.value("signs", std::vector<KnownQueue::Names>()), names("places"), names("always"),
                      names("jobs"), names("job"), names("queue"), names("due"), names("schedules"),
                      names("heartbeat"), rows("given_up"), rows("done"), each.at("advice").get<Values>(),
-                     each.value("leases_by_worker", false), each.value("recovers_by_chance", false)});
+                     each.value("leases_by_worker", false), each.value("recovers_by_chance", false),
+                     each.value("source", ""), names("parts")});
     }
     return all;
   }();
@@ -121,6 +122,16 @@ const KnownQueue* library_of_row(const StoreCatalog& stores, const RowChange& ro
 const KnownQueue* library_with_jobs(const StoreCatalog& stores) {
   const auto found = std::ranges::find(known_queues(), stores.queue_library, &KnownQueue::name);
   return found == known_queues().end() ? nullptr : &*found;
+}
+
+std::string client_library_in(const std::string& parts, std::string_view source) {
+  std::vector<std::string> found;
+  for (const KnownQueue& library : known_queues()) {
+    const auto is_there = [&](const std::string& part) { return parts.find(part) != parts.npos; };
+    if (library.source == source && std::ranges::any_of(library.parts, is_there))
+      found.push_back(library.name);
+  }
+  return found.size() == 1 ? found.front() : "";
 }
 
 bool is_default_queue_name(const std::string& name) {

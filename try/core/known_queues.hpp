@@ -16,6 +16,8 @@ struct KnownQueue {
   std::vector<Values> given_up, done;
   Values advice;
   bool leases_by_worker = false, recovers_by_chance = false;
+  std::string source;
+  Names parts;
 
   [[nodiscard]] bool is_job(const RowValues& row) const;
 };
@@ -35,6 +37,9 @@ const KnownQueue* library_of_row(const StoreCatalog& stores, const RowChange& ro
 
 // The library that has the trial's jobs. It is null if their queue is inferred.
 const KnownQueue* library_with_jobs(const StoreCatalog& stores);
+
+// The only client library of this source that a program has among its parts, or an empty string.
+std::string client_library_in(const std::string& parts, std::string_view source);
 
 // Whether a name shows by itself that it belongs to a library.
 bool is_default_queue_name(const std::string& name);

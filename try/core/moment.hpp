@@ -115,6 +115,7 @@ enum class FaultAction : std::uint8_t {
   siblings_first,
   sibling_race,
   siblings_first_race,
+  long_outage,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -188,7 +189,7 @@ struct FurtherFaults {
   bool batches = false;
   bool repeats_in_batch = false;  // a batch can have two messages for one payment
   bool races_within = true;       // another job can reach a paused process
-  bool gets_sigterm = true;
+  bool gets_sigterm = true, has_long_outage = false;
   bool relates = false, shifts_clock = false;
   bool sends_siblings = false;                                  // the event has others of the same purchase
   bool sends_stripe_event = false;                              // a built-in one

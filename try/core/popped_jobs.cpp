@@ -61,4 +61,14 @@ bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, 
   return (kills || cuts) && is_popped_at(history, fault.moment);
 }
 
+void add_popped_ids(PoppedIds& ids, const std::string& key, std::string_view payload) {
+  constexpr std::size_t kShortest = 24, kLongest = 36, kMostOfJob = 8;
+  const std::size_t most = ids.size() + kMostOfJob;
+  for (std::size_t start = 0, end = 0; start < payload.size() && ids.size() < most; start = end + 1) {
+    end = std::min(payload.find_first_not_of("0123456789abcdef-", start), payload.size());
+    if (end - start >= kShortest && end - start <= kLongest)
+      ids.emplace(payload.substr(start, end - start), key);
+  }
+}
+
 }  // namespace ackboard::trial

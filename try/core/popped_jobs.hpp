@@ -16,4 +16,8 @@ bool is_popped_at(const History& history, const Moment& moment);
 // Whether the fault can lose a job that the consumer takes with a pop. "--skip pop" leaves these out.
 bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, const TrialFault& fault);
 
+// The UUIDs and long hexadecimal numbers in popped jobs, each with the key of its list.
+using PoppedIds = std::map<std::string, std::string>;
+void add_popped_ids(PoppedIds& ids, const std::string& key, std::string_view payload);
+
 }  // namespace ackboard::trial

@@ -28,8 +28,9 @@ struct Timeouts {
   static constexpr Millis kConcurrentRun{5'000};  // the work in a concurrent run, if it is done serially
   static constexpr Millis kProbes{4'000};         // for all counts while the fault-free run is paused
   static constexpr Millis kOutage{5'000};         // outlasts the retries of common SDKs; less than kResponse
-  static constexpr Millis kHopeless{1'500};       // for the retries of a declined or unreadable message
-                                                  // A slow database serves one query or commit at a time.
+  static constexpr Millis kLongOutage{15'000}, kSkippedOutage{60'000};  // the defaults of --outage
+  static constexpr Millis kHopeless{1'500};  // for the retries of a declined or unreadable message
+                                             // A slow database serves one query or commit at a time.
   static constexpr Millis kSlowQuery{3}, kSlowCommit{25};
   // Work that comes late.
   static constexpr Millis kWatch{3'000};        // the default of --watch

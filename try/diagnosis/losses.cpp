@@ -25,20 +25,25 @@ std::ptrdiff_t commits_of(const TrialAnswer& answer) {
          std::ranges::count(answer.sights, MomentKind::written, &Sight::kind);
 }
 
-std::string advice_on_loss(const TrialAnswer& answer) {
-  return answer.advice_on_loss.empty() ? std::string(answer.source->advice_on_loss) : answer.advice_on_loss;
-}
-
 // The wording of the consumer's queue library, if it has one for this kind of advice.
 std::string in_own_terms(const TrialAnswer& answer, const std::string& kind, const std::string& otherwise) {
-  const std::string own = queue_advice(
-      answer.queue_library.empty() && answer.uses_celery ? "Celery" : answer.queue_library, kind);
+  const std::string library = answer.queue_library.empty() ? answer.client_library : answer.queue_library;
+  const std::string own = queue_advice(library.empty() && answer.uses_celery ? "Celery" : library, kind);
   return own.empty() ? otherwise : own;
 }
 
+std::string advice_on_loss(const TrialAnswer& answer) {
+  return in_own_terms(answer, "early_ack", std::string(answer.source->advice_on_loss));
+}
+
+std::string advice_on_last_retry(const TrialAnswer& answer) {
+  return in_own_terms(answer, "last_retry",
+                      "Retry for longer, with a delay, and park the message in a dead-letter queue after the "
+                      "last attempt.");
+}
+
 Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
-  return {"The message is acknowledged before the work is done.",
-          in_own_terms(answer, "early_ack", advice_on_loss(answer))};
+  return {"The message is acknowledged before the work is done.", advice_on_loss(answer)};
 }
 
 MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
@@ -70,6 +75,17 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
   return std::nullopt;
 }
 
+// Whether neither a delivery nor a retry of the payment followed the last injected error.
+bool ends_with_error(const TrialRow& row) {
+  const auto last = std::find_if(row.story.rbegin(), row.story.rend(), [&](const StoryLine& line) {
+    return line.kind == StoryLine::Kind::fault ||
+           (line.moment && line.moment->job == row.faults.back().moment.job &&
+            (line.moment->kind == MomentKind::delivered ||
+             line.moment->kind == row.faults.back().moment.kind));
+  });
+  return last != row.story.rend() && last->kind == StoryLine::Kind::fault;
+}
+
 // The last delivery got an error, and none followed.
 Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   const std::string retry =
@@ -90,9 +106,12 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
     return {"The payment is dropped when throttling outlasts the SDK's retries.", retry};
   if (seen.text_of(Clue::retried_error) == "delivery" ||
       (seen.has(FaultAction::outage) && seen.passes_with(FaultAction::fail)))
-    return {"The payment is dropped after its last retry.",
+    return {
+        "The payment is dropped after its last retry.",
+        in_own_terms(
+            seen.answer, "last_retry",
             "Do not drop a payment when its retries run out. The outage lasts up to 5 s, so if you shortened "
-            "the retry delay for the trial, allow more attempts too."};
+            "the retry delay for the trial, allow more attempts too.")};
   const std::string status = seen.text_of(Clue::last_error);
   if (status.starts_with('2'))
     return {"An error in the body of a " + status + " is taken for a success.",
@@ -283,6 +302,10 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
         "The job is enqueued before its transaction commits, so a quick worker does not find the rows.",
         in_own_terms(seen.answer, "on_commit",
                      "Enqueue the job after the commit, or write it to an outbox in the same transaction.")};
+  if (seen.shows(Clue::exhausted_retries))
+    return Diagnosis{"The retries run out after " + seen.text_of(Clue::exhausted_retries) +
+                         ", and the message is dropped.",
+                     advice_on_last_retry(seen.answer)};
   if (MaybeDiagnosis known = diagnosis_of_taken_job(seen)) return known;
   if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
     return diagnosis_of_stuck_payment(seen);
@@ -308,6 +331,8 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   // A client may send its request again after a reset, and then find its own mark.
   const bool is_resent =
       last.makes(Move::cut) && seen.ends_at(MomentKind::called) && !seen.passes_with(FaultAction::kill);
+  if (seen.has(FaultAction::outage) && seen.row.was_redelivered && ends_with_error(seen.row))
+    return Diagnosis{"The payment is dropped after its last retry.", advice_on_last_retry(seen.answer)};
   const bool came_again =
       (seen.row.was_redelivered && !(is_error && seen.shows(Clue::fault_in_last_delivery))) || is_resent;
   if (last.makes(Move::terminate) && !came_again)

@@ -5,6 +5,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/leases.hpp"
+#include "try/core/judge/outages.hpp"
 #include "try/live/referee.hpp"
 
 namespace ackboard::trial {
@@ -155,7 +156,11 @@ Task<> LateWork::until_committed(Run& run) {
 
 Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
-  while (run.is_stalled) co_await loop.changed(Timeouts::kSlowPoll);
+  while (run.is_stalled || run.outage.awaits_retry) co_await loop.changed(Timeouts::kSlowPoll);
+  if (run.outage.errors > 0) {
+    co_await supervisor.stores.update();
+    for (Job& job : run.jobs) job.parked_in = parking_place(history, job);
+  }
   const ConsumerPointer hit = injector.last_hit();
   const Condition is_dead = [&] { return !hit || hit->is_dead; };
   if (follows_fault) co_await waiter.idle_for(run, time_for_timers(run), is_dead);

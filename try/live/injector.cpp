@@ -5,8 +5,10 @@
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/told_moment.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/known_queues.hpp"
 #include "try/live/source.hpp"
 #include "try/process/process_state.hpp"
+#include "try/process/program_parts.hpp"
 
 namespace ackboard::trial {
 
@@ -88,6 +90,8 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
   if (point_of(point, kind_).faults == PointFaults::kill_child && source_->is_from_child(connection))
     traits.further.works_in_child = true;
   traits.may_handle_sigterm = traits.may_handle_sigterm || !dies_at_sigterm(consumer.group);
+  if (point == MomentKind::delivered && kind_.has_queue && job.number == 1 && traits.client_library.empty())
+    traits.client_library = client_library_in(program_parts(connection.process()), kind_.selector.name);
   if (point == MomentKind::delivered) mentions_at_delivery_ = recorder.mentions();
   if (job.number > 1 &&
       std::ssize(job.sights) - std::ranges::count_if(job.sights, is_unnamed_read, &Sight::kind) == 1)
@@ -120,7 +124,10 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   }
   const Moment moment{point, job->number, ++job->seen[point]};
   if (run.is_baseline()) learn_from_baseline(point, *job, *connection);
-  if (!is_unnamed_read(point)) job->last_seen_at = loop.now();
+  if (!is_unnamed_read(point)) {
+    job->last_seen_at = loop.now();
+    job->skipped_at_step = skipped_time;
+  }
   if (run.has_race() && point == MomentKind::settled && run.jobs.at(1).is_in_progress())
     run.last_delivered = 2;
   if (party_at(point) != Party::source) source_->note_step(*job);
@@ -131,7 +138,16 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   const bool hits = &run == consumer.run && run.hits_at(moment) && (!is_of_start || !options.fault.empty());
   trace(run, moment, *connection, request, detail, !hits || lets_event_arrive(run.faults[run.hits].action));
   loop.notify();
+  if (while_held && point != MomentKind::settled) {
+    co_await while_held(run, connection);
+    if (consumer.is_dead) co_return false;
+  }
   if (run.is_baseline()) co_await probe_.at(point, *job);
+  if (const ServiceError* const error = outage_.error_for(*job)) {
+    announce(run, error->trace);
+    connection->error = error;
+    co_await outage_.slow_down();
+  }
   if (const ServiceError* const error = hits ? nullptr : spread_error(moment, *job)) {
     announce(run, error->trace);
     connection->error = error;

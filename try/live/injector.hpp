@@ -2,6 +2,7 @@
 #pragma once
 
 #include "try/core/kind.hpp"
+#include "try/live/long_outage.hpp"
 #include "try/live/probe.hpp"
 #include "try/live/waiter.hpp"
 
@@ -38,6 +39,8 @@ class Injector : private TrialContext {
 
   // Receives the trace's line for each event, before any fault is applied.
   std::function<void(StoryLine&, const Connection&)> on_event = [](StoryLine&, const Connection&) {};
+  // If this is set, it runs next, while the event is held. The line is the last one of the run.
+  std::function<Task<>(Run&, ConnectionPointer)> while_held;
 
  private:
   bool is_step_of_start(MomentKind point, Consumer& consumer);
@@ -70,6 +73,7 @@ class Injector : private TrialContext {
   Supervisor& supervisor_;
   Waiter& waiter_;
   EffectProbe& probe_;
+  LongOutage outage_{*this, waiter_};
   Source* source_ = nullptr;
   std::weak_ptr<Consumer> last_hit_;
   Elapsed last_hit_at_{0};

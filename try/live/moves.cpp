@@ -88,6 +88,7 @@ void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
   connection.error = point_of(fault.moment.kind, kind_).error_of(kind.error);
   if (connection.error == nullptr) throw std::logic_error("the injection point does not have this error");
   announce(recorder.run_of(job), connection.error->trace);
+  if (kind.spread == Spread::dependency) outage_.begin(job, *connection.error);
   if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts)
     lasting_[job.id] = {connection.error,         kind.spread,
                         fault.moment.kind,        job.sights.back().operation,
@@ -99,7 +100,7 @@ bool Injector::has_lasting_error(const Job& job) const {
   constexpr std::uint32_t kMostSeeks = 15;        // Spring Kafka gives up after 9
   constexpr std::uint32_t kMostSdkAttempts = 10;  // of boto3 at DynamoDB, within 26 s
   const auto found = lasting_.find(job.id);
-  if (found == lasting_.end()) return false;
+  if (found == lasting_.end()) return outage_.is_on_for(job);
   const LastingError& error = found->second;
   const bool is_in_sdk = error.error->kind == ErrorKind::rate_limited &&
                          count_of(job.seen, error.point) < error.first_request + kMostSdkAttempts;
@@ -109,7 +110,7 @@ bool Injector::has_lasting_error(const Job& job) const {
 }
 
 const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) const {
-  if (has_lasting_error(job)) {
+  if (lasting_.contains(job.id) && has_lasting_error(job)) {
     const LastingError& lasting = lasting_.at(job.id);
     const bool fits =
         lasting.error->kind == ErrorKind::unavailable || lasting.operation == job.sights.back().operation;

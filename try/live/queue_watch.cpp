@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "io/text/quoted_text.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/net/trial_time.hpp"
 
@@ -136,10 +137,12 @@ void QueueWatch::record_fate(Job& job) {
   job.in_queue = {};
   for (const QueueEntry& entry : entries_of(job)) {
     if (entry.library != nullptr) history.stores.queue_library = entry.library->name;
-    const QueueFate fate = entry.status == QueueEntry::Status::given_up ? QueueFate::given_up
-                           : entry.is_open() && state_.is_taken(entry)  ? QueueFate::taken
-                           : entry.is_open()                            ? QueueFate::waiting
-                                                                        : QueueFate::none;
+    const bool is_left = entry.status == QueueEntry::Status::unusual && job.is_settled &&
+                         recorder.run_of(job).outage.errors > 0;
+    const QueueFate fate = entry.status == QueueEntry::Status::given_up || is_left ? QueueFate::given_up
+                           : entry.is_open() && state_.is_taken(entry)             ? QueueFate::taken
+                           : entry.is_open()                                       ? QueueFate::waiting
+                                                                                   : QueueFate::none;
     if (fate > job.in_queue.fate) job.in_queue = {fate, entry.row.place.name};
   }
 }
@@ -179,12 +182,21 @@ void QueueWatch::remove_queue_state(RowChanges& rows) {
       if (history.stores.queue_library.empty()) history.stores.queue_library = library->name;
       return true;
     }
-    if (history.has_contract || !state_.side_places().contains(row.place) || rule_.says(row.place.name))
+    if (history.has_contract || rule_.says(row.place.name) || !state_.is_side_row(row, recorder.popped_ids))
       return false;
-    traits.assumptions[row.place.name + " is the state of your queue"] =
-        "If it holds an effect, add --compare \"" + row.place.name + "\".";
+    state_guess(row.place.name);
     return true;
   });
+}
+
+void QueueWatch::state_guess(const std::string& place) {
+  if (!guessed_places_.insert(place).second) return;
+  traits.assumptions.erase(guess_);
+  const bool is_one = guessed_places_.size() == 1;
+  guess_ = listed({guessed_places_.begin(), guessed_places_.end()}) + (is_one ? " is" : " are") +
+           " the state of your queue";
+  traits.assumptions[guess_] = is_one ? "If it holds an effect, add --compare \"" + place + "\"."
+                                      : "If one holds an effect, name it with --compare.";
 }
 
 }  // namespace ackboard::trial

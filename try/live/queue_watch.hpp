@@ -43,6 +43,7 @@ class QueueWatch : private TrialContext {
   [[nodiscard]] bool is_named_by_user(const StorePlace& place) const;
   [[nodiscard]] std::multiset<std::string> summary_of(const Job& job) const;
   void record_fate(Job& job);
+  void state_guess(const std::string& place);
 
   StoreWatch& stores_;
   const bool exists_ = !options.setting("enqueue").empty() || !options.setting("worker").empty();
@@ -53,6 +54,8 @@ class QueueWatch : private TrialContext {
   RowChanges rows_;
   std::map<JobId, std::size_t> enqueues_;
   std::map<JobId, std::multiset<std::string>> summaries_;  // at the job's last step
+  std::set<std::string> guessed_places_;
+  std::string guess_;  // their entry in Traits::assumptions
   Elapsed spent_{0};
 };
 

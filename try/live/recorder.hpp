@@ -3,6 +3,7 @@
 
 #include "try/core/history.hpp"
 #include "try/core/net/loop.hpp"
+#include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
 
@@ -57,6 +58,7 @@ class Recorder {
   }
 
   History history;
+  PoppedIds popped_ids;
 
  private:
   static Job* named_in(std::string_view text, const std::map<JobId, Job*>& all) {

@@ -22,10 +22,13 @@ Task<ConsumerPointer> Referee::until_subscribed(const std::string* other_queue) 
 }
 
 Millis Referee::silence(std::size_t progress, const ConsumerPointer& subscriber) {
-  const bool is_paused =
-      run_.is_stalled || (subscriber && subscriber->is_starting() && !supervisor.is_overdue(*subscriber));
-  if (std::exchange(progress_, progress) != progress || is_paused) progress_at_ = loop.now();
-  return loop.since(progress_at_);
+  const bool is_paused = run_.is_stalled || run_.outage.awaits_retry ||
+                         (subscriber && subscriber->is_starting() && !supervisor.is_overdue(*subscriber));
+  if (std::exchange(progress_, progress) != progress || is_paused) {
+    progress_at_ = loop.now();
+    skipped_at_progress_ = run_.skipped;
+  }
+  return loop.since(progress_at_) + std::chrono::floor<Millis>(run_.skipped - skipped_at_progress_);
 }
 
 bool Referee::is_endless(const Job& job, std::uint32_t deliveries, std::uint32_t most) const {

@@ -9,7 +9,7 @@ namespace ackboard::trial {
 // The messages that a source is waiting for.
 struct Backlog {
   std::string trouble;      // the sentence for the result, unless the consumer has failed in another way
-  Millis patience;          // the longest time without progress
+  Millis patience;          // the longest real time without progress
   bool is_endless = false;  // see Referee::is_endless()
   bool is_retry = false;    // the consumer or its queue may rightly keep them until a retry is due
 };
@@ -22,8 +22,8 @@ class Referee : private SourceContext {
   // Starts the consumer. Stops the run and returns null unless the consumer asks for messages in time.
   // `other_queue` gets a name if it asks elsewhere, which shortens the wait.
   Task<ConsumerPointer> until_subscribed(const std::string* other_queue = nullptr);
-  // The time since `progress` last changed. The clock restarts while a fault pauses the run, and while
-  // `subscriber` is starting.
+  // The time on the trial's clock since `progress` last changed. It restarts while a fault holds up the run,
+  // and while `subscriber` is starting.
   Millis silence(std::size_t progress, const ConsumerPointer& subscriber = nullptr);
   // Whether a message has had more than `most` deliveries, and no lease explains its rejections.
   [[nodiscard]] bool is_endless(const Job& job, std::uint32_t deliveries, std::uint32_t most) const;
@@ -43,7 +43,7 @@ class Referee : private SourceContext {
  private:
   Run& run_;
   std::size_t progress_ = 0;
-  Elapsed progress_at_ = loop.now();
+  Elapsed progress_at_ = loop.now(), skipped_at_progress_ = run_.skipped;
 };
 
 }  // namespace ackboard::trial

@@ -32,9 +32,9 @@ Elapsed regular_recovery(const History& history) {
 }
 
 // For how much of a silence the clock may take long steps, which leave out polls. A known library recovers
-// its jobs by their times, however often it polls.
-Elapsed time_for_long_steps(const History& history, const Run& run) {
-  if (run.idle_time > Millis(0)) return Elapsed::max();
+// its jobs by their times, however often it polls, and a broker needs no poll of a store.
+Elapsed time_for_long_steps(const History& history, const Run& run, bool has_broker) {
+  if (run.idle_time > Millis(0) || (has_broker && !history.traits.has_relay)) return Elapsed::max();
   const KnownQueue* const library = library_with_jobs(history.stores);
   if (library == nullptr) return regular_recovery(history) * 19 / 20;
   const bool has_lost_worker =
@@ -59,7 +59,9 @@ std::string real_time_note(const std::string& reason) {
 // What a trial writes has dates in the future, so it must end with the trial.
 std::string obstacle_to_skipping(const TrialOptions& options) {
   const std::string_view source = source_of(options).selector.name;
-  if (source != "webhook" && source != "enqueue") return "it skips time only with --webhook and --enqueue";
+  if (source == "sqs" || source == "lambda") return "it skips no time with --" + std::string(source);
+  if (!options.setting("broker").empty())
+    return "it skips time only on a broker of its own (leave out --broker)";
   if (!options.setting("start").empty()) return "it cannot give its clock to a consumer of --start";
   if (options.copies > 1 || options.copy) return "the copies of --parallel share a server";
   std::vector<std::pair<std::string, std::string>> servers = options.pairs("proxy");
@@ -69,8 +71,7 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
   const auto is_temporary = [](const auto& server) { return server.second == "temporary"; };
   if (!servers.empty() && std::ranges::all_of(servers, is_temporary)) return "";
   return "it can skip the waits for leases and retries only on servers of its own (--database temporary, "
-         "--proxy "
-         "redis=temporary)";
+         "--proxy redis=temporary)";
 }
 
 Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
@@ -162,7 +163,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   std::vector<pid_t> groups;
   for (const ConsumerPointer& each : supervisor_.all()) groups.push_back(each->group);
   Sleepers sleepers(*clock_, groups);
-  const Elapsed long_steps = time_for_long_steps(history, run);
+  const Elapsed long_steps = time_for_long_steps(history, run, on_step != nullptr);
   is_skipping_ = true;
   for (;;) {
     const bool is_still = co_await until_still(sleepers, must_stop);
@@ -183,7 +184,8 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
     run.skipped += step;
     last_step_at_ = loop.now();
     // What a server has to say must arrive before the client's own timeout.
-    if (sleepers.wake(Sleepers::Side::servers, trial_now())) {
+    if (on_step) on_step();
+    if (sleepers.wake(Sleepers::Side::servers, trial_now()) || on_step) {
       const Elapsed limit = loop.now() + pause;
       const std::function<bool()> is_late = [&] { return loop.now() >= limit; };
       co_await until_still(sleepers, is_late);

@@ -53,6 +53,8 @@ class Skipper : private TrialContext {
   // Adds a note with the reason why a wait has taken this much real time.
   void explain_wait(Millis real_time);
 
+  // Runs after each step, before the consumer's timers. A source then sends what has become due.
+  std::function<void()> on_step;
   bool has_verdict = false;    // a failure is confirmed, so later runs need not wait until the horizon
   Millis longest_recovery{0};  // on the trial's clock
 

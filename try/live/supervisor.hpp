@@ -52,7 +52,11 @@ class Supervisor : private TrialContext {
   void skip_output();
   void trace_output(Run& run);
   [[nodiscard]] std::string last_output() const;
-  void watch_output(std::function<void(std::string_view)> reader) { output_->on_output = std::move(reader); }
+  // Returns the reader that it replaces.
+  using OutputReader = std::function<void(std::string_view)>;
+  OutputReader watch_output(OutputReader reader) {
+    return std::exchange(output_->on_output, std::move(reader));
+  }
 
   // Runs the shell command of an option, and returns its output. A failure ends the trial unless `may_fail`.
   Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false,

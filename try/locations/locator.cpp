@@ -63,12 +63,17 @@ Locator::Locator(const SourceContext& context) : SourceContext(context) {
   supervisor.before_launch = [this](Consumer& consumer) { add_preloads(consumer); };
 }
 
-std::vector<FaultSchedule> Locator::schedules(const History& judged) const {
+std::vector<FaultSchedule> Locator::schedules(const History& judged) {
   constexpr std::size_t kMostRuns = 3;
   std::vector<FaultSchedule> schedules;
-  if (!has_preload_) return schedules;
+  if (!has_preload_ && runtime_ == Runtime::other) return schedules;
   TrialAnswer answer = check_history(options, judged);
   add_untested(options, judged, answer);  // for the report's order of rows
+  if (runtime_ == Runtime::go && !has_preload_) {
+    wanted_ = steps_to_locate(answer, judged.fault_free().story);
+    schedules.resize(wanted_.size(), {workload_of(WorkloadKind::plain, 1)});
+    return schedules;
+  }
   for (const Cause& cause : causes_of(answer)) {
     // A concurrent run has no trace, but a run without faults sends the same requests.
     FaultSchedule schedule{workload_of(WorkloadKind::plain, options.jobs_per_run())};
@@ -86,10 +91,13 @@ void Locator::begin_run() {
   const std::string path = write_trial_file(folder + "/locations.log", "");
   file_ = std::ifstream(path, std::ios::binary | std::ios::ate);
   log_.emplace(std::filesystem::current_path());
+  dumps_ = 0;
+  if (!has_preload_) injector.while_held = std::bind_front(&Locator::locate_by_dump, this);
   loop.spawn(end_when_silent(runs_.size()));
 }
 
 void Locator::end_run() {
+  injector.while_held = nullptr;
   read_log();
   const Run& run = history.runs.back();
   LocatedRun& located = runs_.emplace_back(LocatedRun{run.faults, run.story});
@@ -104,10 +112,11 @@ void Locator::end_run() {
 
 std::string Locator::advice_on_missing_lines() const {
   if (!options.locates) return "";
-  if (!has_preload_)
+  if (!has_preload_ && runtime_ == Runtime::other)
     return inspected_points_.empty() && options.setting("start").empty()
                ? ""
-               : "A failure gets its line of code only if the command after -- runs Node or Python. Search "
+               : "A failure gets its line of code only if the command after -- runs Node, Python, Go or a "
+                 "JVM. Search "
                  "your code for the request instead.";
   std::set<MomentKind> seen, located;
   for (const LocatedRun& run : runs_) {
@@ -116,6 +125,12 @@ std::string Locator::advice_on_missing_lines() const {
       if (line.moment && !line.location.empty()) located.insert(line.moment->kind);
     }
   }
+  if (!has_preload_)
+    return runtime_ == Runtime::jvm && !seen.empty() && located.empty()
+               ? "No thread of your code was waiting for these requests, so they have no line. For a JVM, "
+                 "run "
+                 "Ackboard in a folder that contains the sources."
+               : "";
   if (!seen.empty() && located.empty())
     return "No line of code was found. Your command must pass NODE_OPTIONS and PYTHONPATH on to your "
            "consumer, and its clients must not send from native code.";
@@ -186,9 +201,13 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
     return;
   // The process that sends a request may be a child of any launcher, or a worker in another language.
   if (!has_preload_ && history.runs.size() == 1 && !connection.consumer->is_external() &&
-      inspected_points_.insert(point).second)
-    has_preload_ = runs_node_or_python(connection.process()) ||
-                   std::ranges::any_of(main_processes(connection.consumer->group), runs_node_or_python);
+      inspected_points_.insert(point).second) {
+    const pid_t process = connection.process();
+    if (runtime_ == Runtime::other) runtime_ = runtime_of(process);
+    has_preload_ = runs_node_or_python(process) ||
+                   (runtime_ == Runtime::other &&
+                    std::ranges::any_of(main_processes(connection.consumer->group), runs_node_or_python));
+  }
   if (!log_) return;
   read_log();
   ErrorCode closed;
@@ -200,6 +219,20 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
     // The request of a commit lists earlier statements, whose words would mislead the search.
     line.location = log_->take(sender, point == MomentKind::committing ? "commit" : line.request);
   }
+}
+
+Task<> Locator::locate_by_dump(Run& run, ConnectionPointer connection) {
+  constexpr std::size_t kMostDumps = 100;
+  const std::size_t index = run.story.size() - 1;
+  if (!is_own_request(run.story[index], source_of(options)) || dumps_ == kMostDumps) co_return;
+  const bool is_go = runtime_ == Runtime::go;
+  if (is_go && (dumps_ > 0 || step_key(run.story[index]) != step_key(wanted_.at(runs_.size())))) co_return;
+  ++dumps_;
+  const CodeLocation location = co_await stacks_.sender_on(connection);
+  run.story[index].location = location;
+  // A job must not stay in a queue on the user's server.
+  if (is_go && (options.setting("enqueue").empty() || waiter.skipper.is_on())) run.is_stuck = true;
+  loop.notify();
 }
 
 }  // namespace trial

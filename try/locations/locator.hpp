@@ -1,5 +1,6 @@
-// Finds the lines of a Node or Python consumer behind its failures. After the verdict, the first failure of
-// each cause runs again with a preloaded script, which logs the call stack of each write to a socket.
+// Finds the lines of the consumer's code behind its failures. After the verdict, the first failure of each
+// cause runs again. In Node and Python, a preloaded script logs the call stack of each write to a socket, and
+// a JVM gives a thread dump at each request. A dump ends a Go program, so each of its lines takes a run.
 #pragma once
 
 #include <fstream>
@@ -7,6 +8,8 @@
 #include "try/live/source.hpp"
 #include "try/locations/location_log.hpp"
 #include "try/locations/places.hpp"
+#include "try/locations/stack_reader.hpp"
+#include "try/process/program_parts.hpp"
 
 namespace ackboard::trial {
 
@@ -14,8 +17,8 @@ class Locator : private SourceContext {
  public:
   explicit Locator(const SourceContext& context);
 
-  // The runs to repeat. There are none if nothing failed, or if no preload fits the consumer.
-  [[nodiscard]] std::vector<FaultSchedule> schedules(const History& judged) const;
+  // The runs to repeat. There are none if nothing failed, or if the consumer has another runtime.
+  [[nodiscard]] std::vector<FaultSchedule> schedules(const History& judged);
   // Call these around each of those runs, which must start a new process.
   void begin_run();
   void end_run();
@@ -29,9 +32,14 @@ class Locator : private SourceContext {
   [[nodiscard]] std::string advice_on_missing_lines() const;
   void read_log();
   void locate(StoryLine& line, const Connection& connection);
+  Task<> locate_by_dump(Run& run, ConnectionPointer connection);
   Task<> end_when_silent(std::size_t located_runs);
 
   bool has_preload_ = false;  // the fault-free run has shown a process of Node or Python
+  Runtime runtime_ = Runtime::other;
+  StackReader stacks_{*this};
+  std::vector<StoryLine> wanted_;  // in a Go program, one step for each run
+  std::size_t dumps_ = 0;          // in this run
   std::set<MomentKind> inspected_points_;
   std::optional<LocationLog> log_;  // during a run
   std::ifstream file_;

@@ -10,10 +10,6 @@
 namespace ackboard::trial {
 namespace {
 
-using StepKey = std::pair<MomentKind, std::string>;
-
-StepKey step_key(const StoryLine& line) { return {line.moment.value_or(Moment{}).kind, line.request}; }
-
 bool is_of_kind(const StoryLine& line, MomentKind kind) { return line.moment && line.moment->kind == kind; }
 
 // The names that Clue::changed_place can stand for: "billing.orders.status" may end in a table or a column.
@@ -207,6 +203,36 @@ class PlaceFinder {
 };
 
 }  // namespace
+
+bool is_own_request(const StoryLine& line, const SourceKind& source) {
+  const MomentKind point = step_key(line).first;
+  return line.moment && !point_of(point, source).is_inbound && point != MomentKind::connecting &&
+         (party_at(point) != Party::source || point == MomentKind::published);
+}
+
+// Each step gets its index as its line, and add_places() chooses among them. A request that a payment sends
+// twice can come from two lines, so it gets none.
+std::vector<StoryLine> steps_to_locate(TrialAnswer answer, std::vector<StoryLine> story) {
+  constexpr std::size_t kMostSteps = 4;
+  std::erase_if(story, [&](const StoryLine& line) {
+    return !line.moment || line.moment->job != 1 || !is_own_request(line, *answer.source);
+  });
+  for (std::uint32_t index = 0; index < story.size(); ++index) {
+    if (std::ranges::count(story, step_key(story[index]), step_key) == 1)
+      story[index].location = {{"", index}};
+  }
+  add_places(answer, {LocatedRun{{}, story}});
+  std::vector<StoryLine> steps;
+  std::set<std::uint32_t> taken;
+  for (const Cause& cause : causes_of(answer)) {
+    for (const CodePlace& place : cause.runs.front()->places) {
+      if (!place.location.empty() && steps.size() < kMostSteps &&
+          taken.insert(place.location.front().line).second)
+        steps.push_back(story.at(place.location.front().line));
+    }
+  }
+  return steps;
+}
 
 void add_places(TrialAnswer& answer, std::vector<LocatedRun> runs) {
   for (const LocatedRun& run : runs) {

@@ -218,7 +218,7 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
 
 Launched launch(const Launch& given, const ProcessGuard& guard) {
   SharedClock* const clock = SharedClock::current();
-  const Launch what = clock == nullptr ? given : clock->with_clock(given);
+  const Launch what = clock == nullptr || given.keeps_real_time ? given : clock->with_clock(given);
   std::vector<std::string> command = what.command, environment = merged_environment(what);
   environment.push_back(std::string(kMark) + guard.folder());
   const std::vector<char*> words = pointers_to(command), variables = pointers_to(environment);
@@ -241,7 +241,7 @@ Launched launch(const Launch& given, const ProcessGuard& guard) {
     guard.forget(child);
   }
   close(report[0]);
-  if (clock != nullptr && launched.fault == 0) clock->adopt(child);
+  if (clock != nullptr && launched.fault == 0) clock->adopt(child, given.keeps_real_time);
   return launched;
 }
 
@@ -337,14 +337,14 @@ std::string socket_between(std::uint16_t port, std::uint16_t peer_port, pid_t gr
   return "";
 }
 
-bool has_open(pid_t process, const std::string& name) {
-  std::error_code failed;
-  for (const auto& entry :
-       std::filesystem::directory_iterator("/proc/" + std::to_string(process) + "/fd", failed)) {
-    if (std::filesystem::read_symlink(entry.path(), failed) == name && !failed) return true;
+int descriptor_with_name(pid_t process, const std::string& name) {
+  for (const auto& [descriptor, target] : open_files(process)) {
+    if (target == name) return descriptor;
   }
-  return false;
+  return -1;
 }
+
+bool has_open(pid_t process, const std::string& name) { return descriptor_with_name(process, name) >= 0; }
 
 }  // namespace
 
@@ -398,6 +398,21 @@ pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
     if (std::find(holders.begin(), holders.end(), parent) == holders.end()) return holder;
   }
   return -1;
+}
+
+int descriptor_between(std::uint16_t port, std::uint16_t peer_port, pid_t process) {
+  return descriptor_with_name(process, socket_between(port, peer_port, process));
+}
+
+std::vector<std::pair<int, std::string>> open_files(pid_t process) {
+  std::vector<std::pair<int, std::string>> files;
+  std::error_code gone;
+  std::filesystem::directory_iterator entry("/proc/" + std::to_string(process) + "/fd", gone);
+  for (; entry != end(entry); entry.increment(gone)) {
+    std::string target = std::filesystem::read_symlink(*entry, gone);
+    if (!gone) files.emplace_back(std::stoi(entry->path().filename()), std::move(target));
+  }
+  return files;
 }
 
 bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group) {

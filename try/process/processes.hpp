@@ -55,6 +55,7 @@ struct Launch {
   int output = -1;                                               // a descriptor for both its streams
   int errors = -1;                                               // another for the second one, if not -1
   std::function<void()> before_exec{};  // runs in the new process, so it must be async-signal-safe
+  bool keeps_real_time = false;  // it does not read the SharedClock, which still waits for it to be idle
 };
 
 struct Launched {
@@ -90,6 +91,11 @@ void kill_group(pid_t group);
 // Who has the TCP connection from that port to the other, of that group; of those who have inherited it, the
 // eldest. -1: nobody, or this system does not tell.
 pid_t holder_of(std::uint16_t port, std::uint16_t peer_port, pid_t group);
+
+// The process's descriptor for that connection, or -1.
+int descriptor_between(std::uint16_t port, std::uint16_t peer_port, pid_t process);
+// Each descriptor of a process, with its path or a name such as "socket:[123]".
+std::vector<std::pair<int, std::string>> open_files(pid_t process);
 
 // Whether a process of the group has that connection. False if this system does not tell.
 bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group);

@@ -1,7 +1,6 @@
 // Finds the payment of a read that names none, such as the lookup of a plan or a lock on a shared row.
 #pragma once
 
-#include "try/process/clock/shared_clock.hpp"
 #include "try/process/consumer.hpp"
 #include "try/services/unnamed_writes.hpp"
 
@@ -33,21 +32,9 @@ class UnnamedReads {
     std::size_t at_work = 0, idle = 0;
   };
 
-  // How far the trial's clock has moved in the last `real_time`.
-  static Elapsed with_skips(Elapsed real_time) {
-    const SharedClock* const clock = SharedClock::current();
-    if (clock == nullptr) return real_time;
-    const Elapsed start = std::chrono::system_clock::now().time_since_epoch() - real_time;
-    for (std::size_t count = clock->file().step_count; count > 0; --count) {
-      const auto& [made_at, offset] = clock->file().steps[count - 1];
-      if (Elapsed(made_at) < start) return real_time + skipped_time - Elapsed(offset);
-    }
-    return real_time + skipped_time;
-  }
-
   // The time counts from the last other step, so that reads alone cannot prolong a payment.
   static bool is_at_work(const Job& job, Elapsed now) {
-    return has_named_late_step(job) && with_skips(now - job.last_seen_at) <
+    return has_named_late_step(job) && now - job.last_seen_at + skipped_time - job.skipped_at_step <
                                            (job.is_out ? Timeouts::kGrace : Timeouts::kBlockedInBaseline);
   }
 

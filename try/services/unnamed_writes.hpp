@@ -123,11 +123,9 @@ class UnnamedWrites {
   bool follows_named_step(const Job& job, Elapsed now) {
     const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(),
                                    [](const Sight& each) { return !is_unnamed_read(each.kind); });
-    if (last == job.sights.rend() || !(is_unnamed_step(last->kind) || is_sqlite_write(last->kind))) {
-      if (std::exchange(named_step_at_, job.last_seen_at) != job.last_seen_at)
-        skipped_at_step_ = skipped_time;
-    }
-    const Elapsed gap = now - named_step_at_ + skipped_time - skipped_at_step_;
+    if (last == job.sights.rend() || !(is_unnamed_step(last->kind) || is_sqlite_write(last->kind)))
+      named_step_at_ = job.last_seen_at + job.skipped_at_step;
+    const Elapsed gap = now + skipped_time - named_step_at_;
     if (has_worker_ || has_stored_queue_) return gap < Timeouts::kBlockedInBaseline;
     return has_named_late_step(job) && gap < Timeouts::kWarmUp;
   }
@@ -149,7 +147,7 @@ class UnnamedWrites {
 
   Traits& traits_;
   bool has_stored_queue_, has_worker_;
-  Elapsed named_step_at_{0}, skipped_at_step_{0};
+  Elapsed named_step_at_{0};  // on the trial's clock
   JobId waiting_job_ = 0;
   std::map<std::string, std::size_t> repeats_;                       // by form, for that job
   std::map<std::string, IdleWrite> idle_;                            // by form

@@ -57,6 +57,8 @@ class RunComparison {
     const bool is_declined = job_.role == JobRole::declined && run_.has_hit();
     if (run_.has_sent(job_) && job_.account == 0 && (job_.can_succeed() || is_declined))
       compare_payment(is_declined);
+    // A parked payment may leave any record of its failure, but must repeat nothing.
+    if (!job_.parked_in.empty()) std::erase_if(found_, [](const Deviation& each) { return !each.is_copy; });
     const auto first = std::ranges::find_if(run_.jobs, [this](const Job& each) { return run_.owes(each); });
     if (&job_ == (first == run_.jobs.end() ? &run_.jobs.front() : &*first)) {
       if (run_.account) compare_account();

@@ -52,6 +52,7 @@ enum class Clue : std::uint8_t {
   taken_job,             // its queue still shows the payment's job as taken by a worker; the place
   unstored_job,          // the fault hit a job that had been popped, and was in no store
   early_job,             // the job was added inside a transaction, and the fault delayed the commit
+  exhausted_retries,     // the consumer gave up during a long outage; how often and how long it had tried
 };
 
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.

@@ -70,9 +70,14 @@ void EvidenceLines::show_request(const Request& request, const std::string& when
   // Deliveries have numbers only while one message is delivered again and again.
   const bool has_copies =
       !job_.seen_of_copy.empty() || !run_.is_serial() || run_.unusual_wave != 0 || run_.reference != 0;
+  // With --enqueue, each read of a job counts as an attempt, so only the attempts with a request get a
+  // number.
+  std::set<std::uint32_t> attempts;
+  for (const Request& each : job_.requests) attempts.insert(std::min(each.delivery, request.delivery));
+  const std::size_t delivery = job_.seen.contains(MomentKind::delivered) ? request.delivery : attempts.size();
   show((other != nullptr ? "Payment " + std::to_string(other->number)
         : has_copies     ? "Request"
-                         : "Delivery " + std::to_string(request.delivery)) +
+                         : "Delivery " + std::to_string(delivery)) +
        when + ": " + text);
 }
 

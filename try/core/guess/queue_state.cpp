@@ -24,6 +24,12 @@ bool can_be_state(const std::string& value) {
          (value.size() <= kLongestWord && value.find_first_of("0123456789") == value.npos);
 }
 
+bool has_amount(const RowChange& row) {
+  return std::ranges::any_of(row.after, [&](const auto& cell) {
+    return role_of_column(row.place, cell.first) == ColumnRole::amount;
+  });
+}
+
 bool names_state(const std::string& column) {
   return column.find('.') == column.npos && has_word(column, " status state ");
 }
@@ -179,17 +185,23 @@ void QueueState::learn_side_places(const RowChange& entry, const RowChanges& row
                : cell.second == id && boost::iends_with(cell.first, "id") && cell.first.size() > 2;
   };
   for (const RowChange& row : rows) {
-    const auto is_amount = [&](const auto& cell) {
-      return role_of_column(row.place, cell.first) == ColumnRole::amount;
-    };
     if (row.owner == 0 && !id.empty() && !homes_.contains(row.place) &&
         row.place.store == entry.place.store &&
         name_space_of(row.place.name) == name_space_of(entry.place.name) &&
         (is_index_of_jobs(row, entry.place, id) ||
-         (std::ranges::any_of(row.after, has_id) && std::ranges::none_of(row.after, is_amount) &&
+         (std::ranges::any_of(row.after, has_id) && !has_amount(row) &&
           role_of_place(row.place, {}, {}) != PlaceRole::business)))
       side_places_.insert(row.place);
   }
+}
+
+// A result or an error may be stored only after a fault, and a job that is popped at once is never in a row.
+bool QueueState::is_side_row(const RowChange& row, const PoppedIds& ids) const {
+  if (side_places_.contains(row.place)) return true;
+  std::string id = cell_or_empty(row.after, row.after.contains("member") ? "member" : "key");
+  id.erase(0, id.find_last_of(":.") + 1);
+  return row.owner == 0 && !has_amount(row) && ids.contains(id) &&
+         name_space_of(ids.at(id)) == name_space_of(row.place.name);
 }
 
 // A counter of the application can equal the key too, so the query that finds a job must read the column.

@@ -6,6 +6,7 @@
 
 #include "try/core/history.hpp"
 #include "try/core/known_queues.hpp"
+#include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
 
@@ -57,6 +58,8 @@ class QueueState {
                        const std::function<bool(const StorePlace&)>& is_kept) const;
   // Places that seem to belong to an inferred queue, although they hold no job.
   [[nodiscard]] const std::set<StorePlace>& side_places() const { return side_places_; }
+  // Whether the row is in such a place, or is filed under the ID that a queue gave to a popped job.
+  [[nodiscard]] bool is_side_row(const RowChange& row, const PoppedIds& ids) const;
 
  private:
   using Marks =

@@ -127,6 +127,8 @@ class StoreComparison {
     for (const auto& [place, expected] : state_.own) {
       Differences differences =
           compare_place(state_, expected, sum_at(actual, place), {run_.owes(job) ? 1.0 : 0.0, 1});
+      if (!job.parked_in.empty())
+        std::erase_if(differences, [](const Difference& each) { return each.kind != Kind::repeated; });
       confirm_lost_rows(differences, expected);
       if (has_natural)
         allow_older_event(differences, expected, sum_at(actual, place), sum_at(natural, place));

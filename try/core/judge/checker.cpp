@@ -10,6 +10,7 @@
 #include "try/core/judge/contract_coverage.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/message_effects.hpp"
+#include "try/core/judge/outages.hpp"
 #include "try/core/judge/progress.hpp"
 #include "try/core/judge/questions.hpp"
 #include "try/core/judge/recovery.hpp"
@@ -34,7 +35,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.exhausts_pool = run.pace == Pace::saturated;
   row.name = run.name(source);
   row.request = request_at_fault(run);
-  row.story = run.story;
+  row.story = without_repeated_attempts(run);
   row.never_started = run.end == RunEnd::exit_limit && run.is_serial() && !run.is_reused &&
                       run.moments.empty() && options.setting("enqueue").empty();
   row.horizon = run.horizon;
@@ -50,6 +51,9 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   judge_open_questions(options, history, run, differences, row);
   if (row.outcome != Outcome::holds || !differences.empty())
     add_evidence(options, history, run, differences, row);
+  if (row.outcome == Outcome::lost && run.outage.errors > 1 && !run.is_stuck &&
+      !exhausted_retries(run).empty())
+    row.clues[Clue::exhausted_retries] = exhausted_retries(run);
   return row;
 }
 
@@ -167,7 +171,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.unseen_effects.assign(history.traits.unseen_effects.begin(), history.traits.unseen_effects.end());
   answer.other_servers.assign(history.traits.other_servers.begin(), history.traits.other_servers.end());
   answer.queue_library = history.stores.queue_library;
-  answer.advice_on_loss = history.traits.advice_on_loss;
+  answer.client_library = history.traits.client_library;
   answer.repeatable_operations = history.traits.repeatable_operations;
   answer.mail_like_operations = history.traits.mail_like_operations;
   answer.auto_ack = history.traits.auto_ack;
@@ -216,6 +220,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
       });
   add_notes(options, history, answer);
   answer.recovery = recovery_sentences(history, *answer.source);
+  describe_outages(history, answer);
   (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);
   if (!history.stores.queue_places.empty())
     answer.ignored.push_back("the queue's own state: " + boost::join(history.stores.queue_places, ", "));

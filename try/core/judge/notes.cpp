@@ -186,9 +186,10 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   limit(true, "crashes around file writes or calls to services without --proxy");
   gap(!options.setting("skip").empty(), "the faults in --skip: " + options.setting("skip"));
   limit(options.wait == Millis(0), "your timeouts and delayed retries (add --wait 10s)");
-  limit(
-      true,
-      "records that expire after more than a day or by a server's own timer, retry limits and long outages");
+  limit(true,
+        std::string("records that expire after more than a day or by a server's own timer, ") +
+            (traits.further.has_long_outage ? "a broker's delivery limit and longer outages (raise --outage)"
+                                            : "retry limits and long outages"));
   limit(!answer.source->not_tested.empty(), answer.source->not_tested);
   std::set<std::string> gaps = traits.gaps;
   for (const Run& run : finished_runs(history)) gaps.insert(gap_of(options, history, run));

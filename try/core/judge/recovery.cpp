@@ -23,7 +23,7 @@ std::string delay_sentence(const History& history, const SourceKind& source) {
   Millis after_crash{0}, after_error{0};
   for (const Run& run : finished_runs(history)) {
     if (run.skipped == Elapsed(0) || run.faults.size() != 1 || !run.is_serial() || run.is_stuck ||
-        run.horizon > Millis(0) || run.awaited_restart ||
+        run.horizon > Millis(0) || run.awaited_restart || run.outage.errors > 0 ||
         !std::ranges::all_of(run.jobs, &std::set<std::string>::empty, &Job::missed))
       continue;
     const FaultAction action = run.faults.front().action;

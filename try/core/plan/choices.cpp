@@ -102,6 +102,8 @@ bool Choices::can_send(WorkloadKind workload) const {
 bool Choices::can_repeat() const { return can_.republishes || !source.has_queue; }
 
 bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
+  if (kind.spread == Spread::dependency && (!can_.has_long_outage || is_unnamed_step(point.moment.kind)))
+    return false;
   if (kind.error == ErrorKind::deadlock && (!can_.deadlocks || point.durability == Durability::read))
     return false;
   const ServiceError* const error = point_of(point.moment.kind, source).error_of(kind.error);

@@ -29,6 +29,8 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
   if (std::ranges::any_of(finished_runs(choices.history), is_wanted)) return;
   std::vector<std::string> names;
   std::vector<std::string> actions, points;
+  constexpr std::size_t kMostExamples = 3;
+  std::map<std::string, std::vector<std::string>> examples;  // by action
   const auto note = [](std::vector<std::string>& list, std::string_view word) {
     if (std::ranges::count(list, word) == 0) list.emplace_back(word);
   };
@@ -39,6 +41,7 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
       if (name == wanted) return;
       if (schedule.pace != Pace::serial) continue;
       note(actions, action_words(schedule.faults.back().action).name);
+      examples[std::string(action_words(schedule.faults.back().action).name)].push_back('"' + name + '"');
       note(points, point_of(schedule.faults.back().moment.kind, choices.source).name);
     }
   }
@@ -46,6 +49,11 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
       choices.history.finished.empty() ? wanted.substr(0, wanted.find(", then ")) : wanted;
   plan.nearest = nearest_name(unknown, std::vector<std::string_view>(names.begin(), names.end()));
   plan.error = "there is no fault \"" + choices.options.fault + "\".";
+  // An action may have only a few of the points.
+  for (const std::string& action : actions) {
+    if (wanted.starts_with(action + " ") && examples[action].size() <= kMostExamples)
+      plan.error += " The action " + action + " has only " + listed(examples[action]) + ".";
+  }
   if (!names.empty())
     plan.error += " Each job has these actions, which `ackboard try --help` explains: " + listed(actions) +
                   ". Its points are " + listed(points) + ". An example is \"" + names.front() + '"';

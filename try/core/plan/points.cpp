@@ -87,6 +87,16 @@ bool is_left_to_library(const History& history, const TrialFault& fault) {
                                   fault.action != FaultAction::fail);
 }
 
+// An operation is "POST api.example.com/v1/mail" at a mock, and "PutItem to dynamodb" at a proxy.
+std::pair<Party, std::string> dependency_of(const Sight& request) {
+  const Party party = party_at(request.kind);
+  if (party == party_at(MomentKind::queried) || party == party_at(MomentKind::mailing)) return {party, ""};
+  const std::string& operation = request.operation;
+  const std::string start =
+      party == party_at(MomentKind::requested) ? operation.substr(0, operation.find('/')) : operation;
+  return {party, start.substr(start.rfind(' ') + 1)};
+}
+
 bool follows_write(const InjectionPoint& point) {
   return point.is_inbound && point.kind != MomentKind::delivered;
 }

@@ -35,4 +35,7 @@ std::optional<Moment> retry_with_same_key(const Run& run);
 // counter.
 bool may_depend_on_process_age(const History& history);
 
+// Equal for the requests that go to one database, server or API.
+std::pair<Party, std::string> dependency_of(const Sight& request);
+
 }  // namespace ackboard::trial

@@ -114,6 +114,7 @@ class Singles {
   [[nodiscard]] bool is_new_case(const TrialFault& fault) const {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.interleaves) return true;
+    if (kind.spread == Spread::dependency) return is_first_request_to_dependency(kind, fault.moment);
     if (is_unnamed_read(fault.moment.kind) && is_read_in_loop(fault.moment)) return false;
     if (kind.rival == Form::older) return !older_points_.empty();
     if (kind.rival == Form::siblings) return !sibling_steps_.empty();
@@ -129,6 +130,17 @@ class Singles {
     const Run* const run =
         choices_.run_of({FaultAction::fail, {MomentKind::requested, fault.moment.job, fault.moment.count}});
     return run != nullptr && (!choices_.options.provider.knows_keys || !retry_with_same_key(*run));
+  }
+
+  [[nodiscard]] bool is_first_request_to_dependency(const FaultKind& kind, const Moment& moment) const {
+    const Run& run = choices_.history.fault_free();
+    for (const Point& point : points_of(run)) {
+      const Sight& sight = sight_at(run, point.moment);
+      if (dependency_of(sight) == dependency_of(sight_at(run, moment)) && !sight.queue.is_of_library &&
+          choices_.allows(kind, point) && !is_one_time_point(choices_.history, point.moment))
+        return point.moment == moment;
+    }
+    return false;
   }
 
   [[nodiscard]] bool is_read_in_loop(const Moment& moment) const {

@@ -102,9 +102,11 @@ Launch SharedClock::with_clock(Launch what) const {
   return what;
 }
 
-const std::vector<pid_t>& SharedClock::launched() {
+const std::map<pid_t, bool>& SharedClock::launched() {
   // Each leads its own group until it has been reaped.
-  std::erase_if(launched_, [](pid_t each) { return getpgid(each) != each || parent_of(each) != getpid(); });
+  std::erase_if(launched_, [](const auto& each) {
+    return getpgid(each.first) != each.first || parent_of(each.first) != getpid();
+  });
   return launched_;
 }
 

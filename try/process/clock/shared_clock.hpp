@@ -1,6 +1,8 @@
 // The clock of a trial that can skip time. While it exists, each process that launch() starts reads it.
 #pragma once
 
+#include <map>
+
 #include "try/core/timeouts.hpp"
 #include "try/process/clock/clock_file.hpp"
 #include "try/process/processes.hpp"
@@ -28,9 +30,9 @@ class SharedClock {
 
   // launch() calls these around the start of a process.
   [[nodiscard]] Launch with_clock(Launch what) const;
-  void adopt(pid_t process) { launched_.push_back(process); }
-  // The launched processes that may still exist.
-  const std::vector<pid_t>& launched();
+  void adopt(pid_t process, bool keeps_real_time) { launched_[process] = keeps_real_time; }
+  // The launched processes that may still exist, each with Launch::keeps_real_time.
+  const std::map<pid_t, bool>& launched();
 
   [[nodiscard]] ClockFile& file() const { return *file_; }
   [[nodiscard]] const std::string& name() const { return name_; }  // of the file
@@ -44,7 +46,7 @@ class SharedClock {
   ProcessGuard guard_;
   std::string name_, preload_, error_;
   ClockFile* file_ = nullptr;
-  std::vector<pid_t> launched_;
+  std::map<pid_t, bool> launched_;
 };
 
 }  // namespace ackboard::trial

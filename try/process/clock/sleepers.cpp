@@ -143,7 +143,8 @@ void Sleepers::find_threads() {
     for (const pid_t group : consumers_) {
       for (const pid_t process : processes_of(group)) add_tree(process, Side::consumers, found, threads);
     }
-    for (const pid_t process : clock_.launched()) add_tree(process, Side::servers, found, threads);
+    for (const auto& [process, keeps_real_time] : clock_.launched())
+      add_tree(process, keeps_real_time ? Side::real_time : Side::servers, found, threads);
   }
   processes_ = std::move(found);
   std::ranges::sort(threads);
@@ -233,6 +234,7 @@ Sleepers::Waits Sleepers::waits() {
       continue;
     }
     Process& process = processes_.at(thread.process);
+    if (process.side == Side::real_time) continue;
     const bool has_run = thread.last_call.empty();  // and so it may have executed another program
     if ((has_run || process.program.empty()) && std::exchange(checked, thread.process) != thread.process)
       check_process(thread.process, process);

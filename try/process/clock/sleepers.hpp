@@ -24,7 +24,7 @@ class ProcFile {
 
 class Sleepers {
  public:
-  enum class Side : std::uint8_t { servers, consumers };
+  enum class Side : std::uint8_t { servers, consumers, real_time };
 
   // Every process that the clock has launched is a server, unless it leads one of these groups.
   Sleepers(SharedClock& clock, std::vector<pid_t> consumers)

@@ -566,6 +566,7 @@ class AnyProxy : public Service, private ServiceContext {
           request.sight.queue.is_of_library ||
           (!words.empty() && library_of(history.stores, {link.target.name, redis_key_form(words.front())}));
       request.sight.queue.moves_job = true;
+      if (words.size() > 1) add_popped_ids(recorder.popped_ids, words.front(), words[1]);
     }
     if (unnamed_.has_stored_queue())
       count_delivery(recorder.run_of(*named), *named, request.sight.queue.is_of_library);

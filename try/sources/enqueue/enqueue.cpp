@@ -296,7 +296,8 @@ class EnqueueSource : public Source, private SourceContext {
       }
       const bool has_finished = std::erase_if(jobs, [](const Job* job) { return job->is_settled; }) > 0;
       if (has_finished) wait.learn_recovery();
-      if (has_finished || run.is_duplicating || run.is_stalled || std::exchange(hits, run.hits) != run.hits)
+      if (has_finished || run.outage.awaits_retry || run.is_duplicating || run.is_stalled ||
+          std::exchange(hits, run.hits) != run.hits)
         wait.restart();
       if (jobs.empty()) break;
       const std::string trouble = "the queue still holds " + jobs.front()->name();
@@ -350,6 +351,7 @@ const SourceKind Enqueue::kKind{
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<EnqueueSource>,
-    .before_duplicate = ", freezes its process until its lock on the job expires,"};
+    .before_duplicate = ", freezes its process until its lock on the job expires,",
+    .consumer_redelivers = true};
 
 }  // namespace ackboard::trial

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/outages.hpp"
 #include "try/core/popped_jobs.hpp"
 #include "try/core/values.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
@@ -90,7 +91,9 @@ bool StoredQueue::is_open(const Job& job) {
       loop.now_with_skips() - given_up_at_.try_emplace(job.id, loop.now_with_skips()).first->second >
           Timeouts::kLateEffect;
   // Only an interrupted job can wait for a retry. Another may end in a state such as "duplicate".
-  const bool may_retry = job.can_succeed() && !outwaited_.contains(job.id) &&
+  const bool is_parked =
+      !exhausted_retries(run).empty() && !run.outage.awaits_retry && watch_.due_later(job).empty();
+  const bool may_retry = job.can_succeed() && !is_parked && !outwaited_.contains(job.id) &&
                          !std::ranges::all_of(run.faults, is_extra, &TrialFault::action);
   return std::ranges::any_of(entries, [&](const QueueEntry& entry) {
     if (entry.status == QueueEntry::Status::unusual) return may_retry;
@@ -136,7 +139,14 @@ std::optional<Millis> StoredQueue::rest_for(const Job& job) const {
   const bool may_follow = std::ranges::any_of(entries, [](const QueueEntry& each) {
     return each.library != nullptr || QueueState::looks_unfinished(each);
   });
-  return may_follow ? std::max(Timeouts::kLateEffect, options.wait) : Timeouts::kBlockedInBaseline;
+  // A handler may pause between its claim and its work, and the claim need not show in the job's row.
+  const bool has_worked = std::ranges::any_of(watch_.rows(), [&](const RowChange& row) {
+    return row.owner == job.id && std::ranges::none_of(entries, [&](const QueueEntry& each) {
+             return each.row.place == row.place && !state.is_taken(each);
+           });
+  });
+  return may_follow || (!entries.empty() && !has_worked) ? std::max(Timeouts::kLateEffect, options.wait)
+                                                         : Timeouts::kBlockedInBaseline;
 }
 
 void StoredQueue::accept_end(const Job& job) {

@@ -49,6 +49,7 @@ class KafkaSource : public Source, private SourceContext {
                                      headers_option_error(options)}) {
       if (!error.empty()) loop.refuse(error);
     }
+    waiter.skipper.on_step = [this] { loop.notify(); };  // a long poll may have ended
     if (options.replicas == 1)
       loop.refuse(
           "--replicas 1 applies only to webhooks: Kafka can move a partition while its old owner is still "
@@ -96,8 +97,9 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   Task<> until_commit_timer(Job& job) override {
-    const Elapsed end = loop.now() + commit_patience();
-    while (!job.is_settled && loop.is_ok() && loop.now() < end) co_await loop.changed();
+    const Skipper::Hold release = waiter.skipper.release_paused_request();
+    const Condition is_committed = [&job] { return job.is_settled; };
+    co_await waiter.idle_for(recorder.run_of(job), commit_patience(), is_committed);
   }
 
   Task<> stop_deliveries() override {
@@ -127,7 +129,8 @@ class KafkaSource : public Source, private SourceContext {
         records.back().headers[header.key()] = plain_text(header.value());
     }
     return kafka::encode_batch(
-        records, std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch()));
+        records,
+        std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch() + skipped_time));
   }
 
   Task<> produce(Run& run, std::vector<Message> messages) {
@@ -210,9 +213,9 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   // How long the consumer may be silent once it has fetched all records.
-  [[nodiscard]] Millis patience_at_end(const Run& run, const std::vector<LogEntry*>& open) const {
+  [[nodiscard]] Millis patience_at_end(Run& run, const std::vector<LogEntry*>& open) const {
     if (std::ranges::any_of(open, &LogEntry::is_from_consumer))
-      return std::max(Timeouts::kLease, options.wait);
+      return waiter.patience(run).limit(std::max(Timeouts::kLease, options.wait));
     const bool lacks_work = std::ranges::any_of(
         open, [this](const LogEntry* each) { return !missing_effects(history, *each->job).empty(); });
     const bool may_be_retrying = open.size() > 1 || (lacks_work && open.front()->job->attempts > 1) ||
@@ -267,6 +270,11 @@ class KafkaSource : public Source, private SourceContext {
       bool has_stopped = !run.is_duplicating && silence >= patience_at_end(run, open);
       if (has_stopped) has_stopped = co_await is_idle(run, consumer);
       if (has_stopped) co_return resolve_uncommitted(run, open, *consumer);
+      if (waiter.patience(run).skips()) {
+        const Millis left = std::max(patience_at_end(run, open) - silence, Timeouts::kFastPoll);
+        co_await waiter.skipper.pass(run, Timeouts::kFastPoll, left);
+        co_return !run.is_stuck;
+      }
     } else if ((*next)->released_to == owner_of(**next, consumer)) {
       events.gives_up(consumer, {"it stopped fetching before " + (*next)->job->name(), Timeouts::kLease});
     } else if (!run.is_stalled && (!run.is_duplicating || (*next)->holder)) {
@@ -338,6 +346,7 @@ const SourceKind Kafka::kKind{
     .make = make_source<KafkaSource>,
     .before_duplicate = ", revokes its partitions in a rebalance",
     .retry_window = "Kafka keeps a record for 7 days by default.",
-    .retry_hours = 7 * 24};
+    .retry_hours = 7 * 24,
+    .consumer_redelivers = true};
 
 }  // namespace ackboard::trial

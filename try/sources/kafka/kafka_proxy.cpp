@@ -39,11 +39,6 @@ Fields offered_versions(bool is_understood) {
   return response;
 }
 
-// KafkaJS has no enable.auto.commit, and commits only the offsets of the records that it counts as resolved.
-constexpr std::string_view kKafkaJsAdvice =
-    "In KafkaJS, await the work in eachMessage or eachBatch and let its errors propagate. Call resolveOffset "
-    "or commitOffsets only after a record's work has succeeded.";
-
 // Other clients call their assignment strategies "range", "roundrobin" and the like.
 bool is_from_kafkajs(const Fields& join) {
   const Fields& protocols = join.at("protocols");
@@ -130,7 +125,7 @@ Task<Fields> Proxy::respond(ApiKey key, Fields request, ConnectionPointer connec
     case ApiKey::find_coordinator:
       co_return own_address(*connection);
     case ApiKey::join_group:
-      if (is_from_kafkajs(request)) traits.advice_on_loss = kKafkaJsAdvice;
+      if (is_from_kafkajs(request)) traits.client_library = "KafkaJS";
       co_return co_await coordinator_.join(request, connection);
     case ApiKey::sync_group:
       co_return co_await coordinator_.sync(request);
@@ -238,7 +233,7 @@ Task<std::vector<LogEntry*>> Proxy::fetch_partition(PartitionName name, Fields& 
   }
   if (entries.empty()) co_return entries;
   const LogEntry& next = *entries.front();
-  if (next.due > loop.now() || (next.is_uncommitted() && next.released_to != consumer))
+  if (next.due > loop.now_with_skips() || (next.is_uncommitted() && next.released_to != consumer))
     co_return std::vector<LogEntry*>();
   const Fields request = object_with("offset", next.offset);
   const Fields result = co_await broker_.call_partition(ApiKey::fetch, name, request);
@@ -264,9 +259,9 @@ Task<Fields> Proxy::fetch(Fields request, ConnectionPointer connection) {
   polls_without_input_ =
       std::ranges::count(wanted, input, &PartitionFields::name) > 0 ? 0 : polls_without_input_ + 1;
   const Elapsed end =
-      loop.now() + (polls_without_input_ == 1 ? Timeouts::kFastPoll
-                                              : std::clamp(Millis(number_at(request, "wait")),
-                                                           Timeouts::kPoll, Timeouts::kSlowPoll));
+      loop.now_with_skips() + (polls_without_input_ == 1 ? Timeouts::kFastPoll
+                                                         : std::clamp(Millis(number_at(request, "wait")),
+                                                                      Timeouts::kPoll, Timeouts::kSlowPoll));
   std::vector<LogEntry*> entries;
   for (const PartitionFields& each : wanted) {
     Partition* const partition = co_await log_of(*consumer->run).partition(each.name);
@@ -279,7 +274,9 @@ Task<Fields> Proxy::fetch(Fields request, ConnectionPointer connection) {
     }
     const bool has_error = std::ranges::any_of(
         wanted, [](const PartitionFields& each) { return each.fields.contains("error"); });
-    if (!entries.empty() || has_error || loop.now() >= end || connection->socket.available(closed) > 0) break;
+    if (!entries.empty() || has_error || loop.now_with_skips() >= end ||
+        connection->socket.available(closed) > 0)
+      break;
     co_await loop.changed();
   }
   std::erase_if(entries, [](const LogEntry* entry) { return entry->job == nullptr; });
@@ -287,7 +284,8 @@ Task<Fields> Proxy::fetch(Fields request, ConnectionPointer connection) {
     Job& job = *entry->job;
     if (entry->holder == consumer) ++job.seeks;
     const bool is_awaited = injector.has_lasting_error(job) || recorder.run_of(job).has_hopeless_job();
-    if (++job.attempts > kQuickDeliveries && !is_awaited) entry->due = loop.now() + Timeouts::kSlowAttempt;
+    if (++job.attempts > kQuickDeliveries && !is_awaited)
+      entry->due = loop.now_with_skips() + Timeouts::kSlowAttempt;
     recorder.run_of(*entry->job).last_delivered = entry->job->number;
     const bool may_pass = co_await injector.at(MomentKind::delivered, entry->job, connection);
     if (!may_pass) co_return Fields();

@@ -54,6 +54,8 @@ struct AmqpLink {
   std::map<std::uint16_t, AmqpChannel> channels;
   std::map<std::uint16_t, AmqpMessage> arriving, publishing;  // by channel
   std::deque<AmqpMessage> held;                               // until it is their turn
+  std::chrono::seconds heartbeat{0};                          // the negotiated timeout; 0 turns it off
+  Elapsed skipped_at_heartbeat = skipped_time;
   bool is_open = false, is_subscribed = false;
   bool is_closing = false, is_closed = false;  // nothing is forwarded any more; the broker has confirmed that
 };

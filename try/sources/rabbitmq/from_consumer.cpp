@@ -75,6 +75,7 @@ Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
     if (link->is_closing) continue;
     const Method method = method_of(*frame);
     link->is_open = link->is_open || method == methods::kOpen;
+    if (method == methods::kTuneOk) link->heartbeat = std::chrono::seconds(fields_of(*frame, 6).number(2));
     if (method == methods::kChannelOpen) link->channels.erase(frame->channel);
     if (method == methods::kChannelClose) close_channel(*link, frame->channel);
     std::optional<AmqpWork>& transaction = link->channels[frame->channel].transaction;

@@ -59,7 +59,7 @@ Launch broker_launch(const std::string& server, const std::string& folder, std::
                      std::uint16_t names_port, std::uint16_t node_port) {
   std::ofstream(folder + "/plugins") << "[].\n";
   gather_modules(server, folder + "/modules");
-  Launch what{.command = {server}, .environment = {}};
+  Launch what{.command = {server}, .environment = {}, .keeps_real_time = true};
   what.environment = {{"HOME", folder},
                       {"ERL_CRASH_DUMP_SECONDS", "0"},  // else one lies in the user's folder
                       {"ERL_EPMD_PORT", std::to_string(names_port)},
@@ -107,7 +107,7 @@ OwnBroker::OwnBroker(const std::function<bool()>& interrupted) {
   }
   address_.port = free_port();
   const std::uint16_t names_port = free_port(), node_port = free_port();
-  Launch names{.command = {}, .environment = {}};
+  Launch names{.command = {}, .environment = {}, .keeps_real_time = true};
   names.command = {"epmd", "-port", std::to_string(names_port), "-address", "127.0.0.1"};
   Launch broker = broker_launch(server, guard_.folder(), address_.port, names_port, node_port);
   broker.output = names.output = open(log_.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);

@@ -36,6 +36,17 @@ std::vector<AmqpLinkPointer> AmqpProxy::links_of(const Consumer& consumer) const
   return links;
 }
 
+void AmqpProxy::send_skipped_heartbeats() {
+  for (const auto& each : links_) {
+    const AmqpLinkPointer link = each.lock();
+    if (!link || !link->is_open || link->is_closing || link->heartbeat.count() == 0 ||
+        4 * (skipped_time - link->skipped_at_heartbeat) < link->heartbeat)
+      continue;
+    link->skipped_at_heartbeat = skipped_time;
+    link->to_consumer.write(bytes_of({Frame::heartbeat, 0, ""}), link);
+  }
+}
+
 bool AmqpProxy::is_at_rest(const Consumer& consumer) const {
   std::vector<AmqpLinkPointer> links = links_of(consumer);
   std::erase_if(links, [](const AmqpLinkPointer& link) { return link->is_closing || !link->is_subscribed; });

@@ -27,6 +27,8 @@ class AmqpProxy : private SourceContext {
   // Purges the queue once the broker has requeued all jobs. New connections wait until that is done.
   void start_purge();
   Task<> until_quiet();
+  // The broker stays on real time, so its heartbeats are missing from the time that is skipped.
+  void send_skipped_heartbeats();
 
   // Whether the consumer reads the queue on one connection, and no message is on its way or unacknowledged.
   [[nodiscard]] bool is_at_rest(const Consumer& consumer) const;

@@ -57,6 +57,7 @@ class RabbitMqSource : public Source, private SourceContext {
     traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
     traits.further.sends_rivals = traits.further.sends_unreadable = true;
     traits.further.renames_duplicates = is_celery_task(options.setting("payload"));
+    waiter.skipper.on_step = [this] { proxy_.send_skipped_heartbeats(); };
   }
 
   Task<> start() override { return queue_.open(); }
@@ -233,6 +234,12 @@ class RabbitMqSource : public Source, private SourceContext {
       if (!is_hopeless && std::ranges::any_of(run.jobs, is_held_retry)) {
         if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
         backlog = {.trouble = "", .patience = retry_patience_, .is_retry = true};
+        if (const Patience wait = waiter.patience(run); wait.skips()) {
+          if (wait.limit(retry_patience_) < idle) backlog.patience = Millis(-1);
+          if (!referee.gives_up(consumer, backlog))
+            co_await waiter.skipper.pass(run, Timeouts::kPoll, wait.limit(retry_patience_));
+          continue;
+        }
       } else if (!is_hopeless && consumer->is_subscribed && idle > ack_timeout && expired != consumer &&
                  !is_held_back(run) && !is_stalled_fresh_payment(history, *run.unsettled())) {
         expired = consumer;
@@ -256,7 +263,7 @@ class RabbitMqSource : public Source, private SourceContext {
     const std::uint32_t before = deliveries_in(run);
     const Elapsed since = loop.now();
     for (Elapsed filled_at = since;;) {
-      Patience wait = waiter.patience(run);
+      Patience wait(*this, waiter.skipper, run, false);  // the broker's delays take real time
       const bool goes_on = co_await waiter.tick(run, wait, Timeouts::kRelayPoll);
       if (!goes_on || run.is_stuck) co_return false;
       const std::string filled = co_await queue_.filled_retry_queue();

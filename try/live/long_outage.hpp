@@ -1,0 +1,36 @@
+// Fails all requests of one payment to one dependency, until the consumer gives up or --outage has passed.
+#pragma once
+
+#include "try/live/waiter.hpp"
+
+namespace ackboard::trial {
+
+class LongOutage : private TrialContext {
+ public:
+  LongOutage(const TrialContext& context, Waiter& waiter);
+
+  // Call this when the job's latest request has received the first error.
+  void begin(Job& job, const ServiceError& error);
+  [[nodiscard]] bool is_on_for(const Job& job) const;
+  // Call this for each later step. Returns the error for the job's latest request, or null.
+  const ServiceError* error_for(const Job& job);
+  // Call this before that error is sent. A retry loop without pauses gets slow errors after a while.
+  Task<> slow_down();
+
+ private:
+  [[nodiscard]] Millis elapsed() const { return std::chrono::floor<Millis>(loop.now_with_skips() - start_); }
+  [[nodiscard]] bool has_left_consumer() const;
+  [[nodiscard]] Millis time_of_last_retry() const;
+  Task<> await_retries(Run& run);
+
+  Waiter& waiter_;
+  std::optional<Millis> given_length_;
+  const Job* job_ = nullptr;
+  const ServiceError* error_ = nullptr;
+  Sight request_;
+  std::uint32_t delivery_ = 0, exits_ = 0;
+  Elapsed start_{0};
+  Millis longest_pause_{0};  // between two attempts
+};
+
+}  // namespace ackboard::trial
