@@ -65,7 +65,7 @@ class Brokers(Trials):
     def test_a_quick_trial_has_one_for_each_dependency(self):
         text = self.trial("kafka 1000 1 drop", PASS, "outlasted an outage of 60 s", "--quick",
                           "--skip", "kill,slow,cut,twin,cross,related,unreadable,decline", fault=None)
-        self.assertRegex(text, "long outage before the charge .* long outage at the query")
+        self.assertRegex(text, r"long outage \(2\)")
 
     def test_heartbeats_continue_while_time_is_skipped(self):
         self.trial("rabbitmq 100 2 drop", PASS, "outlasted an outage of 60 s", fault=PROVIDER)

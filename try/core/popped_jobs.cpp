@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "try/core/compare/runs.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -56,8 +58,15 @@ bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, 
   if (kills && (schedule.pace != Pace::serial || schedule.has_batch())) return was_popped(usual);
   const bool has_library =
       std::ranges::any_of(usual.sights, [](const Sight& each) { return each.queue.is_of_library; });
-  const bool cuts = kind.makes(Move::cut) && (fault.moment.kind == MomentKind::called ||
-                                              (has_library && fault.moment.kind == MomentKind::calling));
+  // A Redis that holds no effect serves only the queue, also that of an unknown library.
+  const bool has_only_queue =
+      std::ranges::none_of(history.fault_free().stores.rows,
+                           [&](const RowChange& row) { return info_at(history, row.place).is_key_value; });
+  const MomentKind point = fault.moment.kind;
+  const bool cuts =
+      kind.makes(Move::cut) &&
+      (point == MomentKind::called || (has_library && point == MomentKind::calling) ||
+       (has_only_queue && history.stores.unread.empty() && party_at(point) == party_at(MomentKind::called)));
   return (kills || cuts) && is_popped_at(history, fault.moment);
 }
 

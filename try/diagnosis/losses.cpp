@@ -46,6 +46,13 @@ Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
   return {"The message is acknowledged before the work is done.", advice_on_loss(answer)};
 }
 
+bool is_silent_until_horizon(const TrialRow& row) {
+  const auto fault = std::ranges::find(row.story, StoryLine::Kind::fault, &StoryLine::kind);
+  return row.horizon > Millis(0) && std::none_of(fault, row.story.end(), [&](const StoryLine& line) {
+           return line.moment && !is_unnamed_step(line.moment->kind) && line.at < row.horizon;
+         });
+}
+
 MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
   if (seen.shows(Clue::lasting_lock))
     return Diagnosis{
@@ -72,6 +79,11 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
             : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
   if (seen.shows(Clue::no_start))
     return Diagnosis{"Your consumer " + seen.text_of(Clue::no_start) + " after the fault."};
+  if (seen.row.faults.size() == 1 && seen.makes(Move::kill) && seen.answer.source->has_queue &&
+      is_silent_until_horizon(seen.row))
+    return Diagnosis{"The job stays in its queue, and the restarted worker never works on it.",
+                     "Look for what a killed process leaves behind, such as a lock file or a claim without "
+                     "an expiry."};
   return std::nullopt;
 }
 

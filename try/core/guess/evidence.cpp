@@ -497,7 +497,8 @@ class EvidenceFinder {
     }
     if (job_.is_settled && takes_lock(last) && !row_.clues.contains(Clue::kept_record))
       row_.clues[Clue::refused_lock];
-    if (last.kind != Request::Kind::commit) lines_.show_request(last, ", at its end");
+    const bool is_repeat = job_.seen.contains(MomentKind::delivered) || last.faults_before > 0;
+    if (last.kind != Request::Kind::commit && is_repeat) lines_.show_request(last, ", at its end");
   }
 
   const TrialOptions& options_;

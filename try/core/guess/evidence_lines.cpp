@@ -79,6 +79,9 @@ void EvidenceLines::show_request(const Request& request, const std::string& when
         : has_copies     ? "Request"
                          : "Delivery " + std::to_string(delivery)) +
        when + ": " + text);
+  if (!request.error.empty() && !request.took_effect &&
+      std::ranges::count(row_.evidence, row_.evidence.back()) > 1)
+    row_.evidence.pop_back();
 }
 
 // The column of interest comes first, and IDs last.
