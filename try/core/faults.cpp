@@ -43,13 +43,15 @@ constexpr std::array kFaultKinds{
               .words = {"late event", "older event arrives last", " received an older event for ",
                         " after the newer one"},
               .stage = Stage::extras,
-              .workload = WorkloadKind::swapped,
+              .workload = WorkloadKind::with_older,
+              .order = "2-1",
               .reference = FaultAction::early_event},
     FaultKind{.action = FaultAction::replay,
               .words = {"replay", "older event arrives again", " received an older event for ",
                         " again after the newer one"},
               .stage = Stage::extras,
-              .workload = WorkloadKind::replayed,
+              .workload = WorkloadKind::with_older,
+              .order = "1-2-1",
               .reference = FaultAction::early_event},
     FaultKind{.action = FaultAction::republish,
               .words = {"republish", "publisher's duplicate", " received the message for ",
@@ -164,7 +166,8 @@ constexpr std::array kFaultKinds{
               .words = {"early event", "older event arrives first", " received an older event for ",
                         " before the newer one"},
               .stage = Stage::extras,
-              .workload = WorkloadKind::in_order,
+              .workload = WorkloadKind::with_older,
+              .order = "1-2",
               .named_at = MomentKind::delivered,
               .reference = FaultAction::early_event},
     FaultKind{.action = FaultAction::second_event_race,
@@ -186,9 +189,9 @@ constexpr std::array kFaultKinds{
               .words = {"late event race", "older event overtakes", " was paused ",
                         ", and an older event for that payment arrived meanwhile"},
               .stage = Stage::races,
-              .workload = WorkloadKind::single,
+              .workload = WorkloadKind::with_older,
+              .order = "2+1",
               .moves = {Move::send_rival},
-              .rival = Form::older,
               .processes = Processes::two_if_possible,
               .reference = FaultAction::early_event},
     FaultKind{
@@ -196,7 +199,8 @@ constexpr std::array kFaultKinds{
         .words = {"early event race", "newer event overtakes", " was handling an older event and was paused ",
                   ", and the newer event arrived meanwhile"},
         .stage = Stage::races,
-        .workload = WorkloadKind::older_alone,
+        .workload = WorkloadKind::with_older,
+        .order = "1+2",
         .moves = {Move::send_rival},
         .processes = Processes::two_if_possible,
         .reference = FaultAction::early_event,
@@ -229,7 +233,8 @@ constexpr std::array kFaultKinds{
               .words = {"second event type", "same purchase, other event types", " received ",
                         ", and then the other events that Stripe sends for the same purchase"},
               .stage = Stage::races,
-              .workload = WorkloadKind::siblings,
+              .workload = WorkloadKind::with_siblings,
+              .order = "1-2",
               .reference = FaultAction::unrelated_event,
               .skipped_with = FaultAction::second_event,
               .needs_clear_harm = true},
@@ -260,7 +265,8 @@ constexpr std::array kFaultKinds{
               .words = {"second event type first", "the other types arrive first", " received ",
                         " after the other events that Stripe sends for the same purchase"},
               .stage = Stage::races,
-              .workload = WorkloadKind::siblings_first,
+              .workload = WorkloadKind::with_siblings,
+              .order = "2-1",
               .named_at = MomentKind::delivered,
               .reference = FaultAction::unrelated_event,
               .form_of = FaultAction::sibling_events,
@@ -269,9 +275,9 @@ constexpr std::array kFaultKinds{
               .words = {"second event type race", "the other types overtake", " was paused ",
                         ", and the other events of that purchase arrived meanwhile"},
               .stage = Stage::batches,
-              .workload = WorkloadKind::single,
+              .workload = WorkloadKind::with_siblings,
+              .order = "1+2",
               .moves = {Move::send_rival},
-              .rival = Form::siblings,
               .processes = Processes::two_if_possible,
               .reference = FaultAction::unrelated_event,
               .form_of = FaultAction::sibling_events,
@@ -281,7 +287,8 @@ constexpr std::array kFaultKinds{
                         " was handling an event of another type and was paused ",
                         ", and the usual event of that purchase arrived meanwhile"},
               .stage = Stage::batches,
-              .workload = WorkloadKind::siblings_alone,
+              .workload = WorkloadKind::with_siblings,
+              .order = "2+1",
               .moves = {Move::send_rival},
               .processes = Processes::two_if_possible,
               .reference = FaultAction::unrelated_event,
@@ -303,6 +310,15 @@ static_assert(is_indexed_by_action());
 std::span<const FaultKind> fault_kinds() { return kFaultKinds; }
 const FaultKind& kind_of(FaultAction action) { return kFaultKinds.at(static_cast<std::size_t>(action)); }
 ActionWords action_words(FaultAction action) { return kind_of(action).words; }
+
+std::string_view message_order(const TrialFault& fault) { return kind_of(fault.action).order; }
+
+Form rival_of(const TrialFault& fault) {
+  const FaultKind& kind = kind_of(fault.action);
+  const std::string_view order = message_order(fault);
+  const std::size_t race = order.find('+');
+  return race == order.npos ? kind.rival : form_in_sequence(kind.workload, order.at(race + 1));
+}
 
 bool prepares(FaultAction action, std::string_view name) {
   return std::ranges::any_of(kFaultKinds, [&](const FaultKind& kind) {

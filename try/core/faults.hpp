@@ -56,11 +56,12 @@ struct FaultKind {
   ActionWords words;
   Stage stage = Stage::singles;
   WorkloadKind workload = WorkloadKind::plain;
+  std::string_view order{};                   // of a sequence
   std::array<Move, 2> moves{};                // none if the workload itself is the fault
   MomentKind named_at = MomentKind::settled;  // the point in the name of a fault without moves
   ErrorKind error = ErrorKind::unavailable;
   Spread spread = Spread::none;
-  Form rival = Form::usual;
+  Form rival = Form::usual;  // unless an order names it
   Processes processes = Processes::one;
   bool hits_first_point_only = false;
   std::optional<FaultAction> reference{};     // its run shows the right end state
@@ -76,6 +77,8 @@ struct FaultKind {
 
 std::span<const FaultKind> fault_kinds();
 const FaultKind& kind_of(FaultAction action);
+std::string_view message_order(const TrialFault& fault);
+Form rival_of(const TrialFault& fault);
 // Whether the fault with this name needs the run of `action` first.
 bool prepares(FaultAction action, std::string_view name);
 

@@ -107,7 +107,7 @@ struct FaultSchedule : Workload {
     return makes(Move::kill) || makes(Move::kill_child) || makes(Move::terminate);
   }
   [[nodiscard]] bool has_other_types() const {
-    return (!faults.empty() && is_of_other_type(kind_of(faults[0].action).rival)) ||
+    return (!faults.empty() && is_of_other_type(rival_of(faults[0]))) ||
            std::ranges::any_of(waves, [](const Wave& each) {
              return !each.messages.empty() && is_of_other_type(each.messages.front().form);
            });

@@ -15,10 +15,30 @@ Wave together(std::uint32_t payments) { return {in_turn(payments).messages, true
 
 Wave first_payment_as(Form form) { return {{Message{1, form}}}; }
 
+Workload sequence_in_order(WorkloadKind kind, std::string_view order) {
+  if (order.size() % 2 == 0) throw std::logic_error("a sequence needs an order");
+  Workload workload;
+  for (std::size_t at = 0; at < order.size(); at += 2) {
+    if (at == 0 || order[at - 1] != '+')
+      workload.waves.push_back(first_payment_as(form_in_sequence(kind, order[at])));
+  }
+  const auto usual = std::ranges::find(workload.waves, in_turn(1));
+  if (const std::size_t race = order.find('+'); race != order.npos) {
+    workload.unusual_wave = race / 2;
+  } else if (workload.waves.end() - usual > 1) {
+    workload.unusual_wave = workload.waves.size() - 1;
+  }
+  return workload;
+}
+
 }  // namespace
 
-Workload workload_of(WorkloadKind kind, std::uint32_t payments) {
-  const Wave older = first_payment_as(Form::older);
+Form form_in_sequence(WorkloadKind kind, char number) {
+  if (kind == WorkloadKind::with_older) return number == '1' ? Form::older : Form::usual;
+  return number == '1' ? Form::usual : Form::siblings;
+}
+
+Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view order) {
   switch (kind) {
     case WorkloadKind::plain:
       return {{in_turn(payments)}, payments};
@@ -41,14 +61,9 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments) {
               .unusual_wave = 1};
     case WorkloadKind::republished:
       return {.waves = {in_turn(payments), in_turn(1)}, .job_count = payments, .unusual_wave = 1};
-    case WorkloadKind::older_alone:
-      return {{older}, 1};
-    case WorkloadKind::in_order:
-      return {{older, in_turn(1)}, 1};
-    case WorkloadKind::swapped:
-      return {.waves = {in_turn(1), older}, .unusual_wave = 1};
-    case WorkloadKind::replayed:
-      return {.waves = {older, in_turn(1), older}, .unusual_wave = 2};
+    case WorkloadKind::with_older:
+    case WorkloadKind::with_siblings:
+      return sequence_in_order(kind, order);
     case WorkloadKind::batch:
       return {{together(4)}, 4};
     case WorkloadKind::duplicate_in_batch:
@@ -62,12 +77,6 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments) {
               .target_role = JobRole::unreadable};
     case WorkloadKind::unrelated:
       return {.waves = {first_payment_as(Form::unrelated)}, .target_role = JobRole::unrelated};
-    case WorkloadKind::siblings:
-      return {.waves = {in_turn(1), first_payment_as(Form::siblings)}, .unusual_wave = 1};
-    case WorkloadKind::siblings_first:
-      return {{first_payment_as(Form::siblings), in_turn(1)}, 1};
-    case WorkloadKind::siblings_alone:
-      return {{first_payment_as(Form::siblings)}, 1};
     case WorkloadKind::declined:
       return {.waves = {in_turn(1)}, .target_role = JobRole::declined};
   }

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace ackboard::trial {
@@ -77,23 +78,21 @@ enum class WorkloadKind : std::uint8_t {
   related_duplicate,
   second_event,
   republished,
-  older_alone,
-  in_order,
-  swapped,
-  replayed,
+  with_older,  // a sequence of an older message and the usual one
   batch,
   duplicate_in_batch,
   unreadable,
   declined,
   twice_in_batch,
   unrelated,
-  siblings,
-  siblings_first,
-  siblings_alone,
+  with_siblings,  // a sequence of the usual event and its siblings
 };
 
-// `payments` is the number of payments in the fault-free run.
-Workload workload_of(WorkloadKind kind, std::uint32_t payments);
+// `payments` is the number of payments in the fault-free run. A sequence has several messages for one
+// payment, and `order` gives their numbers as they arrive: "2-1" swaps two, and in "1-2+3" the third is the
+// rival of the second, which is paused. A rival is in no wave.
+Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view order = "");
+Form form_in_sequence(WorkloadKind kind, char number);
 Workload burst_of(Pace pace, std::uint32_t payments);
 void add_fresh_payment(Workload& workload);
 

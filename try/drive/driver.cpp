@@ -99,8 +99,8 @@ Task<RunEnd> Driver::send_waves(Run& run) {
     begin_wave(run, index);
     co_await send(run, wave);
     if (index == 0) run.moments_of_first_wave = run.moments.size();
-    if (run.makes(Move::send_rival) && run.hits == 0 && index == 0 && !run.is_stuck) {
-      const Wave rival{std::vector(1, Message{run.target, kind_of(run.faults.front().action).rival})};
+    if (run.makes(Move::send_rival) && run.hits == 0 && index == run.unusual_wave && !run.is_stuck) {
+      const Wave rival{std::vector(1, Message{run.target, rival_of(run.faults.front())})};
       co_await send(run, rival);  // the point did not come, but the workload needs its other message
     }
     if (!loop.is_ok() || run.is_stuck || run.awaits_retry) co_return RunEnd::stopped;

@@ -248,7 +248,7 @@ Task<> Injector::send_rival(TrialFault fault, Job& job, ConsumerPointer paused) 
                (run.has_two_processes ? " to a second process." : "."));
   run.is_duplicating = run.is_stalled = true;
   paused->is_paused = run.has_two_processes;
-  const Message rival{job.number, kind_of(fault.action).rival};
+  const Message rival{job.number, rival_of(fault)};
   const ConsumerPointer receiver = co_await source_->send_rival(run, rival, paused);
   const Condition has_rival = [&] { return !job.seen_of_copy.empty(); };
   co_await waiter_.until_started(receiver, Timeouts::kSecondWorker, has_rival);

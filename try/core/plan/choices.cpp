@@ -44,7 +44,7 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
   if (kind.makes(Move::send_rival))
     return skips(FaultAction::twin) || skips(source.has_queue ? FaultAction::cross_race : FaultAction::race);
   // The natural order is needed for as long as another order is compared with it.
-  return kind.workload == WorkloadKind::in_order && skips(FaultAction::late_event) &&
+  return fault.action == FaultAction::early_event && skips(FaultAction::late_event) &&
          (source.has_queue || skips(FaultAction::replay));
 }
 
@@ -75,18 +75,12 @@ bool Choices::can_send(WorkloadKind workload) const {
     case WorkloadKind::second_event:
       return can_.sends_second_event;
     case WorkloadKind::unrelated:
-    case WorkloadKind::siblings:
-    case WorkloadKind::siblings_first:
-    case WorkloadKind::siblings_alone:
+    case WorkloadKind::with_siblings:
       return can_.sends_siblings;
     case WorkloadKind::republished:
       return can_.republishes;
-    case WorkloadKind::older_alone:
-    case WorkloadKind::in_order:
-    case WorkloadKind::swapped:
+    case WorkloadKind::with_older:
       return can_.sends_older_event;
-    case WorkloadKind::replayed:
-      return can_.sends_older_event && !source.has_queue;
     case WorkloadKind::batch:
       return batches;
     case WorkloadKind::duplicate_in_batch:
@@ -116,9 +110,7 @@ bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
 bool Choices::can_send_rival(const FaultKind& kind) const {
   if (!can_.sends_rivals || !can_.redelivers || (source.has_queue && !runs_twice_)) return false;
   if (kind.rival == Form::second_event) return can_.sends_second_event;
-  if (kind.rival == Form::older) return can_.sends_older_event;
-  if (kind.rival == Form::siblings) return can_.sends_siblings;
-  return kind.points_from || can_.renames_duplicates;
+  return kind.workload != WorkloadKind::single || can_.renames_duplicates;
 }
 
 // A worker that has selected a job takes it with its first write. A library's claim is atomic.
@@ -174,14 +166,19 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
   return false;
 }
 
+bool Choices::allows(const FaultKind& kind) const {
+  return can_send(kind.workload) && !(kind.action == FaultAction::replay && source.has_queue);
+}
+
 bool Choices::allows(const FaultKind& kind, const Point& point) const {
-  return can_send(kind.workload) &&
+  return allows(kind) &&
          std::ranges::all_of(kind.moves, [&](Move move) { return can_make(move, kind, point); });
 }
 
 FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
   const FaultKind& kind = kind_of(faults.front().action);
-  FaultSchedule schedule{workload_of(kind.workload, options.jobs_per_run()), std::move(faults)};
+  FaultSchedule schedule{workload_of(kind.workload, options.jobs_per_run(), message_order(faults.front())),
+                         std::move(faults)};
   schedule.has_two_processes =
       kind.processes == Processes::two || (kind.processes == Processes::two_if_possible && runs_twice_ &&
                                            (source.has_queue || !is_in_skip_list(options, "replica")));

@@ -19,6 +19,7 @@ class Choices {
   Choices(const TrialOptions& trial_options, const History& so_far);
 
   [[nodiscard]] bool can_send(WorkloadKind workload) const;
+  [[nodiscard]] bool allows(const FaultKind& kind) const;
   [[nodiscard]] bool allows(const FaultKind& kind, const Point& point) const;
   // The first fault chooses the workload. A fresh payment follows the last one.
   [[nodiscard]] FaultSchedule schedule_of(std::vector<TrialFault> faults) const;

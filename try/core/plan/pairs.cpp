@@ -148,12 +148,11 @@ class Pairs {
     if (!cause.has_moves()) {
       // The first related payment is an ordinary one, and the natural order is the reference for the others.
       const bool is_ordinary = run.is_reference() && point.moment.job == 1;
-      if (!is_ordinary && is_telling(second, false) && is_first(cause.workload, point, kind))
+      if (!is_ordinary && is_telling(second, false) && is_first(cause, point, kind))
         workloads_.request(index, std::string(cause.words.name));
     } else if (cause.workload == WorkloadKind::plain && !makes_copy(first.action) &&
                point.moment.job == first.moment.job) {
-      if (!usual_.contains(point.identity) && is_telling(second, true) &&
-          is_first(cause.workload, point, kind))
+      if (!usual_.contains(point.identity) && is_telling(second, true) && is_first(cause, point, kind))
         revealed_.request(
             index, std::string(kind.words.name).append(point_of(point.moment.kind, choices_.source).name) +
                        point.operation);
@@ -202,14 +201,14 @@ class Pairs {
            is_telling(second, false) && run.jobs.at(second.moment.job - 1).attempts > 1;
   }
 
-  bool is_first(WorkloadKind workload, const Point& point, const FaultKind& kind) {
-    return taken_.emplace(workload, point.identity, kind.action).second;
+  bool is_first(const FaultKind& cause, const Point& point, const FaultKind& kind) {
+    return taken_.emplace(cause.workload, cause.order, point.identity, kind.action).second;
   }
 
   const Choices& choices_;
   std::set<std::string> usual_;  // the points of the fault-free run
   std::set<std::string> own_;    // those of them that the application's code causes
-  std::set<std::tuple<WorkloadKind, std::string, FaultAction>> taken_;
+  std::set<std::tuple<WorkloadKind, std::string_view, std::string, FaultAction>> taken_;
   std::set<std::size_t> slowed_;  // the runs that a move which takes seconds already follows
   std::set<FaultAction> repeated_errors_;
   PairQuota revealed_, redeliveries_, workloads_;

@@ -7,7 +7,7 @@ namespace {
 
 // The faults whose names have no injection point of their own.
 TrialFault workload_fault(const FaultKind& kind) {
-  return {kind.action, {kind.named_at, workload_of(kind.workload, 1).target}};
+  return {kind.action, {kind.named_at, workload_of(kind.workload, 1, kind.order).target}};
 }
 
 class Singles {
@@ -16,8 +16,7 @@ class Singles {
 
   std::vector<Candidate> list() {
     for (const FaultKind& kind : fault_kinds()) {
-      if (!kind.has_moves() && kind.stage == stage_ && choices_.can_send(kind.workload))
-        add(workload_fault(kind));
+      if (!kind.has_moves() && kind.stage == stage_ && choices_.allows(kind)) add(workload_fault(kind));
     }
     std::stable_partition(found_.begin(), found_.end(),
                           [](const Candidate& each) { return each.schedule.is_reference(); });
@@ -25,9 +24,9 @@ class Singles {
     std::erase_if(usual,
                   [this](const Point& each) { return is_one_time_point(choices_.history, each.moment); });
     std::ranges::stable_sort(usual, {}, [](const Point& each) { return each.moment.job; });
-    for (const Point& point : usual) add_moves_at(point, Form::usual);
-    for (const Point& point : older_points_) add_moves_at(point, Form::older);
-    for (const Point& point : sibling_points_) add_moves_at(point, Form::siblings);
+    for (const Point& point : usual) add_moves_at(point, std::nullopt);
+    for (const Point& point : older_points_) add_moves_at(point, FaultAction::early_event);
+    for (const Point& point : sibling_points_) add_moves_at(point, FaultAction::siblings_first);
     return std::move(found_);
   }
 
@@ -56,13 +55,12 @@ class Singles {
     return steps;
   }
 
-  void add_moves_at(const Point& point, Form form) {
+  void add_moves_at(const Point& point, std::optional<FaultAction> points_from) {
     for (const FaultKind& kind : fault_kinds()) {
       const std::uint32_t last_job = kind.workload == WorkloadKind::plain ? choices_.options.jobs : 1;
       TrialFault fault{kind.action, point.moment};
       if (!kind.has_moves() || stage_of(fault) != stage_ || point.moment.job > last_job ||
-          workload_of(kind.workload, 1).waves.front().messages.front().form != form ||
-          !choices_.allows(kind, point))
+          kind.points_from != points_from || !choices_.allows(kind, point))
         continue;
       // In a batch, a write that names no payment could belong to any message.
       if (kind.hits_first_point_only && is_unnamed_step(point.moment.kind)) continue;
@@ -115,9 +113,9 @@ class Singles {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.interleaves) return true;
     if (is_unnamed_read(fault.moment.kind) && is_read_in_loop(fault.moment)) return false;
-    if (kind.rival == Form::older) return !older_points_.empty();
-    if (kind.rival == Form::siblings) return !sibling_steps_.empty();
-    if (kind.workload == WorkloadKind::siblings_alone) return sibling_steps_.contains(fault.moment);
+    if (rival_of(fault) == Form::older) return !older_points_.empty();
+    if (rival_of(fault) == Form::siblings) return !sibling_steps_.empty();
+    if (kind.points_from == FaultAction::siblings_first) return sibling_steps_.contains(fault.moment);
     if (kind.spread == Spread::retries)
       return retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
     // At its commit, the first copy has the row locks that it lacks between a read and the next query.

@@ -23,7 +23,7 @@ constexpr std::array kMissingWorkloads{
     MissingWorkload{WorkloadKind::second_event,
                     "a second event for one payment (the payload has no event ID to change)", ""},
     MissingWorkload{
-        WorkloadKind::swapped,
+        WorkloadKind::with_older,
         "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)",
         "messages that arrive out of order (add --older)"},
     MissingWorkload{WorkloadKind::batch, "", "several messages in one batch"},
