@@ -46,7 +46,7 @@ std::string source_choices(bool as_members = false) {
   for (const trial::SourceKind* const source : trial::Sources::all()) {
     const std::string name(source->selector.name), value(source->selector.value_name);
     if (!text.empty()) text += as_members && source == trial::Sources::all().back() ? " and " : ", ";
-    text += as_members ? '"' + name + '"' : ("--" + name + " ").append(value);
+    text += as_members ? '"' + name + '"' : ("--" + name + (value.empty() ? "" : " ")).append(value);
   }
   return text;
 }

@@ -18,6 +18,12 @@ std::string advice_on_untestable(const TrialRow& row) {
 std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
   switch (row.doubt) {
     case Doubt::put_off:
+      if (answer.source->is_scheduled)
+        return row.horizon > std::chrono::milliseconds(0)
+                   ? "Raise --horizon beyond the expiry of your lock."
+                   : "Let Ackboard skip time, with temporary servers, or shorten your lock to less than 30 s "
+                     "for the trial. If the lock never expires, treat this as a failure. Remove it before "
+                     "the next trial.";
       if (!row.harms.contains(Harm::never_accepted))
         return "If a lease blocks the payment, shorten it to less than 30 s for the trial, or raise --wait. "
                "The same holds for a retry delay. If there is no lease or delay, treat this as a failure: "
@@ -26,6 +32,9 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
              "no lease, treat this as a failure: your consumer will never accept the payment. Respond to a "
              "duplicate with 2xx.";
     case Doubt::still_waits:
+      if (!row.faults.empty() && !row.faults.front().order.empty())
+        return "If your consumer rightly retries a message until an earlier one has come, add --skip "
+               "\"sequence order\".";
       if (!row.faults.empty() && row.faults.front().action == FaultAction::decline)
         return "Look for a lock or a wait that a declined charge leaves behind.";
       if (row.exhausts_pool)

@@ -27,10 +27,15 @@ std::string payload_of(const TrialOptions& options, JobId id) {
   return fill_template(given.empty() ? source_of(options).payload : std::string_view(given), id);
 }
 
+TrialOptions options_for(TrialOptions options, Form form) {
+  if (form == Form::older) options.settings["payload"] = options.setting("older");
+  for (const auto& [name, value] : options.sequence[form]) options.settings[name] = value;
+  return options;
+}
+
 std::string payload_of(const TrialOptions& options, const Job& job, Form form) {
   if (form == Form::unreadable) return fill_template(R"({"truncated": "{id})", job.id);
-  if (form == Form::older) return fill_template(options.setting("older"), job.id);
-  return with_account(payload_of(options, job.id), job, options.setting("account"));
+  return with_account(payload_of(options_for(options, form), job.id), job, options.setting("account"));
 }
 
 Party party_at(MomentKind point) {

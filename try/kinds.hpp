@@ -10,6 +10,7 @@
 #include "try/services/smtp/smtp.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sqlite/sqlite.hpp"
+#include "try/sources/cron/cron.hpp"
 #include "try/sources/enqueue/enqueue.hpp"
 #include "try/sources/kafka/kafka.hpp"
 #include "try/sources/lambda/lambda.hpp"
@@ -27,7 +28,7 @@ struct KindList {
   }
 };
 
-using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda>;
+using Sources = KindList<Webhook, RabbitMq, Sqs, Enqueue, Kafka, Lambda, Cron>;
 // Append only: the position numbers a diagram's participant.
 using Services = KindList<Provider, Database, TcpProxy, Sqlite, Smtp, Aws>;
 
@@ -39,6 +40,10 @@ inline constexpr std::array kCommonOptions{
     OptionSpec{"payload", "JSON",
                "Event or message body, with {id}, {number}, {uuid} or {objectid} for the payment ID",
                "The event or message body, with {id}, {number} or {uuid} for the payment ID."},
+    OptionSpec{"sequence", "JSON",
+               "Send 2 to 4 messages for one payment in every order: a list, shopify-order or stripe-refunds",
+               "Messages for one payment that must end in the same state in every order: shopify-order, "
+               "stripe-refunds, @FILE, or a list of 2 to 4 messages."},
     OptionSpec{"id", "FIELD",
                "The payment ID in a captured --payload: a path such as data.order.id, or its value",
                "The payment ID in a captured payload, which then needs no placeholder: a path such as "

@@ -11,6 +11,7 @@
 #include "try/sources/message/body.hpp"
 #include "try/sources/message/captured.hpp"
 #include "try/sources/message/properties.hpp"
+#include "try/sources/message/sequence.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/webhook/senders.hpp"
 
@@ -34,8 +35,13 @@ std::string expand_celery_task(TrialOptions& options) {
   if (options.setting("queue").empty())
     return "--task needs the RabbitMQ queue of your Celery worker: add --queue celery";
   if (options.setting("payload").empty()) options.settings["payload"] = R"(["{id}"])";
-  for (const std::string option : {"payload", "older"}) {
-    std::string& body = options.settings[option];
+  std::vector<std::pair<std::string, std::string*>> bodies{{"payload", &options.settings["payload"]},
+                                                           {"older", &options.settings["older"]}};
+  for (auto& [form, settings] : options.sequence) {
+    if (settings.contains("payload")) bodies.emplace_back("sequence", &settings.at("payload"));
+  }
+  for (const auto& [option, text] : bodies) {
+    std::string& body = *text;
     if (body.empty()) continue;
     const Fields arguments = Fields::parse(fill_template(body, 1), nullptr, false);
     if (!arguments.is_structured() || !has_id_placeholder(body))
@@ -60,9 +66,9 @@ std::string message_error(const TrialOptions& options) {
 
 std::string expand_shorthands(TrialOptions& options) {
   for (const std::string& error :
-       {external_options_error(options), plain_sql_error(options), expand_lambda_event(options),
-        expand_sender(options), expand_captured_ids(options), expand_celery_task(options),
-        message_error(options)}) {
+       {external_options_error(options), plain_sql_error(options), read_sequence(options),
+        expand_lambda_event(options), expand_sender(options), expand_captured_ids(options),
+        complete_sequence(options), expand_celery_task(options), message_error(options)}) {
     if (!error.empty()) return error;
   }
   for (const auto& [option, source] : kOptionsOfOneSource) {

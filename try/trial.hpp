@@ -35,7 +35,9 @@ struct CopyBounds {
 struct TrialOptions {
   std::vector<std::string> command;             // the guest
   std::map<std::string, std::string> settings;  // the text options in try/kinds.hpp, by name
-  std::vector<std::string> allowed_hosts;       // remote hosts that a broker or a database may be on
+  std::map<Form, std::map<std::string, std::string>>
+      sequence;                            // the settings that each listed message replaces
+  std::vector<std::string> allowed_hosts;  // remote hosts that a broker or a database may be on
   std::vector<std::pair<std::string, std::string>> environment;  // --env, with placeholders such as {port}
   ProviderRules provider;                                        // of the mock
   std::string part;  // of a scenario's board, that the guest stands for; empty: it has only one
@@ -102,6 +104,8 @@ inline bool sends_default_event(const TrialOptions& options) {
 }
 // The body of the event or message for a job.
 std::string payload_of(const TrialOptions& options, JobId id);
+// The options under which a message of this form would be the usual one.
+TrialOptions options_for(TrialOptions options, Form form);
 struct Job;
 std::string payload_of(const TrialOptions& options, const Job& job, Form form);
 

@@ -35,9 +35,9 @@ void set_try_help(CLI::App& app) {
         "--webhook --queue --payload --database --migrate --provider --env --review --quick --fault "
         "--verbose"},
        {"Send messages",
-        "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --id --secret "
+        "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --cron --id --secret "
         "--headers --signed "
-        "--older --account --message --broker --task --topics --trigger --function --unfinished"},
+        "--sequence --older --account --message --broker --task --topics --trigger --function --unfinished"},
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
        {"Connect stores and APIs", "--setup --proxy --emulator --mock --smtp --objects --key --allow-host"},

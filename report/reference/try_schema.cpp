@@ -2,6 +2,7 @@
 #include "report/reference/scenario_schema.hpp"
 #include "report/reference/value_schema.hpp"
 #include "try/core/allowance.hpp"
+#include "try/core/workload.hpp"
 #include "try/kinds.hpp"
 
 namespace ackboard {
@@ -24,6 +25,18 @@ Json try_schema() {
                               {"type", "object"},
                               {"additionalProperties", {{"type", {"string", "integer", "boolean"}}}}};
   }
+  const Json message = {{"body",
+                         {{"description", "JSON, a text or @FILE. The default is the usual message."},
+                          {"type", {"object", "array", "string"}}}},
+                        {"event", words_schema("The type of a built-in Stripe event, instead of a body.")},
+                        {"headers", {{"description", "Headers beside the usual ones."}, {"type", "object"}}},
+                        {"path", words_schema("The path of the request, instead of the usual one.")},
+                        {"method", words_schema("The method of the request. The default is POST.")}};
+  members["sequence"].update(
+      {{"type", {"array", "string"}},
+       {"minItems", 2},
+       {"maxItems", trial::kLongestSequence},
+       {"items", {{"type", "object"}, {"properties", message}, {"additionalProperties", false}}}});
   members["contract"]["additionalProperties"] = false;
   Json& contract = members["contract"]["properties"];
   contract["effects"] = {

@@ -176,7 +176,8 @@ std::string safe_faults_text(const TrialAnswer& answer, const std::vector<TableL
   for (const TrialRow& row : answer.rows) {
     const trial::FaultAction action = row.faults.front().action;
     ++counts[action];
-    const std::size_t start = term_of(action).word.size() + 1;
+    const std::string& order = row.faults.front().order;
+    const std::size_t start = term_of(action).word.size() + 1 + (order.empty() ? 0 : order.size() + 1);
     const std::string point = row.name.substr(start, row.name.rfind(" of job ") - start);
     if (trial::is_extra(action)) continue;
     if (std::find(points.begin(), points.end(), point) == points.end()) points.push_back(point);

@@ -295,6 +295,61 @@ constexpr std::array kFaultKinds{
               .points_from = FaultAction::siblings_first,
               .form_of = FaultAction::sibling_events,
               .needs_clear_harm = true},
+    FaultKind{.action = FaultAction::sequence,
+              .words = {"sequence", "messages in the listed order", " received the sequence for ", ""},
+              .stage = Stage::extras,
+              .workload = WorkloadKind::listed,
+              .named_at = MomentKind::delivered,
+              .reference = FaultAction::sequence},
+    FaultKind{.action = FaultAction::sequence_order,
+              .words = {"sequence order", "messages in another order", " received the sequence for ", ""},
+              .stage = Stage::extras,
+              .workload = WorkloadKind::listed,
+              .named_at = MomentKind::delivered,
+              .reference = FaultAction::sequence},
+    FaultKind{.action = FaultAction::sequence_repeat,
+              .words = {"sequence repeat", "one message comes again", " received the sequence for ", ""},
+              .stage = Stage::extras,
+              .workload = WorkloadKind::listed,
+              .named_at = MomentKind::delivered,
+              .reference = FaultAction::sequence},
+    FaultKind{.action = FaultAction::sequence_race,
+              .words = {"sequence race", "two messages at once", " was paused ", ""},
+              .stage = Stage::races,
+              .workload = WorkloadKind::listed,
+              .moves = {Move::send_rival},
+              .processes = Processes::two_if_possible,
+              .reference = FaultAction::sequence,
+              .points_from = FaultAction::sequence_order},
+    FaultKind{.action = FaultAction::second_run,
+              .words = {"second run", "the job runs again", " ran again after it had finished ", ""},
+              .workload = WorkloadKind::second_run},
+    FaultKind{
+        .action = FaultAction::backlog,
+        .words = {"backlog", "two payments due in one run", " found ", " and another payment due in one run"},
+        .stage = Stage::extras,
+        .workload = WorkloadKind::backlog,
+        .named_at = MomentKind::delivered},
+    FaultKind{.action = FaultAction::backlog_kill,
+              .words = {"kill in a backlog", "kill in such a run", " was killed ", ", with two payments due"},
+              .stage = Stage::batches,
+              .workload = WorkloadKind::backlog,
+              .moves = {Move::kill},
+              .points_from = FaultAction::backlog},
+    FaultKind{.action = FaultAction::backlog_fail,
+              .words = {"fail in a backlog", "error in such a run", " received an error ",
+                        ", with two payments due"},
+              .stage = Stage::batches,
+              .workload = WorkloadKind::backlog,
+              .moves = {Move::fail},
+              .points_from = FaultAction::backlog},
+    FaultKind{.action = FaultAction::backlog_twin,
+              .words = {"twin in a backlog", "two such runs at once", " was paused ",
+                        ", with two payments due, and a second run overlapped it"},
+              .stage = Stage::batches,
+              .workload = WorkloadKind::backlog,
+              .moves = {Move::redeliver},
+              .points_from = FaultAction::backlog},
 };
 
 constexpr bool is_indexed_by_action() {
@@ -311,7 +366,9 @@ std::span<const FaultKind> fault_kinds() { return kFaultKinds; }
 const FaultKind& kind_of(FaultAction action) { return kFaultKinds.at(static_cast<std::size_t>(action)); }
 ActionWords action_words(FaultAction action) { return kind_of(action).words; }
 
-std::string_view message_order(const TrialFault& fault) { return kind_of(fault.action).order; }
+std::string_view message_order(const TrialFault& fault) {
+  return fault.order.empty() ? kind_of(fault.action).order : std::string_view(fault.order);
+}
 
 Form rival_of(const TrialFault& fault) {
   const FaultKind& kind = kind_of(fault.action);
@@ -320,7 +377,11 @@ Form rival_of(const TrialFault& fault) {
   return race == order.npos ? kind.rival : form_in_sequence(kind.workload, order.at(race + 1));
 }
 
-bool prepares(FaultAction action, std::string_view name) {
+bool prepares(const TrialFault& fault, std::string_view name) {
+  const FaultAction action = fault.action;
+  std::string in_turn(name);
+  std::ranges::replace(in_turn, '+', '-');
+  if (action == FaultAction::sequence_order && in_turn.find(fault.order) == in_turn.npos) return false;
   return std::ranges::any_of(kFaultKinds, [&](const FaultKind& kind) {
     return kind.action != action && (kind.reference == action || kind.points_from == action) &&
            name.starts_with(kind.words.name);

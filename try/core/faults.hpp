@@ -79,7 +79,7 @@ std::span<const FaultKind> fault_kinds();
 const FaultKind& kind_of(FaultAction action);
 std::string_view message_order(const TrialFault& fault);
 Form rival_of(const TrialFault& fault);
-// Whether the fault with this name needs the run of `action` first.
-bool prepares(FaultAction action, std::string_view name);
+// Whether the fault with this name needs the run of `fault` first.
+bool prepares(const TrialFault& fault, std::string_view name);
 
 }  // namespace ackboard::trial

@@ -68,6 +68,7 @@ struct Job {
   std::string due_later;               // the evidence that its queue will run it after the horizon
   std::vector<std::string> put_aside;  // the destinations from which it may still return
   PlaceInQueue in_queue;
+  Form newest_form = Form::usual;  // the latest message of --sequence that has been sent
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
   [[nodiscard]] bool can_succeed() const { return role == JobRole::usual || role == JobRole::fresh; }
@@ -112,6 +113,7 @@ struct FaultSchedule : Workload {
              return !each.messages.empty() && is_of_other_type(each.messages.front().form);
            });
   }
+  [[nodiscard]] bool has_sequence() const { return !faults.empty() && !faults[0].order.empty(); }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
   [[nodiscard]] bool has_hopeless_job() const {
@@ -137,6 +139,7 @@ enum class RunEnd : std::uint8_t {
   retry_deadline,     // a queue still holds a message for a later retry
   never_ready,        // like start_deadline, and a repetition with more time ended in the same way
   horizon,            // a message was still unfinished when --horizon had passed on the trial's clock
+  locked_out,         // later runs of a scheduled job do no work, so no further fault can be tested
 };
 
 // One execution of a fault schedule, with new job IDs.
@@ -214,6 +217,10 @@ struct Run : FaultSchedule {
     return has_sent(job) && job.can_succeed() && (job.is_settled || !is_blocked);
   }
   Job& job_of(const Message& message) { return jobs.at(message.payment - 1); }
+  void note_sending(const Message& message) {
+    Form& newest = job_of(message).newest_form;
+    if (is_listed(message.form)) newest = std::max(newest, message.form);
+  }
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
 };
 

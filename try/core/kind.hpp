@@ -85,6 +85,7 @@ struct SourceKind {
       "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
   int retry_hours = 14 * 24;  // that window; a queue counts with the longest retention of SQS
   bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
+  bool is_scheduled = false;  // the consumer finds its own work, and then exits
 };
 
 inline constexpr int kShopifyRetryHours = 4;

@@ -21,6 +21,14 @@ std::string ordinal(std::uint32_t number) {
   return std::to_string(number) + kSuffixes.at(number % 100 / 10 == 1 || number % 10 > 3 ? 0 : number % 10);
 }
 
+// ": message 1, then 3 was paused and overtaken by 2".
+std::string order_text(const std::string& order) {
+  std::string text = order.empty() ? "" : ": message ";
+  for (const char each : order)
+    text += each == '-' ? ", then " : each == '+' ? " was paused and overtaken by " : std::string(1, each);
+  return text;
+}
+
 std::string repetition(const Moment& moment) {
   return moment.count > 1 ? " (the " + ordinal(moment.count) + " time)" : "";
 }
@@ -36,11 +44,13 @@ Crossing crossing_of(const Moment& moment, const SourceKind& source) {
 
 std::string fault_name(const std::vector<TrialFault>& faults, const SourceKind& source) {
   std::string name;
-  for (const auto& [action, moment] : faults) {
+  for (const auto& [action, moment, order] : faults) {
     std::string when(point_of(moment.kind, source).name);
     if (moment.count > 1) when.insert(when.find("the ") + 4, ordinal(moment.count) + " ");
     name.append(name.empty() ? "" : ", then ").append(action_words(action).name);
-    name += " " + when + " of job " + std::to_string(moment.job);
+    if (!order.empty()) name += " " + order;
+    if (order.empty() || !is_extra(action)) name += " " + when;
+    name += " of job " + std::to_string(moment.job);
   }
   return name;
 }
@@ -48,7 +58,7 @@ std::string fault_name(const std::vector<TrialFault>& faults, const SourceKind& 
 std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKind& source,
                            std::span<const ToldMoment> told) {
   std::string text;
-  for (std::size_t index = 0; const auto& [action, moment] : faults) {
+  for (std::size_t index = 0; const auto& [action, moment, order] : faults) {
     const ToldMoment shown = told.empty() ? ToldMoment{moment} : told[index++];
     SourceKind words = source;
     words.calls_api = source.calls_api || !shown.other_operation.empty();
@@ -63,9 +73,11 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKi
       when = "while the first copy was still paused";
     text.append(text.empty() ? "Your consumer" : ". Then your consumer").append(action_words(action).before);
     if (action == FaultAction::cut) text.append(participant_of(party_at(point.kind), source).peer) += ' ';
-    text.append(when).append(action == FaultAction::twin && source.has_queue
-                                 ? ", and the broker redelivered the payment to a second process"
-                                 : action_words(action).after);
+    std::string_view after = action_words(action).after;
+    if (action == FaultAction::twin && source.has_queue)
+      after = source.is_scheduled ? ", and a second run overlapped it"
+                                  : ", and the broker redelivered the payment to a second process";
+    text.append(when).append(after).append(order_text(order));
   }
   return text;
 }

@@ -115,6 +115,15 @@ enum class FaultAction : std::uint8_t {
   siblings_first,
   sibling_race,
   siblings_first_race,
+  sequence,
+  sequence_order,
+  sequence_repeat,
+  sequence_race,
+  second_run,
+  backlog,
+  backlog_kill,
+  backlog_fail,
+  backlog_twin,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -133,8 +142,9 @@ bool makes_copy(FaultAction action);
 struct TrialFault {
   FaultAction action = FaultAction::kill;
   Moment moment;
+  std::string order{};  // of the messages of --sequence; see workload_of()
 
-  friend auto operator<=>(const TrialFault&, const TrialFault&) = default;
+  friend auto operator<=>(const TrialFault&, const TrialFault&) = default;  // NOLINT(*-use-nullptr)
 };
 
 struct SourceKind;
@@ -194,6 +204,9 @@ struct FurtherFaults {
   bool sends_stripe_event = false;                              // a built-in one
   bool may_reject_related = false, may_ignore_related = false;  // a customer's second event of this type
   bool deadlocks = false;                                       // an SQL proxy has seen a statement
+  std::uint32_t sequence_length = 0;
+  bool sums_sequence = false;  // only its totals are compared, with those of Form::sum
+  bool runs_again = false;     // a scheduler starts the consumer, whether or not work is due
 };
 
 }  // namespace ackboard::trial

@@ -37,6 +37,7 @@ struct Timeouts {
   static constexpr Millis kSlowRelay{330'000};  // the same where time is skipped, for a poll every 5 min
   static constexpr Millis kLease{35'000};       // the longest wait for a lease, a relay or a retry queue
   static constexpr Millis kHorizon{7'200'000}, kLongestHorizon{604'800'000};  // the default of --horizon
+  static constexpr Millis kCronHorizon{90'000'000};  // outlasts a lock that expires after a day
   static constexpr Millis kShortestLease{500};
   static constexpr Millis kHold{8'000};  // the longest pause of a first copy; less than kResponse
   static constexpr Millis kUnknownRelay{2'000}, kMessageRelay{12'000};  // many outboxes poll every 5 or 10 s

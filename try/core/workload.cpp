@@ -33,7 +33,19 @@ Workload sequence_in_order(WorkloadKind kind, std::string_view order) {
 
 }  // namespace
 
+std::string message_id_prefix(Form form) {
+  if (is_listed(form)) return "part" + std::to_string(listed_number(form)) + "-";
+  return form == Form::older ? "older-" : "";
+}
+
+std::string listed_order(std::size_t length) {
+  std::string order = "1";
+  for (std::size_t number = 2; number <= length; ++number) order += "-" + std::to_string(number);
+  return order;
+}
+
 Form form_in_sequence(WorkloadKind kind, char number) {
+  if (kind == WorkloadKind::listed) return listed_form(static_cast<std::size_t>(number - '0'));
   if (kind == WorkloadKind::with_older) return number == '1' ? Form::older : Form::usual;
   return number == '1' ? Form::usual : Form::siblings;
 }
@@ -63,6 +75,7 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view
       return {.waves = {in_turn(payments), in_turn(1)}, .job_count = payments, .unusual_wave = 1};
     case WorkloadKind::with_older:
     case WorkloadKind::with_siblings:
+    case WorkloadKind::listed:
       return sequence_in_order(kind, order);
     case WorkloadKind::batch:
       return {{together(4)}, 4};
@@ -77,6 +90,10 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view
               .target_role = JobRole::unreadable};
     case WorkloadKind::unrelated:
       return {.waves = {first_payment_as(Form::unrelated)}, .target_role = JobRole::unrelated};
+    case WorkloadKind::second_run:
+      return {.waves = {in_turn(1), in_turn(1)}, .unusual_wave = 1};
+    case WorkloadKind::backlog:
+      return {{together(2)}, 2};
     case WorkloadKind::declined:
       return {.waves = {in_turn(1)}, .target_role = JobRole::declined};
   }

@@ -18,7 +18,25 @@ enum class Form : std::uint8_t {
   unreadable,
   siblings,   // the events of other types for the same purchase, one after the other
   unrelated,  // the usual object under a type that has nothing to do with it
+  sum,        // one message that must give the same totals as all those of --sequence
+  listed_1,   // the messages of --sequence
+  listed_2,
+  listed_3,
+  listed_4,
 };
+
+// Each order is a run, and five messages would have 120.
+inline constexpr std::size_t kLongestSequence = 4;
+inline bool is_listed(Form form) { return form >= Form::sum; }
+// The messages of --sequence count from 1, and their sum has the number 0.
+inline Form listed_form(std::size_t number) {
+  return static_cast<Form>(static_cast<std::size_t>(Form::sum) + number);
+}
+inline std::size_t listed_number(Form form) {
+  return static_cast<std::size_t>(form) - static_cast<std::size_t>(Form::sum);
+}
+// Sets the broker's ID of this message apart from those of the payment's other messages.
+std::string message_id_prefix(Form form);
 
 // Such an event is sent once, and the consumer may reject it.
 inline bool is_of_other_type(Form form) { return form == Form::siblings || form == Form::unrelated; }
@@ -86,6 +104,9 @@ enum class WorkloadKind : std::uint8_t {
   twice_in_batch,
   unrelated,
   with_siblings,  // a sequence of the usual event and its siblings
+  listed,         // the sequence of --sequence
+  second_run,
+  backlog,
 };
 
 // `payments` is the number of payments in the fault-free run. A sequence has several messages for one
@@ -93,6 +114,8 @@ enum class WorkloadKind : std::uint8_t {
 // rival of the second, which is paused. A rival is in no wave.
 Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view order = "");
 Form form_in_sequence(WorkloadKind kind, char number);
+// "1-2-3".
+std::string listed_order(std::size_t length);
 Workload burst_of(Pace pace, std::uint32_t payments);
 void add_fresh_payment(Workload& workload);
 

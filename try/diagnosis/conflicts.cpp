@@ -48,6 +48,29 @@ MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
 
 }  // namespace
 
+Diagnosis diagnosis_of_sequence(const Symptom& seen) {
+  const bool fails_in_order =
+      seen.has(FaultAction::sequence) || std::ranges::any_of(seen.answer.rows, [](const TrialRow& each) {
+        return each.faults.front().action == FaultAction::sequence && is_break(each.outcome);
+      });
+  if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
+    return {"Your consumer stops at a message of the sequence."};
+  if (fails_in_order)
+    return {"Two partial refunds do not add up to one refund of their sum.",
+            "Stripe sends charge.refunded for each refund, and amount_refunded is the total so far. Book "
+            "what that total exceeds the stored one by, or deduplicate by the ID of each refund."};
+  if (seen.has_two_copies())
+    return {"Two messages for one payment both pass the check before either has written.",
+            "Put the check into the write, as in UPDATE ... WHERE, or lock the payment from one to the "
+            "other. Use the same lock for every message and path."};
+  if (seen.has(FaultAction::sequence_repeat))
+    return {"A message that comes again is applied again.",
+            "Deduplicate each message, and ignore one that is older than the stored state."};
+  return {"The result depends on the order of the messages.",
+          "Do not let an older message overwrite a newer one: compare their versions or times, or fetch the "
+          "current object. Store or reject a message that comes too early, and do not drop it."};
+}
+
 MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
   if (seen.has_older_event()) return diagnosis_of_order(seen);
   if (seen.has_two_payments()) return diagnosis_of_race(seen);

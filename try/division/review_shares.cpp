@@ -26,7 +26,8 @@ bool FailuresShare::takes(const FaultSchedule& schedule) {
     // An outage is planned from the single error at its point, and a pair from its first fault.
     const bool is_its_error =
         kind.spread != Spread::none && fault == TrialFault{FaultAction::fail, failed.front().moment};
-    return fault == failed.front() || is_its_error || kind.reference == fault.action;
+    return fault == failed.front() || is_its_error || kind.reference == fault.action ||
+           kind.points_from == fault.action;
   });
 }
 

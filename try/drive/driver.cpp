@@ -82,11 +82,13 @@ Task<RunEnd> Driver::execute(Run& run) {
   late_rows_.pace(run);
   RunEnd end = RunEnd::stopped;
   co_await source_.open(run);
+  // Nothing of a scheduled job runs after it has exited, so no work comes late.
+  const bool works_late = !source_of(options).is_scheduled;
   if (loop.is_ok() && !run.is_stuck) {
-    if (run.is_baseline() && traits.has_store()) co_await loop.sleep(Timeouts::kWarmUp);
+    if (works_late && run.is_baseline() && traits.has_store()) co_await loop.sleep(Timeouts::kWarmUp);
     end = co_await send_waves(run);
   }
-  if (run.is_baseline() && end == RunEnd::finished) co_await late_rows_.watch(run);
+  if (works_late && run.is_baseline() && end == RunEnd::finished) co_await late_rows_.watch(run);
   if (run.is_stuck || run.awaits_retry) co_await record_wait(run);
   co_return Referee(*this, run).conclude(end);
 }
@@ -106,8 +108,11 @@ Task<RunEnd> Driver::send_waves(Run& run) {
     if (!loop.is_ok() || run.is_stuck || run.awaits_retry) co_return RunEnd::stopped;
     const Form form = wave.messages.front().form;
     const bool is_prelude =
-        index == 0 && (form == Form::older || form == Form::siblings) && !run.makes(Move::send_rival);
-    const bool awaits_work = !is_prelude && (run.is_serial() || traits.charges_name_jobs);
+        run.has_sequence()
+            ? index + 1 < run.waves.size()
+            : index == 0 && (form == Form::older || form == Form::siblings) && !run.makes(Move::send_rival);
+    const bool awaits_work =
+        !is_prelude && !source_of(options).is_scheduled && (run.is_serial() || traits.charges_name_jobs);
     bool is_complete = true;
     if (awaits_work) is_complete = co_await late_work_.wait(source_, run, run.hits > hits);
     if (run.is_stuck) co_return RunEnd::stopped;
@@ -135,6 +140,7 @@ void Driver::begin_wave(Run& run, std::size_t index) {
 Task<> Driver::send(Run& run, const Wave& wave) {
   const bool repeats_payment =
       std::ranges::any_of(wave.messages, [&](const Message& each) { return run.job_of(each).is_settled; });
+  for (const Message& message : wave.messages) run.note_sending(message);
   const auto is_sending = std::make_shared<bool>(true);
   if (run.has_hopeless_job()) loop.spawn(stop_when_blocked(run, is_sending));
   co_await source_.send(run, wave);

@@ -31,7 +31,7 @@ bool stores_after_fault(const Run& run) {
 
 bool LateWork::absorbs_error(const Run& run) const {
   if (!run.is_serial() || run.faults.empty() || !run.has_hit()) return false;
-  const auto [action, moment] = run.faults.back();
+  const auto& [action, moment, order] = run.faults.back();
   const ConsumerPointer hit = injector.last_hit();
   return (action == FaultAction::cut || is_error(action)) && hit && !hit->is_dead &&
          run.jobs[moment.job - 1].attempts <= fault_free_job(history, moment.job).attempts;
@@ -61,7 +61,7 @@ Millis LateWork::patience(const Run& run) const {
 // most.
 Millis LateWork::time_for_timers(const Run& run) const {
   if (!run.is_serial() || run.faults.empty() || !run.has_hit()) return Millis(0);
-  const auto [action, moment] = run.faults.back();
+  const auto& [action, moment, order] = run.faults.back();
   if (action != FaultAction::cut && action != FaultAction::stall && !is_error(action)) return Millis(0);
   const bool is_done = moment.kind == MomentKind::charged || moment.kind == MomentKind::committed;
   const bool is_worst = is_done && moment.job == 1 && run.faults.size() == 1 && !has_failure(history);

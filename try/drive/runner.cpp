@@ -64,6 +64,9 @@ class Runner {
     further.sends_unreadable =
         further.sends_unreadable && Fields::parse(fill_template(payload, 1), nullptr, false).is_structured();
     if (has_queue) further.sends_older_event = !options.setting("older").empty();
+    further.sums_sequence = options.sequence.contains(Form::sum);
+    further.sequence_length =
+        static_cast<std::uint32_t>(options.sequence.size() - options.sequence.count(Form::sum));
     for (const ServiceKind* const kind : Services::all()) {
       if (auto service = kind->make(context_)) services_.push_back(std::move(service));
     }
@@ -187,7 +190,7 @@ class Runner {
   // The preloads change the consumer's timing, so these runs are never judged.
   Task<> run_for_locations() {
     const std::vector<FaultSchedule> schedules = locator_.schedules(judged_ ? *judged_ : history_);
-    if (schedules.empty()) co_return;
+    if (schedules.empty() || history_.runs.back().end == RunEnd::locked_out) co_return;
     if (!judged_) judged_ = history_;
     for (const FaultSchedule& schedule : schedules) {
       if (!loop_.is_ok() || waiter_.is_over_budget()) break;
@@ -221,7 +224,7 @@ class Runner {
     const bool has_job = run.jobs.front().seen.contains(MomentKind::delivered);
     if (!has_job && supervisor_.has_exited_cleanly)
       return " It ended with status 0 before any payment, so the command starts no server or worker. For a "
-             "Lambda handler, use --lambda.";
+             "Lambda handler, use --lambda, and for a scheduled job, --cron.";
     if (run.end == RunEnd::start_deadline) {
       if (is_start_overdue_) last_advice_ = std::string(" ") + kMoreStartTime;
       if (!has_job && options_.setting("ready").empty())
@@ -322,7 +325,8 @@ class Runner {
 
   // A process from the run before may hold a lock. A failure then only makes the run repeat.
   Task<> set_up(Run& run) {
-    const std::string script = options_.setting("setup");
+    // A scheduled job would find all payments at once, so its source creates each in turn.
+    const std::string script = source_of(options_).is_scheduled ? "" : options_.setting("setup");
     std::vector<JobId> ids;
     if (run.account) ids.push_back(run.account->id);
     for (const Job& job : run.jobs) ids.push_back(job.id);
@@ -389,10 +393,11 @@ class Runner {
     const ConsumerPointer last = supervisor_.current();
     if (!last) co_return;
     if (!run.is_next_day) supervisor_.skip_shim(*last);
-    check_clock(run, *last);
+    const bool is_scheduled = source_of(options_).is_scheduled;
+    if (!is_scheduled) check_clock(run, *last);
     is_start_overdue_ = last->start.is_overdue;
     for (const auto& service : services_) {
-      if (run.is_baseline() && !last->is_dead) service->inspect(*last);
+      if (run.is_baseline() && (is_scheduled || !last->is_dead)) service->inspect(*last);
     }
     if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
       co_await waiter_.until_run_has_ended(run);

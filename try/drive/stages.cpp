@@ -35,7 +35,7 @@ bool went_as_usual(const History& history, const Run& run) {
             sight_at(usual, moment).queue.is_of_library == sight_at(run, moment).queue.is_of_library);
   };
   return run.has_hit() && !run.is_stuck &&
-         (is_extra(run.faults.front().action) || is_like(history.fault_free()) ||
+         (is_extra(run.faults.front().action) || run.has_sequence() || is_like(history.fault_free()) ||
           is_like(history.runs[run.reference]));
 }
 
@@ -84,7 +84,8 @@ Task<> Stages::run_all() {
 }
 
 bool Stages::may_reuse_for(const FaultSchedule& schedule) {
-  if (!trusts_reuse_ || schedule.pace != Pace::serial) return false;
+  if (!trusts_reuse_ || schedule.pace != Pace::serial || schedule.starts_with(FaultAction::sequence))
+    return false;
   const Moment& moment = schedule.faults.front().moment;
   const bool is_first_crash =
       schedule.starts_with(FaultAction::kill) && fresh_jobs_.insert(moment.job).second;
@@ -113,6 +114,7 @@ Task<> Stages::run_plan(const Plan& plan) {
       if (is_serial) ++done_;
       continue;
     }
+    if (schedule.starts_with(FaultAction::sequence)) co_await sample_sequence();
     if (loop.is_ok()) co_await execute_(schedule, may_reuse);
     std::size_t run = history.runs.back().index;
     co_await repeat_if_unready(run);
@@ -125,7 +127,8 @@ Task<> Stages::run_plan(const Plan& plan) {
     }
     co_await repeat_if_missed(run);
     co_await repeat_if_taken_over(run);
-    co_await control_skipping(history.runs[run]);
+    co_await end_if_spoiled(history.runs[run]);
+    if (can_start_ || !source_of(options).is_scheduled) co_await control_skipping(history.runs[run]);
     if (!loop.is_ok()) co_return;
     const auto later = std::ranges::count_if(taken, [&](std::size_t each) { return each > *next; });
     history.finished.insert(history.finished.end() - later, run);
@@ -138,6 +141,31 @@ Task<> Stages::run_plan(const Plan& plan) {
     for (std::size_t& each : history.finished) co_await review(each);
   }
   co_await end_stage();
+}
+
+// These runs are not judged. They show what each message adds, and which values vary. The whole sequence
+// comes twice, because its first run may create shared rows.
+Task<> Stages::sample_sequence() {
+  std::vector<std::string> orders;
+  for (std::size_t length = 1; length <= traits.further.sequence_length; ++length)
+    orders.push_back(listed_order(length));
+  orders.push_back(orders.back());
+  if (traits.further.sums_sequence) orders.emplace_back("0");
+  for (const std::string& order : orders) {
+    const FaultSchedule schedule =
+        Choices(options, history).schedule_of({{FaultAction::sequence, {}, order}});
+    if (loop.is_ok()) co_await execute_(schedule, trusts_reuse_);
+    if (loop.is_ok() && history.runs.back().is_reused && history.runs.back().is_stuck)
+      co_await execute_(schedule, false);
+  }
+}
+
+// Each later fault would fail too if a scheduled job is locked out, or repeats its work in every run.
+Task<> Stages::end_if_spoiled(const Run& run) {
+  if (run.end == RunEnd::locked_out) can_start_ = false;
+  if (!run.starts_with(FaultAction::second_run) || run.faults.size() > 1 || options.reviews) co_return;
+  co_await count();
+  if (row_of(options, history, run).value_or(TrialRow()).outcome == Outcome::twice) can_start_ = false;
 }
 
 // A start may only have been slow, so the run is repeated with more time. If that does not help, the trial
@@ -213,7 +241,8 @@ Task<bool> Stages::control_values(const Run& run) {
   const auto fails = [&] { return is_break(row_of(options, history, run).value_or(TrialRow()).outcome); };
   const Run* const control = control_of(history, run);
   const bool is_controlled = control != nullptr && control->index > run.index;
-  if (loop.is_ok() && can_start_ && !is_controlled && fails() && !only_wrong_values(history, run).empty()) {
+  if (loop.is_ok() && can_start_ && !run.has_sequence() && !is_controlled && fails() &&
+      !only_wrong_values(history, run).empty()) {
     FaultSchedule schedule{workload_of(WorkloadKind::plain, options.jobs_per_run())};
     schedule.is_control = true;
     co_await execute_(schedule, false);

@@ -35,6 +35,8 @@ class Stages : private SourceContext {
   Task<> review(std::size_t& run);
   Task<> control_skipping(const Run& run);
   Task<bool> control_values(const Run& run);
+  Task<> sample_sequence();
+  Task<> end_if_spoiled(const Run& run);
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);

@@ -97,7 +97,7 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
 Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request,
                         std::string_view detail) {
   Consumer& consumer = *connection->consumer;
-  if (consumer.is_dead || job == nullptr) co_return !consumer.is_dead;
+  if (consumer.is_dead || job == nullptr || recorder.is_closed(job->id)) co_return !consumer.is_dead;
   const Skipper::Hold hold(waiter_.skipper);
   Run& run = recorder.run_of(*job);
   if (point == MomentKind::delivered) consumer.last_job = job;

@@ -37,7 +37,8 @@ Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPoint
     case Move::none:
       break;
     case Move::kill:
-      announce(run, run.is_next_day
+      announce(run, kind_.is_scheduled ? "Ackboard kills this run."
+                    : run.is_next_day
                         ? "Ackboard kills your consumer and restarts it with a clock that is one day ahead."
                         : "Ackboard kills your consumer and restarts it.");
       supervisor_.kill(*consumer);
@@ -116,7 +117,7 @@ const ServiceError* Injector::spread_error(const Moment& moment, const Job& job)
     return fits && lasting.point == moment.kind ? lasting.error : nullptr;
   }
   // The payments of a batch can reach the point in any order.
-  for (const auto& [action, at] : history.runs[job.run].faults) {
+  for (const auto& [action, at, order] : history.runs[job.run].faults) {
     if (kind_of(action).spread == Spread::next_payment && job.attempts == 1 &&
         moment == Moment{at.kind, at.job + 1})
       return point_of(at.kind, kind_).error_of(kind_of(action).error);
@@ -192,8 +193,9 @@ Task<> Injector::yield_to_paused(Job& job) {
 bool Injector::waits_for_first_copy(MomentKind point, const Job& job, const Consumer& consumer) const {
   const Run& run = history.runs[job.run];
   if (run.hits == 0 || &consumer == last_hit().get()) return false;
-  const auto& [action, moment] = run.faults[run.hits - 1];
-  return kind_of(action).interleaves && moment.job == job.number && job.seen_of_copy.contains(moment.kind) &&
+  const auto& [action, moment, order] = run.faults[run.hits - 1];
+  return kind_of(action).interleaves && moment.job == job.number &&
+         count_of(job.seen_of_copy, moment.kind) >= (kind_.is_scheduled ? moment.count : 1) &&
          point != MomentKind::committing && party_at(point) != Party::source &&
          !point_of(point, kind_).is_inbound;
 }
@@ -219,9 +221,11 @@ Task<> Injector::stall(Run& run, ConnectionPointer connection) {
 
 Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer) {
   Run& run = recorder.run_of(job);
-  announce(run, "Ackboard pauses the first copy here" + std::string(kind_.before_duplicate) +
-                    " and delivers the same payment " +
-                    (kind_.has_queue || run.has_two_processes ? "to a second process." : "again."));
+  announce(run, kind_.is_scheduled
+                    ? "Ackboard pauses this run here and starts a second one."
+                    : "Ackboard pauses the first copy here" + std::string(kind_.before_duplicate) +
+                          " and delivers the same payment " +
+                          (kind_.has_queue || run.has_two_processes ? "to a second process." : "again."));
   run.is_duplicating = true;
   // A paused handler that times out would never make its duplicate. A paused relay waits for the next poll.
   const Millis longest_pause = job.is_settled ? Millis::max() : Timeouts::kHold;
@@ -249,6 +253,7 @@ Task<> Injector::send_rival(TrialFault fault, Job& job, ConsumerPointer paused) 
   run.is_duplicating = run.is_stalled = true;
   paused->is_paused = run.has_two_processes;
   const Message rival{job.number, rival_of(fault)};
+  run.note_sending(rival);
   const ConsumerPointer receiver = co_await source_->send_rival(run, rival, paused);
   const Condition has_rival = [&] { return !job.seen_of_copy.empty(); };
   co_await waiter_.until_started(receiver, Timeouts::kSecondWorker, has_rival);

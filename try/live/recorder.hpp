@@ -35,6 +35,10 @@ class Recorder {
 
   Run& run_of(const Job& job) { return history.runs[job.run]; }
 
+  // Whatever the consumer does for this job from now on is recorded in a copy, and never judged.
+  void close(const Job& job) { jobs_[job.id] = &closed_.try_emplace(job.id, job).first->second; }
+  [[nodiscard]] bool is_closed(JobId id) const { return closed_.contains(id); }
+
   // A text that names only a shared account belongs to the job in progress.
   Job* job_named_in(std::string_view text) {
     Job* const named = job_or_account_in(text);
@@ -68,6 +72,7 @@ class Recorder {
   JobIds ids_;
   std::size_t mentions_ = 0;
   std::map<JobId, Job*> jobs_, accounts_;
+  std::map<JobId, Job> closed_;
 };
 
 // What every live part of a trial shares.

@@ -59,7 +59,8 @@ std::string real_time_note(const std::string& reason) {
 // What a trial writes has dates in the future, so it must end with the trial.
 std::string obstacle_to_skipping(const TrialOptions& options) {
   const std::string_view source = source_of(options).selector.name;
-  if (source != "webhook" && source != "enqueue") return "it skips time only with --webhook and --enqueue";
+  if (source != "cron" && source != "webhook" && source != "enqueue")
+    return "it skips time only with --webhook, --cron and --enqueue";
   if (!options.setting("start").empty()) return "it cannot give its clock to a consumer of --start";
   if (options.copies > 1 || options.copy) return "the copies of --parallel share a server";
   std::vector<std::pair<std::string, std::string>> servers = options.pairs("proxy");
@@ -67,7 +68,8 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
     if (!options.setting(name).empty()) servers.emplace_back(name, options.setting(name));
   }
   const auto is_temporary = [](const auto& server) { return server.second == "temporary"; };
-  if (!servers.empty() && std::ranges::all_of(servers, is_temporary)) return "";
+  // The lock of a scheduled job can be a file, and only time shows whether it expires.
+  if ((!servers.empty() || source == "cron") && std::ranges::all_of(servers, is_temporary)) return "";
   return "it can skip the waits for leases and retries only on servers of its own (--database temporary, "
          "--proxy "
          "redis=temporary)";
@@ -75,6 +77,7 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
 
 Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
     : TrialContext(context), supervisor_(supervisor) {
+  if (source_of(options).is_scheduled) horizon_ = Timeouts::kCronHorizon;
   if (const std::string given = options.setting("horizon"); !given.empty()) {
     const Parsed<Duration> parsed = parse_duration(given);
     horizon_ = std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration()));
@@ -106,7 +109,17 @@ void Skipper::use_real_time(const std::string& reason) {
   if (must_restart_) loop.fail(TrialEnd::interrupted);
 }
 
+void Skipper::check_clock_of(const Consumer& consumer) {
+  const std::string obstacle = is_on() ? Sleepers(*clock_, {consumer.group}).clock_obstacle() : "";
+  if (!obstacle.empty()) use_real_time(obstacle);
+}
+
+bool Skipper::is_between_scheduled_runs() const {
+  return source_of(options).is_scheduled && supervisor_.all().empty();
+}
+
 bool Skipper::is_held(const Run& run) const {
+  if (is_between_scheduled_runs()) return false;
   const auto is_in_transition = [](const ConsumerPointer& each) {
     return !each->is_dead && (each->is_stopping || each->start.is_loading);
   };
@@ -148,6 +161,13 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
     const bool is_counted = co_await supervisor_.count_effects(true);
     if (is_counted) supervisor_.closed_runs = run.index;
     co_return co_await loop.sleep(is_counted ? Millis(0) : pause);
+  }
+  if (is_between_scheduled_runs()) {  // no timer of the consumer exists, so one step is enough
+    Sleepers servers(*clock_, {});
+    clock_->advance(most);
+    run.skipped += most;
+    last_step_at_ = loop.now();
+    co_return co_await wake_all(servers);
   }
   const std::pair event(run.index, run.progress());
   if (std::exchange(last_event_, event) != event) last_event_at_ = trial_now();

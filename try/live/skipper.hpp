@@ -38,6 +38,8 @@ class Skipper : private TrialContext {
   // False once an obstacle is known. If that shows only after a skip, the trial ends, to begin again.
   bool is_on();
   void use_real_time(const std::string& reason);
+  // For a consumer that will have exited when time is skipped.
+  void check_clock_of(const Consumer& consumer);
   // Empty if time is skipped, or if the user has asked for real time.
   [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
   [[nodiscard]] bool must_restart() const { return must_restart_; }
@@ -57,6 +59,7 @@ class Skipper : private TrialContext {
   Millis longest_recovery{0};  // on the trial's clock
 
  private:
+  [[nodiscard]] bool is_between_scheduled_runs() const;
   [[nodiscard]] bool is_held(const Run& run) const;
   Task<bool> until_still(Sleepers& sleepers, const std::function<bool()>& must_stop);
   Task<> wake_all(Sleepers& sleepers);

@@ -95,6 +95,29 @@ Task<> StoreWatch::begin(Run& run) {
   if (run.is_baseline() || run_ != nullptr || !options.setting("setup").empty()) last_ = co_await read();
   start_ = last_;
   run_ = &run;
+  kept_.clear();
+}
+
+std::vector<RowChange> StoreWatch::changes_of_run() {
+  std::vector<RowChange> fresh = changes_between(start_, last_, known_, &skipped_), all = kept_;
+  std::erase_if(fresh, [this](const RowChange& each) { return recorder.is_closed(each.owner); });
+  if (all.empty()) return fresh;
+  for (const RowChange& change : fresh) append_change(all, change);
+  std::erase_if(all, [](const RowChange& each) { return each.before == each.after; });
+  return all;
+}
+
+Task<> StoreWatch::keep_changes() {
+  last_ = co_await read();
+  kept_ = changes_of_run();
+  start_ = last_;
+  history.stores.unread.insert(last_.unread.begin(), last_.unread.end());
+  for (const StorePlace& place : skipped_) history.stores.unread.emplace(place, kTooManyChanges);
+}
+
+Task<> StoreWatch::drop_new_changes() {
+  last_ = co_await read();
+  start_ = last_;
 }
 
 Task<> StoreWatch::update() {
@@ -104,7 +127,7 @@ Task<> StoreWatch::update() {
   run_->stores = {{}, trial_unix_time()};
   late_.clear();
   skipped_.clear();
-  for (RowChange& change : changes_between(start_, last_, known_, &skipped_)) {
+  for (RowChange& change : changes_of_run()) {
     const bool is_late = change.owner != 0 && run_of_id_.at(change.owner) != run_->index;
     const bool is_shared = changes_amount(change, history.has_contract) &&
                            (is_late ? !was_unfinished(history.runs[run_of_id_.at(change.owner)], change.owner)

@@ -18,6 +18,9 @@ class StoreWatch : private TrialContext {
   Task<> begin(Run& run);
   // Records the changes so far. It does nothing between two runs.
   Task<> update();
+  // The changes between these two calls do not count.
+  Task<> keep_changes();
+  Task<> drop_new_changes();
   // With `may_fail`, returns false and leaves the run open if a store cannot be read: the consumer may hold a
   // lock.
   Task<bool> end(bool may_fail);
@@ -36,12 +39,14 @@ class StoreWatch : private TrialContext {
   void set_covered(const std::string& server, bool is_covered) { covered_[{server, ""}] = is_covered; }
 
  private:
+  std::vector<RowChange> changes_of_run();
   void record_catalog();
   void record_late_changes();
 
   std::vector<Service*> services_;
   Run* run_ = nullptr;
   Snapshot start_, last_;
+  std::vector<RowChange> kept_;  // the changes of this run before `start_`
   std::map<std::string, Snapshot> marks_;
   std::map<JobId, std::size_t> run_of_id_;
   std::set<JobId> known_;

@@ -145,6 +145,7 @@ Task<> Supervisor::watch_exits() {
       int status = 0;
       if (consumer->is_reaped || waitpid(consumer->group, &status, WNOHANG) != consumer->group) continue;
       consumer->is_reaped = true;
+      consumer->wait_status = status;
       if (consumer->is_stopping) continue;
       if (!consumer->is_dead && !consumer->is_retired) {
         has_exited_cleanly = status == 0 && !consumer->is_external();
@@ -239,6 +240,17 @@ Task<bool> Supervisor::count_effects(bool may_fail, Millis limit) {
   co_return true;
 }
 
+Task<> Supervisor::set_up_within_run(std::string script) {
+  if (totals_run_ != nullptr) co_await count_effects(true);
+  std::map<std::string, double> before = totals_;
+  co_await stores.keep_changes();
+  co_await run_command("setup", script);
+  co_await stores.drop_new_changes();
+  if (totals_run_ == nullptr) co_return;
+  co_await count_effects(true);
+  for (const auto& [name, total] : totals_) totals_at_start_[name] += total - before[name];
+}
+
 bool Supervisor::has_totals() const {
   if (history.runs.size() == 1) return std::ranges::any_of(effect_commands_, &EffectCommand::is_state);
   return std::ranges::count(history.baseline.effects, Effect::Kind::total, &Effect::kind) > 0;
@@ -265,7 +277,9 @@ Task<bool> Supervisor::end_totals(bool may_fail) {
 bool Supervisor::record_output(const EffectCommand& command, const std::string& output) {
   for (Run& run : history.runs) {
     if (run.index < closed_runs) continue;
-    for (Job& job : run.jobs) forget_lines(command, job);
+    for (Job& job : run.jobs) {
+      if (!recorder.is_closed(job.id)) forget_lines(command, job);
+    }
     if (run.account) forget_lines(command, *run.account);
   }
   bool names_job = false;

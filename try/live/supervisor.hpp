@@ -57,6 +57,8 @@ class Supervisor : private TrialContext {
   // Runs the shell command of an option, and returns its output. A failure ends the trial unless `may_fail`.
   Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false,
                                                Millis limit = Timeouts::kEffectsCommand);
+  // Runs --setup in the middle of a run. Its changes do not count as those of the consumer.
+  Task<> set_up_within_run(std::string script);
   // Updates each job's counts. A failure ends the trial unless `may_fail`: a running consumer can hold a
   // lock.
   Task<bool> count_effects(bool may_fail = false, Millis limit = Timeouts::kEffectsCommand);

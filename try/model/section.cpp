@@ -52,6 +52,8 @@ class SectionReader {
         read_hosts(member, path);
       } else if (text.form == OptionSpec::Form::flag) {
         if (expect(member.value, Node::Kind::boolean, path) && member.value.boolean) value = "true";
+      } else if (text.name == "sequence" && member.value.kind == Node::Kind::array) {
+        if (value.empty()) value = json_of(member.value).dump();
       } else if (text.value_name == "JSON" && member.value.kind == Node::Kind::object) {
         if (value.empty()) value = document_text(member.value);
         if (text.name == "contract") check_contract(member.value);
@@ -193,6 +195,7 @@ class SectionReader {
 // An object is easier to edit, but is used only if reading it gives the option back. A body must keep every
 // byte, and other JSON its numbers.
 Json stored_json_option(std::string_view name, const std::string& value) {
+  if (name == "sequence" && Json::accept(value)) return Json::parse(value);
   const ParsedDocument given = parse_document(value);
   if (!given.root || !given.problems.empty()) return value;
   const Json object = json_of(*given.root);

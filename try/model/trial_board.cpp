@@ -40,7 +40,8 @@ void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const tri
   if (answer.rows.size() < 2) return;  // one fault was asked for
   // The commits of a queue's library cannot be told from those of the handler.
   // An inferred board has no offsets, and no other API than a payment provider.
-  if (options.setting("enqueue").empty() && options.setting("kafka").empty() && !answer.source->calls_api)
+  if (options.setting("enqueue").empty() && options.setting("kafka").empty() && !answer.source->calls_api &&
+      !answer.source->is_scheduled)
     board.design = trial::design_of(answer);
   trial::BoardUnderTrial under;
   if (board.file) {

@@ -33,6 +33,7 @@ struct Consumer {
   Run* run = nullptr;
   Job* last_job = nullptr;  // the last one delivered to this process
   pid_t group = -1;
+  int wait_status = 0;                      // once it is reaped
   std::uint16_t port = 0;                   // $PORT
   bool is_dead = false, is_reaped = false;  // nothing more is read from a dead consumer
   bool is_subscribed = false;               // it has asked its queue for jobs

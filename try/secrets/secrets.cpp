@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cctype>
+#include <nlohmann/json.hpp>
 
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
@@ -149,6 +150,12 @@ Secrets::Secrets(const TrialOptions& options, EnvFiles files) {
     add_credentials(credentials_in(response_file_text(mock.second)));
   add_credentials(private_headers_in(options.setting("headers")));
   add_credentials(random_words_in(options.setting("webhook")));
+  const auto sequence = nlohmann::json::parse(
+      boost::replace_all_copy(options.setting("sequence"), "{number}", "0"), nullptr, false);
+  for (const nlohmann::json& message : sequence) {
+    if (message.contains("headers")) add_credentials(private_headers_in(message.at("headers").dump()));
+    if (message.contains("path")) add_credentials(random_words_in(message.at("path").dump()));
+  }
   add_arguments(options.command);
   if (files == EnvFiles::read) {  // last, so that a secret of an option keeps its name
     for (const InheritedVariable& each : env_file_variables(options, given_variables(options)))

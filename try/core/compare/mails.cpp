@@ -99,6 +99,7 @@ bool arrives_after_lease(const History& history, const Job& job, SendPoints poin
 bool only_adds_copy(const History& history, const Job& job, const TrialFault& fault, SendPoints points) {
   const Traits& traits = history.traits;
   const FaultKind& kind = kind_of(fault.action);
+  if (traits.further.runs_again) return kind.makes(Move::redeliver);
   const bool is_endpoint = traits.further.sends_rivals && !traits.further.republishes;
   return (kind.makes(Move::send_rival) || (kind.makes(Move::redeliver) && is_endpoint)) &&
          fault.moment.job == job.number && history.runs[job.run].exits == 0 && !traits.has_relay &&

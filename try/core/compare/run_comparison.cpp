@@ -5,6 +5,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/compare/sequence.hpp"
 #include "try/core/compare/series.hpp"
 #include "try/core/values.hpp"
 
@@ -342,10 +343,13 @@ Deviations deviations_of(const History& history, const Job& job) {
   const bool is_final =
       std::ranges::count(history.finished, run.index) > 0 &&
       std::ranges::all_of(run.jobs, [](const Job& each) { return each.is_settled && each.missed.empty(); });
-  if (!is_final) return RunComparison(history, job).deviations();
+  const auto compare = [&] {
+    return run.has_sequence() ? sequence_deviations(history, run) : RunComparison(history, job).deviations();
+  };
+  if (!is_final) return compare();
   const std::size_t size = recorded_size(run) + recorded_size(history.runs.at(run.reference));
   const auto [known, is_new] = history.baseline.standard->judged.try_emplace(job.id);
-  if (is_new || known->second.first != size) known->second = {size, RunComparison(history, job).deviations()};
+  if (is_new || known->second.first != size) known->second = {size, compare()};
   return known->second.second;
 }
 

@@ -45,9 +45,9 @@ bool may_have_relay(const History& history) {
 
 bool repeats_finished_job(const History& history, const Run& run) {
   if (!run.is_serial() || run.faults.size() != 1) return false;
-  const auto [action, moment] = run.faults.front();
+  const auto& [action, moment, order] = run.faults.front();
   return action == FaultAction::second_event || action == FaultAction::republish ||
-         action == FaultAction::batch ||
+         action == FaultAction::batch || action == FaultAction::second_run ||
          (moment.kind == MomentKind::acknowledged && !works_after_ack(history));
 }
 

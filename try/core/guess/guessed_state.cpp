@@ -215,6 +215,28 @@ bool is_clear_repeat(const History& history, const Run& run, const Difference& r
   });
 }
 
+Differences without_bookkeeping(const History& history, const Run& run, const Differences& differences) {
+  const CompareRule& rule = history.baseline.stores->rule;
+  const Run& reference = history.runs.at(run.reference);
+  Differences kept;
+  for (Difference each : differences) {
+    PlaceSum sum = sum_at(sum_of_changes(reference, {0, reference.jobs.front().id}), each.place);
+    sum.add(sum_at(sum_of_changes(run, each.owners), each.place), 1);
+    const PlaceRole place = role_in(history, rule, each.place, sum);
+    const ColumnRole column =
+        each.column.empty() ? ColumnRole::unnamed : role_of_column(each.place, each.column);
+    if (each.column.empty() || rule.says(each.place.name, each.column) != true) {
+      if (place == PlaceRole::bookkeeping || column == ColumnRole::bookkeeping ||
+          (place == PlaceRole::outbox && each.kind == Difference::Kind::repeated))
+        continue;
+      each.is_clear = place != PlaceRole::doubtful && column != ColumnRole::identifier;
+    }
+    kept.push_back(std::move(each));
+  }
+  std::ranges::stable_partition(kept, &Difference::is_clear);
+  return kept;
+}
+
 std::vector<std::string> unclear_names(const History& history, const Differences& differences) {
   std::vector<std::string> names;
   for (const Difference& each : differences) {

@@ -13,6 +13,8 @@ std::unique_ptr<EndState> guessed_state(const History& history, const Run& run);
 std::set<StorePlace> suspected_places(const History& history, const Run& run);
 // Whether a row or a change that two types of event made is business data.
 bool is_clear_repeat(const History& history, const Run& run, const Difference& repeat);
+// Weighs the exact differences between a run and its reference by their names. The clear ones come first.
+Differences without_bookkeeping(const History& history, const Run& run, const Differences& differences);
 // The tables and columns whose differences may or may not be bookkeeping.
 std::vector<std::string> unclear_names(const History& history, const Differences& differences);
 // "payment 1 also sent to /v1/notes", or an empty string.

@@ -79,7 +79,7 @@ bool changes_key(const Run& run) {
 
 // Whether the consumer retried a request after a connection reset, without a redelivery.
 bool retries_request(const History& history, const Run& run) {
-  const auto [action, moment] = run.faults.front();
+  const auto& [action, moment, order] = run.faults.front();
   if (action != FaultAction::cut || moment.kind != MomentKind::requested || !run.has_hit()) return false;
   const Job &job = run.jobs[moment.job - 1], &usual = fault_free_job(history, moment.job);
   return job.attempts == 1 && job.seen.at(moment.kind) > usual.seen.at(moment.kind);

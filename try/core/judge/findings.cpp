@@ -11,6 +11,7 @@
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/dates.hpp"
 #include "try/core/judge/lost_notifications.hpp"
+#include "try/core/judge/sequence_state.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
@@ -83,6 +84,7 @@ Damage unpaid_damage(const Effect& effect) {
 }
 
 std::unique_ptr<EndState> end_state_of(const History& history, const Run& run) {
+  if (run.has_sequence()) return sequence_state(history, run);
   auto state = history.has_contract && history.baseline.standard ? contract_state(history, run)
                                                                  : guessed_state(history, run);
   return run.has_other_types() ? sibling_state(history, run, std::move(state)) : std::move(state);
@@ -153,6 +155,7 @@ bool judge_outside_stores(const History& history, const Run& run, EndState& stat
     }
     if (!run.has_sent(job) || !job.can_succeed()) continue;
     state.judge_sends(job, damages);
+    if (run.has_sequence()) return judge_commands_in_sequence(history, run, damages);
     for (const Effect& effect : history.baseline.effects)
       has_named_damage = judge_named_effect(history, effect, job, damages) || has_named_damage;
   }
@@ -225,7 +228,8 @@ const Run* control_of(const History& history, const Run& run) {
 }
 
 void compare_with_control(const History& history, const Run& run, TrialRow& row) {
-  const Run* const control = is_break(row.outcome) ? control_of(history, run) : nullptr;
+  const Run* const control =
+      is_break(row.outcome) && !run.has_sequence() ? control_of(history, run) : nullptr;
   if (control == nullptr) return;
   const std::set<std::string> drifting = only_wrong_values(history, *control);
   if (drifting.empty()) return;
@@ -238,7 +242,9 @@ void judge_open_questions(const TrialOptions& options, const History& history, c
                           const Differences& differences, TrialRow& row) {
   if (row.outcome != Outcome::holds) return;
   if (!run.faults.empty() && kind_of(run.faults.front().action).needs_clear_harm) return;
-  if (const std::string request = history.has_contract ? "" : unclear_request(history, run); !request.empty())
+  if (const std::string request =
+          history.has_contract || run.has_sequence() ? "" : unclear_request(history, run);
+      !request.empty())
     return mark_inconclusive(row, Doubt::other_call, request);
   if (run.account && run.is_reference() && ignores_second_payment(history, run))
     return mark_inconclusive(row, Doubt::ignored, "payment 2 changed nothing for its customer");
@@ -252,6 +258,7 @@ std::set<std::string> missing_effects(const History& history, const Job& job) {
   if (!run.owes(job)) return {};
   const bool knows_rows = has_late_rows(history, run);
   std::set<std::string> missing = end_state_of(history, run)->awaited(job, knows_rows);
+  if (run.has_sequence()) return missing;
   missing.merge(awaited_notifications(history, job));
   for (const Effect& effect : history.baseline.effects) {
     if (run.has_other_types() && run.has_hit() && job.number == 1 && effect.kind != Effect::Kind::total)

@@ -6,6 +6,7 @@
 #include "try/core/guess/expected_state.hpp"
 #include "try/core/guess/lease_words.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/scheduled_work.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -183,6 +184,31 @@ std::string work_due_later(const History& history, const Run& run) {
     }
   }
   return "";
+}
+
+// Before the horizon, the age of any time may end a lock. A lock for the whole job is ruled out once the
+// latest payment has had its effects.
+std::string why_work_may_return(const History& history, const Run& run) {
+  const Job& latest = run.jobs.at(run.last_delivered - 1);
+  const bool may_be_locked = !has_own_effect(history, latest) || !missing_effects(history, latest).empty(),
+             is_at_horizon = run.horizon > Millis(0);
+  const std::int64_t now_s = run.stores.unix_time_s;
+  for (const RowChange& row : run.stores.rows) {
+    if (row.owner == 0 ? !may_be_locked : !lacks_final_value(history, row)) continue;
+    if (row.after.contains(kExpiryColumn)) return "the key " + row.place.name + " has not expired";
+    for (const auto& cell : row.after) {
+      const std::optional<double> time = lease_time_in(cell.second, now_s);
+      if (!time || std::ranges::count(row.before, cell) > 0) continue;
+      const std::string name = row.place.name + "." + cell.first;
+      if (*time > static_cast<double>(now_s + 1)) return name + " is still in the future";
+      if (!is_at_horizon) return "a lock may expire by the age of " + name;
+    }
+  }
+  const Traits& traits = history.traits;
+  const bool sees_all = traits.watches_files && !traits.has_unwatched_state && traits.other_servers.empty() &&
+                        history.stores.unread.empty();
+  return is_at_horizon || sees_all ? ""
+                                   : "a lock that Ackboard cannot read, such as a file, may still expire";
 }
 
 bool has_finished_rows(const History& history, const Run& run) {

@@ -21,5 +21,7 @@ std::string relay_delay(const History& history, const Job& job);
 bool has_finished_rows(const History& history, const Run& run);
 // Why work that is missing at the horizon is visibly due later, or an empty string.
 std::string work_due_later(const History& history, const Run& run);
+// Why a later run of a scheduled job may still do the missing work, or an empty string.
+std::string why_work_may_return(const History& history, const Run& run);
 
 }  // namespace ackboard::trial

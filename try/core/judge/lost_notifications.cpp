@@ -31,7 +31,7 @@ bool lacks_notification(const History& history, const Job& job, const std::strin
                         std::uint32_t usual) {
   const Run& run = history.runs.at(job.run);
   const auto owes = [&](const Job& each) {
-    return run.owes(each) && each.account == 0 && !run.has_other_types();
+    return run.owes(each) && each.account == 0 && !run.has_other_types() && !run.has_sequence();
   };
   if (!owes(job) || count_of(job.notifications, channel) >= usual) return false;
   if (!history.traits.unnamed_channels.contains(channel)) return true;

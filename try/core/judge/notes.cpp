@@ -7,6 +7,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/progress.hpp"
+#include "try/core/judge/sequence_state.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
 namespace ackboard::trial {
@@ -61,7 +62,7 @@ bool repeats_message(const History& history, const Run& run) {
 
 bool repeats_mail(const History& history, const Run& run) {
   const std::uint32_t usual = history.fault_free().jobs.back().mails;
-  return !run.has_other_types() &&
+  return !run.has_other_types() && !run.has_sequence() &&
          std::ranges::any_of(run.jobs, [&](const Job& job) { return usual > 0 && job.mails > usual; });
 }
 
@@ -74,7 +75,7 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
   const Traits& traits = history.traits;
   std::size_t repeats = 0, mails = 0, timeouts = 0;
   for (const Run& run : finished_runs(history)) {
-    if (repeats_message(history, run)) ++repeats;
+    if (!run.has_sequence() && repeats_message(history, run)) ++repeats;
     if (repeats_mail(history, run)) ++mails;
     if (run.had_ack_timeout) ++timeouts;
   }
@@ -155,6 +156,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_assumptions(history, answer);
   note_lost_notifications(history, answer);
   note_prevented_effects(history, answer);
+  add_sequence_notes(options, history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =
       std::ranges::any_of(finished_runs(history), [&](const Run& run) { return repeats_mail(history, run); });

@@ -233,8 +233,11 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
   if (never_starts(run)) return std::nullopt;
   if (waits_behind_decline(run, loss)) return Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)};
   const std::string waited = loss.found + "; " + wait_text(run);
-  if (run.horizon > Millis(0)) {
-    const std::string later = work_due_later(history, run);
+  // A queue retries a message that came too early, and its predecessor is sent only afterwards.
+  if (run.has_sequence() && run.is_stuck && (source.has_queue || run.horizon > Millis(0)))
+    return Excuse{Doubt::still_waits, waited + ", and the message may be waiting for an earlier one"};
+  if (run.horizon > Millis(0) || source.is_scheduled) {
+    const std::string later = source.is_scheduled ? run.jobs.front().delay : work_due_later(history, run);
     return later.empty() ? std::nullopt : std::optional(Excuse{Doubt::put_off, waited + ", and " + later});
   }
   if (run.is_stuck && awaits_leases(history, run, source))
@@ -322,7 +325,7 @@ RunFinding check_blocking(const TrialOptions& options, const Run& run) {
 
 // Whether the run is only the reference of the one that --fault selects.
 bool prepares_selected_fault(const TrialOptions& options, const Run& run) {
-  return run.faults.size() == 1 && prepares(run.faults.front().action, options.fault);
+  return run.faults.size() == 1 && prepares(run.faults.front(), options.fault);
 }
 
 // In a burst, a charge that names no payment may have been counted for another one, and late work is not
@@ -373,6 +376,9 @@ const Job* blocked_job(const Run& run) {
 std::string gap_in(const TrialOptions& options, const History& history, const Run& run, const TrialRow& row) {
   if (run.end == RunEnd::start_deadline && !run.is_next_day) return "";
   if (run.has_other_types()) return gap_in_other_types(history, run, row);
+  if (run.starts_with(FaultAction::backlog) && row.outcome == Outcome::lost && !run.is_stuck &&
+      (row.lacks_only_messages || row.broken_jobs.empty()))
+    return "two payments in one run (your job sends or writes something once for both, as a digest does)";
   if (run.is_reference()) return gap_in_reference(history, run, row);
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";

@@ -4,6 +4,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/compare/sequence.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/guess/guessed_state.hpp"
@@ -66,8 +67,10 @@ class QuestionList {
         const bool is_new = question.entries[covering_entry(each, deviations)].insert(each.kind).second;
         if (is_new) news.push_back(difference_of(each));
         if (is_new && each.column.empty()) new_rows.push_back(each);
-        if (is_sent(place) || suspects.contains(place) || each.kind == Allowance::missing ||
-            repeats_only_effect(each))
+        const bool is_suspect = run.has_sequence()
+                                    ? !without_bookkeeping(history_, run, {difference_of(each)}).empty()
+                                    : suspects.contains(place);
+        if (is_sent(place) || is_suspect || each.kind == Allowance::missing || repeats_only_effect(each))
           question.is_suggested = false;
       }
       const std::string fault = run.is_serial() ? fault_name(run.faults, source_of(options_)) : kCrowdName;
@@ -162,6 +165,7 @@ void add_questions(const TrialOptions& options, const History& history, const st
                    TrialAnswer& answer) {
   QuestionList list(options, history, answer.questions);
   Deviations unjudged = unread_writes(history);
+  std::ranges::move(uneven_in_sequence(history), std::back_inserter(unjudged));
   for (const Run* const run : judged) list.add_run(*run);
   for (const Deviation& each : unjudged) {
     if (is_accepted(history, each)) continue;

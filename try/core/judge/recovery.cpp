@@ -33,6 +33,11 @@ std::string delay_sentence(const History& history, const SourceKind& source) {
   const std::string event = source.has_queue ? "the job ran again " : "the work went on ";
   const bool tells_crash = after_crash >= Timeouts::kLateEffect,
              tells_error = after_error >= Timeouts::kLateEffect;
+  // The pauses between runs double, so the lock may have expired earlier.
+  if (source.is_scheduled)
+    return tells_crash || tells_error ? "After a fault, the work went on within " +
+                                            recovery_text(std::max(after_crash, after_error)) + "."
+                                      : "";
   if (!tells_crash)
     return tells_error ? "After an error, " + event + recovery_text(after_error) + " later." : "";
   return "After a crash, " + event + recovery_text(after_crash) + " later" +

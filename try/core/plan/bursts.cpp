@@ -26,6 +26,7 @@ std::uint32_t burst_size(Pace pace, const Choices& choices) {
 std::vector<Candidate> bursts(const Choices& choices, Stage stage) {
   const History& history = choices.history;
   std::vector<Candidate> found;
+  if (choices.source.is_scheduled) return found;
   const auto add = [&](Pace pace, std::vector<TrialFault> faults) {
     found.push_back(
         {{burst_of(pace, burst_size(pace, choices)), std::move(faults)}, choices.options.tries_many_at_once});

@@ -15,6 +15,12 @@ bool can_pause_at(const InjectionPoint& point) {
          point.kind == MomentKind::looked_up;
 }
 
+// A scheduled job gets no messages, and may rightly repeat its work on the next day.
+bool fits_scheduled_job(const FaultKind& kind) {
+  return kind.workload == WorkloadKind::plain || kind.workload == WorkloadKind::second_run ||
+         kind.workload == WorkloadKind::backlog;
+}
+
 bool is_in_skip_list(const TrialOptions& options, const std::string& fault) {
   std::istringstream list(options.setting("skip"));
   for (std::string start; std::getline(list >> std::ws, start, ',');) {
@@ -81,6 +87,12 @@ bool Choices::can_send(WorkloadKind workload) const {
       return can_.republishes;
     case WorkloadKind::with_older:
       return can_.sends_older_event;
+    case WorkloadKind::listed:
+      return can_.sequence_length > 0;
+    case WorkloadKind::second_run:
+      return can_.runs_again;
+    case WorkloadKind::backlog:
+      return can_.runs_again && history.traits.charges_name_jobs;
     case WorkloadKind::batch:
       return batches;
     case WorkloadKind::duplicate_in_batch:
@@ -115,6 +127,11 @@ bool Choices::can_send_rival(const FaultKind& kind) const {
 
 // A worker that has selected a job takes it with its first write. A library's claim is atomic.
 bool Choices::is_claim(const Point& point) const {
+  // Any write of a scheduled job may take its lock.
+  if (source.is_scheduled)
+    return point.moment.job == 1 && point.durability != Durability::read &&
+           (point.moment.kind == MomentKind::queried || point.moment.kind == MomentKind::writing ||
+            point.moment.kind == MomentKind::calling);
   if (!is_enqueued_ || !runs_twice_ || point.moment.job != 1 || !history.stores.queue_libraries.empty())
     return false;
   for (const Point& each : points_of(history.fault_free())) {
@@ -167,6 +184,8 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
 }
 
 bool Choices::allows(const FaultKind& kind) const {
+  if (source.is_scheduled && (!fits_scheduled_job(kind) || (kind.makes(Move::redeliver) && !runs_twice_)))
+    return false;
   return can_send(kind.workload) && !(kind.action == FaultAction::replay && source.has_queue);
 }
 
@@ -185,7 +204,7 @@ FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
   const auto spares_last = [&](const TrialFault& each) { return each.moment.job < schedule.job_count; };
   const bool ends_fresh =
       kind.workload == WorkloadKind::plain && std::ranges::all_of(schedule.faults, spares_last);
-  if (!ends_fresh && options.adds_second_job) add_fresh_payment(schedule);
+  if (!ends_fresh && !schedule.has_sequence() && options.adds_second_job) add_fresh_payment(schedule);
   // The record of a decline must not pass for the record of a charge when the message comes again.
   if (schedule.target_role == JobRole::declined && can_repeat() && !is_in_skip_list(options, "republish"))
     schedule.waves.push_back(schedule.waves.front());
@@ -227,6 +246,7 @@ std::vector<Candidate> candidates_of(const Choices& choices, Stage stage) {
   std::vector<Candidate> all = is_burst                ? bursts(choices, stage)
                                : stage == Stage::pairs ? fault_pairs(choices)
                                                        : single_faults(choices, stage);
+  std::ranges::move(sequence_faults(choices, stage), std::back_inserter(all));
   std::erase_if(all, [&](const Candidate& each) { return choices.is_skipped(each.schedule); });
   return all;
 }

@@ -47,8 +47,9 @@ class Choices {
   bool runs_twice_, is_enqueued_ = !options.setting("enqueue").empty();
 };
 
-// The three sources of candidates.
+// The sources of candidates.
 std::vector<Candidate> single_faults(const Choices& choices, Stage stage);
+std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage);
 std::vector<Candidate> fault_pairs(const Choices& choices);
 std::vector<Candidate> bursts(const Choices& choices, Stage stage);
 

@@ -98,7 +98,7 @@ void Equivalents::group_pauses(const std::vector<Point>& points) {
 std::optional<TrialFault> Equivalents::substitute_for(const TrialFault& fault) const {
   if (!choices_.merges_faults()) return std::nullopt;
   TrialFault other = fault;
-  const auto& [action, moment] = fault;
+  const auto& [action, moment, order] = fault;
   const bool pauses = (makes_copy(action) || is_race(action) || action == FaultAction::sigterm) &&
                       !kind_of(action).points_from;
   // Two handlers in one process also share its memory, which any line between two reads may use.

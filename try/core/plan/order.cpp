@@ -51,6 +51,7 @@ std::vector<Candidate> all_single_faults(const Choices& choices) {
 
 bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& options) {
   if (schedule.faults.size() != 1) return false;
+  if (schedule.starts_with(FaultAction::second_run)) return true;
   return source_of(options).has_queue
              ? schedule.starts_with(FaultAction::republish) && options.fails_fast
              : schedule.faults[0] == TrialFault{FaultAction::cut, {MomentKind::acknowledged}};

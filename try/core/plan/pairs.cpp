@@ -39,7 +39,7 @@ bool relies_on_first_copy(const Run& run) {
 
 // Pairs with one cause in production: a process hangs and is killed, or dies while the provider works.
 bool has_common_cause(const Run& run, const TrialFault& second) {
-  const auto& [action, moment] = run.faults.front();
+  const auto& [action, moment, order] = run.faults.front();
   if (second.action == FaultAction::busy) return action == FaultAction::kill && moment.job == 1;
   if (second != TrialFault{FaultAction::kill, moment}) return false;
   if (run.makes(Move::redeliver)) return relies_on_first_copy(run);
@@ -98,7 +98,8 @@ class Pairs {
   }
 
   [[nodiscard]] bool can_extend(const Run& run) const {
-    return run.is_serial() && run.faults.size() == 1 && !run.has_other_types() &&
+    return run.is_serial() && run.faults.size() == 1 && !run.has_other_types() && !run.has_sequence() &&
+           kind_of(run.faults.front().action).workload != WorkloadKind::backlog &&
            kind_of(run.faults.front().action).stage < Stage::pairs &&
            (choices_.options.fault.empty() ? choices_.has_passed(run) : run.has_hit());
   }
@@ -130,7 +131,7 @@ class Pairs {
              first.moment.job == point.moment.job && run.jobs.at(first.moment.job - 1).seeks == 0 &&
              opens_redelivery(run, point.moment);
     // A second process must start before the first fault, and a redelivery needs one message in flight.
-    return kind.stage == Stage::singles && kind.processes == Processes::one &&
+    return kind.stage == Stage::singles && kind.has_moves() && kind.processes == Processes::one &&
            (is_plain || !kind.makes(Move::redeliver));
   }
 

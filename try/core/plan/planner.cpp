@@ -21,7 +21,7 @@ std::string canonical_fault(std::string name) {
 bool leads_to(const Choices& choices, const FaultSchedule& schedule, const std::string& wanted) {
   const std::string name = choices.name_of(schedule);
   if (name == wanted || wanted.starts_with(name + ", then ")) return true;
-  return schedule.faults.size() == 1 && prepares(schedule.faults.front().action, wanted);
+  return schedule.faults.size() == 1 && prepares(schedule.faults.front(), wanted);
 }
 
 void check_fault_name(const Choices& choices, const std::string& wanted, Plan& plan) {

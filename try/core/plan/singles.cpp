@@ -16,7 +16,9 @@ class Singles {
 
   std::vector<Candidate> list() {
     for (const FaultKind& kind : fault_kinds()) {
-      if (!kind.has_moves() && kind.stage == stage_ && choices_.allows(kind)) add(workload_fault(kind));
+      if (!kind.has_moves() && kind.stage == stage_ && choices_.allows(kind) &&
+          kind.workload != WorkloadKind::listed)
+        add(workload_fault(kind));
     }
     std::stable_partition(found_.begin(), found_.end(),
                           [](const Candidate& each) { return each.schedule.is_reference(); });
@@ -27,6 +29,7 @@ class Singles {
     for (const Point& point : usual) add_moves_at(point, std::nullopt);
     for (const Point& point : older_points_) add_moves_at(point, FaultAction::early_event);
     for (const Point& point : sibling_points_) add_moves_at(point, FaultAction::siblings_first);
+    for (const Point& point : points_of_backlog()) add_moves_at(point, FaultAction::backlog);
     return std::move(found_);
   }
 
@@ -38,6 +41,12 @@ class Singles {
     points.resize(run->moments_of_first_wave);
     std::erase_if(points, [](const Point& each) { return party_at(each.moment.kind) == Party::source; });
     return points;
+  }
+
+  [[nodiscard]] std::vector<Point> points_of_backlog() const {
+    const Run* const run = choices_.run_of(workload_fault(kind_of(FaultAction::backlog)));
+    return run != nullptr && choices_.has_passed(*run) ? points_of_first_wave(FaultAction::backlog)
+                                                       : std::vector<Point>();
   }
 
   // The steps that the other events of a purchase cause, and an event of an unrelated type does not. SQLite's
@@ -59,7 +68,7 @@ class Singles {
     for (const FaultKind& kind : fault_kinds()) {
       const std::uint32_t last_job = kind.workload == WorkloadKind::plain ? choices_.options.jobs : 1;
       TrialFault fault{kind.action, point.moment};
-      if (!kind.has_moves() || stage_of(fault) != stage_ || point.moment.job > last_job ||
+      if (!kind.has_moves() || stage_of(fault) != stage_ || (!points_from && point.moment.job > last_job) ||
           kind.points_from != points_from || !choices_.allows(kind, point))
         continue;
       // In a batch, a write that names no payment could belong to any message.
@@ -111,7 +120,7 @@ class Singles {
   // Earlier runs can show that a fault would only repeat one of them.
   [[nodiscard]] bool is_new_case(const TrialFault& fault) const {
     const FaultKind& kind = kind_of(fault.action);
-    if (kind.interleaves) return true;
+    if (kind.interleaves || kind.workload == WorkloadKind::backlog) return true;
     if (is_unnamed_read(fault.moment.kind) && is_read_in_loop(fault.moment)) return false;
     if (rival_of(fault) == Form::older) return !older_points_.empty();
     if (rival_of(fault) == Form::siblings) return !sibling_steps_.empty();
@@ -155,7 +164,7 @@ class Singles {
   // A payment that repeats an earlier one's steps keeps the crashes that can harm its predecessors. The last
   // one also keeps its errors, because no later message can set off the work that they leave undone.
   [[nodiscard]] bool is_thinned(const TrialFault& fault) const {
-    const auto& [action, moment] = fault;
+    const auto& [action, moment, order] = fault;
     if (kind_of(action).workload != WorkloadKind::plain || !choices_.options.setting("exhaustive").empty() ||
         !repeats_earlier_payment(choices_.history.fault_free(), moment.job))
       return false;

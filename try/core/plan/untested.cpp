@@ -78,7 +78,9 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   };
   std::vector<std::string>& gaps = answer.not_tested;
   if (choices.options.is_quick)
-    gaps.emplace_back("crashes at other points and among many payments, and SIGTERM (remove --quick)");
+    gaps.emplace_back(choices.source.is_scheduled
+                          ? "crashes at other points and in a backlog (remove --quick)"
+                          : "crashes at other points and among many payments, and SIGTERM (remove --quick)");
   if (omitted.of_library > 0)
     answer.add_standing_limit(counted(omitted.of_library, "fault") +
                               " among the queue library's own requests (add --exhaustive)");
@@ -107,7 +109,7 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   if (has_failed && choices.options.fails_fast)
     gaps.push_back(std::string("the faults after the first failure (remove ") +
                    (choices.options.is_quick ? "--quick)" : "--fail-fast)"));
-  if (has_failed) return;
+  if (has_failed || choices.source.is_scheduled) return;
   if (has_made(Move::overtake)) {
     answer.add_standing_limit("races that need three payments, or a pause where Ackboard sees no request");
   } else {
@@ -127,6 +129,16 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
     answer.add_standing_limit(
         "races in steps that only a returning customer takes, unless --setup creates the customer");
   if (!has_concurrent_run(choices.history)) gaps.emplace_back("many payments at once");
+}
+
+// Returns an empty string if no built-in sequence fits the event.
+std::string gap_of_sequence(const TrialOptions& options) {
+  const std::string topic = options.setting("shopify");
+  if (topic.starts_with("orders/") && topic != "orders/create")
+    return "an orders/create that arrives late (add --sequence shopify-order)";
+  return options.setting("event") == "charge.refunded"
+             ? "a second partial refund (add --sequence stripe-refunds)"
+             : "";
 }
 
 void arrange_rows(const Choices& choices, TrialAnswer& answer) {
@@ -160,7 +172,13 @@ void add_untested(const TrialOptions& options, const History& history, TrialAnsw
     answer.add_standing_limit(counted(answer.equivalents.size(), "fault") +
                               " for which an equivalent one ran (add --exhaustive)");
   add_omitted_runs(choices, answer);
+  if (choices.source.is_scheduled) return;
+  const bool has_sequence = choices.can_send(WorkloadKind::listed);
+  const std::string of_sequence = has_sequence ? "" : gap_of_sequence(options);
+  if (!of_sequence.empty()) gaps.insert(gaps.begin(), of_sequence);
+  if (has_sequence) answer.add_standing_limit("crashes and errors during the sequence");
   for (const auto& [workload, of_endpoint, of_queue] : kMissingWorkloads) {
+    if (workload == WorkloadKind::with_older && (has_sequence || !of_sequence.empty())) continue;
     const std::string_view text = choices.source.has_queue ? of_queue : of_endpoint;
     if (!text.empty() && !choices.can_send(workload)) gaps.emplace_back(text);
     if (workload == WorkloadKind::unreadable && !choices.source.has_queue)

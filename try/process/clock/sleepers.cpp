@@ -223,6 +223,15 @@ void Sleepers::add_unpublished_wait(Thread& thread, const Process& process, Wait
   }
 }
 
+std::string Sleepers::clock_obstacle() {
+  find_threads();
+  for (auto& [id, process] : processes_) {
+    check_process(id, process);
+    if (!process.program.empty() && !process.any_obstacle().empty()) return process.any_obstacle();
+  }
+  return "";
+}
+
 Sleepers::Waits Sleepers::waits() {
   Waits waits;
   if (clock_.file().has_kernel_timer) waits.obstacle = "a process uses timerfd or a POSIX timer";
@@ -236,9 +245,8 @@ Sleepers::Waits Sleepers::waits() {
     const bool has_run = thread.last_call.empty();  // and so it may have executed another program
     if ((has_run || process.program.empty()) && std::exchange(checked, thread.process) != thread.process)
       check_process(thread.process, process);
-    if (!process.is_tested && !process.has_children)
-      waits.obstacle = process.program + " is none of Python, Node, Ruby, Go and Java";
-    if (!process.obstacle.empty()) waits.obstacle = process.obstacle;
+    if (std::string obstacle = process.any_obstacle(); !obstacle.empty())
+      waits.obstacle = std::move(obstacle);
     const ThreadTimers* const timers = timers_of(id);
     const auto add = [&](const SharedTimer& timer) {
       if (timer.deadline != 0) waits.first_deadline = std::min(waits.first_deadline, Elapsed(timer.deadline));

@@ -48,6 +48,8 @@ class Sleepers {
     std::string obstacle;  // why time cannot be skipped for this consumer
   };
   Waits waits();
+  // Why a consumer cannot be trusted to read the clock, or an empty string. Its threads need not be still.
+  std::string clock_obstacle();
 
   // Signals the threads whose timers are late because of a skip, and are due by `until`. Returns whether
   // there was one. A timer stays late until its thread has run.
@@ -60,6 +62,12 @@ class Sleepers {
     Side side = Side::servers;
     std::string program{}, obstacle{};
     bool is_go = false, is_tested = false, has_children = false;
+
+    [[nodiscard]] std::string any_obstacle() const {
+      return !obstacle.empty() || is_tested || has_children
+                 ? obstacle
+                 : program + " is none of Python, Node, Ruby, Go and Java";
+    }
   };
   struct Thread {
     Thread(pid_t owner, const std::string& folder)

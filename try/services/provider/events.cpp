@@ -10,14 +10,6 @@
 namespace ackboard::trial {
 namespace {
 
-// A template is no JSON where {number} has no quotes, so events are built for this job and turned back.
-constexpr JobId kSampleJob = 987'654'321;
-
-std::string as_template(const Fields& event) {
-  return event.is_null() ? ""
-                         : boost::replace_all_copy(json_text(event), std::to_string(kSampleJob), "{number}");
-}
-
 bool names_sample_job(const Fields& value) {
   return json_text(value).find(std::to_string(kSampleJob)) != std::string::npos;
 }
@@ -70,12 +62,32 @@ void add_other_types(Events& events, Fields event, const Fields& changes) {
 
 }  // namespace
 
+std::string as_template(const Fields& event) {
+  return event.is_null() ? ""
+                         : boost::replace_all_copy(json_text(event), std::to_string(kSampleJob), "{number}");
+}
+
+std::int64_t age_in_seconds(Form form) {
+  constexpr std::int64_t kAgeOfOlder = 60, kBetweenListed = 10;
+  if (is_listed(form))
+    return kBetweenListed * static_cast<std::int64_t>(kLongestSequence - listed_number(form));
+  return form == Form::older ? kAgeOfOlder : 0;
+}
+
+std::string listed_event(Fields event, Form form) {
+  if (field_at(event, "created").is_number_integer())
+    event["created"] = event.at("created").get<std::int64_t>() - age_in_seconds(form);
+  return as_template(with_other_id(std::move(event), event_mark(form, 0)));
+}
+
 const std::string& Events::text_of(Form form, std::size_t index) const {
+  if (is_listed(form)) return listed.at(form);
   if (is_of_other_type(form)) return form == Form::siblings ? siblings.at(index) : unrelated;
   return form == Form::usual ? usual : form == Form::older ? older : second;
 }
 
 char event_mark(Form form, std::size_t index) {
+  if (is_listed(form)) return static_cast<char>('a' + listed_number(form));
   if (form == Form::siblings) return static_cast<char>('3' + index);
   return form == Form::older ? '0' : form == Form::second_event ? '2' : '1';
 }
@@ -113,6 +125,8 @@ Events events_of(const TrialOptions& options) {
   events.older = older.empty()
                      ? as_template(with_other_id(older_stripe_event(event), event_mark(Form::older, 0)))
                      : older;
+  for (const auto& [form, settings] : options.sequence)
+    events.listed[form] = settings.contains("payload") ? settings.at("payload") : events.usual;
   add_other_types(events, event, object_changes(options, kSampleJob));
   const std::string given = type + options.setting("payload");
   events.may_reject_related = given.find(stripe_fact("second_of_customer.may_be_rejected")) != given.npos;

@@ -95,6 +95,27 @@ void add_sibling_objects(std::vector<GivenObject>& objects, const Fields& event,
   }
 }
 
+// Adds the refund behind each charge.refunded, also to the list in its charge.
+void add_refunds(std::vector<GivenObject>& objects, const std::vector<Fields>& events) {
+  Fields list = {{"object", "list"}, {"has_more", false}, {"data", Fields::array()}};
+  std::int64_t before = 0;
+  for (const Fields& event : events) {
+    const Fields charge = field_along(event, "data.object");
+    const std::int64_t total = charge.value("amount_refunded", before);
+    Fields refund = stripe_type_named("refund")->blank;
+    merge_fields(refund, {{"id", "re_" + std::to_string(list["data"].size() + 1) + text_at(charge, "id")},
+                          {"amount", total - std::exchange(before, total)},
+                          {"charge", field_at(charge, "id")},
+                          {"currency", field_at(charge, "currency")},
+                          {"payment_intent", field_at(charge, "payment_intent")}});
+    list["data"].insert(list["data"].begin(), refund);
+    objects.push_back({std::move(refund)});
+  }
+  for (GivenObject& each : objects) {
+    if (text_at(each.fields, "object") == "charge") each.fields["refunds"] = list;
+  }
+}
+
 class MockProvider : public Service, private ServiceContext {
  public:
   explicit MockProvider(const ServiceContext& context) : ServiceContext(context) {
@@ -189,18 +210,19 @@ class MockProvider : public Service, private ServiceContext {
 
   // The provider has the objects that the job's event or message names.
   void introduce(const Job& job, ProviderBook& book) {
-    if (!introduced_.insert(job.id).second) return;
+    if (!introduced_.emplace(job.id, job.newest_form).second) return;
     book.objects.add_given([this, &job, id = job.id] {
       const auto parse = [&](const std::string& text) {
         return Fields::parse(with_account(fill_template(text, id), job, options.setting("account")), nullptr,
                              false);
       };
       const bool has_siblings = recorder.run_of(job).has_other_types() && job.role == JobRole::usual;
-      if (source_of(options).has_queue && !has_siblings)
+      if (source_of(options).has_queue && !has_siblings && options.sequence.empty())
         return objects_behind(parse(payload_of(options, id)), object_changes(options, id), id);
       if (!events_) events_ = events_of(options);
       std::vector<GivenObject> objects =
-          objects_behind(parse(events_->usual), object_changes(options, id), id);
+          objects_behind(parse(source_of(options).has_queue ? payload_of(options, id) : events_->usual),
+                         object_changes(options, id), id);
       for (GivenObject& object : objects) {
         if (job.account != 0 && text_at(object.fields, "id").ends_with(std::to_string(job.account)))
           object.fields = parse(json_text(object.fields));
@@ -212,6 +234,14 @@ class MockProvider : public Service, private ServiceContext {
       for (const std::string& sibling : events_->siblings) {
         if (has_siblings) add_sibling_objects(objects, parse(sibling), object_changes(options, id), id);
       }
+      // The objects are in the state of the newest message that has been sent.
+      std::vector<Fields> sent;
+      for (const auto& [form, text] : events_->listed) {
+        if (form == job.newest_form || (form != Form::sum && form < job.newest_form))
+          add_sibling_objects(objects, sent.emplace_back(parse(text)), object_changes(options, id), id);
+      }
+      if (traits.further.sums_sequence)
+        add_refunds(objects, sent.empty() ? std::vector(1, parse(events_->usual)) : sent);
       return objects;
     });
   }
@@ -411,7 +441,7 @@ class MockProvider : public Service, private ServiceContext {
   std::map<std::string, std::vector<double>> periods_;
   std::set<std::string> polls_;
   UnnamedReads reads_;
-  std::set<JobId> introduced_;
+  std::set<std::pair<JobId, Form>> introduced_;
   std::optional<Events> events_;
   std::string last_error_;  // in the fault-free run
   bool has_requests_ = false;

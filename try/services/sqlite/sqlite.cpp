@@ -123,7 +123,7 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (job != nullptr && point == MomentKind::writing && !job->is_in_progress() &&
           !unnamed_.has_stored_queue())
         point = MomentKind::unnamed_writing;
-      if (job != nullptr && is_sqlite_write(*point) && starts_race_of_threads(*call, *point, *job)) {
+      if (job != nullptr && is_sqlite_write(*point) && yields_lock(*call, *point, *job)) {
         yielding_ = call->thread;
         writes->erase({call->process(), call->path()});
         watch->resume(*call, EAGAIN);
@@ -227,11 +227,16 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   // SQLite holds a mutex during the call, so a pause would stop the other threads too. The lock is reported
-  // as busy instead, as if the other payment had taken it first.
-  [[nodiscard]] bool starts_race_of_threads(const SystemCall& call, MomentKind point, const Job& job) const {
+  // as busy instead, as if the other payment had taken it first. With a rollback journal, the read lock of a
+  // paused run
+  // would likewise keep an overlapping run from its commit.
+  [[nodiscard]] bool yields_lock(const SystemCall& call, MomentKind point, const Job& job) const {
     const Run& run = history.runs[job.run];
-    return (run.has_race() || run.makes(Move::send_rival)) && !run.has_two_processes &&
-           call.thread != call.process() && run.hits_at({point, job.number, count_of(job.seen, point) + 1});
+    const bool has_threads = (run.has_race() || run.makes(Move::send_rival)) && !run.has_two_processes &&
+                             call.thread != call.process();
+    const bool has_two_runs = traits.further.runs_again && run.hits < run.faults.size() &&
+                              makes_copy(run.faults[run.hits].action) && !run.is_duplicating;
+    return (has_threads || has_two_runs) && run.hits_at({point, job.number, count_of(job.seen, point) + 1});
   }
 
   static std::optional<MomentKind> point_at(const SystemCall& call, Writes& writes, const Job* job) {

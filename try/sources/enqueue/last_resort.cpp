@@ -9,7 +9,7 @@ namespace {
 // No code of the application can handle an error there. A request that stores a job may come from a task.
 bool has_error_in_library(const Run& run) {
   if (!run.is_serial() || run.hits == 0) return false;
-  const auto& [action, moment] = run.faults.at(run.hits - 1);
+  const auto& [action, moment, order] = run.faults.at(run.hits - 1);
   const QueueStep& step = sight_at(run, moment).queue;
   return (kind_of(action).makes(Move::cut) || is_error(action)) && step.is_of_library && !step.stores_job;
 }

@@ -122,7 +122,7 @@ class KafkaSource : public Source, private SourceContext {
     for (const Message& message : messages) {
       const Job* const job = &run.job_of(message);
       records.push_back({fill_template(key_, job->id), payload_of(options, *job, message.form)});
-      const Fields headers = headers_for(options, job->id);
+      const Fields headers = headers_for(options_for(options, message.form), job->id);
       for (const auto& header : headers.items())
         records.back().headers[header.key()] = plain_text(header.value());
     }

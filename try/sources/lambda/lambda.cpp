@@ -223,7 +223,8 @@ class LambdaSource : public Source, private SourceContext {
                                           options.setting("account"))
                            : payload_of(options, job, message.form);
     if (events_.is_built_in) body = in_stripe_version(body, options, run);
-    const Millis now = std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch());
+    Millis now = std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch());
+    if (is_listed(message.form)) now -= std::chrono::seconds(age_in_seconds(message.form));
     messages_.push_back({&job, message.form,
                          random_uuid().substr(0, kRandomPart) + fill_template("000{number}", job.id), body,
                          random_uuid(), now});

@@ -213,14 +213,15 @@ Fields event_for(const LambdaBatch& batch, const EventContext& context) {
   const Trigger& trigger = trigger_of(context.options);
   Fields event;
   for (const LambdaMessage* const message : batch) {
+    const TrialOptions options = options_for(context.options, message->form);
     Fields record =
         Fields::parse(boost::replace_all_copy(std::string(trigger.defaults), "{region}", context.region));
     merge_fields(record, given_record(context.options, message->job->id));
     for (const EventField& field : trigger.fields) {
-      if (const std::optional<std::string> value = message_property(context.options, field.name))
+      if (const std::optional<std::string> value = message_property(options, field.name))
         merge_fields(record, record_with(field, fill_template(*value, message->job->id)));
     }
-    trigger.fill(record, *message, context);
+    trigger.fill(record, *message, {options, context.region, context.unix_seconds});
     if (!trigger.has_records) return record;
     event["Records"].push_back(record);
   }

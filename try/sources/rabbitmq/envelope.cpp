@@ -78,7 +78,7 @@ std::string property_value(const TrialOptions& options, std::string_view name, J
                             : name == "routing_key"   ? options.setting("queue")
                                                       : "";
   const std::string value = fill_template(message_property(options, name).value_or(usual), job);
-  return name == "message_id" && form == Form::older && !value.empty() ? "older-" + value : value;
+  return name == "message_id" && !value.empty() ? message_id_prefix(form) + value : value;
 }
 
 }  // namespace
@@ -105,7 +105,7 @@ std::string envelope_error(const TrialOptions& options) {
 }
 
 OutgoingMessage message_for(const TrialOptions& options, JobId job, Form form, std::string body) {
-  const Fields headers = headers_for(options, job);
+  const Fields headers = headers_for(options_for(options, form), job);
   unsigned flags = 0;
   FieldWriter values;
   for (const BasicProperty& property : kBasicProperties) {

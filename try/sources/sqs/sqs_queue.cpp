@@ -71,9 +71,9 @@ Task<bool> SqsQueue::send(Run& run, std::vector<Message> group) {
     Fields parameters;
     for (std::size_t i = start; i < std::min(jobs.size(), start + kLargestBatch); ++i) {
       Fields entry{{"Id", std::to_string(i)}, {"MessageBody", payload_of(options, *jobs[i], group[i].form)}};
-      if (is_fifo()) entry["MessageGroupId"] = entry["MessageDeduplicationId"] = id_text(jobs[i]->id);
-      if (is_fifo() && group[i].form == Form::older)
-        entry["MessageDeduplicationId"] = "older-" + id_text(jobs[i]->id);
+      if (is_fifo()) entry["MessageGroupId"] = id_text(jobs[i]->id);
+      if (is_fifo())
+        entry["MessageDeduplicationId"] = message_id_prefix(group[i].form) + id_text(jobs[i]->id);
       parameters["Entries"].push_back(std::move(entry));
     }
     const Fields response = co_await call("SendMessageBatch", parameters);

@@ -16,6 +16,7 @@
 #include "try/services/provider/stripe_objects.hpp"
 #include "try/services/provider/stripe_version.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
+#include "try/sources/message/properties.hpp"
 #include "try/sources/webhook/endpoint.hpp"
 #include "try/sources/webhook/senders.hpp"
 #include "try/sources/webhook/signature.hpp"
@@ -104,6 +105,7 @@ class WebhookSender : public Source, private SourceContext {
   [[nodiscard]] bool can_keep_processes() const override { return true; }
 
   Task<> open(Run& run) override {
+    rejected_.clear();
     if (replica_ && replica_->is_dead) replica_ = nullptr;
     if (renew_stripe_dates()) events_ = events_of(options);
     if (worker_.exists() || (traits.has_store() && run.is_baseline())) co_await start_first(run);
@@ -127,6 +129,7 @@ class WebhookSender : public Source, private SourceContext {
       co_await send_bursts(run);
     } else {
       co_await send_in_turn(run);
+      if (run.has_sequence()) co_await resend_rejected(run);
     }
     co_await worker_.until_drained(run);
   }
@@ -207,14 +210,53 @@ class WebhookSender : public Source, private SourceContext {
     co_await waiter.until_processed(*rival_->job);
   }
 
+  // An endpoint may reject a message until an earlier one has come. The sender retries it, but a browser does
+  // not.
+  Task<> resend_rejected(Run& run) {
+    std::vector<SentEvent*> events = std::exchange(rejected_, {});
+    std::ranges::sort(events, {}, &SentEvent::form);
+    rival_ = nullptr;
+    for (SentEvent* const event : events) {
+      if (run.is_reference())
+        traits.doubts["in the listed order, your consumer responded to message " +
+                      std::to_string(listed_number(event->form)) + " of the sequence with status " +
+                      std::to_string(last_status_)] = "Check the body, headers and path of that message.";
+      if (run.is_stuck || is_from_browser(*event)) continue;
+      event->attempts = kExtraAttempts - 1;
+      event->is_done = event->job->is_settled = false;
+      co_await send_until_accepted(run, *event);
+      co_await waiter.until_processed(*event->job);
+    }
+  }
+
+  [[nodiscard]] bool is_too_early(const SentEvent& event) const {
+    const auto earlier = std::ranges::count_if(sent_.at(event.job->id),
+                                               [&](const SentEvent& each) { return each.form < event.form; });
+    return is_listed(event.form) && static_cast<std::size_t>(earlier) + 1 < listed_number(event.form);
+  }
+
+  // The return from a checkout usually ends in a redirect.
+  [[nodiscard]] bool is_accepted_with(int status, const SentEvent& event) const {
+    return status / 100 == 2 || (is_listed(event.form) && (status == 302 || status == 303 ||
+                                                           (status == 307 && is_from_browser(event))));
+  }
+
+  [[nodiscard]] bool is_from_browser(const SentEvent& event) const {
+    return is_listed(event.form) && request_for(event).method == "GET";
+  }
+
   void withhold_unsent() {
     for (const SentEvent* const event : wave_) event->job->is_withheld = event->job->attempts == 0;
   }
 
   SentEvent& add_event(Run& run, const Message& message) {
-    constexpr std::time_t kAgeOfOlderEvent = 60;
-    const std::time_t created_at = trial_unix_time() - (message.form == Form::older ? kAgeOfOlderEvent : 0);
     Job& job = run.job_of(message);
+    // A sequence was created before its first delivery, and a repeat keeps its time.
+    const std::list<SentEvent>& earlier = sent_[job.id];
+    const std::time_t now = is_listed(message.form) && !earlier.empty()
+                                ? earlier.front().created_at + age_in_seconds(earlier.front().form)
+                                : trial_unix_time();
+    const std::time_t created_at = now - age_in_seconds(message.form);
     job.is_settled = false;
     return sent_[job.id].emplace_back(SentEvent{&job, message.form, created_at});
   }
@@ -294,8 +336,12 @@ class WebhookSender : public Source, private SourceContext {
     std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
     if (events_.is_built_in) body = in_stripe_version(body, options, history.runs[job.run]);
     const std::time_t now = trial_unix_time() + (history.runs[job.run].is_next_day ? kClockShift : 0);
-    return {"POST", fill_template(path_, job.id), body,
-            headers_.of({job.id, body, now, event.created_at, event.form, event.index}), false};
+    const EventHeaders::Event sent{job.id, body, now, event.created_at, event.form, event.index};
+    if (!is_listed(event.form)) return {"POST", fill_template(path_, job.id), body, headers_.of(sent), false};
+    const TrialOptions own = options_for(options, event.form);
+    return {message_property(own, "method").value_or("POST"),
+            fill_template(message_property(own, "path").value_or(path_), job.id), body,
+            EventHeaders(own).of(sent), false};
   }
 
   Task<std::optional<HttpAnswer>> post(const SentEvent& event, ConnectionPointer connection) {
@@ -318,6 +364,9 @@ class WebhookSender : public Source, private SourceContext {
 
   Task<> attempt(Run& run, SentEvent& event, ConnectionPointer connection) {
     Job& job = *event.job;
+    if (is_listed(event.form))
+      recorder.trace(run,
+                     "Message " + std::to_string(listed_number(event.form)) + " of the sequence follows.");
     const bool may_arrive = co_await injector.at(MomentKind::delivered, &job, connection);
     if (!may_arrive) co_return;
     job.is_out = true;
@@ -330,7 +379,7 @@ class WebhookSender : public Source, private SourceContext {
     if (!response) {
       run.trouble = "the endpoint did not respond to " + job.name();
       recorder.trace(run, "Your consumer does not respond.");
-    } else if (response->status / 100 != 2) {
+    } else if (!is_accepted_with(response->status, event)) {
       record_rejection(run, job, *response);
     } else {
       const bool is_received = co_await injector.at(MomentKind::acknowledged, &job, connection);
@@ -348,7 +397,7 @@ class WebhookSender : public Source, private SourceContext {
   // Before a redelivery, the rival gets its chance to take over the payment.
   Task<> retry_rival(Run& run, ConsumerPointer consumer) {
     while (overtakers_ > 0) co_await loop.changed();
-    if (rival_->is_done) co_return;
+    if (rival_->is_done || is_from_browser(*rival_)) co_return;
     const ConnectionPointer connection = co_await endpoint_.connect(consumer);
     if (connection) co_await attempt(run, *rival_, connection);
   }
@@ -377,10 +426,11 @@ class WebhookSender : public Source, private SourceContext {
       recorder.trace(run, type_sentence(request_for(event).body));
       event.is_answered = true;  // a handler that throws at this type may not respond
     }
+    if (is_too_early(event)) event.is_answered = true;  // a handler that lacks its row may throw too
     const auto has_attempts = [&] {
-      return event.attempts < (is_of_other_type(event.form) ? 1
-                               : is_optional                ? kExtraAttempts
-                                                            : kQuickAttempts) &&
+      return event.attempts < (is_of_other_type(event.form) || is_from_browser(event) ? 1
+                               : is_optional                                          ? kExtraAttempts
+                                                                                      : kQuickAttempts) &&
              loop.now() < end;
     };
     Patience wait = waiter.patience(run);
@@ -427,6 +477,7 @@ class WebhookSender : public Source, private SourceContext {
     if (!(is_optional ? event.is_answered : event.is_done) || why == RunEnd::start_deadline)
       Referee(*this, run).stop(why);
     if (event.is_done) wait.learn_recovery();
+    if (is_listed(event.form) && !event.is_done) rejected_.push_back(&event);
     if (is_optional) finish_event(event);
     if (!is_optional) waiter.learn_lease(job, std::chrono::floor<Millis>(run.skipped - skipped_before));
   }
@@ -505,9 +556,10 @@ class WebhookSender : public Source, private SourceContext {
   WorkerQueue worker_{*this};
   std::map<JobId, std::list<SentEvent>> sent_;
   std::vector<SentEvent*> wave_;
-  SentEvent* rival_ = nullptr;  // of this wave
-  int last_status_ = 0;         // of a rejection
-  int overtakers_ = 0;          // requests of send_beside() that have no response yet
+  std::vector<SentEvent*> rejected_;  // the messages of a sequence that wait for a redelivery
+  SentEvent* rival_ = nullptr;        // of this wave
+  int last_status_ = 0;               // of a rejection
+  int overtakers_ = 0;                // requests of send_beside() that have no response yet
   std::string path_;
   Endpoint endpoint_{*this};
   std::uint16_t fixed_port_ = 0;

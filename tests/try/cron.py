@@ -1,0 +1,115 @@
+#!/usr/bin/python3 -B
+"""cron.py ACKBOARD [CLASS]: tests --cron with correct and broken scheduled jobs."""
+import subprocess
+import sys
+
+import suite
+from folder_trials import GUESTS, STRICT, FolderTrials
+
+SCHEMA = ("create table loans (id text, is_charged boolean default false); create table fees (loan text, cents int);"
+          "create table locks (name text primary key, until float)")
+DUE = "insert into loans (id) values ('{id}')"
+CRASH = ("--fault", "kill after the SQLite commit of job 1")
+LEASED_CRASH = ("--fault", "kill before the 3rd SQLite write of job 1")
+
+
+class Trials(FolderTrials):
+    def trial(self, status, habits, *options):
+        self.new_folder()
+        subprocess.run(["sqlite3", self.folder / "shop.db", SCHEMA], check=True)
+        store = (("--database", "temporary", "--migrate", SCHEMA, "--setup", DUE) if "postgres" in habits
+                 else ("--setup", f'sqlite3 shop.db "{DUE}"'))
+        python = ("/usr/bin/python3",) if "postgres" in habits else (sys.executable, "-S")
+        return self.run_try(status, "--cron", "--jobs", "1", *store, *options,
+                            "--", *python, GUESTS / "billing_run.py", *habits.split())
+
+
+class Runs(Trials):
+    def test_overlapping_runs_book_twice(self):
+        self.assertIn("overlapping", self.trial(1, ""))
+        self.assertEqual(self.faults("twice", "lost"), {"twin before the SQLite write"})
+
+    def test_a_claim_passes_also_from_a_settings_file(self):
+        self.trial(0, "claims", *STRICT, "--save", "trial.json")
+        self.assertLessEqual({"second run after the exit", "backlog at the start", "fail before the SQLite write"},
+                             self.faults("holds"))
+        self.run_try(0, "trial.json", *CRASH)
+
+    def test_a_second_run_repeats_unmarked_work(self):
+        self.trial(1, "flock never_marks")
+        self.assertEqual(self.faults("twice"), {"second run after the exit"})
+
+    def test_the_mark_and_the_effect_need_one_commit(self):
+        for habit, outcome in (("marks_first", "lost"), ("marks_last", "twice")):
+            self.trial(1, habit, *CRASH)
+            self.assertTrue(self.faults(outcome))
+
+    def test_a_lock_must_expire(self):
+        self.assertIn("stops all later runs", self.trial(1, "lock_file", *CRASH))
+        self.assertIn("within 16 min", self.trial(0, "lease", *LEASED_CRASH))
+
+    def test_bad_input(self):
+        self.new_folder()
+        self.assertIn("needs --setup", self.run_try(2, "--cron", "--", "true"))
+        for command, error in (("true", "did nothing"), ("exit 4", "status 4"), ("sleep 60", "did not exit")):
+            output = self.run_try(2, "--cron", "--setup", "true {id}", "--startup", "3s", "--", "sh", "-c", command)
+            self.assertIn(error, output)
+
+
+class Locks(Trials):
+    def test_correct_locks(self):
+        for habits in ("flock", "flock waits takes_one", "lock_file expires", "lease"):
+            with self.subTest(habits):
+                self.trial(0, habits, *STRICT)
+
+    def test_a_lock_that_stays_ends_the_trial(self):
+        self.assertIn("remains in locks", self.trial(1, "lock_row"))
+        self.assertEqual((len(self.faults("lost")), self.faults("inconclusive")), (1, set()))
+
+    def test_a_lock_beyond_the_horizon_is_inconclusive(self):
+        self.trial(0, "lease", *LEASED_CRASH, "--env", "LEASE=86400")
+        self.assertIn("locks.until", self.trial(3, "lease", *LEASED_CRASH, "--env", "LEASE=200000"))
+
+    def test_real_time_fails_only_a_lock_that_cannot_expire(self):
+        self.trial(1, "lock_row", *CRASH, "--real-time")
+        self.trial(0, "lease", *LEASED_CRASH, "--real-time", "--env", "LEASE=2")
+        self.trial(3, "lease", *LEASED_CRASH, "--real-time")
+        self.trial(3, "lock_file expires", *CRASH, "--real-time")
+
+    def test_a_lock_must_be_atomic_and_have_an_owner(self):
+        self.trial(1, "racy", "--fault", "overlap before the SQLite write of job 1")
+        self.trial(1, "lock_row always_unlocks", "--fault", "twin before the 2nd SQLite write of job 1")
+        self.trial(0, "lock_row", "--skip", "kill,fail")
+
+
+class Effects(Trials):
+    def test_a_backlog_shows_a_mark_for_all_rows(self):
+        self.trial(1, "flock marks_all")
+        self.assertIn("kill in a backlog after the SQLite commit", self.faults("lost"))
+
+    def test_a_charge_needs_a_key(self):
+        self.trial(0, "flock charges", "--quick")
+        self.trial(1, "flock charges no_key", "--fault", "kill after the charge of job 1")
+
+    def test_only_a_crash_may_repeat_a_mail(self):
+        self.trial(0, "flock mails", "--smtp", "--quick", *STRICT)
+        self.trial(1, "claims mails", "--smtp", "--fault", "twin before the mail of job 1")
+
+    def test_commands_count_the_effects(self):
+        commands = ("--effect", "fee=sqlite3 shop.db 'select loan, count(*) from fees group by 1'",
+                    "--state", "due=sqlite3 shop.db 'select count(*) from loans where not is_charged'")
+        self.trial(0, "claims", *commands, "--quick")
+        self.trial(1, "marks_last", *commands, *CRASH)
+
+    def test_postgres(self):
+        self.trial(0, "postgres advisory", *STRICT, "--quick")
+        self.trial(1, "postgres", "--quick")
+
+    def test_redis(self):
+        redis = ("--proxy", "redis=temporary", "--env", "LOCK_PORT={redis_port}", "--quick")
+        self.trial(0, "redis expires", *redis)
+        self.trial(1, "redis", *redis)
+
+
+if __name__ == "__main__":
+    suite.main()

@@ -1,0 +1,94 @@
+#!/usr/bin/python3 -B
+"""sequences.py ACKBOARD [CLASS]: tests --sequence with correct and broken endpoints."""
+import json
+import sys
+
+import suite
+from folder_trials import GUESTS, STRICT, FolderTrials
+
+ONLY_SEQUENCES = ("--skip", "kill,cut,fail,second,late,replay,rel,early,many")
+SHOPIFY = ("--shopify", "orders/cancelled", "--sequence", "shopify-order")
+REFUNDS = ("--sequence", "stripe-refunds")
+CHECKOUT = ("--payload", '{"order": "{id}"}', "--sequence", '[{}, {"method": "GET", "path": "/return?order={id}"}]')
+SWAP = ("--fault", "sequence order 2-1 of job 1")
+
+
+def versions(*states):
+    return "--sequence", json.dumps([{"path": "/orders", "headers": {"X-State": state},
+                                      "body": {"order": "{id}", "version": number}}
+                                     for number, state in enumerate(states, 1)])
+
+
+class Trials(FolderTrials):
+    def trial(self, status, habits, *options):
+        self.new_folder()
+        return self.run_try(status, "--webhook", "/hook", "--jobs", "1", "--watch", "0s", *ONLY_SEQUENCES, *options,
+                            "--", sys.executable, "-S", GUESTS / "order_events.py", *habits.split())
+
+
+class BuiltIn(Trials):
+    def test_a_late_create_must_not_reopen_the_order(self):
+        self.trial(1, "shopify overwrites", *SHOPIFY)
+        self.assertEqual(self.faults("lost"), {"sequence order 2-1", "sequence repeat 1-2-1"})
+        self.trial(0, "shopify logs", *SHOPIFY, *STRICT)
+
+    def test_refunds_must_add_up(self):
+        self.assertIn("300 instead of 700", self.trial(1, "refunds books_once", *REFUNDS, "--quick"))
+        self.trial(0, "refunds", *REFUNDS, *STRICT)
+
+    def test_bad_input(self):
+        for sequence, error in (("stripe-refund", '"stripe-refunds"?'), ("shopify-order", "--shopify"),
+                                ("[{}]", "2 to 4"),
+                                ("[{},{},{},{},{}]", "2 to 4"), ("[{},", "JSON"), ("[{},1]", "message 2"),
+                                ('[{},{"header":{}}]', '"headers"?'), ('[{},{"body":{}}]', "no payment ID"),
+                                ('[{},{"path":"x"}]', "start with /"), ('[{},{"body":"@none"}]', "cannot read none"),
+                                ('[{},{"event":"invoice.payd"}]', "invoice.paid"),
+                                ('[{},{"headers":{"A":"{x}"}}]', "{x}")):
+            self.assertIn(error, self.trial(2, "versions", "--sequence", sequence))
+
+
+class Rules(Trials):
+    def test_no_sequence_runs_unasked(self):
+        self.assertIn("--sequence shopify-order", self.trial(0, "shopify overwrites", *SHOPIFY[:2]))
+        self.assertIn("--sequence stripe-refunds", self.trial(0, "refunds books_once", "--event", "charge.refunded"))
+
+    def test_the_time_in_a_header_orders_the_topics(self):
+        self.trial(0, "shopify by_header", *SHOPIFY, *STRICT)
+
+    def test_the_provider_knows_the_refunds_so_far(self):
+        self.trial(0, "refunds fetches", *REFUNDS, *STRICT)
+        self.assertIn("1000 instead of 700", self.trial(1, "refunds fetches books_total", *REFUNDS, *STRICT, "--quick"))
+
+    def test_three_messages_run_in_every_order_also_from_a_settings_file(self):
+        self.trial(0, "versions logs", *versions("new", "paid", "sent"), *STRICT, "--save", "trial.json")
+        orders = {name.split()[2] for name in self.faults("holds") if name.startswith(("sequence o", "sequence r"))}
+        self.assertEqual(orders, set("1-3-2 2-1-3 2-3-1 3-1-2 3-2-1 1-2-3-1 1-2-3-2 1-2-3-3 "
+                                     "1+2-3 2+1-3 1+3-2 3+1-2 1-2+3 1-3+2".split()))
+        self.assertEqual(len(json.loads((self.folder / "trial.json").read_text())["try"]["sequence"]), 3)
+        self.run_try(0, "trial.json", "--fault", "sequence race 1-3+2 before the 2nd SQLite write of job 1")
+
+    def test_a_missing_amount_is_more_than_a_record(self):
+        self.assertIn("ledger", self.trial(1, "versions books", *versions("new", "refunded"), *SWAP))
+
+    def test_an_early_message_may_be_rejected_but_not_dropped(self):
+        self.trial(0, "versions books rejects_early", *versions("new", "refunded"), *STRICT)
+        self.trial(0, "versions rejects_early throws", *versions("new", "refunded"), *SWAP)
+        self.trial(1, "versions drops_early", *versions("new", "refunded"), *SWAP)
+
+    def test_a_webhook_races_the_browser(self):
+        self.trial(0, "checkout", *CHECKOUT, *STRICT)
+        self.trial(1, "checkout unlocked_GET", *CHECKOUT)
+        self.assertEqual(self.faults("twice", "lost"), {"sequence race 2+1 before the SQLite write"})
+
+    def test_a_message_that_is_never_accepted_is_no_pass(self):
+        option, messages = versions("new", "paid")
+        self.assertIn("status 404", self.trial(3, "versions", option, "/typo".join(messages.rsplit("/orders", 1))))
+
+    def test_a_state_command_is_compared_with_the_listed_order(self):
+        state = ("--state", "order=sqlite3 shop.db 'select id, state from orders'", "--compare", "not *")
+        self.trial(0, "versions", *versions("new", "paid"), *state, *SWAP)
+        self.trial(1, "versions overwrites", *versions("new", "paid"), *state, *SWAP)
+
+
+if __name__ == "__main__":
+    suite.main()

@@ -1,0 +1,16 @@
+// Compares a run of --sequence with the runs in the listed order, which also show the values that vary.
+#pragma once
+
+#include "try/core/compare/standard.hpp"
+
+namespace ackboard::trial {
+
+Deviations sequence_deviations(const History& history, const Run& run);
+// The run whose end state or totals this one must have. Returns null for a run that only serves as a sample.
+const Run* model_of_sequence(const History& history, const Run& run);
+// The tables and columns that differ between two runs in the listed order.
+Deviations uneven_in_sequence(const History& history);
+// Whether the run in the listed order has anything that can be compared.
+bool has_sequence_effect(const History& history, const Run& listed);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,18 @@
+// What a scheduled job has left undone. Nothing acknowledges its work, so only the effects show that.
+#pragma once
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+// Whether a row, a request or a mail names the payment.
+bool has_own_effect(const History& history, const Job& job);
+// Whether the payment has no such effect, although the trial's first one has.
+bool is_passed_over(const History& history, const Job& job);
+// Names the shared tables and keys that only this run has left changed, because one may be the lock.
+std::string lockout_text(const History& history, const Run& run);
+// The number of missing effects. `counts_any_row` adds differences that are no failure: a claim that looks
+// like bookkeeping can still expire, and cause a duplicate.
+std::size_t unfinished_work(const History& history, const Run& run, bool counts_any_row);
+
+}  // namespace ackboard::trial

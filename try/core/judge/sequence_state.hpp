@@ -1,0 +1,15 @@
+// Judges a run of --sequence, which must end like another run of it, and not like a single message.
+#pragma once
+
+#include "try/core/compare/end_state.hpp"
+
+namespace ackboard::trial {
+
+std::unique_ptr<EndState> sequence_state(const History& history, const Run& run);
+// Compares the output of --effects, --effect and --state. Returns whether it is wrong.
+bool judge_commands_in_sequence(const History& history, const Run& run, Damages& damages);
+// Explains a built-in sequence, and names the messages that did nothing. If none did anything, the trial
+// cannot pass.
+void add_sequence_notes(const TrialOptions& options, const History& history, TrialAnswer& answer);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,276 @@
+// One execution of the program stands for a delivery, and the next one for its redelivery. The exit status
+// acknowledges nothing, so only the effects show whether work is left. Messages call an execution a run.
+#include "try/sources/cron/cron.hpp"
+
+#include <sys/wait.h>
+
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/leases.hpp"
+#include "try/core/judge/recovery.hpp"
+#include "try/core/judge/scheduled_work.hpp"
+#include "try/live/referee.hpp"
+#include "try/services/sql/script_command.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+constexpr std::array kCronPoints{
+    InjectionPoint{MomentKind::delivered, PointFaults::none, "at the start", "when it started for {}",
+                   "A run starts for {}", "run for {}", true},
+    InjectionPoint{MomentKind::acknowledged, PointFaults::none, "at the exit", "when it exited after {}",
+                   "The run for {} ends", "exit"},
+    InjectionPoint{MomentKind::settled, PointFaults::none, "after the exit", "after it had exited for {}"}};
+
+constexpr Millis kShortestCronInterval{60'000}, kLongestSkippedExecution{600'000};
+
+std::string exit_text(const Consumer& consumer) {
+  const int status = consumer.wait_status;
+  return WIFEXITED(status) ? "status " + std::to_string(WEXITSTATUS(status))
+                           : "signal " + std::to_string(WTERMSIG(status));
+}
+
+class CronSource : public Source, private SourceContext {
+ public:
+  explicit CronSource(const SourceContext& context) : SourceContext(context) {
+    traits.further.runs_again = true;
+    if (options.setting("setup").empty())
+      loop.refuse("--cron needs --setup, with SQL or a command that makes payment {id} due");
+    for (const std::string option : {"payload", "event", "older", "headers", "worker", "ready", "start"}) {
+      if (!options.setting(option).empty()) loop.refuse("--" + option + " does not apply to --cron");
+    }
+    if (options.replicas == 1) traits.gaps.emplace("overlapping runs (remove --replicas 1)");
+  }
+
+  void attach(const ConsumerPointer& /*consumer*/) override {}
+
+  // The program may rightly return to a finished payment when days have been skipped for another one.
+  Task<> open(Run& run) override {
+    run.awaits_rows = true;
+    given_up_ = 0;
+    if (run.index <= history.fault_free_runs) co_return;
+    const Run& before = history.runs[run.index - 1];
+    if (unfinished_work(history, before, true) > 0) co_return;
+    for (const Job& job : before.jobs) recorder.close(job);
+  }
+
+  Task<> send(Run& run, const Wave& wave) override {
+    for (Job* const job : jobs_of(run, wave.messages)) job->is_withheld = job->attempts == 0;
+    const std::vector<std::vector<Message>> groups = groups_of(wave);
+    for (const std::vector<Message>& group : groups) {
+      if (!loop.is_ok() || run.is_stuck) break;
+      due_ = jobs_of(run, group);
+      for (Job* const job : due_) {
+        if (std::exchange(job->is_withheld, false))
+          co_await supervisor.set_up_within_run(setup_script(options, job->id, folder));
+      }
+      if (run.index < history.fault_free_runs) {
+        co_await learn_from_execution(run);
+      } else {
+        co_await execute_until_done(run);
+      }
+    }
+  }
+
+  // An execution that finds the lock must not release it, which only one more execution shows.
+  Task<> redeliver(Job& job, ConsumerPointer /*paused*/) override {
+    Run& run = recorder.run_of(job);
+    const std::uint32_t current = run.last_delivered;
+    for (int left = 2; left > 0 && loop.is_ok(); --left) {
+      co_await report(MomentKind::delivered, job, "");
+      const ConsumerPointer other = launch_program(run);
+      if (!other) break;
+      const auto before = job.seen_of_copy;
+      const Condition polls = [&] { return is_copy_in_loop(history, job, before); };
+      const Rest rest = co_await waiter.until_idle(other, waiter.blocked_window(),
+                                                   Timeouts::kIdleLimit + 4 * longest_, polls);
+      if (rest == Rest::timed_out && job.seen_of_copy == before && activity_of(other->group).is_running)
+        run.has_lost_replica = true;
+      if (!other->is_dead) break;
+      co_await report(MomentKind::acknowledged, job, " with " + exit_text(*other));
+    }
+    run.last_delivered = current;
+  }
+
+  void note_step(const Job& job) override {
+    Run& run = recorder.run_of(job);
+    if (job.is_out) run.last_delivered = job.number;
+    if (run.is_baseline() && job.number == 1 && supervisor.current())
+      waiter.skipper.check_clock_of(*supervisor.current());
+  }
+
+ private:
+  ConsumerPointer launch_program(Run& run) {
+    ConsumerPointer consumer = loop.is_ok() ? supervisor.start(run) : nullptr;
+    if (!consumer) return nullptr;
+    consumer->is_retired = true;
+    consumer->last_job = due_.front();
+    supervisor.end_start(*consumer);
+    return consumer;
+  }
+
+  // No process exists before a start or after an exit.
+  Task<> report(MomentKind point, Job& job, std::string detail) {
+    const auto nobody = std::make_shared<Consumer>();
+    nobody->run = &recorder.run_of(job);
+    nobody->start.is_over = true;
+    const auto connection = std::make_shared<Connection>(loop, nobody);
+    co_await injector.at(point, &job, connection, nullptr, detail);
+  }
+
+  // Returns null unless the execution, and any that overlaps it, has ended in time.
+  Task<ConsumerPointer> execute(Run& run) {
+    run.last_delivered = due_.front()->number;
+    for (Job* const job : due_) {
+      ++job->attempts;
+      job->is_out = true;
+      job->is_settled = false;
+      co_await report(MomentKind::delivered, *job, "");
+    }
+    const ConsumerPointer consumer = launch_program(run);
+    if (!consumer) co_return nullptr;
+    supervisor.set_current(consumer);
+    const bool has_ended = co_await until_all_exit(run);
+    if (!has_ended) recorder.trace(run, "The run does not end, so Ackboard kills it.");
+    for (const ConsumerPointer& each : supervisor.all()) supervisor.kill(*each);
+    co_await waiter.retire_all();
+    supervisor.set_current(consumer);
+    for (Job* const job : due_) {
+      job->is_out = false;
+      job->is_settled = true;
+      co_await report(MomentKind::acknowledged, *job, " with " + exit_text(*consumer));
+      co_await report(MomentKind::settled, *job, "");
+      job->settled_at = job->last_seen_at;
+    }
+    co_await supervisor.count_effects(true);
+    co_return has_ended ? consumer : nullptr;
+  }
+
+  // An execution that takes longer than usual may be sleeping before a retry.
+  Task<bool> until_all_exit(Run& run) {
+    const Millis usual = Timeouts::kSlowPoll + 2 * longest_;
+    const Millis most = run.index < history.fault_free_runs
+                            ? supervisor.start_limit
+                            : std::max(Timeouts::kLease, options.wait) + 2 * usual;
+    Patience wait = waiter.patience(run);
+    for (Elapsed since = loop.now();
+         run.is_duplicating || !std::ranges::all_of(supervisor.all(), &Consumer::is_dead);) {
+      if (run.is_duplicating || run.is_stalled) since = loop.now();
+      if (!loop.is_ok() || run.is_stuck || loop.since(since) > most ||
+          wait.elapsed() > most + kLongestSkippedExecution)
+        co_return false;
+      if (loop.since(since) < usual) {
+        co_await loop.changed();
+      } else {
+        co_await wait.step(Timeouts::kFastPoll, most + kLongestSkippedExecution);
+      }
+    }
+    co_return true;
+  }
+
+  // What one execution does is the standard. The payment is then closed, so that a program which repeats its
+  // work in every execution fails at a fault, and does not spoil the standard.
+  Task<> learn_from_execution(Run& run) {
+    const Elapsed start = loop.now();
+    const ConsumerPointer consumer = co_await execute(run);
+    longest_ = std::max(longest_, loop.since(start));
+    Referee referee(*this, run);
+    if (!consumer)
+      co_return referee.stop(RunEnd::progress_deadline,
+                             "it did not exit within " + recovery_text(supervisor.start_limit) +
+                                 " (--startup). Give --cron the command for one run, not its scheduler");
+    if (consumer->wait_status != 0)
+      co_return referee.stop(RunEnd::exit_limit, "it ended with " + exit_text(*consumer));
+    const Job& job = *due_.front();
+    const bool has_nothing =
+        !has_own_effect(history, job) && !has_effect(options, history, job) && run.totals.empty();
+    if (has_nothing || is_passed_over(history, job))
+      co_return referee.stop(RunEnd::incomplete, "its run did nothing for " + job.name() +
+                                                     ". Check that --setup makes the payment due, and that "
+                                                     "no lock or record of an earlier run stops this one");
+    co_await supervisor.stores.keep_changes();
+    recorder.close(job);
+  }
+
+  // Each execution with a fault is followed by another one.
+  Task<> execute_past_faults(Run& run) {
+    for (bool is_hit = true; is_hit && loop.is_ok();) {
+      const std::size_t hits = run.hits;
+      const ConsumerPointer ended = co_await execute(run);
+      is_hit = run.hits > hits;
+      is_slow_ = !ended;
+      if (is_hit && !ended && loop.is_ok())
+        traits.doubts["after a fault, a run did not end until Ackboard killed it"] =
+            "Exit after an error, and close open connections. If the run only waits for a retry, raise "
+            "--wait.";
+    }
+  }
+
+  // The pauses between executions grow until the work is done, because a lock or a claim may expire.
+  Task<> execute_until_done(Run& run) {
+    const std::size_t hits = run.hits;
+    const bool has_given_up = given_up_ > 0;
+    co_await execute_past_faults(run);
+    const Patience wait = waiter.patience(run);
+    const auto is_unfinished = [&] { return unfinished_work(history, run, wait.skips()) > given_up_; };
+    // The program may take only some of the due work at a time.
+    if (run.hits == hits && is_unfinished() && !is_slow_) co_await execute_past_faults(run);
+    const Millis limit = has_given_up                                ? Millis(0)
+                         : wait.skips()                              ? waiter.skipper.horizon()
+                         : why_work_may_return(history, run).empty() ? options.wait
+                                                                     : real_patience_;
+    Millis next = wait.skips() ? first_pause_ : Timeouts::kShortestLease;
+    for (Millis waited{0}; loop.is_ok() && !run.is_stuck && waited < limit && is_unfinished();
+         next *= waiter.skipper.has_verdict ? 16 : 2) {
+      const Millis pause = (is_slow_ ? limit : std::min(next, limit)) - waited;
+      co_await waiter.idle_for(run, pause);
+      waited += pause;
+      co_await execute_past_faults(run);
+      if (wait.skips() && !is_unfinished()) first_pause_ = waited;
+    }
+    if (run.skipped > Elapsed(0) && (!traits.sqlite_files.empty() || traits.has_unwatched_state))
+      traits.notes.emplace(
+          "Ackboard skipped time between runs, so the files that your job wrote may have dates in the "
+          "future.");
+    given_up_ = unfinished_work(history, run, wait.skips());
+    record_losses(run, wait, run.hits == hits);
+  }
+
+  void record_losses(Run& run, const Patience& wait, bool is_unharmed) {
+    for (Job& job : run.jobs) job.missed = missing_effects(history, job);
+    if (unfinished_work(history, run, false) == 0) return;
+    if (wait.skips()) run.horizon = waiter.skipper.horizon();
+    run.waited = loop.since(run.start);
+    const std::string& delay = run.jobs.front().delay = why_work_may_return(history, run);
+    if (!delay.empty()) real_patience_ = std::max(Timeouts::kUnknownRelay, options.wait);
+    if (is_unharmed && is_passed_over(history, *due_.front()))
+      Referee(*this, run).stop(RunEnd::locked_out, lockout_text(history, run));
+  }
+
+  std::vector<Job*> due_;
+  std::size_t given_up_ = 0;  // the unfinished work of this run for which the wait has ended
+  bool is_slow_ = false;      // the last execution did not end by itself
+  Millis longest_{0};         // of an execution without faults
+  Millis first_pause_ = kShortestCronInterval, real_patience_ = std::max(Timeouts::kLease, options.wait);
+};
+
+}  // namespace
+
+const SourceKind Cron::kKind{
+    .sender = {"scheduler", "the scheduler", kCronPoints},
+    .selector = kOptions.front(),
+    .has_queue = true,
+    .board_part = "queue",
+    .board_protocol = "amqp",
+    .accepted = "finished",
+    .not_tested =
+        "a run that outlasts its lock, runs on two machines, keys that contain the date, declines and "
+        "SIGTERM",
+    .advice_on_loss =
+        "Mark work as done only after it has succeeded, or in the same transaction. Let each claim expire.",
+    .advice_on_error = "Leave the work due after an error, so that the next run takes it.",
+    .payload = R"({"id": "{id}"})",
+    .make = make_source<CronSource>,
+    .retry_window = "Each later run can find the payment again.",
+    .is_scheduled = true};
+
+}  // namespace ackboard::trial
