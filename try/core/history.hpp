@@ -68,6 +68,7 @@ struct Job {
   std::string due_later;               // the evidence that its queue will run it after the horizon
   std::vector<std::string> put_aside;  // the destinations from which it may still return
   PlaceInQueue in_queue;
+  Form newest_form = Form::usual;  // the latest message of --sequence that has been sent
   std::string parked_in;       // where its message stays after a long outage
   Elapsed skipped_at_step{0};  // the offset of the trial's clock at `last_seen_at`
 
@@ -109,11 +110,12 @@ struct FaultSchedule : Workload {
     return makes(Move::kill) || makes(Move::kill_child) || makes(Move::terminate);
   }
   [[nodiscard]] bool has_other_types() const {
-    return (!faults.empty() && is_of_other_type(kind_of(faults[0].action).rival)) ||
+    return (!faults.empty() && is_of_other_type(rival_of(faults[0]))) ||
            std::ranges::any_of(waves, [](const Wave& each) {
              return !each.messages.empty() && is_of_other_type(each.messages.front().form);
            });
   }
+  [[nodiscard]] bool has_sequence() const { return !faults.empty() && !faults[0].order.empty(); }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
   [[nodiscard]] bool has_hopeless_job() const {
@@ -139,6 +141,7 @@ enum class RunEnd : std::uint8_t {
   retry_deadline,     // a queue still holds a message for a later retry
   never_ready,        // like start_deadline, and a repetition with more time ended in the same way
   horizon,            // a message was still unfinished when --horizon had passed on the trial's clock
+  locked_out,         // later runs of a scheduled job do no work, so no further fault can be tested
 };
 
 // How a long outage ended for its payment, from the worst case to the best.
@@ -227,6 +230,10 @@ struct Run : FaultSchedule {
     return has_sent(job) && job.can_succeed() && job.parked_in.empty() && (job.is_settled || !is_blocked);
   }
   Job& job_of(const Message& message) { return jobs.at(message.payment - 1); }
+  void note_sending(const Message& message) {
+    Form& newest = job_of(message).newest_form;
+    if (is_listed(message.form)) newest = std::max(newest, message.form);
+  }
   Job* current() { return last_delivered == 0 ? nullptr : &jobs[last_delivered - 1]; }
 };
 

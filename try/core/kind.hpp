@@ -86,6 +86,7 @@ struct SourceKind {
   int retry_hours = 14 * 24;         // that window; a queue counts with the longest retention of SQS
   bool consumer_redelivers = false;  // a second delivery can be a retry of the consumer or its library
   bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
+  bool is_scheduled = false;  // the consumer finds its own work, and then exits
 };
 
 inline constexpr int kShopifyRetryHours = 4;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "try/core/compare/runs.hpp"
-
 namespace ackboard::trial {
 namespace {
 
@@ -61,7 +59,7 @@ bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, 
   // A Redis that holds no effect serves only the queue, also that of an unknown library.
   const bool has_only_queue =
       std::ranges::none_of(history.fault_free().stores.rows,
-                           [&](const RowChange& row) { return info_at(history, row.place).is_key_value; });
+                           [&](const RowChange& row) { return !history.stores.places.contains(row.place) || history.stores.places.at(row.place).is_key_value; });
   const MomentKind point = fault.moment.kind;
   const bool cuts =
       kind.makes(Move::cut) &&

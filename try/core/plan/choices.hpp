@@ -19,6 +19,7 @@ class Choices {
   Choices(const TrialOptions& trial_options, const History& so_far);
 
   [[nodiscard]] bool can_send(WorkloadKind workload) const;
+  [[nodiscard]] bool allows(const FaultKind& kind) const;
   [[nodiscard]] bool allows(const FaultKind& kind, const Point& point) const;
   // The first fault chooses the workload. A fresh payment follows the last one.
   [[nodiscard]] FaultSchedule schedule_of(std::vector<TrialFault> faults) const;
@@ -46,8 +47,9 @@ class Choices {
   bool runs_twice_, is_enqueued_ = !options.setting("enqueue").empty();
 };
 
-// The three sources of candidates.
+// The sources of candidates.
 std::vector<Candidate> single_faults(const Choices& choices, Stage stage);
+std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage);
 std::vector<Candidate> fault_pairs(const Choices& choices);
 std::vector<Candidate> bursts(const Choices& choices, Stage stage);
 

@@ -39,7 +39,7 @@ bool relies_on_first_copy(const Run& run) {
 
 // Pairs with one cause in production: a process hangs and is killed, or dies while the provider works.
 bool has_common_cause(const Run& run, const TrialFault& second) {
-  const auto& [action, moment] = run.faults.front();
+  const auto& [action, moment, order] = run.faults.front();
   if (second.action == FaultAction::busy) return action == FaultAction::kill && moment.job == 1;
   if (second != TrialFault{FaultAction::kill, moment}) return false;
   if (run.makes(Move::redeliver)) return relies_on_first_copy(run);
@@ -98,7 +98,8 @@ class Pairs {
   }
 
   [[nodiscard]] bool can_extend(const Run& run) const {
-    return run.is_serial() && run.faults.size() == 1 && !run.has_other_types() &&
+    return run.is_serial() && run.faults.size() == 1 && !run.has_other_types() && !run.has_sequence() &&
+           kind_of(run.faults.front().action).workload != WorkloadKind::backlog &&
            kind_of(run.faults.front().action).stage < Stage::pairs &&
            (choices_.options.fault.empty() ? choices_.has_passed(run) : run.has_hit());
   }
@@ -130,7 +131,7 @@ class Pairs {
              first.moment.job == point.moment.job && run.jobs.at(first.moment.job - 1).seeks == 0 &&
              opens_redelivery(run, point.moment);
     // A second process must start before the first fault, and a redelivery needs one message in flight.
-    return kind.stage == Stage::singles && kind.processes == Processes::one &&
+    return kind.stage == Stage::singles && kind.has_moves() && kind.processes == Processes::one &&
            (is_plain || !kind.makes(Move::redeliver));
   }
 
@@ -148,12 +149,11 @@ class Pairs {
     if (!cause.has_moves()) {
       // The first related payment is an ordinary one, and the natural order is the reference for the others.
       const bool is_ordinary = run.is_reference() && point.moment.job == 1;
-      if (!is_ordinary && is_telling(second, false) && is_first(cause.workload, point, kind))
+      if (!is_ordinary && is_telling(second, false) && is_first(cause, point, kind))
         workloads_.request(index, std::string(cause.words.name));
     } else if (cause.workload == WorkloadKind::plain && !makes_copy(first.action) &&
                point.moment.job == first.moment.job) {
-      if (!usual_.contains(point.identity) && is_telling(second, true) &&
-          is_first(cause.workload, point, kind))
+      if (!usual_.contains(point.identity) && is_telling(second, true) && is_first(cause, point, kind))
         revealed_.request(
             index, std::string(kind.words.name).append(point_of(point.moment.kind, choices_.source).name) +
                        point.operation);
@@ -202,14 +202,14 @@ class Pairs {
            is_telling(second, false) && run.jobs.at(second.moment.job - 1).attempts > 1;
   }
 
-  bool is_first(WorkloadKind workload, const Point& point, const FaultKind& kind) {
-    return taken_.emplace(workload, point.identity, kind.action).second;
+  bool is_first(const FaultKind& cause, const Point& point, const FaultKind& kind) {
+    return taken_.emplace(cause.workload, cause.order, point.identity, kind.action).second;
   }
 
   const Choices& choices_;
   std::set<std::string> usual_;  // the points of the fault-free run
   std::set<std::string> own_;    // those of them that the application's code causes
-  std::set<std::tuple<WorkloadKind, std::string, FaultAction>> taken_;
+  std::set<std::tuple<WorkloadKind, std::string_view, std::string, FaultAction>> taken_;
   std::set<std::size_t> slowed_;  // the runs that a move which takes seconds already follows
   std::set<FaultAction> repeated_errors_;
   PairQuota revealed_, redeliveries_, workloads_;
