@@ -69,8 +69,8 @@ struct Job {
   std::vector<std::string> put_aside;  // the destinations from which it may still return
   PlaceInQueue in_queue;
   Form newest_form = Form::usual;  // the latest message of --sequence that has been sent
-  std::string parked_in;       // where its message stays after a long outage
-  Elapsed skipped_at_step{0};  // the offset of the trial's clock at `last_seen_at`
+  std::string parked_in;           // where its message stays after a long outage
+  Elapsed skipped_at_step{0};      // the offset of the trial's clock at `last_seen_at`
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
   [[nodiscard]] bool can_succeed() const { return role == JobRole::usual || role == JobRole::fresh; }

@@ -58,8 +58,9 @@ bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, 
       std::ranges::any_of(usual.sights, [](const Sight& each) { return each.queue.is_of_library; });
   // A Redis that holds no effect serves only the queue, also that of an unknown library.
   const bool has_only_queue =
-      std::ranges::none_of(history.fault_free().stores.rows,
-                           [&](const RowChange& row) { return !history.stores.places.contains(row.place) || history.stores.places.at(row.place).is_key_value; });
+      std::ranges::none_of(history.fault_free().stores.rows, [&](const RowChange& row) {
+        return !history.stores.places.contains(row.place) || history.stores.places.at(row.place).is_key_value;
+      });
   const MomentKind point = fault.moment.kind;
   const bool cuts =
       kind.makes(Move::cut) &&
