@@ -87,6 +87,9 @@ class Effects(Trials):
         self.trial(1, "flock marks_all")
         self.assertIn("kill in a backlog after the SQLite commit", self.faults("lost"))
 
+    def test_one_mail_for_two_payments_is_no_pass(self):
+        self.assertIn("digest", self.trial(3, "flock mails mails_once", "--smtp", "--skip", "kill,cut,fail,twin"))
+
     def test_a_charge_needs_a_key(self):
         self.trial(0, "flock charges", "--quick")
         self.trial(1, "flock charges no_key", "--fault", "kill after the charge of job 1")

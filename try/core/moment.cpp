@@ -21,11 +21,11 @@ std::string ordinal(std::uint32_t number) {
   return std::to_string(number) + kSuffixes.at(number % 100 / 10 == 1 || number % 10 > 3 ? 0 : number % 10);
 }
 
-// ": message 1, then 3 was paused and overtaken by 2".
+// ": message 1, then 3, overtaken by 2".
 std::string order_text(const std::string& order) {
   std::string text = order.empty() ? "" : ": message ";
   for (const char each : order)
-    text += each == '-' ? ", then " : each == '+' ? " was paused and overtaken by " : std::string(1, each);
+    text += each == '-' ? ", then " : each == '+' ? ", overtaken by " : std::string(1, each);
   return text;
 }
 

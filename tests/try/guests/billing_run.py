@@ -64,6 +64,8 @@ def unlock():
 def book(loan):
     if "mails" in HABITS:
         import smtplib
+        if "mails_once" in HABITS:
+            HABITS.remove("mails")
         with smtplib.SMTP("127.0.0.1", int(os.environ["SMTP_PORT"])) as server:
             server.sendmail("shop@example.com", f"{loan}@example.com", "Subject: Overdue\n\nPlease pay.")
     if "charges" in HABITS:

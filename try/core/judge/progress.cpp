@@ -304,6 +304,7 @@ std::string reason_for_miss(const History& history, const Run& run, const Source
 bool outweighs_gap(const History& history, const Run& run, const TrialRow& row) {
   if (row.differs_only_in_dates && row.harms.size() == 1) return false;
   if (run.is_next_day && (run.is_stuck || run.awaits_retry)) return false;  // doubt_unjudged_run() reports it
+  if (run.starts_with(FaultAction::backlog)) return true;  // only the user can tell a digest from a loss
   return history.has_contract ? !row.harms.empty() : row.harms.contains(Harm::duplicate_charge);
 }
 
@@ -378,7 +379,7 @@ std::string gap_in(const TrialOptions& options, const History& history, const Ru
   if (run.has_other_types()) return gap_in_other_types(history, run, row);
   if (run.starts_with(FaultAction::backlog) && row.outcome == Outcome::lost && !run.is_stuck &&
       (row.lacks_only_messages || row.broken_jobs.empty()))
-    return "two payments in one run (your job sends or writes something once for both, as a digest does)";
+    return "two payments in one run (one mail or change for both is a loss, unless it is a digest)";
   if (run.is_reference()) return gap_in_reference(history, run, row);
   if (run.target_role == JobRole::declined && !run.has_hit() && !run.is_stuck)
     return "a declined charge (your consumer did not request the charge in time)";
