@@ -6,6 +6,7 @@
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_page.hpp"
 #include "report/trial/try_text.hpp"
+#include "report/trial/try_transcript.hpp"
 #include "try/model/section.hpp"
 #include "try/verdict.hpp"
 
@@ -15,6 +16,7 @@ namespace {
 // `written`: the board's new file, if there is one.
 void write_answer(const TryArguments& arguments, const trial::TrialAnswer& answer, const TrialBoard& board,
                   const std::string& written, Console& console) {
+  if (answer.is_probe) console.out << probe_text(answer, console.out_style);
   if (!answer.has_runs() && answer.end == trial::TrialEnd::budget_ended)
     console.error << trial::verdict_line(answer) << " Increase --budget.\n";
   if (!answer.has_runs() && (answer.wrong_effects.empty() || !answer.trouble.empty())) return;
@@ -78,6 +80,9 @@ std::string consumer_file(const trial::TrialOptions& options, const TrialBoard& 
 void report_ending(const trial::Ending& ending, Console& console) {
   if (!ending.trouble.empty()) {
     report_bad_input(ending.trouble, ending.nearest, Format::text, console);
+    if (!ending.transcript.empty())
+      console.error << "What your consumer did (--probe shows all of it):\n"
+                    << transcript_text(ending.transcript, console.error_style);
     if (!ending.output.empty()) console.error << "Last output:\n" << quoted_output(ending.output);
   }
 }

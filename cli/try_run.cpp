@@ -318,7 +318,11 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
     options.settings["secret"] = secret == nullptr ? trial::kDefaultSigningSecret : secret;
   }
   options.interrupted = [] { return interrupted(); };
-  options.locates = true;
+  options.locates = !options.probes;
+  if (options.probes) {
+    options.jobs = options.copies = 1;
+    options.adds_second_job = false;
+  }
   if (!arguments.review_file.empty()) return run_review(arguments, options, as_given, board, masked, plain);
   const InterruptWatch watch(kTrialStopTime);
   if (arguments.shards > 0) return run_trial_shard(arguments, options, board, console, plain.out);

@@ -95,6 +95,10 @@ inline constexpr std::array kCommonOptions{
                "The beginnings of fault names to leave out, separated by commas."},
     OptionSpec{"account", "FIELD", "Payload field that two payments of one customer share, such as tenant_id",
                "The name of a payload field that two payments of one customer share."},
+    OptionSpec{"exercise", "LEVEL",
+               "Judge an exercise: stop at the first failure, and keep the contract as it is",
+               "The level of an exercise. Its trial stops at the first failure, and its contract cannot be "
+               "reviewed."},
     OptionSpec{"strict", "", "Fail if an unreadable message holds up good ones",
                "Whether it is a failure that an unreadable message holds up good ones.",
                OptionSpec::Scope::portable, OptionSpec::Form::flag},

@@ -20,6 +20,7 @@
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
 #include "try/core/provider_rules.hpp"
+#include "try/core/transcript_line.hpp"
 #include "try/core/workload.hpp"
 
 namespace ackboard::trial {
@@ -47,6 +48,7 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
+  bool probes = false;       // --probe: the trial ends after its first run
   bool is_quick = false;     // --quick, which the command combines with fails_fast
   bool reviews = false;      // the trial goes on past differences that the user may still accept
   std::uint32_t copies = 1;  // --parallel; run_trial() itself runs only one
@@ -68,6 +70,7 @@ struct TrialOptions {
   std::chrono::milliseconds watch{0};   // for late work after the fault-free run; the command sets 3 s
   std::chrono::milliseconds budget{0};  // none: 0
   std::string why_real_time;            // set by run_trial(), unless time is skipped or --real-time is given
+  bool separates_api_objects = false;   // set by run_trial(): each payment finds the hosts of --mock empty
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` is an estimate, because results decide which runs follow.
   std::function<void(std::size_t done, std::size_t all)> progress = [](std::size_t, std::size_t) {};
@@ -246,9 +249,10 @@ enum class TrialEnd : std::uint8_t {
 
 struct Ending {
   TrialEnd end = TrialEnd::tried;
-  std::string trouble;  // why it ended early: sentences for people
-  std::string nearest;  // of a name that there is not
-  std::string output;   // the last lines that the guest wrote, where they may help
+  std::string trouble;                       // why it ended early: sentences for people
+  std::string nearest;                       // of a name that there is not
+  std::string output;                        // the last lines that the guest wrote, where they may help
+  std::vector<TranscriptLine> transcript{};  // of --probe, or the part that explains a failed first run
 };
 
 // Something that one message does without faults.
@@ -276,9 +280,12 @@ struct EquivalentFault {
 };
 
 struct TrialAnswer : Ending {
-  bool has_contract = false;
+  bool has_contract = false, is_probe = false;
+  bool is_exercise = false;  // its contract and options are the task, so no advice may change them
   std::vector<ObservedEffect> effects;
   std::map<std::string, std::string> wrong_effects;  // of the contract, each with what happened instead
+  std::vector<CodePlace> wrong_effect_places;        // the requests behind them
+  std::string wrong_effect_cause;                    // empty if none is known
   std::vector<Question> questions;                   // without a contract, the guesses behind a pass
   std::vector<std::string> assumptions;              // the other guesses, each a clause that follows "if"
   std::string recovery;        // sentences on how long work took to come back, where time was skipped
@@ -316,9 +323,10 @@ struct TrialAnswer : Ending {
   bool repeats_mails = false;                   // after a fault where no consumer could avoid it
   bool changes_keys = false;                    // a redelivered payment got another idempotency key
   bool asks_again = false;                      // a call that was cut off is repeated without a new delivery
-  std::string queue_library{};                  // of --enqueue or --worker, if it is known
-  std::string advice_on_loss{};                 // for the consumer's client library, if that is known
-  std::vector<LocatedRun> located_runs;         // for judge_again(); their secrets are not masked
+  bool passes_on_same_day = false;       // the crash of a --fault with the next day does no harm by itself
+  std::string queue_library{};           // of --enqueue or --worker, if it is known
+  std::string advice_on_loss{};          // for the consumer's client library, if that is known
+  std::vector<LocatedRun> located_runs;  // for judge_again(); their secrets are not masked
 
   [[nodiscard]] bool has_runs() const { return !rows.empty() || crowd.has_value(); }
   void add_standing_limit(const std::string& phrase) {

@@ -32,7 +32,7 @@ void set_try_help(CLI::App& app) {
   use_help_layout(
       app, kTryOpening,
       {{"Common options",
-        "--webhook --queue --payload --database --migrate --provider --env --review --quick --fault "
+        "--webhook --queue --payload --database --migrate --provider --env --probe --review --quick --fault "
         "--verbose"},
        {"Send messages",
         "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --cron --id --secret "
@@ -41,7 +41,7 @@ void set_try_help(CLI::App& app) {
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
        {"Connect stores and APIs", "--setup --proxy --emulator --mock --smtp --objects --key --allow-host"},
-       {"Say what is right", "--contract --compare --effects --effect --state --strict"},
+       {"Say what is right", "--contract --compare --effects --effect --state --strict --exercise"},
        {"Choose faults",
         "--fail-fast --skip --faults --exhaustive --jobs --wait --watch --horizon --real-time --fresh"},
        {"Report and run in CI",
@@ -184,6 +184,13 @@ CommandAction declare_try(CLI::App& app) {
       ->excludes("--all")
       ->excludes("--shard")
       ->excludes("--save");
+  app.add_flag("--probe", options->probes,
+               "Send one message without faults, and show each request and its result")
+      ->excludes("--all")
+      ->excludes("--shard")
+      ->excludes("--review")
+      ->excludes("--write-board")
+      ->excludes(fault);
   app.get_option("--contract")->check(not_empty("the contract is empty; {} accepts no difference"));
   app.add_flag("--verbose", arguments->is_verbose, "Print every failure, the table of faults and all limits");
   add_format(app, arguments->format, {Format::text, Format::json});

@@ -11,6 +11,7 @@
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_text.hpp"
+#include "report/trial/try_transcript.hpp"
 #include "try/core/faults.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
@@ -222,6 +223,8 @@ std::string html_of_trial(const TrialReport& report) {
   html.append(std::ranges::find(files, "figure", &EmbeddedFile::name)->text).append(kTrialStyle);
   html += "</style>\n" + element("h1", title);
   if (!answer.trouble.empty()) html += element("p", "Error: " + answer.trouble);
+  if (!answer.transcript.empty())
+    html += "<pre>" + html_text(transcript_text(answer.transcript, {})) + "</pre>\n";
   const std::string effects = list_html(element("h2", kEffectsTitle), effect_phrases(answer));
   if (!answer.has_runs()) return html + effects;
   html += runs_html(report) + list_html(element("h2", kEntriesTitle), entry_lines(answer));

@@ -12,6 +12,7 @@
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_table.hpp"
 #include "report/trial/try_text.hpp"
+#include "report/trial/try_transcript.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
@@ -277,6 +278,7 @@ std::string json_of_trial(const TrialReport& report) {
   json["wrong_effects"] = Json::array();
   for (const auto& [place, text] : answer.wrong_effects)
     json["wrong_effects"].push_back({{"place", place}, {"text", text}});
+  if (!answer.transcript.empty()) json["transcript"] = transcript_json(answer.transcript);
   json["questions"] = questions_json(answer);
   json["compared"] = answer.compared;
   json["ignored"] = answer.ignored;
@@ -295,6 +297,7 @@ std::string markdown_of_trial(const TrialReport& report) {
       " Ackboard " +
       (has_run ? plain_markdown(trial::verdict_line(answer)) : "could not test your consumer") + "\n";
   if (!answer.trouble.empty()) text += "\nError: " + plain_markdown(answer.trouble) + "\n";
+  if (!answer.transcript.empty()) text += fenced("", transcript_text(answer.transcript, {}));
   const std::string effects = markdown_list(kEffectsTitle, effect_phrases(answer));
   if (!answer.has_runs()) return text + effects;
   const auto run_line = [&](const trial::TrialRow& row) {

@@ -1,4 +1,6 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/judge/checker.hpp"
@@ -9,6 +11,7 @@
 #include "try/drive/driver.hpp"
 #include "try/drive/share.hpp"
 #include "try/drive/stages.hpp"
+#include "try/drive/transcript_view.hpp"
 #include "try/drive/version_check.hpp"
 #include "try/kinds.hpp"
 #include "try/live/ready_sign.hpp"
@@ -40,7 +43,7 @@ class Runner {
   Runner(const TrialOptions& options, Foreknowledge known)
       : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
     history_.traits.privileged_program = known_.privileged_program;
-    waiter_.may_have_slow_relay = known_.may_have_slow_relay;
+    waiter_.may_have_slow_relay = known_.may_have_slow_relay && !options.probes;
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
@@ -94,6 +97,7 @@ class Runner {
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     locator_.add_places(answer);
     hide_secrets(options_, answer);
+    add_transcript(answer);
     if (options_.share != nullptr) options_.share->located_runs = locator_.runs();
     if (record != nullptr) *record = judged;
     return answer;
@@ -115,6 +119,24 @@ class Runner {
     ready_sign_.attach(consumer);
     ports_.check_names();
     ports_.confine(*consumer);
+  }
+
+  // A probe of a consumer that never got its message ends with the usual error.
+  void add_transcript(TrialAnswer& answer) const {
+    const bool has_failed =
+        answer.end == TrialEnd::guest_failed && history_.runs.size() <= history_.fault_free_runs;
+    if (history_.runs.empty() || !(has_failed || (options_.probes && answer.end == TrialEnd::tried))) return;
+    std::vector<TranscriptLine> lines;
+    lines.reserve(recorder_.transcript.size());
+    for (const auto& line : recorder_.transcript) lines.push_back(*line);
+    const Run& run = history_.fault_free();
+    if (options_.probes && (!has_failed || std::ranges::count(lines, 1U, &TranscriptLine::payment) > 0)) {
+      answer.transcript = whole_view(lines);
+      conclude_probe(answer);
+    } else if (history_.runs.size() == 1 || !history_.runs.back().is_stuck) {
+      answer.transcript = decisive_view(lines, run.unsettled() == nullptr ? 1 : run.unsettled()->number);
+    }
+    make_readable(answer.transcript, options_, run);
   }
 
   void abort(TrialEnd end) {
@@ -162,6 +184,10 @@ class Runner {
     co_await source_->start();
     try {
       if (loop_.is_ok()) co_await run_baseline();
+      if (loop_.is_ok() && options_.probes) {
+        has_early_verdict_ = true;
+        loop_.fail(TrialEnd::interrupted);
+      }
       if (loop_.is_ok() && late_rows_.needs_pacing()) {
         known_.has_late_rows = true;
         loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
@@ -231,10 +257,11 @@ class Runner {
         last_advice_ += " If it reads its port or an address from another variable, set that with --env.";
       return response_sentence(run);
     }
-    if (has_job && sends_default_event(options_) && !history_.traits.has_abandoned_login)
+    if (has_job && options_.setting("provider").empty() &&
+        boost::icontains(run.response + supervisor_.last_output(), "stripe"))
       last_advice_ =
-          " The event was the default, Stripe's payment_intent.succeeded; --event and --payload choose "
-          "another.";
+          " Its error mentions Stripe. To send the requests of Stripe's SDK to the mock, add --provider "
+          "stripe.";
     if (!source_of(options_).has_queue && run.jobs.front().first_rejected_at && recorder_.mentions() == 0 &&
         options_.setting("ready").empty())
       last_advice_ += " If your consumer responds like this while it starts, add --ready.";
@@ -293,6 +320,7 @@ class Runner {
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
     learn_baseline();
+    if (options_.probes) co_return;
     co_await probe_.finish();
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
     // A paced first run takes time for each payment, so a periodic counter grows evenly in it. Only the last

@@ -6,6 +6,7 @@
 #include "try/core/guess/told_moment.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/live/source.hpp"
+#include "try/live/transcript.hpp"
 #include "try/process/process_state.hpp"
 
 namespace ackboard::trial {
@@ -20,6 +21,17 @@ bool lets_event_arrive(FaultAction action) {
 bool may_relay_for_other(const History& history, const Supervisor& supervisor, const Consumer& consumer) {
   const bool is_second = consumer.run->has_two_processes && &consumer != supervisor.current().get();
   return (consumer.run->hits > 0 || is_second) && may_have_relay(history);
+}
+
+// The sender of webhooks and the services record their own lines, which have results.
+void transcribe_queue_event(const TrialContext& context, const StoryLine& line, MomentKind point) {
+  using Kind = TranscriptLine::Kind;
+  if (point == MomentKind::published) transcribe(context, {"queue", line.crossing.what});
+  if (!source_of(context.options).has_queue) return;
+  if (point == MomentKind::delivered)
+    transcribe(context, {.peer = "message", .request = line.text, .kind = Kind::message});
+  if (point == MomentKind::acknowledged)
+    transcribe(context, {.peer = "response", .request = line.text, .kind = Kind::response});
 }
 
 }  // namespace
@@ -45,6 +57,7 @@ void Injector::trace(Run& run, const Moment& moment, const Connection& connectio
   if ((run.is_duplicating && (kind_.has_queue || run.has_two_processes)) ||
       (run.has_two_processes && run.has_race() && moment.job == 2))
     (line.crossing.from == Party::consumer ? line.crossing.from : line.crossing.to) = Party::second;
+  if (is_transcribed(history)) transcribe_queue_event(*this, line, moment.kind);
   on_event(line, connection);
 }
 

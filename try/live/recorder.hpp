@@ -61,6 +61,7 @@ class Recorder {
   }
 
   History history;
+  std::deque<std::shared_ptr<TranscriptLine>> transcript;  // see transcript.hpp
 
  private:
   static Job* named_in(std::string_view text, const std::map<JobId, Job*>& all) {

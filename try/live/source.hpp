@@ -57,6 +57,9 @@ class Source {
   // behind.
   [[nodiscard]] virtual bool can_keep_processes() const { return false; }
   virtual Task<bool> is_clean_after(const Run& /*run*/) { co_return true; }
+  // Whether a process of a queue gets only what the source hands it, so that a second one can stay between
+  // runs.
+  [[nodiscard]] virtual bool invokes_processes() const { return false; }
   // Removes what a run has left behind.
   virtual void reset() {}
   // Whether the connection belongs to a child process whose death the source would not notice.

@@ -98,7 +98,7 @@ Task<ConsumerPointer> Supervisor::running(Run& run) {
   if (current_) co_await until_stopped(current_);
   if (current_ && !current_->is_dead) co_return current_;
   if (current_) co_await until_gone(current_);
-  if (!loop.is_ok() || run.exits > kMostExits) co_return nullptr;
+  if (!loop.is_ok() || run.exits > (options.probes ? 0 : kMostExits)) co_return nullptr;
   co_return current_ = start(run);
 }
 

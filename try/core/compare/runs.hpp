@@ -16,6 +16,8 @@ bool has_concurrent_run(const History& history);
 bool works_after_ack(const History& history);
 // Whether the consumer may work outside of a delivery.
 bool may_have_relay(const History& history);
+// Like may_have_relay(), but reads that directly follow the acknowledgment do not count.
+bool may_write_later(const History& history);
 // Whether the consumer had finished the job before it received the job again. Even an at-least-once effect
 // must not repeat then.
 bool repeats_finished_job(const History& history, const Run& run);

@@ -105,11 +105,8 @@ std::string nothing_to_compare(const History& history) {
                             : "If storing the message is its work, add --compare \"" + of_payment + "\".");
   for (const auto& [place, reason] : history.stores.unread)
     text += " Ackboard could not read " + place_text(place) + " (" + reason + ").";
-  text += " For any other store, add an --effects command that prints a payment ID and a count on each line.";
-  if (!of_payment.empty()) return text;
   return text +
-         " If your consumer ignores this kind of event, choose another with --event or --payload, or change "
-         "its fields with --objects.";
+         " For any other store, add an --effects command that prints a payment ID and a count on each line.";
 }
 
 bool needs_fault_free_run(const History& history) {

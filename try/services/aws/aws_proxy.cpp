@@ -1,8 +1,10 @@
 #include "try/services/aws/aws_proxy.hpp"
 
 #include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "try/core/compare_rule.hpp"
 #include "try/core/guess/messages.hpp"
+#include "try/live/transcript.hpp"
 #include "try/services/aws/aws_errors.hpp"
 #include "try/services/aws/aws_variables.hpp"
 #include "try/services/aws/partial_failure.hpp"
@@ -27,6 +29,22 @@ bool has_unread_effect(const AwsCall& call) {
   return !call.is_read && call.tables.empty() && call.messages.empty() &&
          !is_among(call.service, " sts kms ") &&
          !is_among(call.action, " CreateQueue CreateTopic ReceiveMessage ");
+}
+
+TranscriptLine aws_transcript_of(const std::string& form, const AwsCall& call, const HttpAnswer& response) {
+  using Mark = TranscriptLine::Mark;
+  if (response.status / 100 != 2) {
+    const std::string error = aws_error_name(response);
+    return {
+        "AWS", form + " in " + call.region, error, Mark::error,
+        error.find("NotFound") == error.npos ? "" : "Create your tables, topics and buses with --migrate."};
+  }
+  const Fields body = Fields::parse(response.body, nullptr, false);
+  if (call.action != "GetItem" && !body.contains("Items"))
+    return {"AWS", form, std::to_string(response.status), Mark::found};
+  const std::size_t items = body.contains("Item") ? 1 : field_at(body, "Items").size();
+  return {"AWS", form, counted(items, "item"), items == 0 ? Mark::empty : Mark::found,
+          "If your consumer needs an item there, create it with --setup."};
 }
 
 }  // namespace
@@ -59,12 +77,7 @@ void AwsProxy::inspect(const Consumer& /*consumer*/) {
 }
 
 std::string AwsProxy::obstacles() const {
-  if (!is_used_ && !traits.other_servers.empty()) return std::string(" ") + kUnusedEmulator;
-  if (last_error_.empty()) return "";
-  return " The emulator's last error was " + last_error_ + "." +
-         (last_error_.find("NotFound") == std::string::npos
-              ? ""
-              : " Create your tables, topics and buses with --migrate.");
+  return !is_used_ && !traits.other_servers.empty() ? std::string(" ") + kUnusedEmulator : "";
 }
 
 Task<> AwsProxy::serve(ConnectionPointer connection) {
@@ -126,12 +139,8 @@ void AwsProxy::note_unnamed_message(Run& run, const std::string& destination) {
 void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
   const AwsCall& call = step.call;
   const Run& run = *step.connection->consumer->run;
-  if (response.status / 100 != 2) {
-    const std::string error = aws_error_name(response);
-    if (run.is_baseline() && !call.action.starts_with("Create"))
-      last_error_ = error + ", for " + step.form + " in " + call.region;
-    return;
-  }
+  if (run.is_baseline()) transcribe(*this, aws_transcript_of(step.form, call, response));
+  if (response.status / 100 != 2) return;
   if (has_unread_effect(call))
     note_uncompared(step, call.service, "Ackboard cannot read what this AWS request changes");
   if (call.is_read && !step.is_named && routine_.contains(step.form) && run.last_delivered != 0 &&

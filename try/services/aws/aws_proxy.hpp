@@ -59,7 +59,6 @@ class AwsProxy : public Service, protected ServiceContext {
   UnnamedWrites unnamed_{options, traits};
   std::set<std::string> routine_;        // the forms of requests that the consumer sends while it has no job
   std::map<std::string, Token> tokens_;  // of the transactions that succeeded
-  std::string last_error_;               // in the fault-free run
   bool is_used_ = false, is_in_transaction_ = false;
 };
 

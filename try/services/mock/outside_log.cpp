@@ -2,6 +2,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/live/transcript.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -43,6 +44,8 @@ void OutsideLog::add_refused_host(const std::string& host) {
   const bool is_named = is_host_name(host) && (refused_.size() < kMostLogged || refused_.contains(host));
   if (is_named) {
     refused_.insert(host);
+    transcribe(*this, {"API", "connect to " + host, "refused, because it is not mocked",
+                       TranscriptLine::Mark::error});
     traits.gaps.insert("requests to " + host + ", which Ackboard refused (add --mock " + host + ")");
   }
   const Run& run = history.runs.back();

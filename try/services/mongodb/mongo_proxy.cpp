@@ -58,10 +58,11 @@ std::string injected_mongo_error(const MongoMessage& command, bool is_conflict) 
   return mongo_message(bson_of(error), command.id);
 }
 
-bool has_matched_documents(const MongoMessage& reply) {
-  return std::ranges::any_of(
-      std::array{"n", "lastErrorObject.n", "nInserted", "nMatched", "nUpserted", "nDeleted"},
-      [&](const char* count) { return bson_integer_at(reply.body, count) > 0; });
+std::uint64_t matched_documents(const MongoMessage& reply) {
+  std::uint64_t sum = 0;
+  for (const char* const count : {"n", "lastErrorObject.n", "nInserted", "nMatched", "nUpserted", "nDeleted"})
+    sum += static_cast<std::uint64_t>(std::max<std::int64_t>(0, bson_integer_at(reply.body, count)));
+  return sum;
 }
 
 bool commits_mongo_write(const MongoLink& link) {
@@ -289,9 +290,7 @@ class MongoProxy : public SqlProxy {
     for (const std::string_view document : batch) note_row(link, json_text(bson_fields(document)));
     note_row(link, text_at(reply.fields, "value"));
     link.work->job = link.job;
-    const bool has_matched = has_matched_documents(reply);
-    if (link.query.writes && has_matched) link.work->note_change();
-    if (batch.empty() && !has_matched && reply.error().empty()) note_empty_result(link);
+    if (link.query.writes && matched_documents(reply) > 0) link.work->note_change();
   }
 
   // A driver retries a conflict at once. While Ackboard pauses the other transaction, a slow reply keeps that
@@ -311,6 +310,10 @@ class MongoProxy : public SqlProxy {
     transactions_.note_reply(link->command, reply);
     const bool commits = commits_mongo_write(*link), is_query = link->query.reads || link->query.writes;
     if (is_query) note_documents(*link, reply);
+    if (link->transcribed && !reply.error().empty()) add_sql_error(*link->transcribed, reply.error());
+    if (link->transcribed && reply.error().empty())
+      add_row_count(*link->transcribed,
+                    is_query ? std::optional(reply.batch().size() + matched_documents(reply)) : std::nullopt);
     if (reply.fields.contains("upserted") || field_at(reply.fields, "lastErrorObject").contains("upserted")) {
       if (const std::string upsert = unguarded_upsert(link->command); !upsert.empty())
         upsert_inserts_[upsert] = {upsert_inserts_[upsert].count + 1, update_of(link->command)};

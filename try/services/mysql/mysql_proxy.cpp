@@ -192,6 +192,7 @@ class Proxy : public SqlProxy {
     const char command = payload.front();
     const std::string text = payload.substr(std::min(payload.size(), start_of_sql(link, command)));
     const bool escapes = link.session.has_backslash_escapes();
+    link.parameters.clear();
     if (command == kQuery) return {standard_sql(text, escapes), ""};
     if (command == kUseDatabase) link.database = boost::to_lower_copy(text);
     if (command == kPrepare) link.preparing = standard_sql(text, escapes);
@@ -203,7 +204,9 @@ class Proxy : public SqlProxy {
     const auto found = link.statements.find(id == 0xFFFF'FFFF ? link.last_prepared : id);
     if (command != kExecute || found == link.statements.end()) return {};
     const bool has_attributes = (link.capabilities & kQueryAttributes) != 0;
-    return {found->second.sql, row_text(parameters_of(payload, found->second.types, has_attributes))};
+    const Row values = parameters_of(payload, found->second.types, has_attributes);
+    for (const auto& value : values) link.parameters.push_back(value.value_or(""));
+    return {found->second.sql, row_text(values)};
   }
 
   Task<bool> forward_command(LinkPointer link, std::string payload) {
@@ -242,6 +245,16 @@ class Proxy : public SqlProxy {
       note_second_begin(link.run());
   }
 
+  void transcribe_result(Link& link, const Result& result) {
+    if (!link.transcribed && !result.status)
+      link.transcribed =
+          transcribe_statement(*this, link.preparing.empty() ? "login" : link.preparing, {}, false);
+    if (!link.transcribed) return;
+    if (!result.status) return add_sql_error(*link.transcribed, result.error);
+    const bool has_count = result.is_table || read_query(link.transcribed->request).writes;
+    add_row_count(*link.transcribed, has_count ? std::optional(result.rows) : std::nullopt);
+  }
+
   Task<> forward_response(LinkPointer link, std::string bytes) {
     const Response::Part part = link->response.read(std::string_view(bytes).substr(kHeaderSize));
     if (part.row) note_row(*link, row_text(*part.row));
@@ -255,9 +268,7 @@ class Proxy : public SqlProxy {
       if (link->client->is_logging_in && result.status) co_await inspect_server(link);
       link->client->is_logging_in = false;
       if (!result.status) note_error(*link, result.error);
-      if (result.status && result.rows == 0 &&
-          (result.is_table || boost::istarts_with(link->last_sql, "update")))
-        note_empty_result(*link);
+      if (is_transcribed(history) && link->client->socket.is_open()) transcribe_result(*link, result);
       if (link->session.tells_of_commit(result)) {
         const SqlPassage passage = co_await pass_commit(MomentKind::committed, link);
         may_pass = passage.is_open;

@@ -10,6 +10,7 @@
 #include "try/services/postgres/postgres_messages.hpp"
 #include "try/services/postgres/postgres_scripts.hpp"
 #include "try/services/postgres/postgres_snapshot.hpp"
+#include "try/services/postgres/postgres_transcript.hpp"
 #include "try/services/postgres/result_rows.hpp"
 #include "try/services/postgres/unsent_notifications.hpp"
 #include "try/services/sql/sql_proxy.hpp"
@@ -76,6 +77,7 @@ struct PostgresLink : SqlLink {
   DatabaseSession session;
   ErrorRewriter errors;
   UnsentNotifications unsent;
+  PostgresTranscript transcript;
 };
 using PostgresLinkPointer = std::shared_ptr<PostgresLink>;
 
@@ -251,7 +253,9 @@ class PostgresProxy : public SqlProxy {
     const std::string sql = link->session.sql_of(message.type, message.body());
     const std::string values = message.bytes + (message.type == 'B' ? binary_ids_in(message.bytes) : "");
     link->notifies = !own_channels(sql, message).empty();
+    if (is_transcribed(history)) link->parameters = bound_values(message);
     const SqlPassage statement = co_await pass_statement(link, sql, values);
+    if (is_transcribed(history)) link->transcript.add_request(message, link->transcribed);
     if (!statement.is_open) co_return false;
     if (!sql.empty()) queue_notifications(*link, sql, message, statement.reader);
     if (statement.fails_at) link->errors.reports_deadlock = statement.is_deadlock;
@@ -307,10 +311,9 @@ class PostgresProxy : public SqlProxy {
     follow_notifications(link, message);
     if (message.type == 'N' && boost::contains(message.bytes, "C25001")) note_second_begin(link.run());
     if (message.type == 'N' && boost::contains(message.bytes, "C25P01")) note_stray_commit(link.run());
-    // In a pipeline, the completion may belong to an earlier query than the last one.
-    if (message.type == 'C' && link.awaited_readiness <= 1 &&
-        (message.body().starts_with("SELECT 0") || message.body().starts_with("UPDATE 0")))
-      note_empty_result(link);
+    // After the client has left, the server may object to our own goodbye.
+    if (is_transcribed(history) && link.client->socket.is_open())
+      link.transcript.add_response(*this, message);
     if (message.type != 'D') return;
     Job* const found = note_row(link, message.bytes + binary_ids_in(message.bytes));
     if (found != nullptr && !options.setting("enqueue").empty()) learn_queue_id(*found, message.bytes);

@@ -8,8 +8,10 @@
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/net/http.hpp"
 #include "try/live/service.hpp"
+#include "try/live/transcript.hpp"
 #include "try/process/preloads.hpp"
 #include "try/services/mock/api_objects.hpp"
+#include "try/services/mock/call_transcript.hpp"
 #include "try/services/mock/gateway.hpp"
 #include "try/services/mock/key_notes.hpp"
 #include "try/services/mock/response_template.hpp"
@@ -150,14 +152,6 @@ class MockProvider : public Service, private ServiceContext {
     consumer->variables["STRIPE_SECRET_KEY"] = consumer->variables["STRIPE_API_KEY"] = kStripeTestKey;
   }
 
-  [[nodiscard]] std::string hint() const override {
-    if (!last_error_.empty()) return last_error_;
-    if (traits.has_abandoned_login) return "";
-    if (has_requests_ || gateway_ || product_ == Product::stripe || source_of(options).has_queue) return "";
-    return " If your consumer uses Stripe's SDK, add --provider stripe. For another HTTPS API, add --mock "
-           "HOST.";
-  }
-
   [[nodiscard]] std::string obstacles() const override { return outside_.obstacles(); }
   [[nodiscard]] std::string baseline_error() const override { return outside_.bypass_error(); }
 
@@ -285,9 +279,7 @@ class MockProvider : public Service, private ServiceContext {
              : answer.is_replay ? "The API recognizes the idempotency key and does nothing."
                                 : "";
     if (!note.empty()) recorder.trace(run, note, StoryLine::Kind::note, {provider, provider, ""});
-    if (answer.status >= 400 && run.is_baseline() && call.host.is_provider())
-      last_error_ = " Its request " + call.request.method + " " + call.request.path + " failed. " + note +
-                    (answer.status == 404 ? " Add it with --objects." : "");
+    if (is_transcribed(history)) transcribe(*this, transcript_of(call, answer));
   }
 
   void record_effect(Job& job, const ApiCall& call, const ProviderAnswer& answer) {
@@ -404,7 +396,6 @@ class MockProvider : public Service, private ServiceContext {
 
   Task<std::optional<HttpAnswer>> respond(const MockedHost& host, const HttpRequest& http,
                                           ConnectionPointer connection) {
-    has_requests_ = true;
     ApiCall call(host, http, product_, options.setting("key"),
                  recorder.job_named_in(http.target + "\n" + http.body) != nullptr);
     const bool is_cached = call.logs_in && !call.writes();  // a login is no injection point
@@ -443,8 +434,6 @@ class MockProvider : public Service, private ServiceContext {
   UnnamedReads reads_;
   std::set<std::pair<JobId, Form>> introduced_;
   std::optional<Events> events_;
-  std::string last_error_;  // in the fault-free run
-  bool has_requests_ = false;
 };
 
 std::unique_ptr<Service> make_provider(const ServiceContext& context) {

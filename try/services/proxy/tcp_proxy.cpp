@@ -10,11 +10,13 @@
 #include <ctime>
 
 #include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/popped_jobs.hpp"
 #include "try/live/service.hpp"
+#include "try/live/transcript.hpp"
 #include "try/services/mongodb/proxied_mongo.hpp"
 #include "try/services/notifications.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
@@ -156,6 +158,31 @@ std::string request_target(std::string_view bytes, const std::string& command, J
   return target.empty() ? "" : valid_utf8(shown);
 }
 
+// A stored value may be a secret, so only its size is shown.
+void add_redis_result(TranscriptLine& line, std::string_view reply) {
+  using Mark = TranscriptLine::Mark;
+  const char type = reply.front();
+  const std::string head(reply.substr(1, reply.find('\r') - 1));
+  if (type == '-') return add_result(line, head, head.starts_with("NOSCRIPT") ? Mark::none : Mark::error);
+  if (type == '_' || (type != ':' && head == "-1")) return add_result(line, "nil", Mark::empty);
+  if (std::string_view("$=*%~").find(type) == std::string_view::npos)
+    return add_result(line, head, Mark::found);
+  add_result(line,
+             counted(std::strtoull(head.c_str(), nullptr, 10), type == '$' || type == '=' ? "byte" : "item"),
+             head == "0" ? Mark::empty : Mark::found);
+}
+
+void add_other_result(TranscriptLine& line, std::string_view response) {
+  using Mark = TranscriptLine::Mark;
+  if (!response.starts_with("HTTP/1.")) return add_result(line, "answered", Mark::none);
+  const std::string status(response.substr(response.find(' ') + 1, 3));
+  const bool is_empty = response.ends_with("\r\n[]") || boost::contains(response, "\r\n[]\r\n");
+  add_result(line, status + (is_empty ? ", 0 items" : ""),
+             status >= "400" ? Mark::error
+             : is_empty      ? Mark::empty
+                             : Mark::found);
+}
+
 struct ProxiedServer {
   std::string name;
   Url url;  // its scheme is empty if the user gave HOST:PORT
@@ -175,6 +202,7 @@ struct ProxyLink {
     std::string shown{};        // in a trace: "SET lock:{id} to redis"
     std::string probed_key{};   // set if the proxy itself asks for this key's lifetime
     Job* queued_job = nullptr;  // stands in for `job` in a queue worker's request that names no payment
+    TranscriptEntry transcribed{};
   };
 
   ProxyLink(ConnectionPointer accepted, ProxiedServer& to, Loop& loop)
@@ -270,6 +298,18 @@ class AnyProxy : public Service, private ServiceContext {
             " " + command + " ");
     log_request(recorder.run_of(*request.job), *request.job,
                 {reads ? Request::Kind::read : Request::Kind::write, boost::join(words, " ")});
+  }
+
+  // The argument of a command such as AUTH is no key.
+  TranscriptEntry transcribe_request(const ProxyLink& link, const ProxyLink::Request& request,
+                                     std::string_view bytes, const std::string& command) {
+    const bool is_upkeep = is_signal(bytes, command);
+    const Job& job = request.job != nullptr ? *request.job : history.fault_free().jobs.front();
+    return transcribe(*this, {.peer = link.target.name,
+                              .request = (link.is_redis ? command : request_name(bytes)) + " " +
+                                         (is_upkeep ? "" : request_target(bytes, command, job.id)),
+                              .result = kNoAnswer,
+                              .is_routine = is_upkeep || request.sight.queue.is_of_library});
   }
 
   [[nodiscard]] const ProxiedServer* unused_server() const {
@@ -515,6 +555,9 @@ class AnyProxy : public Service, private ServiceContext {
     if (const Job* const job = request.job != nullptr ? request.job : request.queued_job)
       request.shown = name + " " + request_target(bytes, command, job->id) + "to " + link->target.name;
     record_request(*link, request, bytes, command);
+    if (is_transcribed(history))
+      request.transcribed = continues ? link->unanswered.back().transcribed
+                                      : transcribe_request(*link, request, bytes, command);
     if (link->is_http) co_await pass(MomentKind::http_requested, request, link->client);
     if (std::exchange(link->client->error, {})) {
       co_await refuse_http_request(link->client->socket);
@@ -553,6 +596,8 @@ class AnyProxy : public Service, private ServiceContext {
     if (link.unanswered.empty() || (link.is_redis && response.starts_with('>'))) return {};
     ProxyLink::Request request = std::move(link.unanswered.front());
     link.unanswered.pop_front();
+    if (request.transcribed)
+      (link.is_redis ? add_redis_result : add_other_result)(*request.transcribed, response);
     // BullMQ's event stream only reports what has happened to a job.
     if (request.sight.operation.starts_with("XREAD ") && boost::contains(response, ":events\r\n")) return {};
     Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;

@@ -6,10 +6,12 @@
 #include <boost/algorithm/string/erase.hpp>
 #include <sstream>
 
+#include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/live/service.hpp"
+#include "try/live/transcript.hpp"
 #include "try/services/smtp/smtp_session.hpp"
 
 namespace ackboard::trial {
@@ -188,6 +190,8 @@ class MailSink : public Service, private ServiceContext {
     if (job != nullptr) {
       ++job->mails;
       job->accepted_mails.push_back({form, recorder.run_of(*job).moments.size(), mail_fields(mail, *job)});
+      transcribe(*this, {"mail", terms_text(job->accepted_mails.back().fields), "accepted",
+                         TranscriptLine::Mark::found});
     }
     if (job != nullptr) co_await reveal_parallel_work(*job);
     const bool may_return = co_await injector.at(MomentKind::mailed, job, connection);

@@ -60,13 +60,6 @@ void SqlProxy::attach(const ConsumerPointer& consumer) {
   consumer->placeholders["{database_port}"] = std::to_string(port);
 }
 
-// A consumer that has charged and finished the payment had the data that it needs.
-std::string SqlProxy::obstacles() const {
-  if (history.runs.empty()) return "";
-  const Job& first = history.fault_free().jobs.front();
-  return first.is_settled && !first.charges.empty() ? "" : missing_.hint();
-}
-
 void SqlProxy::inspect(const Consumer& /*consumer*/) {
   const std::string port = ":" + std::to_string(url_.port.value_or(0));
   const auto is_database = [&](const std::string& server) { return server.ends_with(port); };
@@ -230,17 +223,15 @@ void SqlProxy::note_library(SqlLink& link, const std::string& sql, bool writes_j
 Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, std::string values) {
   Job* const named = job_in(values + " " + sql);
   if (named != nullptr) link->job = named;
+  link->transcribed = nullptr;
   const Query query = read_query(sql);
   note_query(*link, sql, query);
   if (query.reads || query.writes || query.writes_unseen)
     note_library(*link, sql, named != nullptr && (query.writes || query.writes_unseen));
   if (!sql.empty()) {
-    const Job* const current = link->run().current();
-    const bool is_for_job = named != nullptr || (current != nullptr && current->is_in_progress() &&
-                                                 !link->client->consumer->is_starting());
-    link->last_sql = link->run().is_baseline() && is_for_job && (query.reads || query.writes) ? sql : "";
-    link->last_sql_names_job = named != nullptr;
-    if (!link->last_sql.empty()) missing_.add_statement(sql);
+    const bool is_of_library = link->statement.is_of_library && link->has_library_step;
+    if (is_transcribed(history))
+      link->transcribed = transcribe_statement(*this, sql, link->parameters, is_of_library);
     note_lookup(*link, sql);
   }
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
@@ -413,17 +404,9 @@ Job* SqlProxy::note_row(SqlLink& link, const std::string& values) {
   return is_of_run ? found : nullptr;
 }
 
-void SqlProxy::note_empty_result(const SqlLink& link) {
-  if (!link.last_sql.empty()) missing_.add_empty_result(link.last_sql, link.last_sql_names_job);
-}
-
 void SqlProxy::note_error(const SqlLink& link, const std::string& message) {
-  constexpr std::size_t kLongestHint = 300;
   const auto [job, index] = link.last_query;
   if (job != nullptr) job->requests.at(index).error = message;
-  // After the client has left, the server may object to our own goodbye.
-  if (link.run().is_baseline() && link.client->socket.is_open())
-    missing_.add_error(message.size() > kLongestHint ? message.substr(0, kLongestHint) + "..." : message);
 }
 
 void SqlProxy::note_end_of_response(SqlLink& link) {

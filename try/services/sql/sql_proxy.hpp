@@ -1,11 +1,12 @@
 // What the proxies of all SQL databases share: the job of each query and commit, the injection points, and
-// the hints. A derived class reads one wire protocol, reports what it sees, and encodes the injected errors.
+// the transcript. A derived class reads one wire protocol, reports what it sees, and encodes the injected
+// errors.
 #pragma once
 
 #include "try/live/service.hpp"
 #include "try/services/sql/database_kind.hpp"
-#include "try/services/sql/missing_data.hpp"
 #include "try/services/sql/sql_session.hpp"
+#include "try/services/sql/sql_transcript.hpp"
 #include "try/services/unnamed_reads.hpp"
 
 namespace ackboard::trial {
@@ -23,13 +24,13 @@ struct SqlLink {
   bool has_ended = false;                   // the server has closed its side
   std::optional<std::size_t> empty_since;   // the count of lone writes at a BEGIN that no query followed
   std::pair<Job*, std::size_t> last_query;  // its place in Job::requests, until it has its response
-  std::string last_sql;                     // in the fault-free run, if it was sent during a job
-  bool last_sql_names_job = false;
-  std::string lookup;     // its last statement without values, if that named no job
-  std::string database;   // that the session uses, in lower case
-  Job* job = nullptr;     // whose ID this transaction named last
-  bool notifies = false;  // its next statement notifies a channel of the application
-  QueueStep statement{};  // its last one that used rows
+  TranscriptEntry transcribed;              // its last statement, in the first run
+  std::vector<std::string> parameters;      // of its next statement, in the first run
+  std::string lookup;                       // its last statement without values, if that named no job
+  std::string database;                     // that the session uses, in lower case
+  Job* job = nullptr;                       // whose ID this transaction named last
+  bool notifies = false;                    // its next statement notifies a channel of the application
+  QueueStep statement{};                    // its last one that used rows
   // Of this transaction: whether it has statements of a library, of the application, and for a job.
   bool has_library_step = false, has_own_step = false, has_job_step = false;
   bool is_library_upkeep = false;                // its last statement is a library's, and touches no job
@@ -52,7 +53,6 @@ class SqlProxy : public Service, protected ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override;
   void inspect(const Consumer& consumer) override;
-  [[nodiscard]] std::string obstacles() const override;
   [[nodiscard]] std::string baseline_error() const override;
   [[nodiscard]] bool is_bypassed() const override { return !is_used_ && !traits.other_servers.empty(); }
 
@@ -80,8 +80,7 @@ class SqlProxy : public Service, protected ServiceContext {
 
   // These report the server's response. The first returns the job of this run that a row names, if any.
   Job* note_row(SqlLink& link, const std::string& values);
-  void note_empty_result(const SqlLink& link);
-  void note_error(const SqlLink& link, const std::string& message);
+  static void note_error(const SqlLink& link, const std::string& message);
   static void note_end_of_response(SqlLink& link);
 
   // Call this for a BEGIN inside a transaction, and for a COMMIT outside of one.
@@ -111,7 +110,6 @@ class SqlProxy : public Service, protected ServiceContext {
   void note_lookup(SqlLink& link, const std::string& sql);
   [[nodiscard]] Durability durability_of(const std::string& sql) const;
 
-  MissingData missing_;
   std::set<std::string> idle_lookups_, finding_lookups_;  // sent outside a delivery, and returning a job
   UnnamedWrites unnamed_{options, traits};
   UnnamedReads reads_;

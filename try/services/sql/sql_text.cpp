@@ -266,7 +266,9 @@ bool commits_in_block(std::string_view sql) {
   });
 }
 
-std::string statement_summary(std::string_view sql) {
+std::string statement_summary(std::string_view sql) { return without_values(without_long_select_list(sql)); }
+
+std::string without_long_select_list(std::string_view sql) {
   constexpr std::size_t kLongestList = 40;
   std::size_t list = 0;
   int depth = 0;
@@ -277,9 +279,9 @@ std::string statement_summary(std::string_view sql) {
     if (depth == 0 && list == 0 && boost::iequals(token, "select")) list = at + size;
     if (depth != 0 || list == 0 || !boost::iequals(token, "from")) continue;
     if (at - list <= kLongestList) break;
-    return without_values(std::string(sql.substr(0, list)).append(" ... ").append(sql.substr(at)));
+    return std::string(sql.substr(0, list)).append(" ... ").append(sql.substr(at));
   }
-  return without_values(sql);
+  return std::string(sql);
 }
 
 std::vector<TableName> written_tables(const SqlTokens& statement) {

@@ -34,7 +34,9 @@ std::vector<std::string> columns_with_deadline(std::string_view sql);
 std::string without_values(std::string_view sql);
 // The text with '...' for each string that is too long for a report, such as a document.
 std::string without_long_strings(std::string_view sql);
-// Like without_values(), but a long list of selected columns becomes "...".
+// The text with "..." for a long list of selected columns.
+std::string without_long_select_list(std::string_view sql);
+// The text without that list and without values.
 std::string statement_summary(std::string_view sql);
 // The verb and the table: "insert into orders".
 std::string statement_name(std::string_view sql);

@@ -1,10 +1,12 @@
 // Sources: "File Locking And Concurrency In SQLite Version 3" and "WAL-mode File Format" at sqlite.org.
 #include "try/services/sqlite/sqlite.hpp"
 
+#include <boost/algorithm/string/join.hpp>
 #include <filesystem>
 #include <fstream>
 
 #include "try/live/service.hpp"
+#include "try/live/transcript.hpp"
 #include "try/process/process_state.hpp"
 #include "try/process/shared_access.hpp"
 #include "try/process/system_calls.hpp"
@@ -49,6 +51,21 @@ std::string commit_counter(const SystemCall& call, bool is_log) {
 // SQLite also takes the writer's lock to rebuild an empty index when it opens the database.
 bool has_log_index(const SystemCall& call) {
   return std::ifstream(call.handle(), std::ios::binary).get() > 0;
+}
+
+constexpr const char* kNoChange = "no change";
+
+// "insert into ledger, update orders". The text is empty if the file could not be read.
+std::string commit_text(const Snapshot& before, const Snapshot& after) {
+  std::set<StorePlace> skipped;
+  std::set<std::string> writes;
+  for (const RowChange& row : changes_between(before, after, {}, &skipped))
+    writes.insert((row.before.empty()  ? "insert into "
+                   : row.after.empty() ? "delete from "
+                                       : "update ") +
+                  row.place.name);
+  if (!before.unread.empty() || !after.unread.empty() || !skipped.empty()) return "";
+  return writes.empty() ? kNoChange : boost::join(writes, ", ");
 }
 
 struct SqliteWrite {
@@ -104,7 +121,7 @@ class SqliteWatcher : public Service, private ServiceContext {
         give_up(call->program);
       const std::string server =
           call->kind == SystemCall::Kind::connect ? unproxied(call->server, *consumer) : "";
-      if (!server.empty() && consumer->run->is_baseline()) traits.other_servers.insert(server);
+      if (!server.empty() && consumer->run->is_baseline()) note_other_server(server);
       if (consumer->run->is_baseline()) note_file_call(*call, *consumer->run);
       if (options.copy && leaves_copy(*call, server, *consumer)) {
         watch->resume(*call, EACCES);
@@ -118,7 +135,8 @@ class SqliteWatcher : public Service, private ServiceContext {
       }
       if (continues_pause(*call)) continue;
       std::optional<MomentKind> point = point_at(*call, *writes, consumer->run->current());
-      if (point == MomentKind::writing) record_file(call->path());
+      if (point == MomentKind::writing) record_file(call->path(), *consumer->run);
+      const std::string change = point == MomentKind::written ? describe_commit(*call, *consumer->run) : "";
       Job* const job = point ? job_of(*point, *consumer->run) : nullptr;
       if (job != nullptr && point == MomentKind::writing && !job->is_in_progress() &&
           !unnamed_.has_stored_queue())
@@ -129,8 +147,16 @@ class SqliteWatcher : public Service, private ServiceContext {
         watch->resume(*call, EAGAIN);
       }
       if (job == nullptr) watch->resume(*call);
-      if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer));
+      if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer, change));
     }
+  }
+
+  void note_other_server(const std::string& server) {
+    traits.other_servers.insert(server);
+    transcribe(*this, {"network", "connect to " + server, "Ackboard cannot see these requests",
+                       TranscriptLine::Mark::error,
+                       "For an HTTPS API, add --provider stripe or --mock HOST. For a test server, add "
+                       "--database or --proxy."});
   }
 
   // A start and the first payment may fill caches. A socket stays connected.
@@ -193,9 +219,37 @@ class SqliteWatcher : public Service, private ServiceContext {
     return 0;
   }
 
-  void record_file(std::string path) {
-    if (path.ends_with("-shm")) path.resize(path.size() - 4);
+  static std::string database_path(const std::string& locked) {
+    return locked.ends_with("-shm") ? locked.substr(0, locked.size() - 4) : locked;
+  }
+
+  // Reading the file at each commit would slow down a burst, a migration or a trial on a large file.
+  [[nodiscard]] bool describes_commits(const std::string& path, const Run& run) const {
+    constexpr std::uintmax_t kLargestFile = 1U << 20U;
+    std::error_code missing;
+    return run.is_serial() && !run.moments.empty() &&
+           (options.probes || std::filesystem::file_size(path, missing) <= kLargestFile);
+  }
+
+  std::string describe_commit(const SystemCall& call, const Run& run) {
+    using Mark = TranscriptLine::Mark;
+    const std::string path = database_path(call.path());
+    std::string change;
+    if (const auto before = last_commits_.extract(path);
+        before && before.mapped().first == run.index && describes_commits(path, run)) {
+      last_commits_[path] = {run.index, reader_.contents_of(path)};
+      change = commit_text(before.mapped().second, last_commits_[path].second);
+    }
+    transcribe(*this, {"SQLite", "commit", change, change == kNoChange ? Mark::empty : Mark::found});
+    return change;
+  }
+
+  void record_file(const std::string& locked, const Run& run) {
+    std::string path = database_path(locked);
     reader_.add_file(path);
+    if (describes_commits(path, run) &&
+        (!last_commits_.contains(path) || last_commits_[path].first != run.index))
+      last_commits_[path] = {run.index, reader_.contents_of(path)};
     traits.gaps.emplace("errors of SQLite at a read, at a commit or after the acknowledgment");
     traits.sqlite_files.insert(std::move(path));
   }
@@ -208,12 +262,13 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   Task<> pause(WatchPointer watch, std::shared_ptr<Writes> writes, SystemCall call, MomentKind point,
-               Job* job, ConsumerPointer consumer) {
+               Job* job, ConsumerPointer consumer, std::string change) {
+    const std::string detail = change.empty() ? "" : ": " + change;
     const auto owner = std::make_shared<Connection>(loop, consumer);
     if (point == MomentKind::written)
       log_request(recorder.run_of(*job), *job, {Request::Kind::commit, "a SQLite commit"});
     if (recorder.run_of(*job).has_race()) paused_[call.thread] = call;
-    const bool may_pass = co_await injector.at(point, job, owner);
+    const bool may_pass = co_await injector.at(point, job, owner, nullptr, detail);
     if (const auto latest = paused_.extract(call.thread)) call = latest.mapped();
     if (call.thread == yielding_) {
       yielding_ = 0;
@@ -310,6 +365,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   SqliteReader reader_{folder};
+  std::map<std::string, std::pair<std::size_t, Snapshot>> last_commits_;  // by path, the run and the contents
   UnnamedWrites unnamed_{options, traits};
   std::optional<Elapsed> first_commit_at_;
   bool has_heartbeat_ = false;          // the worker kept committing before its first job

@@ -166,6 +166,11 @@ void SqliteReader::add_file(const std::string& path) {
   initial_.insert(file.contents.tables.begin(), file.contents.tables.end());
 }
 
+const Snapshot& SqliteReader::contents_of(const std::string& path) {
+  refresh(path, files_.at(path));
+  return files_.at(path).contents;
+}
+
 void SqliteReader::read(Snapshot& snapshot) {
   snapshot.initial.insert(initial_.begin(), initial_.end());
   for (auto& [path, file] : files_) {

@@ -14,6 +14,8 @@ class SqliteReader {
   // Call this before each write to the file.
   void add_file(const std::string& path);
   void read(Snapshot& snapshot);
+  // Reads one of the added files.
+  const Snapshot& contents_of(const std::string& path);
 
  private:
   struct File {

@@ -11,6 +11,7 @@
 #include "try/core/net/trial_time.hpp"
 #include "try/live/referee.hpp"
 #include "try/live/source.hpp"
+#include "try/live/transcript.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/stripe_objects.hpp"
@@ -179,7 +180,8 @@ class WebhookSender : public Source, private SourceContext {
 
   [[nodiscard]] std::string hint() const override {
     if (last_status_ == 404 || last_status_ == 405) return " Check the path in --webhook.";
-    // A body that gives another reason is the better evidence.
+    // A consumer that has used the event, or gives another reason, has accepted its signature.
+    if (recorder.mentions() > 0) return "";
     const std::string& body = history.fault_free().response;
     const bool may_be_signature =
         last_status_ == 400 && (body.empty() || boost::icontains(body + supervisor.last_output(), "sign"));
@@ -362,6 +364,24 @@ class WebhookSender : public Source, private SourceContext {
     if (!job.first_rejected_at && !run.reused_key) job.first_rejected_at = loop.now();
   }
 
+  void transcribe_event(const SentEvent& event) {
+    const HttpRequest request = request_for(event);
+    std::string name = options.setting("github") + options.setting("shopify");
+    if (name.empty()) name = text_at(Fields::parse(request.body, nullptr, false), "type");
+    if (sends_default_event(options)) name += " (the default; see --event and --payload)";
+    transcribe(*this, {.peer = "message",
+                       .request = request.method + " " + request.target + " " + name,
+                       .kind = TranscriptLine::Kind::message});
+  }
+
+  void transcribe_response(const std::optional<HttpAnswer>& response) {
+    using Mark = TranscriptLine::Mark;
+    transcribe(*this, {.peer = "response",
+                       .request = response ? std::to_string(response->status) + " " + response->body : "none",
+                       .mark = response && response->status / 100 == 2 ? Mark::none : Mark::error,
+                       .kind = TranscriptLine::Kind::response});
+  }
+
   Task<> attempt(Run& run, SentEvent& event, ConnectionPointer connection) {
     Job& job = *event.job;
     if (is_listed(event.form))
@@ -369,8 +389,10 @@ class WebhookSender : public Source, private SourceContext {
                      "Message " + std::to_string(listed_number(event.form)) + " of the sequence follows.");
     const bool may_arrive = co_await injector.at(MomentKind::delivered, &job, connection);
     if (!may_arrive) co_return;
+    if (is_transcribed(history)) transcribe_event(event);
     job.is_out = true;
     const std::optional<HttpAnswer> response = co_await post(event, connection);
+    if (is_transcribed(history)) transcribe_response(response);
     job.is_out = !response;
     if (connection->consumer->is_dead) co_return;
     if (response) job.is_answered = event.is_answered = true;
@@ -428,9 +450,10 @@ class WebhookSender : public Source, private SourceContext {
     }
     if (is_too_early(event)) event.is_answered = true;  // a handler that lacks its row may throw too
     const auto has_attempts = [&] {
-      return event.attempts < (is_of_other_type(event.form) || is_from_browser(event) ? 1
-                               : is_optional                                          ? kExtraAttempts
-                                                                                      : kQuickAttempts) &&
+      const bool is_sent_once = is_of_other_type(event.form) || is_from_browser(event) || options.probes;
+      return event.attempts < (is_sent_once  ? 1
+                               : is_optional ? kExtraAttempts
+                                             : kQuickAttempts) &&
              loop.now() < end;
     };
     Patience wait = waiter.patience(run);
