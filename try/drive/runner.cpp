@@ -34,6 +34,8 @@ struct Foreknowledge {
   std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
   bool has_late_rows = false;
   bool may_have_slow_relay = true;
+  bool has_started_before_setup = false;
+  bool separates_api_objects = false;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
 };
@@ -104,7 +106,10 @@ class Runner {
   }
 
   [[nodiscard]] Foreknowledge knowledge() const {
-    return {history_.traits.privileged_program, known_.has_late_rows, waiter_.may_have_slow_relay};
+    Foreknowledge known = known_;
+    known.privileged_program = history_.traits.privileged_program;
+    known.may_have_slow_relay = waiter_.may_have_slow_relay;
+    return known;
   }
   // Why the trial must begin again with new servers and in real time, or an empty string.
   [[nodiscard]] std::string need_for_real_time() const {
@@ -295,6 +300,10 @@ class Runner {
   void learn_baseline() {
     history_.baseline = baseline_of(options_, history_);
     const std::string error = baseline_error(history_);
+    // The first payment may have created an object at a mocked API, which the later ones only update.
+    if (!error.empty() && error == nothing_to_compare(history_) && !options_.setting("mock").empty() &&
+        !history_.fault_free().jobs.front().charges.empty())
+      known_.separates_api_objects = true;
     const auto wrong = wrong_effects(history_);
     const bool is_whole = options_.share == nullptr;
     if (wrong.empty() ||
@@ -351,6 +360,21 @@ class Runner {
     learn_baseline();
   }
 
+  // Many applications create their tables when they start. The failed --setup may have left rows, so the
+  // trial
+  // then begins again with new IDs.
+  Task<> start_before_setup(Run& run) {
+    co_await supervisor_.start_totals(run);
+    co_await source_->open(run);
+    ConsumerPointer consumer;
+    if (!run.is_stuck) consumer = co_await supervisor_.running(run);
+    if (consumer) co_await source_->until_restarted(waiter_, consumer);
+    co_await waiter_.until_idle_after_start(consumer, kNever);
+    co_await waiter_.retire_all();
+    known_.has_started_before_setup = !options_.interrupted();
+    loop_.fail(TrialEnd::interrupted);
+  }
+
   // A process from the run before may hold a lock. A failure then only makes the run repeat.
   Task<> set_up(Run& run) {
     // A scheduled job would find all payments at once, so its source creates each in turn.
@@ -361,8 +385,10 @@ class Runner {
     for (const JobId id : ids) {
       if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
       const std::string filled = setup_script(options_, id, guard_.folder());
+      const bool may_lack_tables = run.is_baseline() && id == ids.front() && !known_.has_started_before_setup;
       const std::optional<std::string> output =
-          co_await supervisor_.run_command("setup", filled, run.is_reused);
+          co_await supervisor_.run_command("setup", filled, run.is_reused || may_lack_tables);
+      if (!output && may_lack_tables && loop_.is_ok()) co_await start_before_setup(run);
       run.is_stuck = !output;
     }
     if (loop_.is_ok() && !run.is_stuck) co_await supervisor_.start_totals(run);
@@ -379,9 +405,10 @@ class Runner {
                  !sight_at(run, each.moment).queue.is_of_library;
         });
     if (!source_->can_keep_processes() ||
-        (source_of(options_).has_queue && (has_reconnected || may_depend_on_process_age(history_))))
+        (source_of(options_).has_queue &&
+         ((has_reconnected && !source_->invokes_processes()) || may_depend_on_process_age(history_))))
       return false;
-    const bool is_plain = traits.charges_name_jobs && !may_have_relay(history_);
+    const bool is_plain = traits.charges_name_jobs && !may_write_later(history_);
     return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
            run.is_serial() && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
   }
@@ -403,7 +430,8 @@ class Runner {
         may_reuse && kept && !kept->is_dead && (kept->can_be_locked_out || !schedule.locks_sqlite());
     const std::vector<ConsumerPointer> earlier = supervisor_.all();
     for (const ConsumerPointer& consumer : earlier) {
-      if (!reuses || consumer->is_dead || (consumer != kept && !schedule.has_two_processes))
+      if (!reuses || consumer->is_dead ||
+          (consumer != kept && !schedule.has_two_processes && !source_->invokes_processes()))
         co_await waiter_.retire(consumer);
     }
     Run& run = recorder_.start_run(schedule);
@@ -482,6 +510,7 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
   for (Foreknowledge known;;) {
     TrialOptions attempt = with_time_left(database.options(), start);
     attempt.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
+    attempt.separates_api_objects = known.separates_api_objects;
     Runner runner(attempt, known);
     known = runner.knowledge();
     TrialAnswer answer = runner.execute(record);

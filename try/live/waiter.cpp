@@ -123,11 +123,18 @@ Task<std::string> Waiter::query_behind_lock(const Run& run) {
 Task<> Waiter::until_blocked(ConsumerPointer receiver, Millis window, const Condition& is_done) {
   if (!patient_queries_.empty()) {
     const Rest rest = co_await until_idle(receiver, Timeouts::kBetweenJobs, Timeouts::kIdleLimit, is_done);
-    if (rest != Rest::idle) co_return;
+    if (rest == Rest::done) co_return;
     const std::string query = co_await query_behind_lock(*receiver->run);
     if (patient_queries_.contains(query)) co_return;
   }
-  const Rest rest = co_await until_idle(receiver, window, Timeouts::kIdleLimit, is_done);
+  // An endpoint may load its route at the first request, and has the time of a start for that.
+  Rest rest = Rest::timed_out;
+  for (bool was_loading = true; was_loading && rest == Rest::timed_out && loop.is_ok();) {
+    const Elapsed since = loop.now();
+    rest = co_await until_idle(receiver, window, Timeouts::kIdleLimit, is_done);
+    was_loading =
+        receiver->start.is_loading ? !supervisor_.is_overdue(*receiver) : receiver->start.ended_at > since;
+  }
   if (rest != Rest::idle) co_return;
   const std::string query = co_await query_behind_lock(*receiver->run);
   if (!query.empty()) patient_queries_.insert(query);

@@ -43,6 +43,21 @@ bool may_have_relay(const History& history) {
   return history.traits.has_relay || history.traits.looks_up_work || works_after_ack(history);
 }
 
+bool may_write_later(const History& history) {
+  const auto only_reads_later = [](const Job& job) {
+    const auto last = std::find_if(job.sights.rbegin(), job.sights.rend(), [](const Sight& each) {
+      return !each.queue.is_of_library && each.kind != MomentKind::connecting &&
+             each.kind != MomentKind::looked_up && each.kind != MomentKind::unnamed_lookup &&
+             each.durability != Durability::read;
+    });
+    return last != job.sights.rend() && last->kind == MomentKind::settled &&
+           job.work_after_ack() < Timeouts::kRelaySign;
+  };
+  const Traits& traits = history.traits;
+  return traits.has_relay || traits.looks_up_work || traits.rows_come_late ||
+         (works_after_ack(history) && !std::ranges::all_of(history.fault_free().jobs, only_reads_later));
+}
+
 bool repeats_finished_job(const History& history, const Run& run) {
   if (!run.is_serial() || run.faults.size() != 1) return false;
   const auto& [action, moment, order] = run.faults.front();

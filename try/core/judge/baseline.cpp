@@ -98,6 +98,13 @@ std::string nothing_to_compare(const History& history) {
       "published no message, and "
       "changed no "
       "business data in SQLite or behind --database, --emulator or a --proxy for Redis.";
+  std::vector<std::string> of_first;
+  for (const auto& each : history.fault_free().jobs.front().charges) {
+    if (!history.fault_free().jobs.back().charges.contains(each.first)) of_first.push_back(each.first);
+  }
+  if (!of_first.empty())
+    text = "there is nothing to count: only the first payment sent " + listed(of_first) +
+           ", and the others had no effect of their own.";
   if (!changed.empty())
     text +=
         " Ackboard ignored its changes in " + listed({changed.begin(), changed.end()}) + " as bookkeeping. " +

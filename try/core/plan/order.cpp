@@ -68,7 +68,7 @@ std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, c
 }
 
 std::vector<Candidate> sample_faults(const Choices& choices, Stage stage) {
-  const bool keeps_process = !choices.source.has_queue && !may_have_relay(choices.history) &&
+  const bool keeps_process = !choices.source.has_queue && !may_write_later(choices.history) &&
                              choices.history.traits.charges_name_jobs;
   const bool avoids_restarts = keeps_process && choices.options.is_quick;
   std::vector<Candidate> samples;

@@ -71,6 +71,11 @@ void ObjectStore::expand(Fields& value, std::string_view path) {
   if (const Stored* const object = value.is_string() ? find(plain_text(value)) : nullptr)
     value = object->fields;
   const std::string name(path.substr(0, path.find('.')));
+  if (const std::string type = text_at(value, "object");
+      !value.contains(name) && is_expandable_list(type, name)) {
+    const Fields filter{{type, text_at(value, "id")}};
+    value[name] = Fields::parse(list({{nullptr, "/v1/" + name}, filter, Product::stripe}, false).body);
+  }
   if (name != "id" && value.contains(name))
     expand(value[name], path.substr(std::min(path.size(), name.size() + 1)));
 }

@@ -132,6 +132,10 @@ class MockProvider : public Service, private ServiceContext {
                                      stripe_version_error(options.setting("stripe-version"))}) {
       if (!error.empty()) loop.refuse(error);
     }
+    if (options.separates_api_objects)
+      traits.notes.insert(
+          "Only the first payment created something at the mocked API, so each payment found that API "
+          "empty.");
     // A container need not see the trial's files, so --provider alone does not change its TLS settings.
     MockedHosts hosts = mocked_hosts_of(options, options.setting("start").empty() ? product_ : Product::any);
     if (!hosts.error.empty()) loop.refuse(hosts.error);
@@ -332,9 +336,10 @@ class MockProvider : public Service, private ServiceContext {
   ProviderAnswer execute(Run& run, Job* job, const ApiCall& call) {
     ProviderBook& book = book_for(run, call);
     const bool is_made_up = !call.host.is_provider() || call.logs_in || call.has_response();
+    const std::size_t scope = options.separates_api_objects ? call.request.job : run.index;
     const auto run_request = [&] {
       ProviderAnswer result =
-          is_made_up ? api_objects_[{run.index, call.host.name}].execute(call, std::to_string(++last_api_id_))
+          is_made_up ? api_objects_[{scope, call.host.name}].execute(call, std::to_string(++last_api_id_))
                      : book.objects.execute(call.request, call.request.parameters());
       if (call.rules.adds && (call.route == nullptr || !call.route->response.body))
         add_to_body(*call.rules.adds, call.request, result);
@@ -425,7 +430,7 @@ class MockProvider : public Service, private ServiceContext {
   std::uint32_t last_api_id_ = 10'000'000 + JobIds().take() % 80'000'000;
   // By run, so that no run sees the keys of another. Each host of another API has keys of its own.
   std::map<std::pair<std::size_t, std::string>, ProviderBook> books_;
-  std::map<std::pair<std::size_t, std::string>, ApiObjects> api_objects_;  // by run and host
+  std::map<std::pair<std::size_t, std::string>, ApiObjects> api_objects_;  // by run or payment, and host
   std::map<std::size_t, std::map<std::string, Job*>> owners_;              // by run and object ID
   std::set<std::string> created_;  // the IDs that the provider has made up
   std::map<std::string, Values> terms_of_objects_;

@@ -133,6 +133,24 @@ Fields shared_changes(const std::string& event_type, const Fields& changes) {
   return shared;
 }
 
+// A charge names only the sum of its refunds.
+void add_implied_refunds(std::vector<GivenObject>& given) {
+  std::vector<GivenObject> refunds;
+  for (const GivenObject& each : given) {
+    const Fields &charge = each.fields, &amount = field_at(charge, "amount_refunded");
+    if (text_at(charge, "object") == "refund") return;
+    if (text_at(charge, "object") != "charge" || !amount.is_number() || amount == 0) continue;
+    const std::string id = text_at(charge, "id");
+    refunds.push_back({stripe_type_named("refund")->blank});
+    merge_fields(refunds.back().fields, {{"id", "re_" + id.substr(id.find('_') + 1)},
+                                         {"charge", id},
+                                         {"amount", amount},
+                                         {"currency", field_at(charge, "currency")},
+                                         {"payment_intent", field_at(charge, "payment_intent")}});
+  }
+  given.insert(given.end(), refunds.begin(), refunds.end());
+}
+
 }  // namespace
 
 bool renew_stripe_dates() {
@@ -152,6 +170,11 @@ const StripeType* stripe_type_at(const std::string& path) {
 
 const StripeType* stripe_type_of_id(const std::string& id) {
   return stripe_type_where([&](const StripeType& type) { return id.starts_with(type.prefix); });
+}
+
+bool is_expandable_list(const std::string& type, const std::string& member) {
+  const Fields& lists = field_at(field_at(stripe_data().at("types"), type), "lists");
+  return std::count(lists.begin(), lists.end(), Fields(member)) > 0;
 }
 
 std::vector<std::string> stripe_event_types() {
@@ -243,8 +266,10 @@ std::vector<GivenObject> objects_behind(const Fields& payload, const Fields& cha
   walk_fields(payload, describe);
   const bool is_event = text_at(payload, "object") == "event" || payload.contains("type");
   const Fields payment = payment_objects(text_at(payload, "type"), changes, id, first_ids);
-  // Nothing names a session, but a handler for a payment intent may look it up.
-  if (is_event && text_at(payload, "type").starts_with("payment_intent."))
+  // Nothing names a session, but a handler for its payment may look it up.
+  const std::string event_type = text_at(payload, "type");
+  if (is_event && (event_type.starts_with("payment_intent.") || event_type.starts_with("charge.") ||
+                   event_type.starts_with("refund.")))
     wanted.push_back(text_at(payment.at("checkout.session"), "id"));
   for (const auto& [name, change] : changes.items()) {
     if (name == "event" || stripe_type_named(name) != nullptr) continue;
@@ -268,6 +293,7 @@ std::vector<GivenObject> objects_behind(const Fields& payload, const Fields& cha
     walk_fields(std::as_const(object), collect);
     given.push_back({std::move(object), !is_event && !own.contains("status")});
   }
+  add_implied_refunds(given);
   return given;
 }
 

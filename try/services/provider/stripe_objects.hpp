@@ -18,6 +18,9 @@ struct StripeType {
 const StripeType* stripe_type_named(const std::string& name);
 const StripeType* stripe_type_at(const std::string& path);  // of a collection, or of anything in it
 const StripeType* stripe_type_of_id(const std::string& id);
+// Whether `expand` adds this member, with the objects that name their owner, as for a customer's
+// subscriptions.
+bool is_expandable_list(const std::string& type, const std::string& member);
 
 std::vector<std::string> stripe_event_types();
 // In these functions, `changes` is the value of --objects with the job's ID filled in.

@@ -86,8 +86,15 @@ class LambdaSource : public Source, private SourceContext {
     queue_.clear();
     if (!run.has_two_processes && !run.makes(Move::redeliver)) co_return;
     co_await ready_environment(run);
-    spare_ = supervisor.start(run);
+    if (!spare_ || spare_->is_dead) spare_ = supervisor.start(run);
     if (spare_) co_await api_.until_ready(spare_);
+  }
+
+  [[nodiscard]] bool can_keep_processes() const override { return true; }
+  [[nodiscard]] bool invokes_processes() const override { return true; }
+  Task<bool> is_clean_after(const Run& /*run*/) override {
+    co_return queue_.empty() &&
+        std::ranges::none_of(supervisor.all(), [this](const auto& each) { return api_.is_busy(each); });
   }
 
   Task<> send(Run& run, const Wave& wave) override {

@@ -97,7 +97,11 @@ bool Endpoint::has_acted(const Exchange& exchange) const {
   if (consumer.start.is_confirmed || hits != exchange.hits) return true;
   const bool may_check_lease =
       hits > 0 && !listens_early() && (consumer.start.is_over || traits.last_query_at > exchange.sent_at);
-  return (may_check_lease || recorder.mentions() != exchange.mentions) && has_taken(exchange);
+  // A process that is usually ready with its port, and has nothing to recover, can hang before its first
+  // step.
+  const bool may_hang = hits == 0 && !consumer.run->is_serial() && !listens_early() &&
+                        loop.since(exchange.sent_at) > Timeouts::kSlowPoll + 2 * traits.longest_start;
+  return (may_check_lease || may_hang || recorder.mentions() != exchange.mentions) && has_taken(exchange);
 }
 
 Task<> Endpoint::limit_time(ExchangePointer exchange) {
@@ -115,8 +119,14 @@ Task<> Endpoint::limit_time(ExchangePointer exchange) {
   while (!exchange->is_over && loop.since(exchange->acted_at) < limit) {
     const bool was_probing = supervisor.is_probing;
     co_await loop.sleep(Timeouts::kPoll);
-    // The consumer is paused while Ackboard reads its stores.
-    if (was_probing || supervisor.is_probing) exchange->acted_at = loop.now();
+    // The consumer is paused while Ackboard reads its stores, or while a second process loads.
+    const auto is_loading = [](const ConsumerPointer& each) {
+      return each->start.is_loading && !each->start.is_overdue && !each->is_dead;
+    };
+    const bool is_paused = consumer.run->is_duplicating || consumer.run->is_stalled;
+    if (was_probing || supervisor.is_probing ||
+        (is_paused && std::ranges::any_of(supervisor.all(), is_loading)))
+      exchange->acted_at = loop.now();
   }
   if (!exchange->is_over) exchange->connection->close();
 }

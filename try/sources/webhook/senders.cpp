@@ -101,6 +101,18 @@ std::string in_state_of_event(const std::string& body, const std::string& name) 
   return with_ids_named(json_text(event), kSample);
 }
 
+// The senders send compact JSON, and some libraries verify the signature of a body that they have parsed and
+// written again. No built-in body has an escaped quote.
+std::string without_json_spaces(const std::string& body) {
+  std::string compact;
+  bool is_quoted = false;
+  for (const char each : body) {
+    if (each == '"') is_quoted = !is_quoted;
+    if (is_quoted || (each != ' ' && each != '\n')) compact += each;
+  }
+  return compact;
+}
+
 constexpr std::array kGitHubVariables{"GITHUB_WEBHOOK_SECRET"};
 constexpr std::array kShopifyVariables{"SHOPIFY_API_SECRET", "SHOPIFY_WEBHOOK_SECRET"};
 
@@ -181,8 +193,7 @@ std::string expand_sender(TrialOptions& options) {
   payload = boost::replace_all_copy(std::string(event.body), "{repository}", kGitHubRepository);
   boost::replace_all(payload, "{commit}", kGitHubCommit);
   boost::replace_all(payload, "{action}", name.substr(name.find('.') + 1));
-  std::erase(payload, '\n');
-  payload = in_state_of_event(payload, name);
+  payload = without_json_spaces(in_state_of_event(payload, name));
   return "";
 }
 
