@@ -56,14 +56,17 @@ std::vector<std::string> levels_with_exercise() {
 }
 
 // The exercise states its task's effects in a comment. Differences in any other table are accepted.
-std::string exercise_settings(const std::string& exercise, const std::vector<std::string>& command) {
+std::string exercise_settings(const std::string& level, const std::vector<std::string>& command) {
+  const std::string exercise = exercise_language("python").text_of("exercise-" + level);
   constexpr std::string_view kLabel = "Effects of one payment: ";
   const std::size_t start = exercise.find(kLabel) + kLabel.size();
-  Json settings = {{"webhook", "/webhook"},
+  Json settings = {{"exercise", level},
+                   {"webhook", "/webhook"},
                    {"jobs", 1},
                    {"command", command},
                    {"migrate", "rm -f shop.db shop.db-journal shop.db-wal shop.db-shm"}};
-  settings["contract"]["effects"] = parsed_json(exercise.substr(start, exercise.find('\n', start) - start));
+  settings["contract"]["effects"] =
+      parsed_json(exercise.substr(start, exercise.find("}\n", start) + 1 - start));
   settings["contract"]["accept"]["*"] = {"extra", "missing", "different", "declined", "unread", "once"};
   return document_text(parse_document(json_line({{"try", settings}})).root.value());
 }
@@ -100,6 +103,25 @@ ExitStatus write_new_files(const std::filesystem::path& folder, const NamedTexts
 
 std::string exercise_list() { return "  " + joined(levels_with_exercise(), "\n  "); }
 
+std::string exercise_error(const std::string& level) {
+  if (!exercise_language("python").text_of("exercise-" + level).empty()) return "";
+  return "there is no exercise " + in_quotes(level) + "; expected the name of " +
+         alternatives(levels_with_exercise());
+}
+
+std::string solved_text(const std::string& level, const std::vector<std::string>& command) {
+  const bool is_node = !command.empty() && command.back().ends_with(exercise_language("node").extension);
+  bool is_later = false;
+  for (std::size_t at = 0; at < level_files().size(); ++at) {
+    const std::string name(level_files()[at].name);
+    if (is_later && exercise_error(name).empty())
+      return "Solved. Next: ackboard levels exercise " + std::to_string(at + 1) +
+             (is_node ? " --language node\n" : "\n");
+    is_later = is_later || name == level;
+  }
+  return "Solved. That was the last exercise. Next, test your own consumer: ackboard try --help\n";
+}
+
 ExitStatus write_exercise(const ExerciseArguments& arguments, Console& console) {
   const std::vector<Level> levels = chosen_levels(arguments.level, Format::text, console);
   if (levels.empty()) return ExitStatus::bad_input;
@@ -114,8 +136,7 @@ ExitStatus write_exercise(const ExerciseArguments& arguments, Console& console) 
   const std::string folder = arguments.folder.empty()
                                  ? level + "-" + arguments.language + (arguments.solution ? "-solution" : "")
                                  : arguments.folder;
-  const std::string settings =
-      exercise_settings(language.text_of("exercise-" + level), {language.interpreter, consumer});
+  const std::string settings = exercise_settings(level, {language.interpreter, consumer});
   const ExitStatus status = write_new_files(
       folder,
       {{consumer, code}, {"shop" + language.extension, language.text_of("shop")}, {"trial.json", settings}},

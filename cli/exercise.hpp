@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "cli/console.hpp"
 #include "verdict/exit_status.hpp"
@@ -17,6 +18,11 @@ struct ExerciseArguments {
 
 // The levels that have an exercise, one on each line.
 std::string exercise_list();
+
+// Empty if the level of this name has an exercise.
+std::string exercise_error(const std::string& level);
+// The line that follows a pass. `command` started the consumer, and shows its language.
+std::string solved_text(const std::string& level, const std::vector<std::string>& command);
 
 // Writes nothing if one of the files exists.
 ExitStatus write_exercise(const ExerciseArguments& arguments, Console& console);

@@ -5,6 +5,7 @@
 #include <ostream>
 #include <set>
 
+#include "cli/exercise.hpp"
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/settings_check.hpp"
@@ -174,6 +175,12 @@ std::vector<std::string> errors_of(const TryArguments& arguments, const trial::T
                         source_choices() + " or a scenario before --");
   if (std::string error = trial::missing_id_error(options); !error.empty())
     errors.push_back(std::move(error));
+  if (const std::string level = options.setting("exercise"); !level.empty()) {
+    add_once(errors, exercise_error(level));
+    if (!arguments.review_file.empty())
+      errors.emplace_back(
+          "the contract of an exercise is its task, so leave out --review and change the consumer");
+  }
   trial::Contract contract;
   for (const Problem& problem : trial::read_contract(options.setting("contract"), contract))
     errors.push_back("--contract, " + place_text(problem.place) + ": " +

@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 
+#include "cli/exercise.hpp"
 #include "cli/input.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/trial/try_page.hpp"
@@ -97,6 +98,11 @@ ExitStatus report_trial(const TryArguments& arguments, const TrialReport& report
       write_shared_board(arguments.board_file, answer, report.board, report.options, console);
   write_answer(arguments, answer, report.board, why_no_board.empty() ? arguments.board_file : "",
                fill_standard_output(arguments.reports) ? beside : console);
+  const bool is_whole = !answer.is_quick && !answer.is_one_fault && report.options.setting("skip").empty();
+  if (answer.is_exercise && is_whole && report.status == ExitStatus::all_met)
+    (fill_standard_output(arguments.reports) ? beside : console).out
+        << '\n'
+        << solved_text(report.options.setting("exercise"), report.options.command);
   const std::vector<std::string> unwritten = write_reports(
       arguments.reports, [&](ReportKind kind) { return masked.mask(trial_report_text(report, kind)); },
       plain_out);

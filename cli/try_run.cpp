@@ -318,6 +318,7 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
     options.settings["secret"] = secret == nullptr ? trial::kDefaultSigningSecret : secret;
   }
   options.interrupted = [] { return interrupted(); };
+  options.fails_fast = options.fails_fast || (!options.setting("exercise").empty() && options.fault.empty());
   options.locates = !options.probes;
   if (options.probes) {
     options.jobs = options.copies = 1;

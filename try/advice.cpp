@@ -98,7 +98,8 @@ std::string advice_on_unseen_effects(const TrialAnswer& answer) {
 
 std::vector<std::string> advice_for(const TrialAnswer& answer) {
   std::vector<std::string> advice;
-  const auto add = [&](const std::string& text) {
+  const auto add = [&](const std::string& given) {
+    const std::string text = advice_to_show(answer, given);
     if (!text.empty() && std::ranges::count(advice, text) == 0) advice.push_back(text);
   };
   for (const Cause& cause : causes_of(answer)) std::ranges::for_each(cause.fixes, add);

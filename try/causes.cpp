@@ -84,13 +84,25 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
 
 }  // namespace
 
+std::string advice_to_show(const TrialAnswer& answer, const std::string& advice) {
+  if (!answer.is_exercise) return advice;
+  std::string kept;
+  for (std::size_t start = 0, end = 0; start < advice.size(); start = end + 2) {
+    end = std::min(advice.find(". ", start), advice.size());
+    const std::string sentence = advice.substr(start, end + 1 - start);
+    if (sentence.find(" --") == sentence.npos) kept.append(kept.empty() ? "" : " ").append(sentence);
+  }
+  return kept;
+}
+
 Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row) {
   Cause cause{"", {}, {&row}, row.evidence};
   for (const Harm harm : row.harms) {
     const MaybeDiagnosis found = diagnosis_of({answer, row, harm});
     if (!found || cause.text.find(found->cause) != std::string::npos) continue;
     cause.text += (cause.text.empty() ? "" : " ") + found->cause;
-    if (!found->fix.empty()) cause.fixes.push_back(found->fix);
+    if (std::string fix = advice_to_show(answer, found->fix); !fix.empty())
+      cause.fixes.push_back(std::move(fix));
   }
   if (!cause.text.empty()) return cause;
   cause.text = "No known cause fits this evidence.";

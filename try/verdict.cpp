@@ -194,6 +194,19 @@ std::string guesses_text(const TrialAnswer& answer) {
   return text;
 }
 
+// Adds the proxied request that the last fault hit, or what its SQLite commit changed.
+std::string with_request(std::string sentence, const TrialRow& row) {
+  std::string request = row.request;
+  for (const StoryLine& line : row.story) {
+    if (!row.faults.empty() && line.moment == row.faults.back().moment &&
+        row.faults.back().moment.kind == MomentKind::written && request.empty())
+      request = line.request;
+  }
+  if (request.empty()) return sentence;
+  if (!sentence.ends_with(')')) return sentence + " (" + request + ")";
+  return sentence.insert(sentence.size() - 1, ": " + request);
+}
+
 }  // namespace
 
 const TrialRow* first_failure(const TrialAnswer& answer) {
@@ -227,7 +240,11 @@ bool is_failure(const TrialAnswer& answer) {
 std::string verdict_line(const TrialAnswer& answer) {
   std::vector<std::string> wrong;
   wrong.reserve(answer.wrong_effects.size());
-  for (const auto& each : answer.wrong_effects) wrong.push_back(each.second);
+  for (const auto& each : answer.wrong_effects) {
+    // A wrong number of rows explains the sums of their columns.
+    const auto is_its_table = [&](const auto& other) { return each.first.starts_with(other.first + "."); };
+    if (std::ranges::none_of(answer.wrong_effects, is_its_table)) wrong.push_back(each.second);
+  }
   if (!wrong.empty()) return "FAIL: even without a fault, " + listed(wrong) + ".";
   if (const TrialRow* const row = first_failure(answer))
     return "FAIL: " + failure_summary(answer, *row) + "." + horizon_sentence(*row);
@@ -269,8 +286,7 @@ std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
   if (row.exhausts_pool)
     return "Your consumer was killed while a slow database kept many payments waiting for a connection.";
   if (!is_crowd_run(answer, row))
-    return fault_sentence(row.faults, *answer.source, told_moments(row)) +
-           (row.request.empty() ? "" : " (" + row.request + ")") + ".";
+    return with_request(fault_sentence(row.faults, *answer.source, told_moments(row)), row) + ".";
   if (row.was_overtaken) return "Your consumer was killed while one payment was slow and others overtook it.";
   if (!answer.source->has_queue)
     return "Your consumer received several events at once, some of them more than once.";

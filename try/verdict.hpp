@@ -46,6 +46,8 @@ std::vector<Cause> causes_of(const TrialAnswer& answer);
 
 inline constexpr const char* kMoreStartTime = "If it needs longer to start, raise that limit with --startup.";
 
+// For an exercise, this leaves out each sentence that names an option.
+std::string advice_to_show(const TrialAnswer& answer, const std::string& advice);
 // One short paragraph for each distinct cause of a failure or of an inconclusive result. Empty for a pass.
 std::vector<std::string> advice_for(const TrialAnswer& answer);
 

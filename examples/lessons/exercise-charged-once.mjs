@@ -1,6 +1,6 @@
 // Exercise: book each payment in the ledger exactly once, even if the process is killed.
 //
-// Effects of one payment: {"ledger": 1, "ledger.amount": 999}
+// Effects of one payment: {"ledger": 1, "ledger.amount": 999, "ledger.payment_id": "{id}"}
 // Run `ackboard try trial.json`, and change this file until the trial passes.
 import { openDatabase, serve } from "./shop.mjs";
 

@@ -1,6 +1,6 @@
 // Exercise: charge each payment once. The handler sends an idempotency key, but some customers pay twice.
 //
-// Effects of one payment: {"/v1/charges": 1, "/v1/charges.amount": 999}
+// Effects of one payment: {"/v1/charges": 1, "/v1/charges.amount": 999, "/v1/charges.currency": "usd"}
 // Run `ackboard try trial.json`, and change this file until the trial passes.
 import { paramsOf, post, serve } from "./shop.mjs";
 

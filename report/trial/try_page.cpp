@@ -105,7 +105,8 @@ std::string lines_table(const std::string& title, const std::vector<std::string>
   std::string html = element("h3", title) + "<table>\n";
   for (const std::string& line : lines) {
     const std::size_t colon = std::min(line.size(), line.find(": "));
-    html += table_row(line.substr(0, colon), line.substr(std::min(line.size(), colon + 2)));
+    html += colon == line.size() ? "<tr><th colspan=\"2\">" + html_text(printable(line)) + "</th></tr>\n"
+                                 : table_row(line.substr(0, colon), line.substr(colon + 2));
   }
   return html + "</table>\n";
 }

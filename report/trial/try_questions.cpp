@@ -69,7 +69,8 @@ std::string question_text(const trial::Question& question, const Style& style) {
 
 std::vector<std::string> entry_lines(const trial::TrialAnswer& answer) {
   std::vector<std::string> lines;
-  if (answer.has_contract) std::ranges::transform(answer.questions, std::back_inserter(lines), entries_line);
+  if (answer.has_contract && !answer.is_exercise)
+    std::ranges::transform(answer.questions, std::back_inserter(lines), entries_line);
   return lines;
 }
 

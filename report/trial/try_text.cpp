@@ -9,6 +9,7 @@
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_table.hpp"
+#include "try/core/guess/told_moment.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -48,6 +49,14 @@ std::vector<trial::StoryLine> with_folded_reads(std::vector<trial::StoryLine> st
     line = end - 2;
   }
   return folded;
+}
+
+// A fault's name must not change, although it calls each request to the provider a charge.
+std::vector<std::string> name_hints(const TrialRow& row, const trial::SourceKind& source) {
+  if (source.calls_api || row.faults.size() != 1) return {};
+  const trial::ToldMoment told = trial::told_moments(row).front();
+  if (told.other_operation.empty() && told.moment == row.faults.front().moment) return {};
+  return {"In this name, \"charge\" stands for any write at the provider."};
 }
 
 class TrialText {
@@ -106,6 +115,7 @@ class TrialText {
     const std::string name = trial::run_name(answer_, row);
     evidence.resize(std::min(evidence.size(), most_evidence_));
     std::string text = (answer_.is_one_fault ? "Fault" : label) + ": " + name + "\n" +
+                       paragraphs("  ", name_hints(row, *answer_.source)) +
                        paragraphs("  ", {run_explanation(answer_, row)}) + paragraphs("    - ", evidence) +
                        places(row);
     if (!answer_.is_one_fault)
@@ -158,14 +168,22 @@ class TrialText {
       if (is_verbose_ || causes_.empty())
         text += (text.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
     }
-    if (!answer_.review_command.empty() && !(answer_.questions.empty() && answer_.wrong_effects.empty()))
+    if (!answer_.review_command.empty() && !answer_.is_exercise &&
+        !(answer_.questions.empty() && answer_.wrong_effects.empty()))
       text += (causes_.empty() ? "Review it: " : "If a difference is harmless, review it: ") +
               printable(answer_.review_command) + "\n";
     return text;
   }
 
+  [[nodiscard]] std::string wrong_effects() const {
+    TrialRow row;
+    row.places = answer_.wrong_effect_places;
+    return places(row) +
+           (answer_.wrong_effect_cause.empty() ? "" : paragraphs("Cause: ", {answer_.wrong_effect_cause}));
+  }
+
   [[nodiscard]] std::string result() const {
-    return answer_.has_contract ? joined_blocks({verdict(), causes(), review()})
+    return answer_.has_contract ? joined_blocks({verdict() + wrong_effects(), causes(), review()})
                                 : joined_blocks({verdict() + review(), causes()});
   }
 
@@ -204,8 +222,13 @@ class TrialText {
     const std::string notes = paragraphs("Note: ", answer_.notes);
     if (trial::is_failure(answer_))
       return effects + notes +
-             inked(style_, Ink::faint, "--verbose shows every failure, with all its evidence.") + "\n";
-    std::vector<std::string> gaps = untested(answer_);
+             inked(style_, Ink::faint,
+                   std::string(answer_.is_one_fault ? "" : "A failure shortens the trial. ") +
+                       "--verbose shows every failure, with all its evidence.") +
+             "\n";
+    // The author of an exercise has chosen its faults.
+    std::vector<std::string> gaps =
+        answer_.is_exercise && !answer_.is_quick ? std::vector<std::string>() : untested(answer_);
     std::erase_if(gaps, [this](const std::string& each) { return answer_.standing_limits.contains(each); });
     return effects + run_on_list("Compared", answer_.compared, style_) +
            run_on_list("Ignored", answer_.ignored, style_) + notes + run_on_list("Not tested", gaps, style_) +

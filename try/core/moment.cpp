@@ -29,8 +29,12 @@ std::string order_text(const std::string& order) {
   return text;
 }
 
-std::string repetition(const Moment& moment) {
-  return moment.count > 1 ? " (the " + ordinal(moment.count) + " time)" : "";
+// "The 2nd time" would suggest a redelivery, but one delivery can send a store many different requests.
+std::string repetition(const Moment& moment, const InjectionPoint& point) {
+  const Party party = party_at(moment.kind);
+  const bool is_store = party != Party::source && party != party_at(MomentKind::charged);
+  const std::string noun(is_store ? point.name.substr(point.name.rfind(' ') + 1) : "time");
+  return moment.count > 1 ? " (the " + ordinal(moment.count) + " " + noun + ")" : "";
 }
 
 }  // namespace
@@ -65,8 +69,8 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKi
     const InjectionPoint& point = point_of(moment.kind, words);
     const bool is_answered =
         (is_error(action) || action == FaultAction::stall) && !point.when_answered.empty();
-    std::string when =
-        with_payment(is_answered ? point.when_answered : point.when, moment.job) + repetition(shown.moment);
+    std::string when = with_payment(is_answered ? point.when_answered : point.when, moment.job) +
+                       repetition(shown.moment, point);
     if (!shown.other_operation.empty()) when.append(" (").append(shown.other_operation).append(")");
     if (is_extra(action)) when = with_payment("{}", moment.job);
     if (!text.empty() && moment == faults.front().moment && makes_copy(faults.front().action))
@@ -83,7 +87,8 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKi
 }
 
 std::string moment_sentence(const Moment& moment, const SourceKind& source) {
-  return with_payment(point_of(moment.kind, source).event, moment.job) + repetition(moment) + ".";
+  const InjectionPoint& point = point_of(moment.kind, source);
+  return with_payment(point.event, moment.job) + repetition(moment, point) + ".";
 }
 
 }  // namespace ackboard::trial

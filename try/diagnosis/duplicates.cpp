@@ -102,8 +102,8 @@ MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
   if (seen.has_second_event() && !seen.shows(Clue::unique_record) &&
       (seen.shows(Clue::event_record) || seen.recognizes_redelivery()))
     return keyed_by_event();
-  if (seen.makes(Move::shift_clock) && (seen.passes_with(FaultAction::kill) ||
-                                        seen.shows(Clue::unique_record) || seen.shows(Clue::event_record)))
+  if (seen.makes(Move::shift_clock) &&
+      (seen.passes_with(FaultAction::kill) || seen.answer.passes_on_same_day || seen.recognizes_redelivery()))
     return Diagnosis{"A deduplication record expires within a day, or its key contains the date.",
                      "Keep each record for as long as a redelivery can come. " +
                          std::string(seen.answer.source->retry_window)};

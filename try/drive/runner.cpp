@@ -185,19 +185,24 @@ class Runner {
     loop_.io().stop();
   }
 
+  [[nodiscard]] bool needs_faults() const { return loop_.is_ok() && !has_early_verdict_ && !options_.probes; }
+
+  void announce_wrong_effects() const {
+    const auto wrong = wrong_effects(history_);
+    if (!wrong.empty() && !options_.reviews)
+      options_.on_failure("even without a fault, " + without_secrets(options_, wrong.begin()->second));
+  }
+
   Task<> run_all() {
     co_await source_->start();
     try {
       if (loop_.is_ok()) co_await run_baseline();
-      if (loop_.is_ok() && options_.probes) {
-        has_early_verdict_ = true;
-        loop_.fail(TrialEnd::interrupted);
-      }
-      if (loop_.is_ok() && late_rows_.needs_pacing()) {
+      if (needs_faults() && late_rows_.needs_pacing()) {
         known_.has_late_rows = true;
         loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
       }
-      if (loop_.is_ok()) co_await stages_.run_all();
+      if (needs_faults()) announce_wrong_effects();
+      if (needs_faults()) co_await stages_.run_all();
     } catch (const LimitExceeded& excess) {
       abort_at_limit(excess);
     }
@@ -206,7 +211,7 @@ class Runner {
       co_await driver_.finish_declined();
     }
     if (loop_.is_ok() && !is_start_overdue_) co_await run_for_locations();
-    if (loop_.is_ok() && !is_start_overdue_) co_await check_stripe_version();
+    if (needs_faults() && !is_start_overdue_) co_await check_stripe_version();
     co_await source_->finish();
     loop_.io().stop();
   }
@@ -310,7 +315,7 @@ class Runner {
         (error.empty() && !(options_.fails_fast && is_whole && !needs_fault_free_run(history_))))
       return reject_consumer(error);
     has_early_verdict_ = is_whole && loop_.is_ok();
-    reject_consumer("even without a fault, " + wrong.begin()->second);
+    if (!has_early_verdict_) reject_consumer("even without a fault, " + wrong.begin()->second);
   }
 
   Task<> run_baseline() {
@@ -329,13 +334,13 @@ class Runner {
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
     learn_baseline();
-    if (options_.probes) co_return;
+    if (!needs_faults()) co_return;
     co_await probe_.finish();
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
     // A paced first run takes time for each payment, so a periodic counter grows evenly in it. Only the last
     // two runs are compared.
     const std::size_t least_runs = known_.has_late_rows ? 3 : 1;
-    while (loop_.is_ok() && (history_.fault_free_runs < least_runs || needs_fault_free_run(history_)))
+    while (needs_faults() && (history_.fault_free_runs < least_runs || needs_fault_free_run(history_)))
       co_await repeat_baseline();
   }
 

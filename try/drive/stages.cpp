@@ -55,6 +55,14 @@ std::size_t runs_from(Stage stage, const Plan& plan, const TrialOptions& options
          last_stages;
 }
 
+// After a failure, only the current plan and the other crashes still run.
+std::size_t crashes_after(const Plan& plan, const TrialOptions& options, const History& history) {
+  const Plan crashes = plan_stage(Stage::other_crashes, options, history);
+  return static_cast<std::size_t>(std::ranges::count_if(crashes.schedules, [&](const FaultSchedule& each) {
+    return std::ranges::count(plan.schedules, each.faults, &FaultSchedule::faults) == 0;
+  }));
+}
+
 }  // namespace
 
 Task<> Stages::run_all() {
@@ -75,6 +83,7 @@ Task<> Stages::run_all() {
     const Run& selected = history.runs[history.finished.back()];
     if (std::ranges::all_of(selected.jobs, &std::set<std::string>::empty, &Job::missed))
       co_await control_values(selected);
+    co_await control_next_day(selected);
   }
   if (planned_ == 0 && options.fault.empty() && share == nullptr) loop.refuse(kNothingToInject);
   // Stages were left out because of a failure, so another count must not take it back.
@@ -105,6 +114,8 @@ Task<> Stages::run_plan(const Plan& plan) {
   if (is_serial) planned_ += order.size();
   std::vector<std::size_t> taken;
   for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {
+    if (!causes_.empty() && options.most_faults == 1 && !options.reviews && options.share == nullptr)
+      expected_ = planned_ + crashes_after(plan, options, history);
     options.progress(done_, std::max(planned_, expected_));
     if (is_serial && options.interrupted()) loop.fail(TrialEnd::interrupted);
     if (is_serial && waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
@@ -249,6 +260,17 @@ Task<bool> Stages::control_values(const Run& run) {
     co_await count();
   }
   co_return fails();
+}
+
+// The date explains a duplicate only if the same crash causes none today. A whole trial has run that crash.
+Task<> Stages::control_next_day(const Run& run) {
+  if (!run.is_next_day || run.faults.size() != 1 || !loop.is_ok() || !can_start_) co_return;
+  const TrialRow row = row_of(options, history, run).value_or(TrialRow());
+  if (row.outcome != Outcome::twice || row.harms.contains(Harm::duplicate_charge)) co_return;
+  FaultSchedule schedule = static_cast<const FaultSchedule&>(run);
+  schedule.faults.front().action = FaultAction::kill;
+  co_await execute_(schedule, false);
+  co_await count();
 }
 
 Task<> Stages::repeat(std::size_t& run, bool awaits_rows) {

@@ -37,6 +37,7 @@ class Stages : private SourceContext {
   Task<bool> control_values(const Run& run);
   Task<> sample_sequence();
   Task<> end_if_spoiled(const Run& run);
+  Task<> control_next_day(const Run& run);
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);

@@ -79,6 +79,8 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) const {
     schedule.awaits_rows = false;
     if (schedules.size() < kMostRuns) schedules.push_back(std::move(schedule));
   }
+  if (schedules.empty() && !answer.wrong_effects.empty() && !options.reviews)
+    schedules.push_back({workload_of(WorkloadKind::plain, 1)});
   return schedules;
 }
 

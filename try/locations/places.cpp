@@ -16,15 +16,17 @@ StepKey step_key(const StoryLine& line) { return {line.moment.value_or(Moment{})
 
 bool is_of_kind(const StoryLine& line, MomentKind kind) { return line.moment && line.moment->kind == kind; }
 
-// The names that Clue::changed_place can stand for: "billing.orders.status" may end in a table or a column.
-std::vector<StorePlace> changed_tables(const TrialRow& row) {
-  const auto clue = row.clues.find(Clue::changed_place);
-  if (clue == row.clues.end()) return {};
-  const std::string& name = clue->second;
+// The names that a place can stand for: "billing.orders.status" may end in a table or a column.
+std::vector<StorePlace> tables_behind(const std::string& name) {
   std::vector<StorePlace> tables{{"", name}};
   for (std::size_t dot = name.find('.'); dot != name.npos; dot = name.find('.', dot + 1))
     tables.push_back({"", name.substr(0, dot)});
   return tables;
+}
+
+std::vector<StorePlace> changed_tables(const TrialRow& row) {
+  const auto clue = row.clues.find(Clue::changed_place);
+  return clue == row.clues.end() ? std::vector<StorePlace>() : tables_behind(clue->second);
 }
 
 bool writes_table(const StoryLine& line, const StorePlace& table) {
@@ -55,6 +57,21 @@ class PlaceFinder {
     for (const TrialFault& fault : row.faults) {
       if (!is_extra(fault.action)) add_fault(row, fault.moment);
     }
+  }
+
+  // The requests for the effects of a contract that are wrong without a fault.
+  [[nodiscard]] std::vector<CodePlace> places_of(const std::map<std::string, std::string>& effects) const {
+    TrialRow row;
+    for (const auto& effect : effects) {
+      const std::vector<StorePlace> tables = tables_behind(effect.first.substr(0, effect.first.find('[')));
+      add_effect(row, CodePlace::Role::wrong, [&](const StoryLine& line) {
+        return std::ranges::any_of(tables, [&](const StorePlace& each) {
+          return is_of_kind(line, MomentKind::requested) ? line.request == each.name
+                                                         : writes_table(line, each);
+        });
+      });
+    }
+    return row.places;
   }
 
  private:
@@ -186,7 +203,8 @@ class PlaceFinder {
       return line.moment && line.moment->job == moment.job && line.crossing.to == hit->crossing.from &&
              (hit->request.empty() || line.request == hit->request);
     };
-    if (hit->crossing.from >= Party::first_service && hit->location.empty()) {
+    if (hit->crossing.from >= Party::first_service && hit->location.empty() &&
+        (moment.kind != MomentKind::written || hit->request.empty())) {
       while (sent != row.story.begin() && !is_its_request(*sent)) --sent;
       if (!is_its_request(*sent)) return;
     }
@@ -218,6 +236,7 @@ void add_places(TrialAnswer& answer, std::vector<LocatedRun> runs) {
   }
   answer.located_runs = runs;
   const PlaceFinder finder(std::move(runs));
+  answer.wrong_effect_places = finder.places_of(answer.wrong_effects);
   for (TrialRow& row : answer.rows) finder.add_to(row);
   for (TrialRow& row : answer.pairs) finder.add_to(row);
   if (answer.crowd) finder.add_to(*answer.crowd);

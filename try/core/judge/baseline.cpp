@@ -84,6 +84,10 @@ bool has_effect(const TrialOptions& options, const History& history, const Job& 
 bool awaits_effect(const TrialOptions& options, const History& history, const Job& job) {
   const Contract contract = given_contract(options);
   if (contract.effects.empty()) return seems_unfinished(options, history, job);
+  // An exercise has no other store in which the job could wait for a relay.
+  if (!options.setting("exercise").empty() && abandons_write(job) &&
+      job.sights.back().kind == MomentKind::settled)
+    return false;
   const Run& run = history.fault_free();
   return absent_effects(contract, history, job) >
          (job.number == 1 ? 0 : absent_effects(contract, history, run.jobs.front()));

@@ -111,6 +111,14 @@ std::vector<const Run*> unconfirmed_runs(const TrialOptions& options, const Hist
   return runs;
 }
 
+// Stages::control_next_day() has made the run that follows the selected one.
+bool passes_on_same_day(const TrialOptions& options, const History& history) {
+  if (history.finished.empty() || !history.runs[history.finished.back()].is_next_day) return false;
+  const Run& last = history.runs.back();
+  return last.starts_with(FaultAction::kill) && last.has_hit() &&
+         judge(options, history, last).outcome == Outcome::holds;
+}
+
 }  // namespace
 
 bool is_stalled_fresh_payment(const History& history, const Job& job) {
@@ -180,7 +188,9 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
                           [](const std::string& word) { return boost::icontains(word, "celery"); }) ||
       boost::icontains(options.setting("worker"), "celery");
   answer.has_contract = history.has_contract;
+  answer.is_exercise = !options.setting("exercise").empty();
   answer.wrong_effects = wrong_effects(history);
+  answer.wrong_effect_cause = answer.wrong_effects.empty() ? "" : cause_of_wrong_effects(history);
   if (history.baseline.standard) answer.effects = observed_effects(history);
   if (!history.is_counted) return answer;
   std::vector<const Run*> questioned = unconfirmed_runs(options, history, answer);
@@ -214,6 +224,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
                (is_break(row.outcome) && !answer.counts_rows && row.clues.contains(Clue::changed_place) &&
                 !row.harms.contains(Harm::missing_charge) && !row.harms.contains(Harm::duplicate_charge));
       });
+  answer.passes_on_same_day = answer.is_one_fault && passes_on_same_day(options, history);
   add_notes(options, history, answer);
   answer.recovery = recovery_sentences(history, *answer.source);
   (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);

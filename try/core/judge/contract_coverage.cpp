@@ -4,6 +4,7 @@
 
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/judge/acceptance.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -30,6 +31,18 @@ void add_varying_columns(const StorePlace& place, const Habit& habit, const Plac
         ignored["values that vary, apart from their presence"].insert(place.name + "." + name);
     }
   }
+}
+
+bool accepts_any_change(const Acceptance& entry) {
+  return entry.place.text() == "*" && entry.kinds.contains(Allowance::extra) &&
+         entry.kinds.contains(Allowance::missing) && entry.kinds.contains(Allowance::different);
+}
+
+// Whether "*" accepts all that can happen to the place.
+bool is_left_out_by_contract(const History& history, const StorePlace& place) {
+  return std::ranges::any_of(history.baseline.standard->contract.accepted, [&](const Acceptance& entry) {
+    return accepts_any_change(entry) && covers(history, entry, {Allowance::extra, place});
+  });
 }
 
 }  // namespace
@@ -65,9 +78,14 @@ Deviations unread_writes(const History& history) {
 
 void add_contract_coverage(const TrialOptions& options, const History& history, TrialAnswer& answer) {
   const Standard& standard = *history.baseline.standard;
+  constexpr const char* kUnlisted = "tables that the contract's effects do not list";
   Phrases compared, ignored;
   for (const Habits* const habits : {&standard.own, &standard.shared}) {
     for (const auto& [place, habit] : *habits) {
+      if (is_left_out_by_contract(history, place)) {
+        ignored[kUnlisted].insert(place.name);
+        continue;
+      }
       if (habit.unread.empty() ||
           (!habit.unread.contains("") && habit.step.rows() + habit.step.deleted > 0) ||
           !habit.step.changed.empty())
@@ -80,6 +98,7 @@ void add_contract_coverage(const TrialOptions& options, const History& history, 
   for (const EffectCommand& command : effect_commands(options))
     compared["the output of"].insert(command.title());
   for (const Acceptance& entry : standard.contract.accepted) {
+    if (accepts_any_change(entry)) continue;
     std::vector<std::string> kinds;
     kinds.reserve(entry.kinds.size());
     for (const Allowance kind : entry.kinds) kinds.push_back(name_of(kind));
@@ -102,7 +121,7 @@ void add_contract_coverage(const TrialOptions& options, const History& history, 
   for (const auto& [label, names] : ignored)
     answer.ignored.push_back(label + ": " + boost::join(names, ", "));
   answer.compares_stores = compares_stores(standard);
-  if (compared.empty())
+  if (compared.empty() && !ignored.contains(kUnlisted))
     answer.doubts["the trial compared nothing"] =
         "Give every payment the same data, or name an effect with --effect.";
 }

@@ -372,6 +372,39 @@ std::map<std::string, std::string> wrong_effects(const History& history) {
   return wrong;
 }
 
+bool abandons_write(const Job& job) {
+  const bool has_begun =
+      job.seen.contains(MomentKind::writing) || std::ranges::any_of(job.requests, [](const Request& each) {
+        return each.kind == Request::Kind::write && each.is_in_transaction && each.error.empty();
+      });
+  return has_begun && !job.seen.contains(MomentKind::written) && !job.seen.contains(MomentKind::committing);
+}
+
+std::string cause_of_wrong_effects(const History& history) {
+  if (!history.baseline.standard) return "";
+  const Run& run = history.fault_free();
+  const std::map<std::string, std::string> wrong = wrong_effects(history);
+  for (const ContractEffect& effect : history.baseline.standard->contract.effects) {
+    const std::string name = effect.place.text();
+    if (!wrong.contains(name) ||
+        std::ranges::any_of(run.jobs, [](const Job& job) { return job.attempts > 1; }))
+      continue;
+    const EffectReading reading = read_effect(history, effect, run, all_owners(run));
+    const bool is_table = std::ranges::any_of(history.stores.places, [&](const auto& each) {
+      return !each.second.is_key_value && boost::istarts_with(effect.place.name + ".", each.first.name + ".");
+    });
+    if (!reading.is_seen && is_table && abandons_write(run.jobs.front()))
+      return "Your consumer began a transaction, but committed no change to " + name + ". Is COMMIT missing?";
+    if (!reading.is_seen) return "Your consumer accepted the message without the effect " + name + ".";
+    if (reading.is_of_column)
+      return "Your consumer uses another value for " + name + " than the contract states.";
+    const bool is_more = reading.number > effect.number.value_or(0) * static_cast<double>(run.jobs.size());
+    return "Your consumer " + std::string(is_table ? "writes to " : "sends ") + name +
+           (is_more ? " too often" : " too seldom") + " within one delivery.";
+  }
+  return "";
+}
+
 std::size_t absent_effects(const Contract& contract, const History& history, const Job& job) {
   return static_cast<std::size_t>(std::ranges::count_if(contract.effects, [&](const ContractEffect& effect) {
     const EffectReading reading = read_effect(history, effect, history.fault_free(), {job.id, 0});

@@ -10,6 +10,10 @@ std::vector<ObservedEffect> observed_effects(const History& history);
 std::map<std::string, std::string> unstorable_values(const History& history);
 // By the effect's name, what the runs without faults did instead.
 std::map<std::string, std::string> wrong_effects(const History& history);
+// Sentences on the first of them. The text is empty if the runs show no cause.
+std::string cause_of_wrong_effects(const History& history);
+// Whether the job began to write to a database, and then committed nothing.
+bool abandons_write(const Job& job);
 // How many of the effects have not begun for this job of the first run.
 std::size_t absent_effects(const Contract& contract, const History& history, const Job& job);
 // Whether the run has less of a counted effect than its payments should have together.
