@@ -92,11 +92,34 @@ Task<> PostgresReader::read_catalog() {
   co_await client_.query(kCatalogQuery, on_table);
 }
 
-Task<> PostgresReader::find_changed_tables() {
+// An insert or an update leaves a row of a newer transaction, and a delete alone lowers the count. This costs
+// a fraction of the versions.
+Task<std::set<const PostgresReader::KnownTable*>> PostgresReader::untouched_tables(std::uint32_t oldest) {
+  std::string sql;
+  std::vector<const KnownTable*> asked;
+  for (const auto& [name, table] : tables_) {
+    if (!table.unread.empty() || !table.has_many_rows) continue;
+    sql += "select count(*), min(age(xmin)) > age('" + std::to_string(oldest) + "'::xid) from " +
+           table.source + ";";
+    asked.push_back(&table);
+  }
+  std::set<const KnownTable*> untouched;
+  std::size_t next = 0;
+  const RowHandler on_table = [&](const Row& row) {
+    if (next == asked.size()) return;
+    const KnownTable* const table = asked[next++];
+    if (cell_of(row, 0) == table->rows && cell_of(row, 1) == "t") untouched.insert(table);
+  };
+  if (!asked.empty()) co_await client_.query(sql, on_table);
+  co_return untouched;
+}
+
+Task<> PostgresReader::find_changed_tables(std::uint32_t oldest) {
+  const std::set<const KnownTable*> untouched = co_await untouched_tables(oldest);
   std::string sql;
   std::vector<KnownTable*> asked;
   for (auto& [name, table] : tables_) {
-    if (!table.unread.empty()) continue;
+    if (!table.unread.empty() || untouched.contains(&table)) continue;
     sql += version_query(table.source);
     asked.push_back(&table);
   }
@@ -106,7 +129,8 @@ Task<> PostgresReader::find_changed_tables() {
     KnownTable& table = *asked[next++];
     if (cell_of(row, 0) == std::to_string(kMostSnapshotRows + 1)) table.unread = kTooLarge;
     if (std::exchange(table.version, cell_of(row, 1)) != cell_of(row, 1)) table.is_stale = true;
-    table.has_many_rows = std::stoul(cell_of(row, 0)) > kFewRows;
+    table.rows = cell_of(row, 0);
+    table.has_many_rows = std::stoul(table.rows) > kFewRows;
   };
   co_await client_.query(sql, on_version);
 }
@@ -157,10 +181,12 @@ Task<> PostgresReader::read_table(KnownTable& table) {
 
 Task<> PostgresReader::read_all() {
   co_await client_.connect();
+  // The text of a snapshot begins with the oldest open transaction, whose epoch is in the upper bits.
+  const auto oldest = static_cast<std::uint32_t>(std::strtoull(visible_transactions_.c_str(), nullptr, 10));
   const bool may_differ = co_await begin_snapshot();
   if (may_differ) {
     co_await read_catalog();
-    co_await find_changed_tables();
+    co_await find_changed_tables(oldest);
   }
   for (auto& each : tables_) {
     if (each.second.is_stale && each.second.unread.empty()) co_await read_table(each.second);

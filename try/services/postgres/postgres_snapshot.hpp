@@ -24,6 +24,7 @@ class PostgresReader {
     std::string unread{};   // the reason
     std::string version{};  // changes with each write
     std::shared_ptr<const Table> contents{};
+    std::string rows{};  // their number
     bool is_stale = true, has_many_rows = false;
   };
   using Row = PostgresClient::Row;
@@ -32,7 +33,9 @@ class PostgresReader {
   // Returns false if no transaction has ended since the last snapshot.
   Task<bool> begin_snapshot();
   Task<> read_catalog();
-  Task<> find_changed_tables();
+  // The large tables that no transaction has written since `oldest`, which the last snapshot did not see.
+  Task<std::set<const KnownTable*>> untouched_tables(std::uint32_t oldest);
+  Task<> find_changed_tables(std::uint32_t oldest);
   // Returns the condition for the rows that `writer` still needs.
   Task<std::string> keep_unchanged_pages(const KnownTable& table, TableWriter& writer);
   Task<> read_table(KnownTable& table);

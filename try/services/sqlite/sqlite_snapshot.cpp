@@ -13,35 +13,30 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array kSqliteEndings{"", "-wal", "-journal"};
+// Source: "Database File Format" at sqlite.org.
+std::size_t sqlite_number_at(std::ifstream& file, std::size_t offset) {
+  std::array<char, 4> bytes{};
+  file.seekg(static_cast<std::streamoff>(offset)).read(bytes.data(), bytes.size());
+  std::size_t number = 0;
+  for (const char each : bytes) number = number << 8U | static_cast<unsigned char>(each);
+  return number;
+}
 
-struct SqliteReading {
-  std::vector<std::size_t> hashes{};  // of each block, with a zero after each file
-  std::string error{};
-};
+void add_blocks_of_page(std::vector<std::size_t>& blocks, std::size_t page, std::size_t page_size) {
+  if (page == 0) return;
+  for (std::size_t at = 0; at < page_size; at += FileMirror::kBlock)
+    blocks.push_back(((page - 1) * page_size + at) / FileMirror::kBlock);
+}
 
-// Also writes the bytes to the files of `copy`, unless that is empty.
-SqliteReading read_database_files(const std::string& path, const std::string& copy = "") {
-  SqliteReading reading;
-  std::string block(std::size_t{64} << 10U, '\0');
-  for (const char* const ending : kSqliteEndings) {
-    std::error_code missing;
-    if (std::filesystem::file_size(path + ending, missing) > kMostSnapshotBytes && !missing)
-      return {.error = kTooLarge};
-    std::ifstream input(path + ending, std::ios::binary);
-    std::ofstream output;
-    if (!copy.empty()) {
-      std::filesystem::remove(copy + ending);
-      if (*ending == '\0' || input.peek() != EOF) output.open(copy + ending, std::ios::binary);
-    }
-    while (input.read(block.data(), std::ssize(block)).gcount() > 0) {
-      const std::string_view bytes(block.data(), static_cast<std::size_t>(input.gcount()));
-      reading.hashes.push_back(std::hash<std::string_view>()(bytes));
-      if (!copy.empty() && !(output << bytes << std::flush)) return {.error = kUnwritable};
-    }
-    reading.hashes.push_back(0);
-  }
-  return reading;
+// Includes the frames that are uncommitted or out of date.
+std::vector<std::size_t> blocks_in_log(const std::string& path) {
+  constexpr std::size_t kPageSizeOffset = 8, kHeader = 32, kFrameHeader = 24, kLargestPage = 65'536;
+  std::ifstream log(path, std::ios::binary);
+  const std::size_t page_size = std::min(sqlite_number_at(log, kPageSizeOffset), kLargestPage);
+  std::vector<std::size_t> blocks;
+  for (std::size_t at = kHeader; log && page_size > 0; at += kFrameHeader + page_size)
+    add_blocks_of_page(blocks, sqlite_number_at(log, at), page_size);
+  return blocks;
 }
 
 std::string_view sqlite_cell(sqlite3_stmt* row, int column) {
@@ -53,24 +48,38 @@ class SqliteCopy {
  public:
   SqliteCopy(const std::string& path, std::shared_ptr<RowFile> row_file) : row_file_(std::move(row_file)) {
     sqlite3* opened = nullptr;
-    sqlite3_open_v2(path.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
+    sqlite3_open_v2(path.c_str(), &opened, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, nullptr);
     database_.reset(opened);
+    sqlite3_db_config(opened, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);  // the copy must stay as it is
     sqlite3_limit(opened, SQLITE_LIMIT_LENGTH, static_cast<int>(limits::kMessage.most));
     sqlite3_exec(opened, "pragma locking_mode = exclusive; pragma synchronous = off", nullptr, nullptr,
                  nullptr);
   }
 
-  Snapshot read(const std::string& store) {
-    Snapshot snapshot;
+  // Takes each table from `earlier` unless one of its blocks is among the changed ones, which are sorted.
+  SqliteTables read(const std::string& store, SqliteTables earlier, const std::vector<std::size_t>& changed) {
+    SqliteTables now;
+    Snapshot& snapshot = now.contents;
+    for_each_row("select rootpage || ' ' || sql from sqlite_master",
+                 [&](sqlite3_stmt* row) { now.schema += sqlite_cell(row, 0); });
+    const auto is_changed = [&](std::size_t block) { return std::ranges::binary_search(changed, block); };
     const std::set<std::string> shadows = shadow_tables();
     const bool is_read = for_each_row(
         "select name from sqlite_master where type = 'table' and rootpage > 0 and name not glob 'sqlite_*'",
         [&](sqlite3_stmt* row) {
           const std::string name(sqlite_cell(row, 0));
-          if (!shadows.contains(name)) read_table({store, name}, snapshot);
+          if (shadows.contains(name)) return;
+          std::vector<std::size_t>& blocks = now.blocks[name] = std::move(earlier.blocks[name]);
+          if (now.schema == earlier.schema && !blocks.empty() && std::ranges::none_of(blocks, is_changed)) {
+            snapshot.tables.insert(earlier.contents.tables.extract({store, name}));
+            snapshot.unread.insert(earlier.contents.unread.extract({store, name}));
+          } else {
+            read_table({store, name}, snapshot);
+            blocks = blocks_of(name);
+          }
         });
     if (!is_read) snapshot.unread[{store, ""}] = sqlite3_errmsg(database_.get());
-    return snapshot;
+    return now;
   }
 
  private:
@@ -104,6 +113,23 @@ class SqliteCopy {
     return shadows;
   }
 
+  static std::string literal_of(const std::string& name) {
+    return "'" + boost::replace_all_copy(name, "'", "''") + "'";
+  }
+
+  // Some builds of SQLite have no dbstat.
+  std::vector<std::size_t> blocks_of(const std::string& table) {
+    std::vector<std::size_t> blocks;
+    const bool is_read =
+        for_each_row("select pageno, pgsize from dbstat('main') where name = " + literal_of(table),
+                     [&](sqlite3_stmt* row) {
+                       add_blocks_of_page(blocks, static_cast<std::size_t>(sqlite3_column_int64(row, 0)),
+                                          static_cast<std::size_t>(sqlite3_column_int64(row, 1)));
+                     });
+    if (!is_read) blocks.clear();
+    return blocks;
+  }
+
   PlaceInfo info_of(const std::string& literal) {
     PlaceInfo info;
     for_each_row("select name from pragma_table_info(" + literal + ") where pk",
@@ -116,7 +142,7 @@ class SqliteCopy {
   }
 
   void read_table(const StorePlace& place, Snapshot& snapshot) {
-    const std::string literal = "'" + boost::replace_all_copy(place.name, "'", "''") + "'";
+    const std::string literal = literal_of(place.name);
     TableWriter writer(row_file_, info_of(literal));
     std::string packed;
     const bool is_read =
@@ -143,17 +169,36 @@ class SqliteCopy {
 }  // namespace
 
 // The consumer may be in the middle of a write, so the files count only when two readings agree.
-void SqliteReader::refresh(const std::string& path, File& file) const {
+void SqliteReader::refresh(File& file) const {
   constexpr int kMostReadings = 20;
-  SqliteReading reading = read_database_files(path), earlier;
-  if (reading.error.empty() && reading.hashes == file.hashes) return;
-  for (int readings = 1; reading.error.empty() && reading.hashes != earlier.hashes; ++readings) {
-    earlier = std::exchange(reading, read_database_files(path, copy_));
-    if (readings == kMostReadings) reading = {.error = "it never stops changing"};
+  std::vector<std::size_t> changed;
+  int readings = 0;
+  for (bool differs = true; differs; ++readings) {
+    differs = false;
+    for (FileMirror* const mirror : {&file.database, &file.log, &file.journal}) {
+      const FileMirror::Update update = mirror->update();
+      if (!update.error.empty() || readings == kMostReadings) {
+        file.tables = {};
+        file.tables.contents.unread[{file.name, ""}] =
+            update.error.empty() ? "it never stops changing" : update.error;
+        return;
+      }
+      differs = differs || !update.blocks.empty();
+      if (mirror == &file.database) changed.insert(changed.end(), update.blocks.begin(), update.blocks.end());
+    }
   }
-  file.hashes = std::move(reading.hashes);
-  file.contents = reading.error.empty() ? SqliteCopy(copy_, row_file_).read(file.name) : Snapshot();
-  if (!reading.error.empty()) file.contents.unread[{file.name, ""}] = reading.error;
+  if (readings == 1 && !file.tables.schema.empty()) return;
+  // SQLite rolls the copy back if the journal has a header.
+  if (std::ifstream(file.journal.copy(), std::ios::binary).get() > 0) {
+    file.tables = {};
+    file.database.distrust_copy();
+  }
+  file.journal.distrust_copy();
+  changed.insert(changed.end(), file.logged_blocks.begin(), file.logged_blocks.end());
+  file.logged_blocks = blocks_in_log(file.log.copy());
+  changed.insert(changed.end(), file.logged_blocks.begin(), file.logged_blocks.end());
+  std::ranges::sort(changed);
+  file.tables = SqliteCopy(file.database.copy(), row_file_).read(file.name, std::move(file.tables), changed);
 }
 
 void SqliteReader::add_file(const std::string& path) {
@@ -161,22 +206,28 @@ void SqliteReader::add_file(const std::string& path) {
   const std::string name = std::filesystem::path(path).filename();
   const bool is_taken =
       std::ranges::any_of(files_, [&](const auto& each) { return each.second.name == name; });
-  File& file = files_[path] = {is_taken ? path : name};
-  refresh(path, file);
-  initial_.insert(file.contents.tables.begin(), file.contents.tables.end());
+  const std::string copy = copy_ + std::to_string(files_.size());
+  File& file = files_
+                   .emplace(path, File{is_taken ? path : name,
+                                       {path, copy},
+                                       {path + "-wal", copy + "-wal"},
+                                       {path + "-journal", copy + "-journal"}})
+                   .first->second;
+  refresh(file);
+  initial_.insert(file.tables.contents.tables.begin(), file.tables.contents.tables.end());
 }
 
 const Snapshot& SqliteReader::contents_of(const std::string& path) {
-  refresh(path, files_.at(path));
-  return files_.at(path).contents;
+  refresh(files_.at(path));
+  return files_.at(path).tables.contents;
 }
 
 void SqliteReader::read(Snapshot& snapshot) {
   snapshot.initial.insert(initial_.begin(), initial_.end());
   for (auto& [path, file] : files_) {
-    refresh(path, file);
-    snapshot.tables.insert(file.contents.tables.begin(), file.contents.tables.end());
-    snapshot.unread.insert(file.contents.unread.begin(), file.contents.unread.end());
+    refresh(file);
+    snapshot.tables.insert(file.tables.contents.tables.begin(), file.tables.contents.tables.end());
+    snapshot.unread.insert(file.tables.contents.unread.begin(), file.tables.contents.unread.end());
   }
 }
 

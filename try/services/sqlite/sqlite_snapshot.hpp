@@ -3,13 +3,22 @@
 #pragma once
 
 #include "try/live/snapshot.hpp"
+#include "try/services/sqlite/file_mirror.hpp"
 
 namespace ackboard::trial {
+
+// The tables of one reading, and where they lie in the file. A table changes only with one of its pages: a
+// new page needs a pointer in an old one. That holds for any writer, so it includes triggers.
+struct SqliteTables {
+  Snapshot contents;
+  std::string schema;
+  std::map<std::string, std::vector<std::size_t>> blocks;  // by table; empty if SQLite cannot list its pages
+};
 
 class SqliteReader {
  public:
   // The copies go into `folder`.
-  explicit SqliteReader(const std::string& folder) : copy_(folder + "/snapshot.sqlite") {}
+  explicit SqliteReader(const std::string& folder) : copy_(folder + "/snapshot-") {}
 
   // Call this before each write to the file.
   void add_file(const std::string& path);
@@ -20,10 +29,11 @@ class SqliteReader {
  private:
   struct File {
     std::string name;
-    std::vector<std::size_t> hashes{};  // of the database, its write-ahead log and its journal
-    Snapshot contents{};
+    FileMirror database, log, journal;
+    std::vector<std::size_t> logged_blocks{};  // of the database, which its write-ahead log may replace
+    SqliteTables tables{};
   };
-  void refresh(const std::string& path, File& file) const;
+  void refresh(File& file) const;
 
   std::string copy_;
   std::map<std::string, File> files_;  // by path
