@@ -119,6 +119,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Horizon RealTime Runtimes)
     ackboard_script_test("the clock: ${part}" long try/clock.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  ackboard_script_test("first runs: Probe" extended-try try/first_runs.py $<TARGET_FILE:ackboard> Probe)
+  ackboard_script_test("first runs: Applications" long try/first_runs.py $<TARGET_FILE:ackboard> Applications)
   ackboard_script_test("a trial fits one screen" extended-try try/screen.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("the model of generated consumers" try try/generated_model_test.py)
   # A broken handler for each source, and two correct ones.

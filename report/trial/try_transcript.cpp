@@ -7,6 +7,7 @@
 #include "io/text/unit_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/trial/try_questions.hpp"
+#include "report/trial/try_table.hpp"
 #include "report/trial/try_text.hpp"
 
 namespace ackboard {

@@ -342,8 +342,7 @@ class TemporaryRules(Trials):
         (self.folder / "a schema.sql").write_text(f"\ufeff{TABLES};\r\n")
         report = self.trial(2, "", "--database", "temporary", "--migrate", "'a schema.sql'",
                             *shop("psycopg2", "ignores_unknown_order"))
-        self.assertIn(" This query for the payment found no row: `update orders set status = ? where id = ?`. If your "
-                      "consumer needs such a row, create it with --setup.", report["answer"])
+        self.assertRegex(report["text"], r"(?s)EMPTY database +update orders .*'{id}' -> 0 rows.* with --setup")
 
 
 @needs(f"ls /usr/lib/postgresql/*/bin/initdb {GUESTS}/sdk/node_modules/postgres && "
@@ -380,10 +379,10 @@ class PostgresClients(Trials):
         self.assertEqual(report["causes"][0]["places"][0]["line"], 6)
 
     def test_a_missing_table_and_a_missing_row_are_named(self):
-        for schema, hint in {"": 'relation "orders" does not exist. Create your tables with --migrate.',
-                             TABLES: "found no row: `select id from orders where id = ?`"}.items():
+        for schema, hint in {"": r'(?s)ERROR .* relation "orders" does not exist.*Create your tables with --migrate',
+                             TABLES: "EMPTY database +select id from orders where id = '{id}' -> 0 rows"}.items():
             report = self.trial(2, "", "--database", "temporary", "--migrate", schema, *shop("psycopg", "needs_order"))
-            self.assertIn(hint, report["answer"])
+            self.assertRegex(report["text"], hint)
             self.assertIn("Its response was: Server Error.", report["answer"])
 
 
@@ -564,7 +563,7 @@ class MysqlRules(MysqlTrials):
 
     def test_a_missing_row_is_named(self):
         report = self.trial(2, "", *self.database, *shop("pymysql", "ignores_unknown_order"))
-        self.assertIn("found no row: `update orders set status = ? where id = ?`", report["answer"])
+        self.assertRegex(report["text"], "EMPTY database +update orders .*'{id}' -> 0 rows")
 
     def test_a_procedure_that_commits_is_inconclusive(self):
         (self.folder / "credit.sql").write_text(

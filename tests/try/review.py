@@ -178,7 +178,27 @@ class Exercises(InFolder):
     def test_each_trial_has_a_new_database(self):
         self.solution("charged-once", "processed", "other_table")
         (self.folder / "shop.db").write_text("no database")
-        self.trial(0, "trial.json")
+        output = self.trial(0, "trial.json")
+        self.assertRegex(output, "Compared: in shop.db: ledger Ignored: [^:]*: other_table ")
+        self.assertIn("Solved. Next: ackboard levels exercise 6", output)
+
+    def test_a_wrong_recipient_fails_at_once_and_cannot_be_reviewed(self):
+        self.solution("half-done", "acct_seller", "acct_me")
+        output = self.trial(1, "trial.json")
+        self.assertRegex(output, r'"acct_me" instead of "acct_seller". Written at consumer.py:\d+.* Cause: ')
+        self.assertNotRegex(output, "review|Solved|Found")
+        self.assertIn("is its task", self.trial(2, "--review", "trial.json"))
+
+    def test_a_missing_commit_is_named(self):
+        self.solution("charged-once", '"COMMIT"', '"SELECT 1"')
+        self.assertRegex(self.trial(1, "trial.json"), r"consumer.py:\d+.*INSERT INTO ledger.* Is COMMIT missing")
+
+    def test_a_commit_names_its_tables_and_the_date_is_not_blamed_for_a_plain_duplicate(self):
+        self.solution("charged-once", ".rowcount", "")
+        output = self.trial(1, "trial.json", fault="next day before the answer of job 1")
+        self.assertIn("SQLite commits payment 1 (the 2nd commit): insert into ledger.", output)
+        self.assertIn("Cause: The record in processed does not stop a repeat", output)
+        self.assertNotIn("review", output)
 
 
 if __name__ == "__main__":

@@ -91,6 +91,12 @@ TEST_CASE("only the changed pages of a PostgreSQL table are read again", "[real]
   CHECK(after("select 1").empty());
   CHECK(after("update t set n = 1 where id = 2000; delete from t where id = 5000") ==
         Names{"update t id=2000 n=1", "delete t"});
+  CHECK(after("create function f() returns trigger language plpgsql as $$begin update t set n = new.n where "
+              "id = 7; return new; end$$;"
+              "create table u(n int); create trigger g after insert on u for each row execute function f()")
+            .empty());
+  CHECK(after("insert into u values (3)") == Names{"update t id=7 n=3", "insert u n=3"});
+  CHECK(after("begin; savepoint s; update t set n = 4 where id = 7; commit") == Names{"update t id=7 n=4"});
   CHECK(after("vacuum full t").empty());
   CHECK(after("delete from t where id > 10").size() == 8989);
 }
@@ -212,6 +218,43 @@ TEST_CASE("SQLite is read while a writer holds its lock, without the uncommitted
     CHECK(sqlite3_exec(database, "commit", nullptr, nullptr, nullptr) == SQLITE_OK);
     sqlite3_close(database);
   }
+}
+
+TEST_CASE("only the changed tables of SQLite are read again, also if a trigger wrote them", "[state]") {
+  const std::string mode = GENERATE("delete", "persist", "wal", "off");
+  const std::string page_size = GENERATE("512", "16384");
+  const TemporaryFolder folder;
+  sqlite3* opened = nullptr;
+  sqlite3_open(folder.file("shop.db").c_str(), &opened);
+  const std::unique_ptr<sqlite3, int (*)(sqlite3*)> database(opened, sqlite3_close);
+  SqliteReader reader(folder.file(""));
+  reader.add_file(folder.file("shop.db"));
+  Snapshot last;
+  const auto after = [&](const std::string& sql) {
+    REQUIRE(sqlite3_exec(opened, sql.c_str(), nullptr, nullptr, nullptr) == SQLITE_OK);
+    const Snapshot before = std::exchange(last, reader.contents_of(folder.file("shop.db")));
+    REQUIRE(last.unread.empty());
+    return changes(before, last);
+  };
+  // The free pages make the file large enough for its time to be trusted.
+  after("pragma synchronous = off; pragma page_size = " + page_size + "; pragma journal_mode = " + mode + R"(;
+      create table t(id integer primary key, n); create table u(n); create table document(text);
+      with recursive g(n) as (select 1 union all select n + 1 from g where n < 3000) insert into t select n, 0 from g;
+      create trigger g after insert on u begin update t set n = new.n where id = 1500; end;
+      insert into document values (hex(zeroblob(40000)) || 'a');
+      create table padding as select zeroblob(9000000); create table old as select 1 n; drop table padding)");
+  after("pragma wal_checkpoint(truncate)");
+  const auto untouched = last.tables.at({"shop.db", "old"});
+  CHECK(after("insert into u values (3)") == Names{"update t id=1500 n=3", "insert u n=3"});
+  CHECK((last.tables.at({"shop.db", "old"}) == untouched) ==
+        (sqlite3_compileoption_used("ENABLE_DBSTAT_VTAB") == 1));
+  CHECK(after("update t set n = 0 where id = 1500; pragma wal_checkpoint(truncate)") ==
+        Names{"update t id=1500 n=0"});
+  CHECK(after("update document set text = hex(zeroblob(40000)) || 'b'").size() == 1);
+  CHECK(after("begin; delete from t where id = 9").empty());
+  CHECK(after("commit") == Names{"delete t"});
+  CHECK(after("alter table old add m default 2") == Names{"update old m=2 n=1"});
+  CHECK(after("vacuum").empty());
 }
 
 TEST_CASE("a request's terms are its amounts, currencies and recipients", "[state]") {

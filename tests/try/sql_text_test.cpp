@@ -2,7 +2,7 @@
 #include "try/services/sql/sql_text.hpp"
 
 #include "tests/support/catch.hpp"
-#include "try/services/sql/missing_data.hpp"
+#include "try/services/sql/sql_transcript.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial::sql_text_test {
@@ -55,32 +55,22 @@ TEST_CASE("a statement has a short name and a summary without values") {
   CHECK(statement_summary("select id from o where n = 7") == "select id from o where n = ?");
 }
 
-TEST_CASE("the hint names the latest queries without a row, but not a driver's own") {
-  MissingData missing;
-  CHECK(missing.hint().empty());
-  missing.add_empty_result("select oid from pg_type where typname = 'hstore'", false);
-  missing.add_empty_result("select * from tenants where name = 'acme'", false);
-  missing.add_empty_result("select * from tenants where name = 'other'", false);
-  CHECK(missing.hint() ==
-        " This query without a payment ID found no row: `select * from tenants where name = ?`. If your "
-        "consumer needs such a row, create it with --migrate.");
-  missing.add_error("relation \"plans\" does not exist");
-  CHECK(missing.hint() ==
-        " The database's last error was: relation \"plans\" does not exist. Create your tables with "
-        "--migrate.");
-}
-
-TEST_CASE("the hint names no row without which the consumer went on") {
-  const auto has_hint_after = [](const std::string& next) {
-    MissingData missing;
-    missing.add_statement("select 1 from inbox");
-    missing.add_empty_result("select 1 from inbox", true);
-    missing.add_statement(next);
-    return !missing.hint().empty();
+TEST_CASE("a transcribed statement shows its keys, and no other value") {
+  const auto shown = [](const char* sql, const std::vector<std::string>& parameters = {}) {
+    return statement_with_keys(sql, parameters,
+                               [](std::string_view text) { return text.find("try-1") != text.npos; });
   };
-  CHECK_FALSE(has_hint_after("insert into inbox values (1)"));
-  CHECK_FALSE(has_hint_after("select * from plans"));
-  CHECK(has_hint_after("insert into errors values (1)"));
+  CHECK(shown("select id from t /* a */\n where name = 'acme' and n = 7") ==
+        "select id from t where name = 'acme' and n = 7");
+  CHECK(shown("update t set note = $2 where id = $1", {"7", "private"}) ==
+        "update t set note = ? where id = '7'");
+  CHECK(shown("insert into t values (?, ?, 'a')", {"try-1", "private"}) ==
+        "insert into t values ('try-1', ?, ?)");
+  CHECK(shown("select 1 from u where \"apiKey\" in ('a', 'b') and id = 2") ==
+        "select ? from u where \"apiKey\" in (?, ?) and id = 2");
+  CHECK(shown("select id from api_keys where key = 'a'") == "select id from api_keys where key = ?");
+  CHECK(shown("insert into t values ('{\"id\": \"try-1\"}', $$a$$, $0, $9)") ==
+        "insert into t values (?, ?, ?, ?)");
 }
 
 TEST_CASE("the channel of a notification is a name, a string or a parameter") {

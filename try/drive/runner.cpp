@@ -139,7 +139,9 @@ class Runner {
       answer.transcript = whole_view(lines);
       conclude_probe(answer);
     } else if (history_.runs.size() == 1 || !history_.runs.back().is_stuck) {
-      answer.transcript = decisive_view(lines, run.unsettled() == nullptr ? 1 : run.unsettled()->number);
+      const Job* const failed = run.unsettled();
+      answer.transcript =
+          decisive_view(lines, failed == nullptr || failed->seen.empty() ? 1 : failed->number);
     }
     make_readable(answer.transcript, options_, run);
   }

@@ -69,7 +69,10 @@ std::string without_own_tokens(std::string text) {
     if (each.value != "?" && !each.value.starts_with('#') && !each.value.empty())
       boost::replace_all(text, each.before + each.value, each.before + "***");
   }
-  for (const Credential& each : random_words_in(text)) boost::replace_all(text, each.value, "***");
+  for (const Credential& each : random_words_in(text)) {
+    // A built-in commit hash ends with its payment's number.
+    if (!boost::contains(text, each.value + "{number}")) boost::replace_all(text, each.value, "***");
+  }
   return text;
 }
 

@@ -54,6 +54,12 @@ bool is_in_use(asio::io_context& io, std::uint16_t port) {
   return error.failed();
 }
 
+// Whether the copies of a burst and then a redelivery have timed out without any step of the consumer.
+bool hangs_in_burst(const Run& run, const Job& job, const Consumer& consumer) {
+  return run.pace == Pace::concurrent && job.is_out && consumer.start.is_confirmed && !consumer.is_dead &&
+         run.progress() <= run.story.size() + job.attempts;
+}
+
 struct SentEvent {
   Job* job = nullptr;
   Form form = Form::usual;
@@ -489,6 +495,7 @@ class WebhookSender : public Source, private SourceContext {
         ready_at = std::max(ready_at, consumer->start.ended_at);
       }
       if (connection || consumer->is_dead) end += ready_at - before;  // a start is no part of a delivery
+      if (loop.since(ready_at) >= Timeouts::kResponse && hangs_in_burst(run, job, *consumer)) break;
       if (!consumer->start.is_overdue || consumer->start.is_confirmed || consumer->is_dead) continue;
       // Rejections that may come from a lease are judged as such.
       const bool has_rejected = consumer->last_job != nullptr && !job.is_out && !consumer->start.is_loading;

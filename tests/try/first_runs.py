@@ -1,0 +1,98 @@
+#!/usr/bin/python3 -B
+"""first_runs.py ACKBOARD [CLASS]: tests --probe, and what a first attempt meets in real applications."""
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+import suite
+
+ACKBOARD = os.path.abspath(sys.argv.pop(1))
+CONSUMER = Path(__file__).resolve().parent / "guests/first_attempts.py"
+DATABASE = ("--database", "temporary", "--migrate", "create table ledger (id text primary key)")
+GITHUB = ("--github", "push", "--mock", "api.github.com")
+
+
+class Trials(unittest.TestCase):
+    def run_try(self, status, *words):
+        """Returns the output, and keeps the report and the number of starts."""
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copy(CONSUMER, self.folder / "app.py")
+        result = subprocess.run([ACKBOARD, "try", "--watch", "0s", "--report", "json=r.json", *words], cwd=self.folder,
+                                text=True, timeout=900, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertEqual(result.returncode, status, result.stdout)
+        self.report = json.loads((self.folder / "r.json").read_text())
+        self.starts = (self.folder / "starts").stat().st_size
+        return " ".join(result.stdout.split())
+
+    def trial(self, status, handler, *options):
+        return self.run_try(status, "--webhook", "/", *options, "--", sys.executable, "app.py", handler)
+
+    def lines(self, *keys):
+        return [tuple(line[key] for key in keys) for line in self.report["transcript"]]
+
+
+class Probe(Trials):
+    def test_each_request_has_its_result_and_no_secret(self):
+        output = self.trial(3, "uses_everything", "--probe", *DATABASE, "--proxy", "redis=temporary",
+                            "--env", "API_TOKEN=sesame-77", "--save", "saved.json")
+        self.assertEqual(self.lines("peer", "result", "mark")[1:6], [
+            ("database", "0 rows", "empty"), ("database", "2 rows", None),
+            ("database", 'relation "users" does not exist', "error"), ("redis", "nil", "empty"),
+            ("provider", "200, 0 items", "empty")])
+        self.assertIn("EMPTY database select id from ledger where id = 'pi_{id}' -> 0 rows", output)
+        self.assertRegex(output, "POST /v1/charges .* -> 200 ch_.* response 200")
+        self.assertNotRegex(output + json.dumps(self.report), "hunter2|sesame|PASS")
+        self.assertNotIn("probe", json.loads((self.folder / "saved.json").read_text())["try"])
+        self.assertEqual((self.starts, self.report["faults"]), (1, []))
+
+    def test_a_rejected_message_is_sent_once_and_has_no_verdict(self):
+        self.assertIn("A trial would stop here", self.trial(3, "follows_subscription", "--probe"))
+        self.assertEqual(self.lines("kind", "mark"), [("message", None), ("request", None), ("response", "error")])
+        self.trial(2, "follows_subscription")
+        self.assertEqual(self.lines("kind", "count"), [("message", 1), ("request", 1)])
+
+    def test_a_consumer_that_does_not_start_is_an_error_without_guesses(self):
+        self.assertNotRegex(self.run_try(2, "--webhook", "/", "--probe", "--", sys.executable, "app.py"), "--mock")
+        self.assertEqual(self.starts, 1)
+
+    def test_stripe_has_the_objects_that_an_event_implies(self):
+        for handler, event in (("follows_refund", "charge.refunded"),
+                               ("follows_subscription", "customer.subscription.updated")):
+            self.assertIn("response 200", self.trial(3, handler, "--probe", "--event", event))
+
+    def test_a_built_in_body_is_compact(self):
+        self.assertIn("response 200", self.trial(3, "keeps_one_draft", "--probe", *GITHUB))
+
+    def test_a_start_can_create_the_tables_for_the_setup(self):
+        self.trial(0, "migrates", "--database", "temporary", "--setup", "insert into ledger values ('old-{id}')",
+                   "--jobs", "1", "--fault", "kill after the commit of job 1")
+
+
+class Applications(Trials):
+    def test_two_copies_both_create_the_object_that_later_payments_share(self):
+        options = (*GITHUB, "--jobs", "1", "--fault", "twin before the API call of job 1")
+        self.assertIn("releases twice", self.trial(1, "keeps_one_draft", *options))
+        self.assertIn("cannot judge", self.trial(3, "keeps_one_draft", *options, "--env", "LOCKS=1"))
+
+    def test_a_second_process_may_load_at_its_first_request(self):
+        self.trial(0, "loads_lazily", *DATABASE, "--jobs", "1", "--fault", "replica before the commit of job 1")
+
+    def test_a_hang_in_a_burst_is_no_slow_start(self):
+        self.assertIn("did not respond", self.trial(1, "exhausts_pool", "--fault", "many payments at once"))
+
+    def test_a_read_after_the_response_costs_no_start(self):
+        self.trial(0, "reads_later", *DATABASE, "--quick")
+        self.assertLessEqual(self.starts, 12)
+
+    def test_lambda_keeps_its_environments(self):
+        self.run_try(0, "--lambda", "app.two_writes", *DATABASE, "--quick", "--", sys.executable)
+        self.assertLessEqual(self.starts, 15)
+
+
+if __name__ == "__main__":
+    suite.main()
