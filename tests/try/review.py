@@ -178,13 +178,13 @@ class Exercises(InFolder):
     def test_each_trial_has_a_new_database(self):
         self.solution("charged-once", "processed", "other_table")
         (self.folder / "shop.db").write_text("no database")
-        output = self.trial(0, "trial.json")
+        output = self.trial(0, "trial.json", fault="")
         self.assertRegex(output, "Compared: in shop.db: ledger Ignored: [^:]*: other_table ")
         self.assertIn("Solved. Next: ackboard levels exercise 6", output)
 
     def test_a_wrong_recipient_fails_at_once_and_cannot_be_reviewed(self):
         self.solution("half-done", "acct_seller", "acct_me")
-        output = self.trial(1, "trial.json")
+        output = self.trial(1, "trial.json", fault="")
         self.assertRegex(output, r'"acct_me" instead of "acct_seller". Written at consumer.py:\d+.* Cause: ')
         self.assertNotRegex(output, "review|Solved|Found")
         self.assertIn("is its task", self.trial(2, "--review", "trial.json"))
