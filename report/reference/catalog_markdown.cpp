@@ -224,7 +224,7 @@ constexpr const char* kTryOptions = R"(
 ## Options of `try`
 
 Each option is also a member of `try` in a [settings file](try-ci.md#settings-files). There, an option of the form `NAME=VALUE` is an object,
-and `command` and `allow_hosts` are arrays. `ackboard try --help` also lists the flags that a file cannot set, such as `--fault` and `--report`.
+and `command` and `allow_hosts` are arrays. `ackboard try --help` also lists the flags that a file cannot set, such as `--probe`, `--fault` and `--report`.
 
 | Option | Meaning |
 | --- | --- |

@@ -219,7 +219,7 @@ TEST_CASE_METHOD(Shop, "a proxied Redis shows a kill between two commands", "[re
     options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
     const TrialAnswer answer = trial("redis_two_commands", "kill before the 2nd request of job 1");
     CHECK(answer.rows.at(0).found == "payment 1 never counted");
-    CHECK(cause_of(answer, answer.rows.at(0)).ends_with("(RPUSH to redis)."));
+    CHECK(cause_of(answer, answer.rows.at(0)).ends_with(" request: RPUSH to redis)."));
     CHECK(found("redis_script", "cut after the request of job 1").empty());
   }
   SECTION("with a proxy that the endpoint ignores, the error names the address that it tried") {

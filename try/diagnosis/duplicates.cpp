@@ -103,7 +103,8 @@ MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
       (seen.shows(Clue::event_record) || seen.recognizes_redelivery()))
     return keyed_by_event();
   if (seen.makes(Move::shift_clock) &&
-      (seen.passes_with(FaultAction::kill) || seen.answer.passes_on_same_day || seen.recognizes_redelivery()))
+      (seen.passes_with(FaultAction::kill) || seen.answer.passes_on_same_day ||
+       (seen.recognizes_redelivery() && !seen.repeats_after_redelivery())))
     return Diagnosis{"A deduplication record expires within a day, or its key contains the date.",
                      "Keep each record for as long as a redelivery can come. " +
                          std::string(seen.answer.source->retry_window)};
