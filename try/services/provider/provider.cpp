@@ -118,6 +118,16 @@ void add_refunds(std::vector<GivenObject>& objects, const std::vector<Fields>& e
   }
 }
 
+// A charge names only the sum of its refunds, unless the user has described them.
+void add_implied_refunds(std::vector<GivenObject>& objects, std::vector<Fields> events) {
+  std::erase_if(events, [](const Fields& each) {
+    const Fields total = field_along(each, "data.object.amount_refunded");
+    return field_along(each, "data.object.object") != "charge" || !total.is_number_integer() || total == 0;
+  });
+  const auto is_refund = [](const GivenObject& each) { return text_at(each.fields, "object") == "refund"; };
+  if (!events.empty() && std::ranges::none_of(objects, is_refund)) add_refunds(objects, events);
+}
+
 class MockProvider : public Service, private ServiceContext {
  public:
   explicit MockProvider(const ServiceContext& context) : ServiceContext(context) {
@@ -215,12 +225,13 @@ class MockProvider : public Service, private ServiceContext {
                              false);
       };
       const bool has_siblings = recorder.run_of(job).has_other_types() && job.role == JobRole::usual;
-      if (source_of(options).has_queue && !has_siblings && options.sequence.empty())
-        return objects_behind(parse(payload_of(options, id)), object_changes(options, id), id);
       if (!events_) events_ = events_of(options);
-      std::vector<GivenObject> objects =
-          objects_behind(parse(source_of(options).has_queue ? payload_of(options, id) : events_->usual),
-                         object_changes(options, id), id);
+      const Fields usual = parse(source_of(options).has_queue ? payload_of(options, id) : events_->usual);
+      std::vector<GivenObject> objects = objects_behind(usual, object_changes(options, id), id);
+      if (source_of(options).has_queue && !has_siblings && options.sequence.empty()) {
+        add_implied_refunds(objects, std::vector(1, usual));
+        return objects;
+      }
       for (GivenObject& object : objects) {
         if (job.account != 0 && text_at(object.fields, "id").ends_with(std::to_string(job.account)))
           object.fields = parse(json_text(object.fields));
@@ -238,8 +249,9 @@ class MockProvider : public Service, private ServiceContext {
         if (form == job.newest_form || (form != Form::sum && form < job.newest_form))
           add_sibling_objects(objects, sent.emplace_back(parse(text)), object_changes(options, id), id);
       }
-      if (traits.further.sums_sequence)
-        add_refunds(objects, sent.empty() ? std::vector(1, parse(events_->usual)) : sent);
+      if (sent.empty()) sent.push_back(usual);
+      if (traits.further.sums_sequence) add_refunds(objects, sent);
+      add_implied_refunds(objects, sent);
       return objects;
     });
   }

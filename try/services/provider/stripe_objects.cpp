@@ -133,24 +133,6 @@ Fields shared_changes(const std::string& event_type, const Fields& changes) {
   return shared;
 }
 
-// A charge names only the sum of its refunds.
-void add_implied_refunds(std::vector<GivenObject>& given) {
-  std::vector<GivenObject> refunds;
-  for (const GivenObject& each : given) {
-    const Fields &charge = each.fields, &amount = field_at(charge, "amount_refunded");
-    if (text_at(charge, "object") == "refund") return;
-    if (text_at(charge, "object") != "charge" || !amount.is_number() || amount == 0) continue;
-    const std::string id = text_at(charge, "id");
-    refunds.push_back({stripe_type_named("refund")->blank});
-    merge_fields(refunds.back().fields, {{"id", "re_" + id.substr(id.find('_') + 1)},
-                                         {"charge", id},
-                                         {"amount", amount},
-                                         {"currency", field_at(charge, "currency")},
-                                         {"payment_intent", field_at(charge, "payment_intent")}});
-  }
-  given.insert(given.end(), refunds.begin(), refunds.end());
-}
-
 }  // namespace
 
 bool renew_stripe_dates() {
@@ -293,7 +275,6 @@ std::vector<GivenObject> objects_behind(const Fields& payload, const Fields& cha
     walk_fields(std::as_const(object), collect);
     given.push_back({std::move(object), !is_event && !own.contains("status")});
   }
-  add_implied_refunds(given);
   return given;
 }
 
