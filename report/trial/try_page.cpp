@@ -11,6 +11,7 @@
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_text.hpp"
+#include "report/trial/try_transcript.hpp"
 #include "try/core/faults.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
@@ -104,7 +105,8 @@ std::string lines_table(const std::string& title, const std::vector<std::string>
   std::string html = element("h3", title) + "<table>\n";
   for (const std::string& line : lines) {
     const std::size_t colon = std::min(line.size(), line.find(": "));
-    html += table_row(line.substr(0, colon), line.substr(std::min(line.size(), colon + 2)));
+    html += colon == line.size() ? "<tr><th colspan=\"2\">" + html_text(printable(line)) + "</th></tr>\n"
+                                 : table_row(line.substr(0, colon), line.substr(colon + 2));
   }
   return html + "</table>\n";
 }
@@ -222,6 +224,8 @@ std::string html_of_trial(const TrialReport& report) {
   html.append(std::ranges::find(files, "figure", &EmbeddedFile::name)->text).append(kTrialStyle);
   html += "</style>\n" + element("h1", title);
   if (!answer.trouble.empty()) html += element("p", "Error: " + answer.trouble);
+  if (!answer.transcript.empty())
+    html += "<pre>" + html_text(transcript_text(answer.transcript, {})) + "</pre>\n";
   const std::string effects = list_html(element("h2", kEffectsTitle), effect_phrases(answer));
   if (!answer.has_runs()) return html + effects;
   html += runs_html(report) + list_html(element("h2", kEntriesTitle), entry_lines(answer));

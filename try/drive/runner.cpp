@@ -1,4 +1,6 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
+#include <boost/algorithm/string/predicate.hpp>
+
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/judge/checker.hpp"
@@ -9,6 +11,7 @@
 #include "try/drive/driver.hpp"
 #include "try/drive/share.hpp"
 #include "try/drive/stages.hpp"
+#include "try/drive/transcript_view.hpp"
 #include "try/drive/version_check.hpp"
 #include "try/kinds.hpp"
 #include "try/live/ready_sign.hpp"
@@ -31,6 +34,8 @@ struct Foreknowledge {
   std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
   bool has_late_rows = false;
   bool may_have_slow_relay = true;
+  bool has_started_before_setup = false;
+  bool separates_api_objects = false;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
 };
@@ -40,7 +45,7 @@ class Runner {
   Runner(const TrialOptions& options, Foreknowledge known)
       : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
     history_.traits.privileged_program = known_.privileged_program;
-    waiter_.may_have_slow_relay = known_.may_have_slow_relay;
+    waiter_.may_have_slow_relay = known_.may_have_slow_relay && !options.probes;
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
@@ -95,13 +100,17 @@ class Runner {
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     locator_.add_places(answer);
     hide_secrets(options_, answer);
+    add_transcript(answer);
     if (options_.share != nullptr) options_.share->located_runs = locator_.runs();
     if (record != nullptr) *record = judged;
     return answer;
   }
 
   [[nodiscard]] Foreknowledge knowledge() const {
-    return {history_.traits.privileged_program, known_.has_late_rows, waiter_.may_have_slow_relay};
+    Foreknowledge known = known_;
+    known.privileged_program = history_.traits.privileged_program;
+    known.may_have_slow_relay = waiter_.may_have_slow_relay;
+    return known;
   }
   // Why the trial must begin again with new servers and in real time, or an empty string.
   [[nodiscard]] std::string need_for_real_time() const {
@@ -116,6 +125,26 @@ class Runner {
     ready_sign_.attach(consumer);
     ports_.check_names();
     ports_.confine(*consumer);
+  }
+
+  // A probe of a consumer that never got its message ends with the usual error.
+  void add_transcript(TrialAnswer& answer) const {
+    const bool has_failed =
+        answer.end == TrialEnd::guest_failed && history_.runs.size() <= history_.fault_free_runs;
+    if (history_.runs.empty() || !(has_failed || (options_.probes && answer.end == TrialEnd::tried))) return;
+    std::vector<TranscriptLine> lines;
+    lines.reserve(recorder_.transcript.size());
+    for (const auto& line : recorder_.transcript) lines.push_back(*line);
+    const Run& run = history_.fault_free();
+    if (options_.probes && (!has_failed || std::ranges::count(lines, 1U, &TranscriptLine::payment) > 0)) {
+      answer.transcript = whole_view(lines);
+      conclude_probe(answer);
+    } else if (history_.runs.size() == 1 || !history_.runs.back().is_stuck) {
+      const Job* const failed = run.unsettled();
+      answer.transcript =
+          decisive_view(lines, failed == nullptr || failed->seen.empty() ? 1 : failed->number);
+    }
+    make_readable(answer.transcript, options_, run);
   }
 
   void abort(TrialEnd end) {
@@ -159,15 +188,24 @@ class Runner {
     loop_.io().stop();
   }
 
+  [[nodiscard]] bool needs_faults() const { return loop_.is_ok() && !has_early_verdict_ && !options_.probes; }
+
+  void announce_wrong_effects() const {
+    const auto wrong = wrong_effects(history_);
+    if (!wrong.empty() && !options_.reviews)
+      options_.on_failure("even without a fault, " + without_secrets(options_, wrong.begin()->second));
+  }
+
   Task<> run_all() {
     co_await source_->start();
     try {
       if (loop_.is_ok()) co_await run_baseline();
-      if (loop_.is_ok() && late_rows_.needs_pacing()) {
+      if (needs_faults() && late_rows_.needs_pacing()) {
         known_.has_late_rows = true;
         loop_.fail(TrialEnd::interrupted);  // run_trial() begins again
       }
-      if (loop_.is_ok()) co_await stages_.run_all();
+      if (needs_faults()) announce_wrong_effects();
+      if (needs_faults()) co_await stages_.run_all();
     } catch (const LimitExceeded& excess) {
       abort_at_limit(excess);
     }
@@ -176,7 +214,7 @@ class Runner {
       co_await driver_.finish_declined();
     }
     if (loop_.is_ok() && !is_start_overdue_) co_await run_for_locations();
-    if (loop_.is_ok() && !is_start_overdue_) co_await check_stripe_version();
+    if (needs_faults() && !is_start_overdue_) co_await check_stripe_version();
     co_await source_->finish();
     loop_.io().stop();
   }
@@ -232,10 +270,11 @@ class Runner {
         last_advice_ += " If it reads its port or an address from another variable, set that with --env.";
       return response_sentence(run);
     }
-    if (has_job && sends_default_event(options_) && !history_.traits.has_abandoned_login)
+    if (has_job && options_.setting("provider").empty() &&
+        boost::icontains(run.response + supervisor_.last_output(), "stripe"))
       last_advice_ =
-          " The event was the default, Stripe's payment_intent.succeeded; --event and --payload choose "
-          "another.";
+          " Its error mentions Stripe. To send the requests of Stripe's SDK to the mock, add --provider "
+          "stripe.";
     if (!source_of(options_).has_queue && run.jobs.front().first_rejected_at && recorder_.mentions() == 0 &&
         options_.setting("ready").empty())
       last_advice_ += " If your consumer responds like this while it starts, add --ready.";
@@ -269,13 +308,17 @@ class Runner {
   void learn_baseline() {
     history_.baseline = baseline_of(options_, history_);
     const std::string error = baseline_error(history_);
+    // The first payment may have created an object at a mocked API, which the later ones only update.
+    if (!error.empty() && error == nothing_to_compare(history_) && !options_.setting("mock").empty() &&
+        !history_.fault_free().jobs.front().charges.empty())
+      known_.separates_api_objects = true;
     const auto wrong = wrong_effects(history_);
     const bool is_whole = options_.share == nullptr;
     if (wrong.empty() ||
         (error.empty() && !(options_.fails_fast && is_whole && !needs_fault_free_run(history_))))
       return reject_consumer(error);
     has_early_verdict_ = is_whole && loop_.is_ok();
-    reject_consumer("even without a fault, " + wrong.begin()->second);
+    if (!has_early_verdict_) reject_consumer("even without a fault, " + wrong.begin()->second);
   }
 
   Task<> run_baseline() {
@@ -294,12 +337,13 @@ class Runner {
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
     learn_baseline();
+    if (!needs_faults()) co_return;
     co_await probe_.finish();
     if (history_.traits.auto_ack) history_.traits.further.redelivers = false;
     // A paced first run takes time for each payment, so a periodic counter grows evenly in it. Only the last
     // two runs are compared.
     const std::size_t least_runs = known_.has_late_rows ? 3 : 1;
-    while (loop_.is_ok() && (history_.fault_free_runs < least_runs || needs_fault_free_run(history_)))
+    while (needs_faults() && (history_.fault_free_runs < least_runs || needs_fault_free_run(history_)))
       co_await repeat_baseline();
   }
 
@@ -324,6 +368,21 @@ class Runner {
     learn_baseline();
   }
 
+  // Many applications create their tables when they start. The failed --setup may have left rows, so the
+  // trial
+  // then begins again with new IDs.
+  Task<> start_before_setup(Run& run) {
+    co_await supervisor_.start_totals(run);
+    co_await source_->open(run);
+    ConsumerPointer consumer;
+    if (!run.is_stuck) consumer = co_await supervisor_.running(run);
+    if (consumer) co_await source_->until_restarted(waiter_, consumer);
+    co_await waiter_.until_idle_after_start(consumer, kNever);
+    co_await waiter_.retire_all();
+    known_.has_started_before_setup = !options_.interrupted();
+    loop_.fail(TrialEnd::interrupted);
+  }
+
   // A process from the run before may hold a lock. A failure then only makes the run repeat.
   Task<> set_up(Run& run) {
     // A scheduled job would find all payments at once, so its source creates each in turn.
@@ -334,8 +393,10 @@ class Runner {
     for (const JobId id : ids) {
       if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
       const std::string filled = setup_script(options_, id, guard_.folder());
+      const bool may_lack_tables = run.is_baseline() && id == ids.front() && !known_.has_started_before_setup;
       const std::optional<std::string> output =
-          co_await supervisor_.run_command("setup", filled, run.is_reused);
+          co_await supervisor_.run_command("setup", filled, run.is_reused || may_lack_tables);
+      if (!output && may_lack_tables && loop_.is_ok()) co_await start_before_setup(run);
       run.is_stuck = !output;
     }
     if (loop_.is_ok() && !run.is_stuck) co_await supervisor_.start_totals(run);
@@ -352,9 +413,10 @@ class Runner {
                  !sight_at(run, each.moment).queue.is_of_library;
         });
     if (!source_->can_keep_processes() ||
-        (source_of(options_).has_queue && (has_reconnected || may_depend_on_process_age(history_))))
+        (source_of(options_).has_queue &&
+         ((has_reconnected && !source_->invokes_processes()) || may_depend_on_process_age(history_))))
       return false;
-    const bool is_plain = traits.charges_name_jobs && !may_have_relay(history_);
+    const bool is_plain = traits.charges_name_jobs && !may_write_later(history_);
     return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
            run.is_serial() && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
   }
@@ -376,7 +438,8 @@ class Runner {
         may_reuse && kept && !kept->is_dead && (kept->can_be_locked_out || !schedule.locks_sqlite());
     const std::vector<ConsumerPointer> earlier = supervisor_.all();
     for (const ConsumerPointer& consumer : earlier) {
-      if (!reuses || consumer->is_dead || (consumer != kept && !schedule.has_two_processes))
+      if (!reuses || consumer->is_dead ||
+          (consumer != kept && !schedule.has_two_processes && !source_->invokes_processes()))
         co_await waiter_.retire(consumer);
     }
     Run& run = recorder_.start_run(schedule);
@@ -455,6 +518,7 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
   for (Foreknowledge known;;) {
     TrialOptions attempt = with_time_left(database.options(), start);
     attempt.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
+    attempt.separates_api_objects = known.separates_api_objects;
     Runner runner(attempt, known);
     known = runner.knowledge();
     TrialAnswer answer = runner.execute(record);

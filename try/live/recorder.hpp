@@ -62,6 +62,7 @@ class Recorder {
   }
 
   History history;
+  std::deque<std::shared_ptr<TranscriptLine>> transcript;  // see transcript.hpp
   PoppedIds popped_ids;
 
  private:

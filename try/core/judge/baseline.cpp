@@ -84,6 +84,10 @@ bool has_effect(const TrialOptions& options, const History& history, const Job& 
 bool awaits_effect(const TrialOptions& options, const History& history, const Job& job) {
   const Contract contract = given_contract(options);
   if (contract.effects.empty()) return seems_unfinished(options, history, job);
+  // The handler of an exercise has done its work unless it stored the job for a relay, or has not begun.
+  if (!options.setting("exercise").empty() && !job.seen.contains(MomentKind::written) &&
+      (abandons_write(job) || !job.charges.empty()) && job.sights.back().kind == MomentKind::settled)
+    return false;
   const Run& run = history.fault_free();
   return absent_effects(contract, history, job) >
          (job.number == 1 ? 0 : absent_effects(contract, history, run.jobs.front()));
@@ -98,6 +102,13 @@ std::string nothing_to_compare(const History& history) {
       "published no message, and "
       "changed no "
       "business data in SQLite or behind --database, --emulator or a --proxy for Redis.";
+  std::vector<std::string> of_first;
+  for (const auto& each : history.fault_free().jobs.front().charges) {
+    if (!history.fault_free().jobs.back().charges.contains(each.first)) of_first.push_back(each.first);
+  }
+  if (!of_first.empty())
+    text = "there is nothing to count: only the first payment sent " + listed(of_first) +
+           ", and the others had no effect of their own.";
   if (!changed.empty())
     text +=
         " Ackboard ignored its changes in " + listed({changed.begin(), changed.end()}) + " as bookkeeping. " +
@@ -105,11 +116,8 @@ std::string nothing_to_compare(const History& history) {
                             : "If storing the message is its work, add --compare \"" + of_payment + "\".");
   for (const auto& [place, reason] : history.stores.unread)
     text += " Ackboard could not read " + place_text(place) + " (" + reason + ").";
-  text += " For any other store, add an --effects command that prints a payment ID and a count on each line.";
-  if (!of_payment.empty()) return text;
   return text +
-         " If your consumer ignores this kind of event, choose another with --event or --payload, or change "
-         "its fields with --objects.";
+         " For any other store, add an --effects command that prints a payment ID and a count on each line.";
 }
 
 bool needs_fault_free_run(const History& history) {

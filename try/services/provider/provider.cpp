@@ -8,8 +8,10 @@
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/net/http.hpp"
 #include "try/live/service.hpp"
+#include "try/live/transcript.hpp"
 #include "try/process/preloads.hpp"
 #include "try/services/mock/api_objects.hpp"
+#include "try/services/mock/call_transcript.hpp"
 #include "try/services/mock/gateway.hpp"
 #include "try/services/mock/key_notes.hpp"
 #include "try/services/mock/response_template.hpp"
@@ -116,6 +118,16 @@ void add_refunds(std::vector<GivenObject>& objects, const std::vector<Fields>& e
   }
 }
 
+// A charge names only the sum of its refunds, unless the user has described them.
+void add_implied_refunds(std::vector<GivenObject>& objects, std::vector<Fields> events) {
+  std::erase_if(events, [](const Fields& each) {
+    const Fields total = field_along(each, "data.object.amount_refunded");
+    return field_along(each, "data.object.object") != "charge" || !total.is_number_integer() || total == 0;
+  });
+  const auto is_refund = [](const GivenObject& each) { return text_at(each.fields, "object") == "refund"; };
+  if (!events.empty() && std::ranges::none_of(objects, is_refund)) add_refunds(objects, events);
+}
+
 class MockProvider : public Service, private ServiceContext {
  public:
   explicit MockProvider(const ServiceContext& context) : ServiceContext(context) {
@@ -130,6 +142,10 @@ class MockProvider : public Service, private ServiceContext {
                                      stripe_version_error(options.setting("stripe-version"))}) {
       if (!error.empty()) loop.refuse(error);
     }
+    if (options.separates_api_objects)
+      traits.notes.insert(
+          "Only the first payment created something at the mocked API, so each payment found that API "
+          "empty.");
     // A container need not see the trial's files, so --provider alone does not change its TLS settings.
     MockedHosts hosts = mocked_hosts_of(options, options.setting("start").empty() ? product_ : Product::any);
     if (!hosts.error.empty()) loop.refuse(hosts.error);
@@ -148,14 +164,6 @@ class MockProvider : public Service, private ServiceContext {
     add_preload(*consumer, folder, "stripe_to_mock.cjs", provider_file("stripe_to_mock"));
     add_preload(*consumer, folder, "stripe_client.py", provider_file("stripe_client"));
     consumer->variables["STRIPE_SECRET_KEY"] = consumer->variables["STRIPE_API_KEY"] = kStripeTestKey;
-  }
-
-  [[nodiscard]] std::string hint() const override {
-    if (!last_error_.empty()) return last_error_;
-    if (traits.has_abandoned_login) return "";
-    if (has_requests_ || gateway_ || product_ == Product::stripe || source_of(options).has_queue) return "";
-    return " If your consumer uses Stripe's SDK, add --provider stripe. For another HTTPS API, add --mock "
-           "HOST.";
   }
 
   [[nodiscard]] std::string obstacles() const override { return outside_.obstacles(); }
@@ -217,12 +225,13 @@ class MockProvider : public Service, private ServiceContext {
                              false);
       };
       const bool has_siblings = recorder.run_of(job).has_other_types() && job.role == JobRole::usual;
-      if (source_of(options).has_queue && !has_siblings && options.sequence.empty())
-        return objects_behind(parse(payload_of(options, id)), object_changes(options, id), id);
       if (!events_) events_ = events_of(options);
-      std::vector<GivenObject> objects =
-          objects_behind(parse(source_of(options).has_queue ? payload_of(options, id) : events_->usual),
-                         object_changes(options, id), id);
+      const Fields usual = parse(source_of(options).has_queue ? payload_of(options, id) : events_->usual);
+      std::vector<GivenObject> objects = objects_behind(usual, object_changes(options, id), id);
+      if (source_of(options).has_queue && !has_siblings && options.sequence.empty()) {
+        add_implied_refunds(objects, std::vector(1, usual));
+        return objects;
+      }
       for (GivenObject& object : objects) {
         if (job.account != 0 && text_at(object.fields, "id").ends_with(std::to_string(job.account)))
           object.fields = parse(json_text(object.fields));
@@ -240,8 +249,9 @@ class MockProvider : public Service, private ServiceContext {
         if (form == job.newest_form || (form != Form::sum && form < job.newest_form))
           add_sibling_objects(objects, sent.emplace_back(parse(text)), object_changes(options, id), id);
       }
-      if (traits.further.sums_sequence)
-        add_refunds(objects, sent.empty() ? std::vector(1, parse(events_->usual)) : sent);
+      if (sent.empty()) sent.push_back(usual);
+      if (traits.further.sums_sequence) add_refunds(objects, sent);
+      add_implied_refunds(objects, sent);
       return objects;
     });
   }
@@ -285,9 +295,7 @@ class MockProvider : public Service, private ServiceContext {
              : answer.is_replay ? "The API recognizes the idempotency key and does nothing."
                                 : "";
     if (!note.empty()) recorder.trace(run, note, StoryLine::Kind::note, {provider, provider, ""});
-    if (answer.status >= 400 && run.is_baseline() && call.host.is_provider())
-      last_error_ = " Its request " + call.request.method + " " + call.request.path + " failed. " + note +
-                    (answer.status == 404 ? " Add it with --objects." : "");
+    if (is_transcribed(history)) transcribe(*this, transcript_of(call, answer));
   }
 
   void record_effect(Job& job, const ApiCall& call, const ProviderAnswer& answer) {
@@ -340,9 +348,10 @@ class MockProvider : public Service, private ServiceContext {
   ProviderAnswer execute(Run& run, Job* job, const ApiCall& call) {
     ProviderBook& book = book_for(run, call);
     const bool is_made_up = !call.host.is_provider() || call.logs_in || call.has_response();
+    const std::size_t scope = options.separates_api_objects ? call.request.job : run.index;
     const auto run_request = [&] {
       ProviderAnswer result =
-          is_made_up ? api_objects_[{run.index, call.host.name}].execute(call, std::to_string(++last_api_id_))
+          is_made_up ? api_objects_[{scope, call.host.name}].execute(call, std::to_string(++last_api_id_))
                      : book.objects.execute(call.request, call.request.parameters());
       if (call.rules.adds && (call.route == nullptr || !call.route->response.body))
         add_to_body(*call.rules.adds, call.request, result);
@@ -404,7 +413,6 @@ class MockProvider : public Service, private ServiceContext {
 
   Task<std::optional<HttpAnswer>> respond(const MockedHost& host, const HttpRequest& http,
                                           ConnectionPointer connection) {
-    has_requests_ = true;
     ApiCall call(host, http, product_, options.setting("key"),
                  recorder.job_named_in(http.target + "\n" + http.body) != nullptr);
     const bool is_cached = call.logs_in && !call.writes();  // a login is no injection point
@@ -434,7 +442,7 @@ class MockProvider : public Service, private ServiceContext {
   std::uint32_t last_api_id_ = 10'000'000 + JobIds().take() % 80'000'000;
   // By run, so that no run sees the keys of another. Each host of another API has keys of its own.
   std::map<std::pair<std::size_t, std::string>, ProviderBook> books_;
-  std::map<std::pair<std::size_t, std::string>, ApiObjects> api_objects_;  // by run and host
+  std::map<std::pair<std::size_t, std::string>, ApiObjects> api_objects_;  // by run or payment, and host
   std::map<std::size_t, std::map<std::string, Job*>> owners_;              // by run and object ID
   std::set<std::string> created_;  // the IDs that the provider has made up
   std::map<std::string, Values> terms_of_objects_;
@@ -443,8 +451,6 @@ class MockProvider : public Service, private ServiceContext {
   UnnamedReads reads_;
   std::set<std::pair<JobId, Form>> introduced_;
   std::optional<Events> events_;
-  std::string last_error_;  // in the fault-free run
-  bool has_requests_ = false;
 };
 
 std::unique_ptr<Service> make_provider(const ServiceContext& context) {

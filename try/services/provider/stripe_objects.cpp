@@ -154,6 +154,11 @@ const StripeType* stripe_type_of_id(const std::string& id) {
   return stripe_type_where([&](const StripeType& type) { return id.starts_with(type.prefix); });
 }
 
+bool is_expandable_list(const std::string& type, const std::string& member) {
+  const Fields& lists = field_at(field_at(stripe_data().at("types"), type), "lists");
+  return std::count(lists.begin(), lists.end(), Fields(member)) > 0;
+}
+
 std::vector<std::string> stripe_event_types() {
   std::vector<std::string> types;
   for (const auto& event : stripe_data().at("events").items()) types.push_back(event.key());
@@ -243,8 +248,10 @@ std::vector<GivenObject> objects_behind(const Fields& payload, const Fields& cha
   walk_fields(payload, describe);
   const bool is_event = text_at(payload, "object") == "event" || payload.contains("type");
   const Fields payment = payment_objects(text_at(payload, "type"), changes, id, first_ids);
-  // Nothing names a session, but a handler for a payment intent may look it up.
-  if (is_event && text_at(payload, "type").starts_with("payment_intent."))
+  // Nothing names a session, but a handler for its payment may look it up.
+  const std::string event_type = text_at(payload, "type");
+  if (is_event && (event_type.starts_with("payment_intent.") || event_type.starts_with("charge.") ||
+                   event_type.starts_with("refund.")))
     wanted.push_back(text_at(payment.at("checkout.session"), "id"));
   for (const auto& [name, change] : changes.items()) {
     if (name == "event" || stripe_type_named(name) != nullptr) continue;
