@@ -50,6 +50,12 @@ class Brokers(Trials):
     def test_a_parked_record_is_lost_after_another_fault(self):
         self.trial("kafka 1 0 park", FAIL, "went to the topic payments-dlt", fault="fail at the query of job 1")
 
+    def test_the_next_commit_covers_a_skipped_record(self):
+        self.trial("kafka 4 3 skip", FAIL, "retries run out after 4 failed requests")
+
+    def test_a_dead_letter_topic_may_have_a_listener(self):
+        self.trial("kafka 4 3 log", PASS, "parked in the topic payments-dlt")
+
     def test_a_longer_outage_outlasts_more_retries(self):
         self.trial("kafka 9 25 drop", FAIL, "9 failed requests in 3 min", "--outage", "5min")
 
@@ -83,6 +89,9 @@ class Jobs(Trials):
     def test_a_failed_job_gets_a_note(self):
         self.trial("table 3 5 park", PASS, "stays in jobs", fault=PROVIDER)
         self.trial("table 3 5 park", PASS, "stays in jobs", "--contract", "{}", fault=PROVIDER)
+
+    def test_a_failed_job_needs_no_status(self):
+        self.trial("table 3 5 skip", PASS, "parked in jobs", fault=PROVIDER)
 
     def test_a_job_that_is_marked_as_done_fails(self):
         self.trial("table 3 5 drop", FAIL, "retries run out after 3 failed requests", fault=PROVIDER)

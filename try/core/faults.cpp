@@ -354,7 +354,7 @@ constexpr std::array kFaultKinds{
               .words = {"long outage", "errors until the retries run out", " received an error ",
                         ", and for each retry during a long outage"},
               .stage = Stage::unreadable,
-              .workload = WorkloadKind::single,
+              .workload = WorkloadKind::pair,  // the next offset commit covers a record that was given up
               .moves = {Move::fail},
               .spread = Spread::dependency,
               .skipped_with = FaultAction::outage,

@@ -81,9 +81,10 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
     return Diagnosis{"Your consumer " + seen.text_of(Clue::no_start) + " after the fault."};
   if (seen.row.faults.size() == 1 && seen.makes(Move::kill) && seen.answer.source->has_queue &&
       is_silent_until_horizon(seen.row))
-    return Diagnosis{"The job stays in its queue, and the restarted worker never works on it.",
-                     "Look for what a killed process leaves behind, such as a lock file or a claim without "
-                     "an expiry."};
+    return Diagnosis{
+        "The job stays in its queue, and the restarted worker does not work on it within --horizon.",
+        "Look for what a killed process leaves behind, such as a lock file, or a claim that "
+        "expires later or never."};
   return std::nullopt;
 }
 
@@ -315,9 +316,11 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
         in_own_terms(seen.answer, "on_commit",
                      "Enqueue the job after the commit, or write it to an outbox in the same transaction.")};
   if (seen.shows(Clue::exhausted_retries))
-    return Diagnosis{"The retries run out after " + seen.text_of(Clue::exhausted_retries) +
-                         ", and the message is dropped.",
-                     advice_on_last_retry(seen.answer)};
+    return Diagnosis{
+        "The retries run out after " + seen.text_of(Clue::exhausted_retries) +
+            ", and the message is dropped.",
+        advice_on_last_retry(seen.answer) +
+            " If something that Ackboard cannot see keeps the message, add --skip \"long outage\"."};
   if (MaybeDiagnosis known = diagnosis_of_taken_job(seen)) return known;
   if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
     return diagnosis_of_stuck_payment(seen);

@@ -63,7 +63,6 @@ class Runner {
                                                 : given;
     if (const std::string error = account_error(payload, account); !error.empty()) loop_.refuse(error);
     further.relates = can_relate(payload, !has_queue && !events.second.empty(), account);
-    further.has_long_outage = has_queue && options.setting("cron").empty();
     further.may_reject_related = events.may_reject_related;
     further.may_ignore_related = events.may_ignore_related && account.empty();
     // Without a known format, no message is surely unreadable.

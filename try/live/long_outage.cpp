@@ -15,11 +15,12 @@ LongOutage::LongOutage(const TrialContext& context, Waiter& waiter) : TrialConte
   given_length_ = length;
 }
 
-void LongOutage::begin(Job& job, const ServiceError& error) {
+void LongOutage::begin(Job& job) {
   Run& run = recorder.run_of(job);
   job_ = &job;
-  error_ = &error;
   request_ = job.sights.back();
+  failed_operations_ = {request_.operation};
+  skipped_at_start_ = run.skipped;
   delivery_ = job.attempts;
   exits_ = run.exits;
   start_ = loop.now_with_skips();
@@ -35,23 +36,35 @@ bool LongOutage::has_left_consumer() const {
          (!source_of(options).consumer_redelivers && job_->attempts != delivery_);
 }
 
+// Only a skip shows that this consumer allows one.
+void LongOutage::lengthen_if_skipped() {
+  Run& run = recorder.run_of(*job_);
+  if (!given_length_ && run.skipped > skipped_at_start_ && run.outage.end == OutageEnd::gave_up)
+    run.outage.length = Timeouts::kSkippedOutage;
+}
+
 bool LongOutage::is_on_for(const Job& job) const {
   return &job == job_ && elapsed() < history.runs[job.run].outage.length && !has_left_consumer();
 }
 
 const ServiceError* LongOutage::error_for(const Job& job) {
   const Sight& request = job.sights.back();
-  if (&job != job_ || request.kind != request_.kind || request.queue.is_of_library ||
+  if (&job != job_ || is_unnamed_step(request.kind) || request.queue.is_of_library ||
       dependency_of(request) != dependency_of(request_))
     return nullptr;
   Run& run = recorder.run_of(job);
+  const ServiceError* const error =
+      point_of(request.kind, source_of(options)).error_of(ErrorKind::unavailable);
+  if (error == nullptr || !error->can_last) return nullptr;
+  lengthen_if_skipped();
   if (is_on_for(job)) {
+    failed_operations_.insert(request.operation);
     longest_pause_ = std::max(longest_pause_, elapsed() - run.outage.last_error);
     run.outage.last_error = elapsed();
     ++run.outage.errors;
-    return error_;
+    return error;
   }
-  if (request.operation == request_.operation && run.outage.end == OutageEnd::gave_up) {
+  if (failed_operations_.contains(request.operation) && run.outage.end == OutageEnd::gave_up) {
     run.outage.end = has_left_consumer() ? OutageEnd::returned : OutageEnd::outlasted;
     recorder.trace(run, "The outage is over.");
   }
@@ -76,12 +89,11 @@ Millis LongOutage::time_of_last_retry() const {
 
 Task<> LongOutage::await_retries(Run& run) {
   Patience wait = waiter_.patience(run);
-  const Elapsed skipped_before = run.skipped;
   while (loop.is_ok() && job_->run == run.index && !run.is_stuck && run.end == RunEnd::undecided &&
          run.outage.end == OutageEnd::gave_up && !has_left_consumer() && elapsed() < time_of_last_retry()) {
     co_await wait.step(Timeouts::kRelayPoll, time_of_last_retry());
-    // Only a skip shows that this consumer allows one.
-    if (!given_length_ && run.skipped > skipped_before) run.outage.length = Timeouts::kSkippedOutage;
+    lengthen_if_skipped();
+    if (waiter_.is_over_budget()) loop.fail(TrialEnd::budget_ended);
   }
   run.outage.awaits_retry = false;
   loop.notify();

@@ -89,7 +89,7 @@ void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
   connection.error = point_of(fault.moment.kind, kind_).error_of(kind.error);
   if (connection.error == nullptr) throw std::logic_error("the injection point does not have this error");
   announce(recorder.run_of(job), connection.error->trace);
-  if (kind.spread == Spread::dependency) outage_.begin(job, *connection.error);
+  if (kind.spread == Spread::dependency) outage_.begin(job);
   if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts)
     lasting_[job.id] = {connection.error,         kind.spread,
                         fault.moment.kind,        job.sights.back().operation,

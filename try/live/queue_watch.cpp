@@ -137,7 +137,7 @@ void QueueWatch::record_fate(Job& job) {
   job.in_queue = {};
   for (const QueueEntry& entry : entries_of(job)) {
     if (entry.library != nullptr) history.stores.queue_library = entry.library->name;
-    const bool is_left = entry.status == QueueEntry::Status::unusual && job.is_settled &&
+    const bool is_left = entry.library == nullptr && entry.is_open() && job.is_settled &&
                          recorder.run_of(job).outage.errors > 0;
     const QueueFate fate = entry.status == QueueEntry::Status::given_up || is_left ? QueueFate::given_up
                            : entry.is_open() && state_.is_taken(entry)             ? QueueFate::taken

@@ -262,7 +262,8 @@ Task<> Waiter::until_turn_of(const Job& job, ConsumerPointer consumer) {
     const ConsumerPointer busy =
         run.has_two_processes && supervisor_.current() ? supervisor_.current() : consumer;
     co_await until_idle(busy, blocked_window(), Timeouts::kLongIdleLimit, is_done);
-    if (consumer->is_dead || (!is_done() && run.moments.size() == before)) co_return;
+    if (consumer->is_dead || (!is_done() && run.moments.size() == before && !run.outage.awaits_retry))
+      co_return;
   }
   if (run.current() != nullptr && run.current() != &job) co_await between_jobs(*run.current(), job);
 }

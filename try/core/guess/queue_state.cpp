@@ -201,6 +201,7 @@ bool QueueState::is_side_row(const RowChange& row, const PoppedIds& ids) const {
   std::string id = cell_or_empty(row.after, row.after.contains("member") ? "member" : "key");
   id.erase(0, id.find_last_of(":.") + 1);
   return row.owner == 0 && !has_amount(row) && ids.contains(id) &&
+         role_of_place(row.place, {}, {}) != PlaceRole::business &&
          name_space_of(ids.at(id)) == name_space_of(row.place.name);
 }
 

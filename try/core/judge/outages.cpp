@@ -40,9 +40,11 @@ void describe_outages(const History& history, TrialAnswer& answer) {
   const Run* worst = nullptr;
   const auto rank = [](const Run& run) { return std::pair(run.outage.end, run.outage.length); };
   for (const Run& run : finished_runs(history)) {
-    if (run.outage.errors > 0 && (worst == nullptr || rank(run) < rank(*worst))) worst = &run;
+    // A request that the payment can do without is not retried.
+    const bool was_needed = run.outage.end != OutageEnd::gave_up || !run.jobs.front().parked_in.empty();
+    if (was_needed && (worst == nullptr || rank(run) < rank(*worst))) worst = &run;
     if (!run.jobs.front().parked_in.empty())
-      answer.notes.push_back("In \"" + run.name(*answer.source) + "\", the retries ran out after " +
+      answer.notes.push_back("In \"" + run.name(*answer.source) + "\", your consumer gave up after " +
                              exhausted_retries(run) + ". The message stays in " + run.jobs.front().parked_in +
                              " until you replay it.");
   }
@@ -54,8 +56,8 @@ void describe_outages(const History& history, TrialAnswer& answer) {
   } else if (worst->outage.end == OutageEnd::returned) {
     answer.recovery += "In an outage of up to " + length + ", the message went back to its queue.";
   } else {
-    answer.recovery += "In an outage of " + length + ", the retries ran out" +
-                       (worst->jobs.front().parked_in.empty() ? "." : " and the message was parked.");
+    answer.recovery +=
+        "In an outage of " + length + ", the message was parked in " + worst->jobs.front().parked_in + ".";
   }
 }
 

@@ -49,6 +49,7 @@ class EnqueueSource : public Source, private SourceContext {
  public:
   explicit EnqueueSource(const SourceContext& context)
       : SourceContext(context), queue_(context), last_resort_(context) {
+    traits.further.has_long_outage = true;
     traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
   }
 

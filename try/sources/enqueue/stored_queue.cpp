@@ -83,16 +83,20 @@ std::string StoredQueue::hint() const {
 
 bool StoredQueue::is_open(const Job& job) {
   const QueueEntries entries = watch_.entries_of(job);
-  const Run& run = recorder.run_of(job);
+  Run& run = recorder.run_of(job);
   if (first_queue_.empty() && !entries.empty()) first_queue_ = entries.front().queue;  // a pop had hidden it
   // A dead letter counts only if a worker takes it soon.
   const bool is_dead =
       has_entry_with(entries, QueueEntry::Status::given_up) &&
       loop.now_with_skips() - given_up_at_.try_emplace(job.id, loop.now_with_skips()).first->second >
           Timeouts::kLateEffect;
+  // After its last retry, a job may stay with another status, or only with its count of attempts.
+  const bool is_exhausted = !exhausted_retries(run).empty() && !run.outage.awaits_retry && job.number == 1;
+  if (is_exhausted && run.outage.errors > 1 && outwaited_.contains(job.id) &&
+      history.stores.queue_libraries.empty())
+    return false;
+  const bool is_parked = is_exhausted && !waiter.patience(run).skips() && watch_.due_later(job).empty();
   // Only an interrupted job can wait for a retry. Another may end in a state such as "duplicate".
-  const bool is_parked =
-      !exhausted_retries(run).empty() && !run.outage.awaits_retry && watch_.due_later(job).empty();
   const bool may_retry = job.can_succeed() && !is_parked && !outwaited_.contains(job.id) &&
                          !std::ranges::all_of(run.faults, is_extra, &TrialFault::action);
   return std::ranges::any_of(entries, [&](const QueueEntry& entry) {

@@ -43,6 +43,7 @@ class KafkaSource : public Source, private SourceContext {
  public:
   explicit KafkaSource(const SourceContext& context)
       : SourceContext(context), broker_(context), proxy_(context, broker_) {
+    traits.further.has_long_outage = true;
     traits.further.republishes = traits.further.repeats_in_batch = traits.further.commits_on_timer = true;
     traits.further.overtakes = traits.further.batches = traits.further.sends_unreadable = true;
     for (const std::string& error : {kafka::Topics(options).error, message_option_error(options, {"key"}),

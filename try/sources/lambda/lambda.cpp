@@ -36,6 +36,7 @@ constexpr Millis kAsynchronousRetry{60'000};
 class LambdaSource : public Source, private SourceContext {
  public:
   explicit LambdaSource(const SourceContext& context) : SourceContext(context), api_(context) {
+    traits.further.has_long_outage = api_.trigger.retrier != Retrier::caller;
     traits.further.republishes = traits.further.overtakes = true;
     traits.further.sends_rivals = true;
     traits.further.renames_duplicates = api_.trigger.retrier != Retrier::caller;

@@ -54,6 +54,7 @@ class RabbitMqSource : public Source, private SourceContext {
  public:
   explicit RabbitMqSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
+    traits.further.has_long_outage = true;
     traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
     traits.further.sends_rivals = traits.further.sends_unreadable = true;
     traits.further.renames_duplicates = is_celery_task(options.setting("payload"));

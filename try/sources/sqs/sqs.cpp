@@ -24,6 +24,7 @@ class SqsSource : public Source, private SourceContext {
  public:
   explicit SqsSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
+    traits.further.has_long_outage = true;
     traits.further.overtakes = traits.further.batches = traits.further.sends_unreadable = true;
     // A FIFO queue drops a publisher's duplicate, and delivers the messages of one payment in turn.
     traits.further.republishes = traits.further.renames_duplicates = traits.further.sends_rivals =
@@ -139,7 +140,8 @@ class SqsSource : public Source, private SourceContext {
 
   // Whether the consumer has done nothing for a while but wait for another message.
   Task<bool> has_left_messages(const Run& run, ConsumerPointer consumer) {
-    const bool is_held_up = run.is_stalled || (!run.is_serial() && run.hits < run.faults.size());
+    const bool is_held_up =
+        run.is_stalled || run.outage.awaits_retry || (!run.is_serial() && run.hits < run.faults.size());
     if (run.is_baseline() || is_held_up || !proxy_.is_polled_by(*consumer)) co_return false;
     const std::size_t before = run.progress();
     const Condition goes_on = [&] {

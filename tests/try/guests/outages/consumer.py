@@ -1,6 +1,7 @@
-"""Usage: consumer.py kafka|rabbitmq|table ATTEMPTS PAUSE drop|park|requeue|exit
+"""Usage: consumer.py kafka|rabbitmq|table ATTEMPTS PAUSE drop|park|requeue|exit|skip|log
 
 Charges and books each payment. It makes ATTEMPTS attempts, PAUSE seconds apart, and then does what the last word says.
+With `skip` it only goes on, and with `log` it parks the record in a topic that it reads too.
 """
 import contextlib
 import json
@@ -49,12 +50,15 @@ def kafka():
     from confluent_kafka import Consumer, Producer
     server = {"bootstrap.servers": os.environ["KAFKA_BROKERS"]}
     consumer, producer = Consumer({**server, "group.id": "shop", "enable.auto.commit": False}), Producer(server)
-    consumer.subscribe(["payments"])
+    consumer.subscribe(["payments", "payments-dlt"] if LAST_RESORT == "log" else ["payments"])
     while True:
         record = consumer.poll(1)
         if record is None or record.error():
             continue
-        if not succeeds(record.value(), time.sleep) and LAST_RESORT == "park":
+        is_done = record.topic() != "payments" or succeeds(record.value(), time.sleep)
+        if not is_done and LAST_RESORT == "skip":
+            continue
+        if not is_done and LAST_RESORT in ("park", "log"):
             producer.produce("payments-dlt", record.value())
             producer.flush()
         consumer.commit(record, asynchronous=False)
@@ -79,10 +83,11 @@ def table():
         time.sleep(1)
         for job, payment, attempts in sql(
                 "update jobs set attempts = attempts + 1, due = now() + %s * interval '1 s' "
-                "where status = 'new' and due <= now() returning id, payment, attempts", PAUSE):
+                "where status = 'new' and due <= now() and attempts < %s returning id, payment, attempts",
+                PAUSE, ATTEMPTS):
             if attempt(payment) or (attempts >= ATTEMPTS and LAST_RESORT == "drop"):
                 sql("update jobs set status = 'done' where id = %s", job)
-            elif attempts >= ATTEMPTS:
+            elif attempts >= ATTEMPTS and LAST_RESORT == "park":
                 sql("update jobs set status = 'failed' where id = %s", job)
 
 
