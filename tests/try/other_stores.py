@@ -134,7 +134,7 @@ class Aws(Trials):
 
     def test_a_missing_table_is_named(self):
         self.store = [*self.store[:2], "--env", "SHOP_REGION=eu-west-2"]
-        self.endpoint(ERROR, "ResourceNotFoundException, for UpdateItem wallets", "addsAgain")
+        self.endpoint(ERROR, "UpdateItem wallets .* -> ResourceNotFoundException", "addsAgain")
 
 
 class Mongo(Trials):
