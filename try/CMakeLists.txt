@@ -2,7 +2,7 @@
 ackboard_library(try EXCEPT process/clock/preload/*.cpp
                  LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers SQLite::SQLite3
                  OPTIMIZE $<$<CONFIG:Release>:-Og>)
-target_link_libraries(ackboard_try PRIVATE ${ackboard_codecs})
+target_link_libraries(ackboard_try PRIVATE ${ackboard_codecs} yaml::yaml)
 # Many indices depend on what a consumer does. One that is out of range must abort, not decide a verdict.
 target_compile_definitions(ackboard_try PRIVATE _GLIBCXX_ASSERTIONS)
 target_include_directories(ackboard_try SYSTEM PRIVATE ${ackboard_codec_headers})

@@ -13,6 +13,7 @@
 #include "try/process/external.hpp"
 #include "try/process/free_port.hpp"
 #include "try/process/preloads.hpp"
+#include "try/process/spring/spring_variables.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -70,11 +71,17 @@ ConsumerPointer Supervisor::start(Run& run) {
   variables["PORT"] = consumer->placeholders["{port}"] = std::to_string(consumer->port);
   variables["WEBHOOK_SECRET"] = variables["STRIPE_WEBHOOK_SECRET"] = options.setting("secret");
   variables["PYTHONUNBUFFERED"] = "1";  // otherwise its output dies with it
+  // The JVM's optimizing compiler only slows down a short life. A container keeps the options of its image.
+  if (options.setting("start").empty()) consumer->prefixes["JAVA_TOOL_OPTIONS"] += "-XX:TieredStopAtLevel=1 ";
+  SpringLaunch spring{variables, consumer->placeholders, {}, !std::ranges::all_of(all_, &Consumer::is_dead)};
   for (const auto& [name, given] : options.environment) {
     std::string& value = variables[name] = given;
     for (const auto& [placeholder, address] : consumer->placeholders)
       boost::replace_all(value, placeholder, address);
+    spring.given[name] = value;
   }
+  for (const auto& [name, value] : spring_variables(spring_documents_, spring, options))
+    variables[name] = value;
   before_launch(*consumer);
   apply_prefixes(*consumer);
   Launch command = program_;

@@ -8,6 +8,7 @@
 #include "try/process/environment.hpp"
 #include "try/process/output_capture.hpp"
 #include "try/process/processes.hpp"
+#include "try/process/spring/config_files.hpp"
 
 namespace ackboard::trial {
 
@@ -90,6 +91,7 @@ class Supervisor : private TrialContext {
   std::unique_ptr<OutputCapture> output_ = std::make_unique<OutputCapture>(loop);
   std::optional<std::string> output_at_first_exit_;  // in the fault-free run; a restart would repeat it
   Launch program_{options.command, {}, output_->descriptor()};
+  std::vector<SpringDocument> spring_documents_ = spring_documents(options);
   std::vector<ConsumerPointer> all_;
   ConsumerPointer current_;
   std::vector<EffectCommand> effect_commands_ = effect_commands(options);

@@ -93,6 +93,15 @@ bool is_plain_setting(const std::string& name, const std::string& value) {
          (is_short_name && boost::contains(kChoices, " " + upper.substr(upper.rfind('_') + 1) + " "));
 }
 
+// The text before a port's placeholder: "127.0.0.1:" or "jdbc:postgresql://localhost:".
+bool is_local_address(const std::string& part) {
+  const std::size_t slashes = part.find("://");
+  const std::string scheme = slashes == std::string::npos ? "" : part.substr(0, slashes + 3),
+                    host = part.substr(scheme.size());
+  return (host == "127.0.0.1:" || host == "localhost:") &&
+         boost::all(scheme, boost::is_lower() || boost::is_any_of(":/+"));
+}
+
 bool may_name_secret(const std::string& name) {
   return std::ranges::any_of(std::array{"secret", "pass", "pw", "token", "key", "auth", "pin"},
                              [&](const char* word) { return boost::icontains(name, word); });
@@ -191,7 +200,8 @@ void Secrets::add_variable(const std::string& name, const std::string& value) {
   if (value.size() >= (is_named_so ? kShortestNamedSecret : kShortestSecret))
     add({name, value}, parts.size() == 1 ? widest : Text::quoted);
   for (const std::string& part : parts) {
-    if (part.size() >= kShortestSecret) add({name, part}, widest);
+    if (part.size() >= kShortestSecret && (parts.size() == 1 || !is_local_address(part)))
+      add({name, part}, widest);
   }
   add_credentials(credentials_in(value));
 }
