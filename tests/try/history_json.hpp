@@ -66,10 +66,11 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinatio
                                                 sights)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child,
                                                 sends_second_event, sends_older_event, republishes,
-                                                redelivers, overtakes, batches, relates, shifts_clock,
-                                                sends_rivals, sends_unreadable, repeats_in_batch,
-                                                sends_siblings, may_reject_related, may_ignore_related,
-                                                deadlocks, sequence_length, sums_sequence, runs_again)
+                                                redelivers, overtakes, batches, rebalances, relates,
+                                                shifts_clock, sends_rivals, sends_unreadable,
+                                                repeats_in_batch, sends_siblings, may_reject_related,
+                                                may_ignore_related, deadlocks, sequence_length, sums_sequence,
+                                                runs_again)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,

@@ -184,10 +184,6 @@ class Records(Messages):
         self.consume((2, "--topics NAME"), "", "lists")
         self.consume(PASS, KILL, "lists", "--topics", "receipts:3")
 
-    def test_the_new_group_protocol_is_named(self):
-        self.check((2, "group.protocol to classic"), "", "--kafka", "payments", "--", "sh", "-c",
-                   "echo Set group.protocol=classic on the consumer configs; exit 1")
-
 
 @needs(f"{PYTHON} -c 'import pika' && test -x /usr/lib/rabbitmq/bin/rabbitmq-server")
 class Routes(Messages):

@@ -71,13 +71,40 @@ class Kafka(Trials):
         client = ("import os, socket, sys, time; s = socket.create_connection(os.environ['KAFKA_BROKERS'].split(':'));"
                   "s.send(bytes.fromhex(sys.argv[1])); time.sleep(60)")
         for message, request in {"version 13 of the Kafka request": "0000000a 0001 000d 00000001 ffff",
+                                 "uses a share group": "0000000a 004c 0001 00000001 ffff",
                                  "uses SASL": "0000000a 0011 0001 00000001 ffff",
                                  "cannot read a Kafka request": "0000000e 0003 0001 00000001 ffff 7fffffff",
                                  "If it uses TLS": "16030102 00"}.items():
             self.check((2, message), "", "--kafka", "payments", "--", PYTHON, "-c", client, request)
 
 
+def groups(*traits):
+    return "--kafka", "payments", "--", PYTHON, "kafka_groups.py", *traits
+
+
+@needs(f"{PYTHON} -c 'import confluent_kafka'")
+class KafkaGroups(Trials):
+    def test_the_record_of_a_fenced_producer_is_not_read(self):
+        self.check(PASS, "twin before the transaction commit", *groups("transactions", "no-key"))
+
+    def test_each_group_has_its_own_offset(self):
+        self.check(PASS, "kill before the 2nd charge", *groups("two-groups", "no-key"))
+
+    def test_a_failed_commit_must_not_drop_the_rest_of_a_poll(self):
+        self.check((1, "payment 2 never charged"), "rebalance timeout before the charge", *groups("remembers-position"))
+
+
 class KafkaClients(Trials):
+    def test_transactions(self):
+        fault = "kill before the transaction commit"
+        self.check(TWICE, fault, *groups("transactions", "no-key", "isolation.level=read_uncommitted"))
+        self.check(LOST, fault, *groups("transactions", "offset-outside"))
+        self.check(PASS, "", "--quick", *groups("transactions"))
+
+    def test_two_groups(self):
+        self.check((1, "/v1/transfers"), "fail before the 2nd charge", *groups("two-groups", "payouts-skips"))
+        self.check(PASS, "", *groups("two-groups", "partition.assignment.strategy=cooperative-sticky"))
+
     def test_confluent_kafka(self):
         self.check(PASS, "", *confluent("forwards"))
         self.check((1, "never published"), "fail at the publish", *confluent("forwards", "ignores-reports"))

@@ -24,6 +24,14 @@ enum class Move : std::uint8_t {
   terminate,
   outlast_commit_timer,
   shift_clock,
+  rebalance,
+};
+
+// What a rebalance does to the partitions of the paused process.
+enum class Ownership : std::uint8_t {
+  kept,
+  revoked,  // the process is asked to give them up
+  lost,     // its membership expires
 };
 
 // The requests that get an error besides the one at the injection point.
@@ -63,6 +71,7 @@ struct FaultKind {
   Spread spread = Spread::none;
   Form rival = Form::usual;  // unless an order names it
   Processes processes = Processes::one;
+  Ownership ownership = Ownership::kept;
   bool hits_first_point_only = false;
   std::optional<FaultAction> reference{};     // its run shows the right end state
   std::optional<FaultAction> points_from{};   // the first wave of its run has the points

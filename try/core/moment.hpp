@@ -46,6 +46,7 @@ enum class MomentKind : std::uint8_t {
   // Reads that name no payment, at the database and at the provider.
   unnamed_read,
   unnamed_lookup,
+  broker_commit,  // the consumer asks its broker to commit a transaction with published messages
 };
 
 inline bool is_sqlite_write(MomentKind kind) {
@@ -125,6 +126,9 @@ enum class FaultAction : std::uint8_t {
   backlog_fail,
   backlog_twin,
   long_outage,
+  rebalance,
+  rebalance_away,
+  rebalance_timeout,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -197,6 +201,7 @@ struct FurtherFaults {
   bool redelivers = true;           // false with auto-ack, where a broker has no second copy to deliver
   bool overtakes = false, sends_rivals = false;  // the source implements overtake(), and send_rival()
   bool batches = false;
+  bool rebalances = false;  // the consumer is a member of a group, and the source implements rebalance()
   bool repeats_in_batch = false;  // a batch can have two messages for one payment
   bool races_within = true;       // another job can reach a paused process
   bool gets_sigterm = true, has_long_outage = false;

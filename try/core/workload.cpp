@@ -79,6 +79,8 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view
       return sequence_in_order(kind, order);
     case WorkloadKind::batch:
       return {{together(4)}, 4};
+    case WorkloadKind::long_batch:
+      return {{together(5)}, 5};
     case WorkloadKind::duplicate_in_batch:
       return {.waves = {in_turn(1), Wave{{{2}, {1}, {3}}, true}}, .job_count = 3, .unusual_wave = 1};
     case WorkloadKind::twice_in_batch:

@@ -107,6 +107,7 @@ enum class WorkloadKind : std::uint8_t {
   listed,         // the sequence of --sequence
   second_run,
   backlog,
+  long_batch,
 };
 
 // `payments` is the number of payments in the fault-free run. A sequence has several messages for one

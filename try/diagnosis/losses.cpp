@@ -145,6 +145,12 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.row.faults.size() > 1 && seen.row.was_redelivered)
     return {"The payment is given up when its redelivery gets an error.",
             "Keep retrying, with a delay, for as long as the error may pass."};
+  const auto precedes_error = [&](std::uint32_t job) { return job < seen.row.faults.front().moment.job; };
+  if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped) &&
+      std::ranges::any_of(seen.row.broken_jobs, precedes_error))
+    return {"An error in a batch acknowledges an earlier message whose work is unfinished.",
+            "Report a failure at one position of a batch only if the work of all earlier messages is "
+            "committed. Otherwise fail the whole batch."};
   if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped))
     return {"A failed message is acknowledged with the rest of its batch.", retry};
   const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
@@ -347,6 +353,10 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
     return Diagnosis{"The payment is dropped after its last retry.", advice_on_last_retry(seen.answer)};
   const bool came_again =
       (seen.row.was_redelivered && !(is_error && seen.shows(Clue::fault_in_last_delivery))) || is_resent;
+  if (last.makes(Move::rebalance) && !came_again)
+    return Diagnosis{"A rebalance drops fetched records, and a commit then covers them.",
+                     "After a failed commit, finish the rest of the poll or seek back, because a partition "
+                     "that stays is not rewound. At a revocation, commit only the records that are done."};
   if (last.makes(Move::terminate) && !came_again)
     return Diagnosis{"The shutdown acknowledges or drops unfinished work.",
                      "On SIGTERM, stop taking messages and finish those in progress, or exit without "

@@ -47,7 +47,7 @@ struct Symptom {
   // Whether something interrupted a delivery. Otherwise the messages and their order did the harm.
   [[nodiscard]] bool was_interrupted() const {
     return makes(Move::kill) || makes(Move::kill_child) || makes(Move::cut) || makes(Move::fail) ||
-           makes(Move::terminate) || makes(Move::delay);
+           makes(Move::terminate) || makes(Move::delay) || makes(Move::rebalance);
   }
 
   [[nodiscard]] bool is_duplicate() const {

@@ -84,7 +84,7 @@ bool starts_at_late_point(const History& history, const Run& run) {
 // Other runs keep their waves: the next message must be there to overtake a payment, to meet a shutdown, or
 // to cover a skipped message with its acknowledgment.
 void LateRows::pace(Run& run) const {
-  if (!is_paced_ || run.has_race() || run.makes(Move::terminate)) return;
+  if (!is_paced_ || run.has_race() || run.makes(Move::terminate) || run.makes(Move::rebalance)) return;
   if (!run.is_baseline() && !starts_at_late_point(history, run)) return;
   const std::vector<Wave> waves = std::exchange(run.waves, {});
   const Wave& unusual = waves.at(run.unusual_wave);

@@ -407,11 +407,11 @@ class Runner {
   [[nodiscard]] bool may_keep_process(const Run& run) const {
     const Traits& traits = history_.traits;
     // A new connection may be set up by other code than the first one.
-    const bool has_reconnected =
-        run.exits == 0 && std::ranges::any_of(run.faults, [&](const TrialFault& each) {
-          return kind_of(each.action).makes(Move::cut) && run.is_serial() &&
-                 !sight_at(run, each.moment).queue.is_of_library;
-        });
+    const bool has_reconnected = source_->consumer_reconnects() && run.exits == 0 &&
+                                 std::ranges::any_of(run.faults, [&](const TrialFault& each) {
+                                   return kind_of(each.action).makes(Move::cut) && run.is_serial() &&
+                                          !sight_at(run, each.moment).queue.is_of_library;
+                                 });
     if (!source_->can_keep_processes() ||
         (source_of(options_).has_queue &&
          ((has_reconnected && !source_->invokes_processes()) || may_depend_on_process_age(history_))))
@@ -459,6 +459,9 @@ class Runner {
     if (!run.is_next_day) supervisor_.skip_shim(*last);
     const bool is_scheduled = source_of(options_).is_scheduled;
     if (!is_scheduled) check_clock(run, *last);
+    const auto is_jvm = [](pid_t each) { return process_name(each) == "java"; };
+    if (run.is_baseline() && std::ranges::any_of(processes_of(last->group), is_jvm))
+      history_.traits.gaps.emplace("a Java Error, such as OutOfMemoryError, which no fault raises");
     is_start_overdue_ = last->start.is_overdue;
     for (const auto& service : services_) {
       if (run.is_baseline() && (is_scheduled || !last->is_dead)) service->inspect(*last);

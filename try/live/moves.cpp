@@ -77,6 +77,10 @@ Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPoint
       announce(run, "Ackboard pauses this step, as if it were slow.");
       co_await source_->until_commit_timer(job);
       break;
+    case Move::rebalance:
+      announce(run, "Ackboard pauses this step and begins a rebalance of your consumer's group.");
+      co_await source_->rebalance(consumer, kind_of(fault.action).ownership);
+      break;
     case Move::shift_clock:
       run.is_next_day = true;
       break;

@@ -51,11 +51,15 @@ class Source {
   virtual void deliver_others(Job& /*job*/, const ConsumerPointer& /*consumer*/) {}
   // Returns when a timer of the client library has acknowledged the paused job, or would have.
   virtual Task<> until_commit_timer(Job& /*job*/) { co_return; }
+  // Begins a rebalance of the paused process's groups, and returns when the process may have heard of it.
+  virtual Task<> rebalance(ConsumerPointer /*paused*/, Ownership /*ownership*/) { co_return; }
   // Ends the redeliveries of a stuck run, so that the consumer can go idle.
   virtual Task<> stop_deliveries() { co_return; }
   // Whether a run can take over the processes of the run before, provided that one has left no message
   // behind.
   [[nodiscard]] virtual bool can_keep_processes() const { return false; }
+  // Whether the consumer's own code sets up its connection to the queue again after a reset.
+  [[nodiscard]] virtual bool consumer_reconnects() const { return true; }
   virtual Task<bool> is_clean_after(const Run& /*run*/) { co_return true; }
   // Whether a process of a queue gets only what the source hands it, so that a second one can stay between
   // runs.

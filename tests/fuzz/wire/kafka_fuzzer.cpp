@@ -21,10 +21,15 @@ void check_batch(std::string_view bytes) {
                    "a record survives encoding");
 }
 
-void check_layout(std::string_view layout, int version, std::string_view bytes) {
+// A flexible version loses its tagged fields.
+void check_layout(std::string_view layout, int version, std::string_view bytes, bool is_flexible) {
   std::string_view rest = bytes;
-  const std::string again = kafka::encode(layout, version, kafka::decode(layout, version, rest));
-  require_property(again.size() + rest.size() == bytes.size(), "a message keeps its size");
+  const std::string again =
+      kafka::encode(layout, version, kafka::decode(layout, version, rest, is_flexible), is_flexible);
+  require_property(is_flexible || again.size() + rest.size() == bytes.size(), "a message keeps its size");
+  rest = again;
+  kafka::decode(layout, version, rest, is_flexible);
+  require_property(rest.empty(), "an encoded message is read whole");
 }
 
 }  // namespace
@@ -38,7 +43,8 @@ void fuzz_wire(std::string_view bytes) {
   try {
     if (part == 0) check_framing(bytes);
     if (part == 1) check_batch(bytes);
-    if (part > 1) check_layout(part == 2 ? api.request : api.response, version, bytes);
+    if (part > 1)
+      check_layout(part == 2 ? api.request : api.response, version, bytes, api.is_flexible(version));
   } catch (const kafka::Malformed&) {
     return;  // the proxy reports it
   }

@@ -94,6 +94,7 @@ bool Choices::can_send(WorkloadKind workload) const {
     case WorkloadKind::backlog:
       return can_.runs_again && history.traits.charges_name_jobs;
     case WorkloadKind::batch:
+    case WorkloadKind::long_batch:
       return batches;
     case WorkloadKind::duplicate_in_batch:
       return batches && can_.republishes;
@@ -176,6 +177,8 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
       // After a SQLite commit, the signal would make the paused system call fail.
       return can_.gets_sigterm &&
              (can_pause_at(at) || (at.faults >= PointFaults::kill && at.kind != MomentKind::written));
+    case Move::rebalance:
+      return can_.rebalances && can_pause_at(at);
     case Move::outlast_commit_timer:
       return at.faults >= PointFaults::duplicate && can_.commits_on_timer;
     case Move::shift_clock:

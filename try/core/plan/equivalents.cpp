@@ -20,7 +20,8 @@ TableNames tables_in(const std::string& statement, const TableNames& tables) {
 
 // A kill before the next event cannot stop these requests, and no later event confirms them.
 bool is_unconfirmed_write(MomentKind kind) {
-  return kind == MomentKind::published || kind == MomentKind::batch_entry;
+  return kind == MomentKind::published || kind == MomentKind::batch_entry ||
+         kind == MomentKind::broker_commit;
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/live/referee.hpp"
 #include "try/sources/kafka/kafka_proxy.hpp"
+#include "try/sources/kafka/rebalance.hpp"
 #include "try/sources/kafka/record_batch.hpp"
 #include "try/sources/kafka/topics.hpp"
 #include "try/sources/message/properties.hpp"
@@ -33,11 +34,19 @@ constexpr std::array kKafkaPoints{
                    "after it produced a record for {} but before Kafka received it",
                    "Your consumer produces a record for {}", "record for {}", false, kProduceErrors,
                    "when it produced a record for {}"},
+    InjectionPoint{MomentKind::broker_commit, PointFaults::duplicate, "before the transaction commit",
+                   "after it committed its Kafka transaction for {} but before Kafka received the commit",
+                   "Your consumer commits its Kafka transaction for {}", "commit transaction of {}"},
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the offset commit",
                    "after it committed the offset of {} but before Kafka received the commit",
                    "Your consumer commits the offset of {}", "commit {}"},
     InjectionPoint{MomentKind::settled, PointFaults::kill, "after the offset commit",
                    "right after it committed the offset of {}"}};
+
+// Each group that reads a record has an entry for it.
+bool has_several_records(const std::vector<LogEntry*>& open) {
+  return open.front()->number != open.back()->number;
+}
 
 class KafkaSource : public Source, private SourceContext {
  public:
@@ -68,15 +77,30 @@ class KafkaSource : public Source, private SourceContext {
 
   Task<> open(Run& run) override {
     second_ = nullptr;
+    if (run.is_reused) co_await until_balanced(run);
     if (run.has_two_processes && can_share_) co_await share_partitions(run);
     co_await until_fetching(run);
+    if (!run.is_stuck) co_await until_balanced(run);
+  }
+
+  [[nodiscard]] bool can_keep_processes() const override { return true; }
+  [[nodiscard]] bool consumer_reconnects() const override { return false; }
+  Task<bool> is_clean_after(const Run& run) override {
+    co_return proxy_.log_of(run).uncommitted().empty() && !proxy_.transactions.is_any_open() &&
+        !rebalance_.is_running() && run.target_role != JobRole::declined;
+  }
+
+  Task<> rebalance(ConsumerPointer paused, Ownership ownership) override {
+    return rebalance_.begin(paused, ownership);
   }
 
   Task<> send(Run& run, const Wave& wave) override {
-    const std::vector<std::vector<Message>> groups = groups_of(wave);
+    const std::vector<std::vector<Message>> groups =
+        run.makes(Move::rebalance) ? kafka::Rebalance::batches_of(wave) : groups_of(wave);
     for (const std::vector<Message>& group : groups) co_await produce(run, group);
     co_await until_consumed(run);
     if (run.is_baseline() && !run.is_stuck) co_await loop.sleep(kFirstProduce);
+    if (run.is_baseline()) is_balanced(run);  // counts a group that came late
   }
 
   // The first process loses its membership and keeps working, as when it exceeds max.poll.interval.ms.
@@ -113,8 +137,7 @@ class KafkaSource : public Source, private SourceContext {
       return "If it produces to another topic, create that topic with --topics NAME." +
              (run.exits > 0 ? "" : " " + std::string(kCommitHint));
     if (run.exits > 0 || !proxy_.other_topic.empty()) return "";
-    if (run.jobs.front().attempts == 0)
-      return "Ackboard needs a client without TLS or SASL, with the classic group protocol.";
+    if (run.jobs.front().attempts == 0) return "Ackboard needs a client without TLS or SASL.";
     return kCommitHint;
   }
 
@@ -138,40 +161,71 @@ class KafkaSource : public Source, private SourceContext {
     const std::string batch = batch_of(run, messages);
     const kafka::PartitionName target =
         second_ && jobs.front()->number == 2 ? second_partition_ : proxy_.input;
-    const Fields result = co_await proxy_.log_of(run).append(target, batch, jobs, false);
+    const std::shared_ptr<kafka::Transaction> no_transaction;
+    const Fields result = co_await proxy_.log_of(run).append(target, batch, jobs, false, no_transaction);
     if (kafka::number_at(result, "error") != 0)
       loop.refuse("the broker rejects a record for " + proxy_.input.first + " (Kafka error " +
                   text_at(result, "error") + ")");
   }
 
-  // Starts two members of the group, and waits until each fetches a partition of its own.
+  // The process that fetches the partition for its first group, or null.
+  static ConsumerPointer fetcher_of(const kafka::Partition& partition) {
+    const auto found = std::ranges::find(partition.cursors, true, &kafka::Cursor::is_awaited);
+    return found == partition.cursors.end() || !found->fetcher || found->fetcher->is_dead ? nullptr
+                                                                                          : found->fetcher;
+  }
+
+  // Whether no group rebalances, and each fetches the payments. A fetch from before a rebalance says nothing
+  // about who has the partition now, so it is forgotten.
+  bool is_balanced(const Run& run) {
+    const bool is_assigned = !traits.further.rebalances ||
+                             proxy_.coordinator.have_all_reached(kafka::Coordinator::Phase::assigned);
+    std::size_t fetching = 0;
+    for (auto& [name, partition] : proxy_.log_of(run).partitions) {
+      for (kafka::Cursor& cursor : partition.cursors) {
+        if (!is_assigned) cursor.fetcher = nullptr;
+        if (name == proxy_.input && cursor.is_awaited && cursor.fetcher && !cursor.fetcher->is_dead)
+          ++fetching;
+      }
+    }
+    if (run.is_baseline()) group_count_ = std::max(group_count_, fetching);
+    return fetching >= group_count_;
+  }
+
+  // A rebalance or a late group during a run would be a fault that nobody has planned.
+  Task<> until_balanced(const Run& run) {
+    const ConsumerPointer consumer = supervisor.current();
+    const Condition is_over = [&] { return is_balanced(run); };
+    if (run.is_baseline()) co_await loop.sleep(Timeouts::kRetryTimer);  // the number of groups is unknown
+    co_await waiter.until_started(consumer, Timeouts::kResponse, is_over);
+    if (!is_balanced(run)) co_return;
+    // A group ID that only an ended process had does not return.
+    for (kafka::Cursor& each : proxy_.log_of(run).partitions.at(proxy_.input).cursors)
+      each.is_awaited = each.is_awaited && each.fetcher && !each.fetcher->is_dead;
+  }
+
+  // Runs two members of the group, and waits until each fetches a partition of its own.
   Task<> share_partitions(Run& run) {
-    auto& partitions = proxy_.log_of(run).partitions;
-    co_await supervisor.running(run);
-    const ConsumerPointer started = supervisor.start(run);
+    const auto& partitions = proxy_.log_of(run).partitions;
+    const ConsumerPointer current = co_await supervisor.running(run);
+    ConsumerPointer started;
+    for (const ConsumerPointer& each : supervisor.all()) {
+      if (each != current && !each->is_dead && !each->is_retired) started = each;
+    }
+    if (!started) started = supervisor.start(run);
     StartDeadline deadline(loop.now(), Timeouts::kSubscribe + 2 * traits.longest_start);
     const Condition is_busy = [&] { return activity_of(started->group).is_running; };
-    for (bool has_rebalanced = false;
-         started && !started->is_dead && !deadline.has_passed(loop.now(), is_busy);) {
-      co_await loop.sleep(Timeouts::kPoll);
-      if (!has_rebalanced) {
-        has_rebalanced =
-            std::ranges::any_of(partitions, [&](const auto& each) { return each.second.fetcher == started; });
-        // A fetch from before a rebalance says nothing about who has the partition now.
-        for (auto& each : partitions) {
-          if (each.second.fetcher != started) each.second.fetcher = nullptr;
-        }
-      }
-      const ConsumerPointer first =
-          partitions.contains(proxy_.input) ? partitions.at(proxy_.input).fetcher : nullptr;
+    while (started && !started->is_dead && !deadline.has_passed(loop.now(), is_busy)) {
+      const ConsumerPointer first = is_balanced(run) ? fetcher_of(partitions.at(proxy_.input)) : nullptr;
       for (const auto& [name, partition] : partitions) {
-        if (!first || !partition.fetcher || partition.fetcher == first || name.first != proxy_.input.first)
-          continue;
+        const ConsumerPointer other = fetcher_of(partition);
+        if (!first || !other || other == first || name.first != proxy_.input.first) continue;
         supervisor.set_current(first);
-        second_ = partition.fetcher;
+        second_ = other;
         second_partition_ = name;
         co_return;
       }
+      co_await loop.changed();
     }
     can_share_ = false;
     if (started && !started->is_dead)
@@ -183,17 +237,13 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   [[nodiscard]] ConsumerPointer owner_of(const LogEntry& entry, const ConsumerPointer& current) const {
-    return second_ && !second_->is_dead && entry.partition->fetcher == second_ ? second_ : current;
+    return second_ && !second_->is_dead && entry.cursor->fetcher == second_ ? second_ : current;
   }
 
   Task<> until_fetching(Run& run) {
     Referee referee(*this, run);
     const ConsumerPointer consumer = co_await referee.until_subscribed(&proxy_.other_topic);
     if (consumer) co_return;
-    // Java's client sends nothing when it finds that its protocol is not offered, but it names the setting.
-    if (const std::string output = supervisor.last_output();
-        run.exits > 0 && output.find("group.protocol=classic") != output.npos)
-      loop.fail(TrialEnd::bad_input, "set your consumer's group.protocol to classic for the trial", output);
     const std::string& other = proxy_.other_topic;
     if (run.trouble.empty())
       run.trouble = other.empty() ? "it never fetched from the broker at KAFKA_BOOTSTRAP_SERVERS"
@@ -218,7 +268,8 @@ class KafkaSource : public Source, private SourceContext {
       return waiter.patience(run).limit(std::max(Timeouts::kLease, options.wait));
     const bool lacks_work = std::ranges::any_of(
         open, [this](const LogEntry* each) { return !missing_effects(history, *each->job).empty(); });
-    const bool may_be_retrying = open.size() > 1 || (lacks_work && open.front()->job->attempts > 1) ||
+    const bool may_be_retrying = has_several_records(open) ||
+                                 (lacks_work && open.front()->job->attempts > 1) ||
                                  is_stalled_fresh_payment(history, *open.front()->job);
     return commit_patience() + (run.is_baseline() || may_be_retrying ? Timeouts::kLateEffect : Millis(0));
   }
@@ -229,9 +280,11 @@ class KafkaSource : public Source, private SourceContext {
     if (!run.is_baseline() && std::ranges::any_of(open, &LogEntry::is_from_consumer)) {
       Referee(*this, run).leave_retry();
     } else if (run.is_baseline() || is_stalled_fresh_payment(history, *open.back()->job) ||
-               (open.size() > 1 && is_first_delivery(open.back()) && !is_commit_cut(run))) {
+               (has_several_records(open) && is_first_delivery(open.back()) && !is_commit_cut(run))) {
       Referee(*this, run)
-          .stop(RunEnd::message_unsettled, "it did not commit the offset of " + open.front()->job->name());
+          .stop(RunEnd::message_unsettled,
+                "it did not commit the offset of " + open.front()->job->name() +
+                    (group_count_ > 1 ? " in the group " + open.front()->cursor->group : ""));
     } else if (is_first_delivery(open.back()) && run.exits++ == 0) {
       recorder.trace(run, "The last record stays uncommitted, so Ackboard restarts your consumer.");
       supervisor.kill(consumer);
@@ -277,7 +330,8 @@ class KafkaSource : public Source, private SourceContext {
       }
     } else if ((*next)->released_to == owner_of(**next, consumer)) {
       events.gives_up(consumer, {"it stopped fetching before " + (*next)->job->name(), Timeouts::kLease});
-    } else if (!run.is_stalled && (!run.is_duplicating || (*next)->holder)) {
+    } else if (!run.is_stalled && !rebalance_.withholds(run, **next, next == open.begin()) &&
+               (!run.is_duplicating || (*next)->holder)) {
       bool is_due = next == open.begin() || !run.is_serial() || run.is_ungated;
       const bool awaits_race = run.has_race() && !run.has_hit() && silence < Timeouts::kRetryTimer;
       if (!is_due && !awaits_race && silence >= patience_before_next(run))
@@ -302,7 +356,8 @@ class KafkaSource : public Source, private SourceContext {
       if (commits.gives_up(consumer, backlog)) break;
       goes_on = co_await advance(run, consumer, events);
     }
-    while (run.is_duplicating || run.is_stalled) co_await loop.changed(Timeouts::kFastPoll);
+    while (run.is_duplicating || run.is_stalled || rebalance_.is_running())
+      co_await loop.changed(Timeouts::kFastPoll);
   }
 
   // Work that follows the last commit may produce a retry.
@@ -318,7 +373,9 @@ class KafkaSource : public Source, private SourceContext {
 
   kafka::Broker broker_;
   kafka::Proxy proxy_;
-  ConsumerPointer second_;  // in a race between two processes
+  kafka::Rebalance rebalance_{*this, proxy_.coordinator};
+  std::size_t group_count_ = 1;  // that read the payments
+  ConsumerPointer second_;       // in a race between two processes
   kafka::PartitionName second_partition_;
   bool can_share_ = true;
   const std::string key_ = message_property(options, "key").value_or("{id}");
@@ -334,7 +391,8 @@ const SourceKind Kafka::kKind{
     .board_protocol = "amqp",
     .accepted = "committed",
     .not_tested =
-        "crashes with payments on several partitions, a group without committed offsets, and broker failures",
+        "crashes with payments on several partitions, a group without committed offsets, aborted payments, "
+        "transaction timeouts and broker failures",
     .advice_on_loss =
         "Commit an offset only after the record's work has succeeded. If your client commits on a timer, "
         "turn off enable.auto.commit, or in librdkafka enable.auto.offset.store.",

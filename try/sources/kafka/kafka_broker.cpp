@@ -155,7 +155,7 @@ Task<> Broker::negotiate() {
   for (const Fields& offer : field_at(response, "apis")) {
     const Api* const api = find_api(offer.at("key").get<int>());
     if (api == nullptr) continue;
-    const int version = std::min(api->newest, offer.at("newest").get<int>());
+    const int version = std::min(api->first_flexible - 1, offer.at("newest").get<int>());
     if (version >= api->oldest && version >= number_at(offer, "oldest")) versions_[api->key] = version;
   }
 }

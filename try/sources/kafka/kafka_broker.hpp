@@ -7,8 +7,6 @@
 
 namespace ackboard::trial::kafka {
 
-using PartitionName = std::pair<std::string, std::int64_t>;  // the topic and the index
-
 class Broker : private TrialContext {
  public:
   explicit Broker(const TrialContext& context);

@@ -16,21 +16,12 @@ constexpr std::string_view
 constexpr const char* kNullLength = "\x01";
 
 // Varints use zigzag encoding, which doubles a number that is not negative.
-std::string varint(std::size_t number) {
-  std::string bytes;
-  for (number *= 2; number >= 0x80; number >>= 7U) bytes += static_cast<char>(number | 0x80U);
-  return bytes + static_cast<char>(number);
-}
+std::string varint(std::size_t number) { return unsigned_varint(2 * number); }
 
 // Returns 0 for a negative number, which as a length means null.
 std::int64_t take_varint(std::string_view& bytes) {
-  std::uint64_t value = 0;
-  for (unsigned shift = 0; shift < 64; shift += 7) {
-    const std::uint64_t next = static_cast<unsigned char>(take_bytes(bytes, 1).front());
-    value |= (next & 0x7FU) << shift;
-    if (next < 0x80) return value % 2 == 1 ? 0 : static_cast<std::int64_t>(value / 2);
-  }
-  throw Malformed();
+  const std::uint64_t value = take_unsigned_varint(bytes);
+  return value % 2 == 1 ? 0 : static_cast<std::int64_t>(value / 2);
 }
 
 std::string with_length(const std::string& text) { return varint(text.size()) + text; }
@@ -51,6 +42,13 @@ Record decode_record(std::string_view bytes, std::uint64_t& values) {
   return record;
 }
 
+std::string with_checksum(const std::string& checked) {
+  boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc32c;
+  crc32c.process_bytes(checked.data(), checked.size());
+  const std::string body = encode(kBeforeChecked, 0, {{"magic", 2}, {"crc", crc32c.checksum()}}) + checked;
+  return encode(kBatchStart, 0, object_with("size", body.size())) + body;
+}
+
 }  // namespace
 
 std::string encode_batch(const std::vector<Record>& records, Millis unix_time) {
@@ -66,10 +64,7 @@ std::string encode_batch(const std::vector<Record>& records, Millis unix_time) {
     for (const auto& [name, value] : record.headers) bytes += with_length(name) + with_length(value);
     checked += with_length(bytes);
   }
-  boost::crc_optimal<32, 0x1EDC6F41, 0xFFFFFFFF, 0xFFFFFFFF, true, true> crc32c;
-  crc32c.process_bytes(checked.data(), checked.size());
-  const std::string body = encode(kBeforeChecked, 0, {{"magic", 2}, {"crc", crc32c.checksum()}}) + checked;
-  return encode(kBatchStart, 0, object_with("size", body.size())) + body;
+  return with_checksum(checked);
 }
 
 Batch first_batch(std::string_view bytes) {
@@ -83,7 +78,18 @@ Batch first_batch(std::string_view bytes) {
     throw Malformed();
   return {bytes.substr(0, bytes.size() - rest.size()),
           number_at(start, "offset") + number_at(header, "last_delta") + 1,
-          number_at(header, "attributes") & kCodecBits, number_at(header, "count"), body};
+          number_at(header, "attributes") & kCodecBits,
+          number_at(header, "count"),
+          body,
+          header};
+}
+
+std::string without_transaction(const Batch& batch) {
+  constexpr std::int64_t kTransactionalBit = 16;
+  Fields header = batch.header;
+  header["attributes"] = number_at(header, "attributes") & ~kTransactionalBit;
+  for (const char* const name : {"producer", "epoch", "sequence"}) header.erase(name);
+  return with_checksum(encode(kChecked, 0, header).append(batch.content));
 }
 
 std::vector<Record> decode_records(std::string_view content, std::int64_t count) {
