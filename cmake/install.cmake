@@ -31,7 +31,7 @@ install(FILES README.md CHANGELOG.md DESTINATION "${documents}")
 # Side by side as in the checkout, so that the schema which a scenario names is there.
 install(DIRECTORY scenarios DESTINATION "${documents}")
 install(DIRECTORY docs DESTINATION "${documents}")
-install(DIRECTORY examples DESTINATION "${documents}" USE_SOURCE_PERMISSIONS REGEX "/(__pycache__|node_modules)$" EXCLUDE)
+install(DIRECTORY examples DESTINATION "${documents}" USE_SOURCE_PERMISSIONS REGEX "/(__pycache__|node_modules|target)$" EXCLUDE)
 install(SCRIPT cmake/address.cmake CODE [[
   foreach(file IN LISTS CMAKE_INSTALL_MANIFEST_FILES)
     if(file MATCHES "/doc/ackboard/.*[.](md|yml)$")

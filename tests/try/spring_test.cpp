@@ -1,4 +1,4 @@
-#include "tests/support/catch.hpp"
+#include "tests/try/programs.hpp"
 #include "try/process/preloads.hpp"
 #include "try/process/processes.hpp"
 #include "try/process/spring/spring_variables.hpp"
@@ -80,7 +80,7 @@ TEST_CASE("Spring's files are read from a jar, and a damaged jar has none") {
   Application shop({{"in/application.properties", "spring.datasource.url=jdbc:postgresql://db/a?b=c"},
                     {"damaged.jar", "PK\5\6" + std::string(30, '\xff')}});
   const std::string folder = shop.guard.folder();
-  REQUIRE(std::system(("python3 -m zipfile -c " + folder + "/shop.jar " + folder + "/in").c_str()) == 0);
+  REQUIRE(works("python3 -m zipfile -c " + folder + "/shop.jar " + folder + "/in"));
   shop.options.command = {"sh", "-c", "exec java -jar " + folder + "/shop.jar"};
   CHECK(shop.variable(kUrl).ends_with("/shop_test?b=c"));
   shop.options.command = {"java", "-jar", folder + "/damaged.jar"};

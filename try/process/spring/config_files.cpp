@@ -49,7 +49,7 @@ void flatten_yaml(yaml_document_t& document, int index, const std::string& key, 
     for (const yaml_node_pair_t& pair :
          std::span(node->data.mapping.pairs.start, node->data.mapping.pairs.top)) {
       const std::string name = text_of(yaml_document_get_node(&document, pair.key));
-      const std::string inner = name == "<<" ? key : (key.empty() ? "" : key + ".") + name;
+      const std::string inner = name == "<<" ? key : (key.empty() ? "" : key + ".").append(name);
       properties.erase(inner);
       flatten_yaml(document, pair.value, inner, properties, budget);
     }
