@@ -361,7 +361,7 @@ constexpr std::array kFaultKinds{
               .form_of = FaultAction::fail},
     FaultKind{.action = FaultAction::rebalance,
               .words = {"rebalance", "the partition stays", " was paused ",
-                        ", and a rebalance left it its partition"},
+                        ", and its group rebalanced without moving the partition"},
               .stage = Stage::batches,
               .workload = WorkloadKind::long_batch,
               .moves = {Move::rebalance},

@@ -82,6 +82,11 @@ Task<bool> TestQueue::verify(ConsumerPointer consumer) {
   co_return is_ours_ = true;
 }
 
+Task<> TestQueue::expect(ConsumerPointer consumer) {
+  if (!first_expected_at_) first_expected_at_ = loop.now();
+  if (loop.since(*first_expected_at_) > Timeouts::kSlowPoll) co_await verify(consumer);
+}
+
 Task<bool> TestQueue::publish(std::vector<OutgoingMessage> messages) {
   const std::string exchange = messages.front().exchange, key = binding_key_of(options);
   bool is_ready = true;
