@@ -160,6 +160,7 @@ Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (run.outage.errors > 0) {
     co_await supervisor.stores.update();
     for (Job& job : run.jobs) job.parked_in = parking_place(history, job);
+    if (!run.jobs.front().parked_in.empty()) run.outage.end = OutageEnd::gave_up;
   }
   const ConsumerPointer hit = injector.last_hit();
   const Condition is_dead = [&] { return !hit || hit->is_dead; };

@@ -47,7 +47,7 @@ bool LongOutage::is_on_for(const Job& job) const {
   return &job == job_ && elapsed() < history.runs[job.run].outage.length && !has_left_consumer();
 }
 
-const ServiceError* LongOutage::error_for(const Job& job) {
+const ServiceError* LongOutage::error_for(Job& job) {
   const Sight& request = job.sights.back();
   if (&job != job_ || is_unnamed_step(request.kind) || request.queue.is_of_library ||
       dependency_of(request) != dependency_of(request_))
@@ -57,8 +57,13 @@ const ServiceError* LongOutage::error_for(const Job& job) {
       point_of(request.kind, source_of(options)).error_of(ErrorKind::unavailable);
   if (error == nullptr || !error->can_last) return nullptr;
   lengthen_if_skipped();
+  // A topic from which the payment has come back is for retries.
+  if (source_of(options).consumer_redelivers && request.operation == request_.operation)
+    job.put_aside.clear();
   if (is_on_for(job)) {
-    failed_operations_.insert(request.operation);
+    // Any other request may be the one that records the failure.
+    if (std::ranges::count(history.baseline.sights, request.operation, &Sight::operation) > 0)
+      failed_operations_.insert(request.operation);
     longest_pause_ = std::max(longest_pause_, elapsed() - run.outage.last_error);
     run.outage.last_error = elapsed();
     ++run.outage.errors;

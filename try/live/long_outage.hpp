@@ -13,7 +13,7 @@ class LongOutage : private TrialContext {
   void begin(Job& job);
   [[nodiscard]] bool is_on_for(const Job& job) const;
   // Call this for each later step. Returns the error for the job's latest request, or null.
-  const ServiceError* error_for(const Job& job);
+  const ServiceError* error_for(Job& job);
   // Call this before that error is sent. A retry loop without pauses gets slow errors after a while.
   Task<> slow_down();
 

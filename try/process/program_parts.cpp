@@ -1,10 +1,10 @@
 #include "try/process/program_parts.hpp"
 
 #include <filesystem>
-#include <fstream>
 
 #include "io/files/whole_file.hpp"
 #include "try/process/clock/shared_clock.hpp"
+#include "try/process/spring/jar_file.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -17,19 +17,6 @@ std::string go_build_information(const std::string& program) {
   const std::string bytes = read_whole_file(program).value_or("");
   const std::size_t start = bytes.find(kStart), end = bytes.find(kEnd, start);
   return end == bytes.npos ? "" : bytes.substr(start + kStart.size(), end - start - kStart.size());
-}
-
-// A ZIP file ends with the list of its entries, which is not compressed, and then with that list's size.
-std::string central_directory(const std::string& path) {
-  constexpr std::streamoff kEndRecord = 22, kSizeAt = 12, kMostBytes = 32 << 20;
-  std::ifstream file(path, std::ios::binary);
-  file.seekg(kSizeAt - kEndRecord, std::ios::end);
-  std::streamoff size = 0;
-  for (unsigned shift = 0; shift < 32 && file; shift += 8) size += std::streamoff{file.get()} << shift;
-  if (size < 0 || size > kMostBytes || !file.seekg(-kEndRecord - size, std::ios::end)) return "";
-  std::string directory(static_cast<std::size_t>(size), '\0');
-  file.read(directory.data(), size);
-  return directory;
 }
 
 }  // namespace
@@ -47,7 +34,12 @@ std::string program_parts(pid_t process) {
   if (runtime != Runtime::jvm) return runtime == Runtime::go ? go_build_information(folder + "/exe") : "";
   std::string parts;
   for (const auto& [descriptor, path] : open_files(process)) {
-    if (path.ends_with(".jar") || path.ends_with(".war")) parts.append(path).append(central_directory(path));
+    if (!path.ends_with(".jar") && !path.ends_with(".war")) continue;
+    parts += path;
+    files_in_jar(path, [&](const std::string& entry) {
+      (parts += '\n') += entry;
+      return false;
+    });
   }
   return parts;
 }

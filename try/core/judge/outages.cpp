@@ -8,9 +8,9 @@ namespace ackboard::trial {
 
 std::string parking_place(const History& history, const Job& job) {
   const Run& run = history.runs[job.run];
-  if (exhausted_retries(run).empty() || job.number != run.faults.front().moment.job) return "";
+  if (run.outage.errors == 0 || job.number != run.faults.front().moment.job) return "";
   if (job.in_queue.fate == QueueFate::given_up) return job.in_queue.place;
-  if (job.put_aside.empty()) return "";
+  if (job.put_aside.empty() || exhausted_retries(run).empty()) return "";
   if (job.put_aside.back() != kRejected) return job.put_aside.back();
   return history.traits.has_dead_letters ? "the dead-letter queue" : "";
 }

@@ -92,7 +92,7 @@ bool StoredQueue::is_open(const Job& job) {
           Timeouts::kLateEffect;
   // After its last retry, a job may stay with another status, or only with its count of attempts.
   const bool is_exhausted = !exhausted_retries(run).empty() && !run.outage.awaits_retry && job.number == 1;
-  if (is_exhausted && run.outage.errors > 1 && outwaited_.contains(job.id) &&
+  if (is_exhausted && job.attempts > fault_free_job(history, 1).attempts && outwaited_.contains(job.id) &&
       history.stores.queue_libraries.empty())
     return false;
   const bool is_parked = is_exhausted && !waiter.patience(run).skips() && watch_.due_later(job).empty();

@@ -352,8 +352,10 @@ class KafkaSource : public Source, private SourceContext {
       const ConsumerPointer consumer = co_await supervisor.running(run);
       if (std::exchange(left, open.size()) > open.size()) ++reductions;
       commits.silence(reductions, consumer);
-      const Backlog backlog{"it keeps retrying " + open.front()->job->name(),
-                            2 * Timeouts::kLease + options.wait};
+      const Backlog backlog{
+          .trouble = "it keeps retrying " + open.front()->job->name(),
+          .patience = 2 * Timeouts::kLease + options.wait,
+          .is_retry = waiter.patience(run).skips() && std::ranges::any_of(open, &LogEntry::is_from_consumer)};
       if (commits.gives_up(consumer, backlog)) break;
       goes_on = co_await advance(run, consumer, events);
     }

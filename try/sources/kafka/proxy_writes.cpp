@@ -99,8 +99,18 @@ std::vector<Job*> Proxy::jobs_in(const std::vector<Record>& records) {
 
 // A record on a topic that the consumer reads is a retry or a further step. Any other record is an effect.
 void Proxy::count_effect(const Produced& record) {
-  if (record.partition->cursors.front().reader) return;
   const std::string destination = "the topic " + record.topic;
+  if (record.partition->cursors.front().reader) {
+    // A dead-letter topic can have a listener that only logs. A topic that had the payment before is for
+    // retries.
+    const Run& run = recorder.run_of(*record.job);
+    const auto copies = std::ranges::count_if(log_of(run).entries, [&](const LogEntry& each) {
+      return each.job == record.job && each.cursor == &record.partition->cursors.front();
+    });
+    if (run.outage.awaits_retry && record.topic != input.first && copies <= 1)
+      record.job->put_aside.push_back(destination);
+    return;
+  }
   record_message(*record.job, destination, record.value);
   if (record.job->run > 0 && std::ranges::count(history.baseline.destinations, destination) == 0)
     record.job->put_aside.push_back(destination);
