@@ -9,16 +9,17 @@ from folder_trials import GUESTS, STRICT, FolderTrials
 SCHEMA = ("create table loans (id text, is_charged boolean default false); create table fees (loan text, cents int);"
           "create table locks (name text primary key, until float)")
 DUE = "insert into loans (id) values ('{id}')"
+NEW_DAY = "delete from locks; delete from loans;"
 CRASH = ("--fault", "kill after the SQLite commit of job 1")
 LEASED_CRASH = ("--fault", "kill before the 3rd SQLite write of job 1")
 
 
 class Trials(FolderTrials):
-    def trial(self, status, habits, *options):
+    def trial(self, status, habits, *options, reset=""):
         self.new_folder()
         subprocess.run(["sqlite3", self.folder / "shop.db", SCHEMA], check=True)
         store = (("--database", "temporary", "--migrate", SCHEMA, "--setup", DUE) if "postgres" in habits
-                 else ("--setup", f'sqlite3 shop.db "{DUE}"'))
+                 else ("--setup", f'sqlite3 shop.db "{reset}{DUE}"'))
         python = ("/usr/bin/python3",) if "postgres" in habits else (sys.executable, "-S")
         return self.run_try(status, "--cron", "--jobs", "1", *store, *options,
                             "--", *python, GUESTS / "billing_run.py", *habits.split())
@@ -81,8 +82,30 @@ class Locks(Trials):
         self.trial(1, "lock_row always_unlocks", "--fault", "twin before the 2nd SQLite write of job 1")
         self.trial(0, "lock_row", "--skip", "kill,fail")
 
+    def test_a_setup_that_removes_the_lock_is_no_recovery(self):
+        self.assertIn("only after the next --setup", self.trial(3, "lock_row", *CRASH, reset="delete from locks;"))
+
+    def test_a_daily_job_needs_a_setup_that_begins_a_new_day(self):
+        self.assertIn("once a day", self.trial(2, "daily"))
+        self.assertIn("earlier payments", self.trial(2, "daily", reset="delete from locks;"))
+        self.assertIn("--setup changes the earlier payment", self.trial(0, "daily", "--quick", reset=NEW_DAY))
+
+    def test_the_work_of_the_next_day_is_no_recovery(self):
+        self.trial(1, "daily marks_first", *CRASH, reset=NEW_DAY)
+
 
 class Effects(Trials):
+    def test_a_mail_without_a_payment_leaves_the_backlog_untested(self):
+        output = self.trial(0, "flock mails reports", "--smtp", "--skip", "kill,cut,fail,twin")
+        self.assertIn("two payments due in one run", output.partition("Not tested")[2])
+
+    def test_the_first_fetch_of_a_node_job_has_its_line(self):
+        self.new_folder()
+        (self.folder / "job.js").write_text("""const body = require("fs").readFileSync("due", "utf8");
+            fetch(process.env.PAYMENTS_URL + "/v1/charges", { method: "POST", body });""")
+        self.assertIn("job.js:2", self.run_try(1, "--cron", "--jobs", "1", "--setup", "printf order={id} > due",
+                                               "--", "node", "job.js"))
+
     def test_a_backlog_shows_a_mark_for_all_rows(self):
         self.trial(1, "flock marks_all")
         self.assertIn("kill in a backlog after the SQLite commit", self.faults("lost"))

@@ -20,9 +20,9 @@ def versions(*states):
 
 
 class Trials(FolderTrials):
-    def trial(self, status, habits, *options):
+    def trial(self, status, habits, *options, watch="0s"):
         self.new_folder()
-        return self.run_try(status, "--webhook", "/hook", "--jobs", "1", "--watch", "0s", *ONLY_SEQUENCES, *options,
+        return self.run_try(status, "--webhook", "/hook", "--jobs", "1", "--watch", watch, *ONLY_SEQUENCES, *options,
                             "--", sys.executable, "-S", GUESTS / "order_events.py", *habits.split())
 
 
@@ -30,7 +30,7 @@ class BuiltIn(Trials):
     def test_a_late_create_must_not_reopen_the_order(self):
         self.trial(1, "shopify overwrites", *SHOPIFY)
         self.assertEqual(self.faults("lost"), {"sequence order 2-1", "sequence repeat 1-2-1"})
-        self.trial(0, "shopify logs", *SHOPIFY, *STRICT)
+        self.assertIn("added nothing to changes", self.trial(0, "shopify logs", *SHOPIFY, *STRICT))
 
     def test_refunds_must_add_up(self):
         self.assertIn("300 instead of 700", self.trial(1, "refunds books_once", *REFUNDS, "--quick"))
@@ -66,6 +66,14 @@ class Rules(Trials):
                                      "1+2-3 2+1-3 1+3-2 3+1-2 1-2+3 1-3+2".split()))
         self.assertEqual(len(json.loads((self.folder / "trial.json").read_text())["try"]["sequence"]), 3)
         self.run_try(0, "trial.json", "--fault", "sequence race 1-3+2 before the 2nd SQLite write of job 1")
+
+    def test_a_message_may_work_later_than_the_usual_one(self):
+        self.trial(1, "versions defers_update overwrites", *versions("new", "paid"), *SWAP, watch="3s")
+        self.trial(0, "versions defers_update", *versions("new", "paid"), watch="3s")
+
+    def test_a_counted_record_must_not_be_missing(self):
+        count = ("--effect", "change=sqlite3 shop.db 'select id, count(*) from changes group by 1'")
+        self.trial(1, "versions logs", *versions("new", "paid"), *count, *SWAP)
 
     def test_a_missing_amount_is_more_than_a_record(self):
         self.assertIn("ledger", self.trial(1, "versions books", *versions("new", "refunded"), *SWAP))

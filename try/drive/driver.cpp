@@ -145,6 +145,8 @@ Task<> Driver::send(Run& run, const Wave& wave) {
   if (run.has_hopeless_job()) loop.spawn(stop_when_blocked(run, is_sending));
   co_await source_.send(run, wave);
   *is_sending = false;
+  if (run.has_sequence() && !run.is_stuck)
+    co_await late_rows_.follow_listed_message(run, wave.messages.front().form);
   while (run.is_duplicating && loop.is_ok()) co_await loop.changed(Timeouts::kFastPoll);
   if (run.has_hopeless_job()) mark_if_blocked(run, Referee(*this, run));
   // The payment has all its usual events already, so only a pause shows the end of the work.

@@ -171,6 +171,22 @@ Task<> LateRows::watch(Run& run) {
   co_await learn_shared_rows(run, before, began_earlier);
 }
 
+// The first delivery of each message gets the whole watch, and shows how long the later ones must wait.
+Task<> LateRows::follow_listed_message(Run& run, Form form) {
+  const Job& job = run.jobs.front();
+  const bool is_first = watched_forms_.insert(form).second;
+  const Millis past = loop.since(job.settled_at),
+               left = (is_first ? watch_time() : std::min(2 * longest_listed_delay_, watch_time())) - past;
+  Millis delay = job.work_after_ack();
+  for (Patience wait = waiter.idle_patience(run); loop.is_ok() && wait.elapsed() < left;) {
+    const std::size_t events = run.moments.size();
+    co_await wait.step(Timeouts::kFastPoll, left);
+    if (run.moments.size() > events) delay = past + wait.elapsed();
+    if (run.is_duplicating) wait.restart();  // the rival has late work too
+  }
+  if (is_first) longest_listed_delay_ = std::max(longest_listed_delay_, delay);
+}
+
 // A SQLite commit names no payment, but the rows that it changes do.
 Task<> LateRows::look_at_own_rows(Run& run) {
   std::map<JobId, ChangeSum> before;

@@ -27,6 +27,8 @@ class LateRows : private SourceContext {
   void pace(Run& run) const;
   Task<> until_due(Run& run);
   Task<> watch(Run& run);
+  // Waits for the late work of a message of --sequence, which the usual message may not have.
+  Task<> follow_listed_message(Run& run, Form form);
   // Whether a verdict depends on late rows. Call this after the fault-free runs.
   [[nodiscard]] bool needs_pacing() const;
 
@@ -40,7 +42,8 @@ class LateRows : private SourceContext {
   bool undoes_change_ = false;  // a timer reverts a change, so no fault-free end state shows it
   LateColumns changed_;
   LateColumns periodic_;  // these are ignored only if the fault-free runs show that they change unevenly
-  Millis longest_delay_{0};
+  Millis longest_delay_{0}, longest_listed_delay_{0};
+  std::set<Form> watched_forms_;
 };
 
 }  // namespace ackboard::trial

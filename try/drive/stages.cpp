@@ -5,6 +5,7 @@
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/recovery.hpp"
+#include "try/core/net/trial_time.hpp"
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/order.hpp"
 #include "try/drive/share.hpp"
@@ -53,6 +54,15 @@ std::size_t runs_from(Stage stage, const Plan& plan, const TrialOptions& options
   });
   return static_cast<std::size_t>(singles) + (options.is_quick ? 1 : 2) * history.baseline.sights.size() +
          last_stages;
+}
+
+// Uses the trial's clock, and the later of local midnight and midnight in UTC.
+std::chrono::seconds time_since_midnight() {
+  const std::time_t now = trial_unix_time();
+  std::tm local{};
+  localtime_r(&now, &local);
+  const std::chrono::days day(1);
+  return std::min(std::chrono::seconds(now) % day, std::chrono::seconds(now + local.tm_gmtoff) % day);
 }
 
 }  // namespace
@@ -212,8 +222,11 @@ Task<> Stages::repeat_if_taken_over(std::size_t& run) {
 // Skipping wakes the consumer's periodic work. A purge could then cause a loss, or erase a duplicate. So a
 // run without a fault skips at least as long between two payments.
 Task<> Stages::control_skipping(const Run& run) {
-  const Millis skipped = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
+  Millis skipped = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
   if (!loop.is_ok() || skipped <= Timeouts::kLateEffect) co_return;
+  // A new date can make the work of a scheduled job due again, so the control must reach one too.
+  if (source_of(options).is_scheduled && time_since_midnight() <= skipped + loop.since(run.start))
+    skipped = waiter.skipper.horizon();
   // Only a new process shows the timers that fire once, which could explain a failure.
   const bool has_failed = run.is_stuck || has_wrong_effects(history, run);
   Millis controlled{0};

@@ -66,8 +66,9 @@ def book(loan):
         import smtplib
         if "mails_once" in HABITS:
             HABITS.remove("mails")
+        to = "office" if "reports" in HABITS else loan
         with smtplib.SMTP("127.0.0.1", int(os.environ["SMTP_PORT"])) as server:
-            server.sendmail("shop@example.com", f"{loan}@example.com", "Subject: Overdue\n\nPlease pay.")
+            server.sendmail("shop@example.com", f"{to}@example.com", "Subject: Overdue\n\nPlease pay.")
     if "charges" in HABITS:
         from urllib.request import Request, urlopen
         urlopen(Request(os.environ["PAYMENTS_URL"] + "/v1/charges", f"amount=250&description={loan}".encode(),
@@ -86,7 +87,19 @@ def book(loan):
         sql(mark)
 
 
-if lock():
+def book_daily():
+    sql("begin immediate")
+    if sql("insert into locks values (current_date, null) on conflict do nothing"):
+        if "marks_first" in HABITS:
+            sql("commit")
+            sql("begin immediate")
+        sql("insert into fees select id, 250 from loans")
+    sql("commit")
+
+
+if "daily" in HABITS:
+    book_daily()
+elif lock():
     limit = " limit 1" if "takes_one" in HABITS else ""
     for due, in sql("select id from loans where not is_charged order by id" + limit):
         book(due)

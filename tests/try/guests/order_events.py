@@ -4,6 +4,7 @@ import json
 import os
 import sqlite3
 import sys
+import threading
 import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.request import urlopen
@@ -36,6 +37,13 @@ def set_state(db, order, state, version):
         db.execute("insert into ledger (id, cents) values (?, ?)", (order, 999 if state == "new" else -999))
 
 
+def commit_state(*change):
+    with database() as db:
+        db.execute("begin immediate")
+        set_state(db, *change)
+        db.commit()
+
+
 def shopify(db, order, request):
     version = request.headers["X-Shopify-Triggered-At"] if "by_header" in HABITS else order["updated_at"]
     state = "new" if request.headers["X-Shopify-Topic"] == "orders/create" else "cancelled"
@@ -45,7 +53,10 @@ def shopify(db, order, request):
 def versions(db, event, request):
     if request.path != "/orders":
         return 404
-    return set_state(db, event["order"], request.headers["X-State"], event["version"])
+    change = event["order"], request.headers["X-State"], event["version"]
+    if "defers_update" in HABITS and event["version"] > 1:
+        return threading.Timer(0.8, commit_state, change).start()
+    return set_state(db, *change)
 
 
 def checkout(db, event, request):

@@ -68,6 +68,15 @@ class SequenceComparison {
     }
   }
 
+  void add_excused(std::set<std::string>& names) const {
+    for (const StorePlace& place : places_) {
+      const Habit habit = habit_at(place);
+      const double rows = tally_of(facts_at(actual_, place), habit.measures, false).rows();
+      if (!is_summed() && rows < habit.step.rows() && rows >= without_superseded(place, habit).rows())
+        names.insert(place.name);
+    }
+  }
+
   [[nodiscard]] bool has_amount() const {
     return std::ranges::any_of(places_,
                                [this](const StorePlace& place) { return !amounts_in(place).empty(); });
@@ -257,6 +266,15 @@ Deviations uneven_in_sequence(const History& history) {
     for (const bool is_shared : {false, true}) SequenceComparison(history, run, is_shared).add_uneven(all);
   }
   return all;
+}
+
+std::set<std::string> places_without_superseded(const History& history) {
+  std::set<std::string> names;
+  for (const Run& run : finished_runs(history)) {
+    if (!run.has_sequence() || model_of_sequence(history, run) == nullptr) continue;
+    for (const bool is_shared : {false, true}) SequenceComparison(history, run, is_shared).add_excused(names);
+  }
+  return names;
 }
 
 bool has_sequence_effect(const History& history, const Run& listed) {

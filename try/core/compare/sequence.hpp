@@ -10,6 +10,8 @@ Deviations sequence_deviations(const History& history, const Run& run);
 const Run* model_of_sequence(const History& history, const Run& run);
 // The tables and columns that differ between two runs in the listed order.
 Deviations uneven_in_sequence(const History& history);
+// The places in which the record of a superseded message was allowed to be missing, and was.
+std::set<std::string> places_without_superseded(const History& history);
 // Whether the run in the listed order has anything that can be compared.
 bool has_sequence_effect(const History& history, const Run& listed);
 

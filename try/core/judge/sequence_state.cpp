@@ -1,5 +1,6 @@
 #include "try/core/judge/sequence_state.hpp"
 
+#include "io/text/quoted_text.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
@@ -99,6 +100,10 @@ bool judge_commands_in_sequence(const History& history, const Run& run, Damages&
 }
 
 void add_sequence_notes(const TrialOptions& options, const History& history, TrialAnswer& answer) {
+  if (const std::set<std::string> names = places_without_superseded(history); !names.empty())
+    answer.notes.push_back("An overtaken message added nothing to " + listed({names.begin(), names.end()}) +
+                           ". Ackboard accepted that as superseded. If each message must have its effect "
+                           "there, count it with --effect.");
   for (const Run& run : finished_runs(history)) {
     if (!run.starts_with(FaultAction::sequence)) continue;
     if (const std::string first = options_for(options, Form::listed_1).setting("shopify");

@@ -92,7 +92,7 @@ bool Choices::can_send(WorkloadKind workload) const {
     case WorkloadKind::second_run:
       return can_.runs_again;
     case WorkloadKind::backlog:
-      return can_.runs_again && history.traits.charges_name_jobs;
+      return can_.runs_again && batches;
     case WorkloadKind::batch:
       return batches;
     case WorkloadKind::duplicate_in_batch:

@@ -292,5 +292,8 @@ else process.setSourceMapsEnabled(true);
 watchClients();
 // The hook slows down every promise, so it stays off while the consumer starts.
 before(net.Server.prototype, "emit", (_, event) => event === "connection" && hook.enable());
-if (!process.env.ACKBOARD_IS_ENDPOINT) before(net.Socket.prototype, "connect", () => hook.enable());
+if (!process.env.ACKBOARD_IS_ENDPOINT) {
+  before(net.Socket.prototype, "connect", () => hook.enable());
+  before(globalThis, "fetch", () => hook.enable()); // it connects only after its caller has left the stack
+}
 before(net.Socket.prototype, "write", logWrite);

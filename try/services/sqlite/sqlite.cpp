@@ -228,8 +228,7 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   // SQLite holds a mutex during the call, so a pause would stop the other threads too. The lock is reported
   // as busy instead, as if the other payment had taken it first. With a rollback journal, the read lock of a
-  // paused run
-  // would likewise keep an overlapping run from its commit.
+  // paused run would likewise keep an overlapping run from its commit.
   [[nodiscard]] bool yields_lock(const SystemCall& call, MomentKind point, const Job& job) const {
     const Run& run = history.runs[job.run];
     const bool has_threads = (run.has_race() || run.makes(Move::send_rival)) && !run.has_two_processes &&

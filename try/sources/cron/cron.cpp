@@ -4,7 +4,9 @@
 
 #include <sys/wait.h>
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/findings.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/judge/scheduled_work.hpp"
@@ -29,10 +31,16 @@ std::string exit_text(const Consumer& consumer) {
                            : "signal " + std::to_string(WTERMSIG(status));
 }
 
+bool repeats_first_payment(const History& history, const Run& run) {
+  TrialRow row;
+  judge_end_state(history, run, row);
+  return row.outcome == Outcome::twice && std::ranges::count(row.broken_jobs, 1U) > 0;
+}
+
 class CronSource : public Source, private SourceContext {
  public:
   explicit CronSource(const SourceContext& context) : SourceContext(context) {
-    traits.further.runs_again = true;
+    traits.further.runs_again = traits.further.batches = true;
     if (options.setting("setup").empty())
       loop.refuse("--cron needs --setup, with SQL or a command that makes payment {id} due");
     for (const std::string option : {"payload", "event", "older", "headers", "worker", "ready", "start"}) {
@@ -55,13 +63,17 @@ class CronSource : public Source, private SourceContext {
 
   Task<> send(Run& run, const Wave& wave) override {
     for (Job* const job : jobs_of(run, wave.messages)) job->is_withheld = job->attempts == 0;
+    // If the program repeats its work as time passes, it could seem to recover from a loss.
+    if (run.idle_time > Millis(0) && run.jobs.front().is_settled) co_await execute(run);
+    const bool has_passed_second_run = repeats_finished_job(history, run) &&
+                                       wave.messages.front().payment > 1 &&
+                                       !repeats_first_payment(history, run);
     const std::vector<std::vector<Message>> groups = groups_of(wave);
     for (const std::vector<Message>& group : groups) {
       if (!loop.is_ok() || run.is_stuck) break;
       due_ = jobs_of(run, group);
       for (Job* const job : due_) {
-        if (std::exchange(job->is_withheld, false))
-          co_await supervisor.set_up_within_run(setup_script(options, job->id, folder));
+        if (std::exchange(job->is_withheld, false)) co_await make_due(run, *job);
       }
       if (run.index < history.fault_free_runs) {
         co_await learn_from_execution(run);
@@ -69,6 +81,11 @@ class CronSource : public Source, private SourceContext {
         co_await execute_until_done(run);
       }
     }
+    if (has_passed_second_run && repeats_first_payment(history, run))
+      loop.fail(TrialEnd::guest_failed,
+                "even without a fault, the run for payment 2 repeated the work for payment 1. If your job "
+                "rightly does so in each period, as with daily interest, let --setup also delete the "
+                "earlier payments. Otherwise, make the job select only the work that is due.");
   }
 
   // An execution that finds the lock must not release it, which only one more execution shows.
@@ -99,6 +116,22 @@ class CronSource : public Source, private SourceContext {
   }
 
  private:
+  // A --setup that resets the earlier payments cannot make two of them due.
+  Task<> make_due(const Run& run, const Job& job) {
+    const StoreWatch& stores = supervisor.stores;
+    const Snapshot before = stores.at_start();
+    co_await supervisor.set_up_within_run(setup_script(options, job.id, folder));
+    if (!run.is_baseline() || job.number != 2) co_return;
+    const auto names_first = [&](const auto& cell) {
+      return find_id(cell.second, [&](JobId id) { return id == run.jobs.front().id; }).has_value();
+    };
+    for (const RowChange& each : changes_between(before, stores.at_start(), stores.known_ids())) {
+      if (std::ranges::none_of(each.before, names_first)) continue;
+      traits.further.batches = false;
+      traits.gaps.emplace("two payments due in one run (--setup changes the earlier payment)");
+    }
+  }
+
   ConsumerPointer launch_program(Run& run) {
     ConsumerPointer consumer = loop.is_ok() ? supervisor.start(run) : nullptr;
     if (!consumer) return nullptr;
@@ -184,9 +217,17 @@ class CronSource : public Source, private SourceContext {
     const bool has_nothing =
         !has_own_effect(history, job) && !has_effect(options, history, job) && run.totals.empty();
     if (has_nothing || is_passed_over(history, job))
-      co_return referee.stop(RunEnd::incomplete, "its run did nothing for " + job.name() +
-                                                     ". Check that --setup makes the payment due, and that "
-                                                     "no lock or record of an earlier run stops this one");
+      co_return referee.stop(RunEnd::incomplete,
+                             "its run did nothing for " + job.name() +
+                                 ". Check that --setup makes the payment due, and that "
+                                 "no lock or record of an earlier run stops this one. If your job runs only "
+                                 "once a day, let --setup delete that record");
+    if (!traits.charges_name_jobs) {
+      traits.gaps.emplace("two payments due in one run (a mail or request names no payment)");
+      traits.notes.emplace(
+          "A mail or request names no payment, so it counts for the due one. If it is a report or a "
+          "heartbeat that each run sends, it looks like a duplicate: switch it off for the trial.");
+    }
     co_await supervisor.stores.keep_changes();
     recorder.close(job);
   }
@@ -236,7 +277,13 @@ class CronSource : public Source, private SourceContext {
   }
 
   void record_losses(Run& run, const Patience& wait, bool is_unharmed) {
-    for (Job& job : run.jobs) job.missed = missing_effects(history, job);
+    for (Job& job : run.jobs) {
+      const bool was_lost = !std::exchange(job.missed, missing_effects(history, job)).empty();
+      if (was_lost && job.missed.empty())
+        traits.doubts["work that a fault left undone was finished only after the next --setup"] =
+            "Do not let --setup remove a lock. If your job resumes only when new work is due, treat this as "
+            "a failure. If it resumes in its next period, let Ackboard skip that far (--horizon).";
+    }
     if (unfinished_work(history, run, false) == 0) return;
     if (wait.skips()) run.horizon = waiter.skipper.horizon();
     run.waited = loop.since(run.start);
