@@ -62,7 +62,7 @@ def contract(**effects):
 
 
 KILL, REBALANCE = fault("kill after the commit"), fault("rebalance at the query")
-FENCING = fault("twin before the transaction commit")
+FENCING, OUTAGE = fault("twin before the transaction commit"), fault("long outage at the query")
 
 SPRING = {
     "example": Case(Consumer("spring-inbox", ("trial.json",)), QUICK),
@@ -87,6 +87,8 @@ SPRING = {
     "two_groups": Case(spring("two-groups"), QUICK + contract(ledger=1, sale=1)),
     "second_group": Case(spring("two-groups"), fault("kill before the 2nd commit"), on_apache=True),
     "shared_inbox": Case(spring("shared-inbox"), QUICK + contract(ledger=1, sale=1), FAIL, "sale", on_apache=True),
+    "long_outage": Case(spring(), OUTAGE, on_apache=True),
+    "default_handler": Case(spring("default-handler"), OUTAGE, FAIL, "DefaultErrorHandler", on_apache=True),
     "rebalance": Case(spring("cooperative"), REBALANCE, on_apache=True),
     "rebalance_skip": Case(spring("rebalance-skip"), REBALANCE, FAIL, "rebalance drops fetched", on_apache=True),
 }
