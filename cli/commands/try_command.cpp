@@ -131,7 +131,7 @@ CommandAction declare_try(CLI::App& app) {
   app.get_option("--payload")->check(not_empty(trial::kEmptyPayload));
   add("--jobs", arguments->jobs, "N", "Payments per run (default: 3)")->check(CLI::Range(1, 100));
   add("--replicas", arguments->replicas, "N",
-      "Endpoint processes to run at once (default: 2 with --database or --proxy, otherwise 1)")
+      "Endpoint processes to run at once (default: 2 with --database, --proxy or --emulator, else 1)")
       ->check(CLI::Range(1, 2));
   CLI::Option* const fault =
       add("--fault", options->fault, "NAME", "Inject only this fault and print a trace");

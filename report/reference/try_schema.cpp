@@ -77,7 +77,7 @@ Json try_schema() {
                      {"default", 3}};
   members["replicas"] = {{"description",
                           "The number of endpoint processes that run at once. The default is 2 with a "
-                          "database or a proxy, otherwise 1."},
+                          "database, a proxy or an emulator, otherwise 1."},
                          {"type", "integer"},
                          {"minimum", 1},
                          {"maximum", 2}};
