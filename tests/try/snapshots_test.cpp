@@ -2,6 +2,7 @@
 #include <sqlite3.h>
 
 #include <numeric>
+#include <random>
 
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/local_server.hpp"
@@ -255,6 +256,42 @@ TEST_CASE("only the changed tables of SQLite are read again, also if a trigger w
   CHECK(after("commit") == Names{"delete t"});
   CHECK(after("alter table old add m default 2") == Names{"update old m=2 n=1"});
   CHECK(after("vacuum").empty());
+}
+
+TEST_CASE("a reader that keeps tables of SQLite agrees with a new one while pages move", "[state]") {
+  const std::string mode = GENERATE("delete", "truncate", "persist", "wal");
+  const std::string vacuum = GENERATE("none", "full");
+  const TemporaryFolder folder;
+  const std::string path = folder.file("shop.db");
+  sqlite3* opened = nullptr;
+  sqlite3_open(path.c_str(), &opened);
+  const std::unique_ptr<sqlite3, int (*)(sqlite3*)> database(opened, sqlite3_close);
+  const auto run = [&](const std::string& sql) {
+    REQUIRE(sqlite3_exec(opened, sql.c_str(), nullptr, nullptr, nullptr) == SQLITE_OK);
+  };
+  // The small cache makes an open transaction write to the files.
+  run("pragma synchronous = off; pragma auto_vacuum = " + vacuum + "; pragma journal_mode = " + mode + R"(;
+      pragma cache_size = 2; pragma wal_autocheckpoint = 20; create table t0(id primary key, v);
+      create table t1(id integer primary key, v); create table t2(id primary key, v) without rowid)");
+  SqliteReader reader(folder.file(""));
+  reader.add_file(path);
+  std::minstd_rand random(Catch::rngSeed());
+  const auto below = [&](unsigned limit) { return std::to_string(random() % limit); };
+  for (int step = 0; step < 60; ++step) {
+    const std::array<std::string, 4> statements{
+        "replace into t" + below(3) + " values (" + below(9) + ", hex(zeroblob(" + below(9'000) + ")))",
+        "update t" + below(3) + " set v = substr(v, 2) || " + below(9),
+        "delete from t" + below(3) + " where id > " + below(9),
+        sqlite3_get_autocommit(opened) != 0 ? "begin"
+        : step % 2 == 0                     ? "commit"
+                                            : "rollback"};
+    run(statements.at(random() % 5 % statements.size()));
+    const TemporaryFolder other;
+    SqliteReader fresh(other.file(""));
+    fresh.add_file(path);
+    REQUIRE(reader.contents_of(path).tables.size() == 3);
+    REQUIRE(changes(fresh.contents_of(path), reader.contents_of(path)).empty());
+  }
 }
 
 TEST_CASE("a request's terms are its amounts, currencies and recipients", "[state]") {
