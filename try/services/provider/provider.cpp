@@ -97,24 +97,19 @@ void add_sibling_objects(std::vector<GivenObject>& objects, const Fields& event,
   }
 }
 
-// Adds the refund behind each charge.refunded, also to the list in its charge.
+// Adds the refund behind each charge.refunded. Its charge lists it only with `expand`.
 void add_refunds(std::vector<GivenObject>& objects, const std::vector<Fields>& events) {
-  Fields list = {{"object", "list"}, {"has_more", false}, {"data", Fields::array()}};
-  std::int64_t before = 0;
+  std::int64_t before = 0, count = 0;
   for (const Fields& event : events) {
     const Fields charge = field_along(event, "data.object");
     const std::int64_t total = charge.value("amount_refunded", before);
     Fields refund = stripe_type_named("refund")->blank;
-    merge_fields(refund, {{"id", "re_" + std::to_string(list["data"].size() + 1) + text_at(charge, "id")},
+    merge_fields(refund, {{"id", "re_" + std::to_string(++count) + text_at(charge, "id")},
                           {"amount", total - std::exchange(before, total)},
                           {"charge", field_at(charge, "id")},
                           {"currency", field_at(charge, "currency")},
                           {"payment_intent", field_at(charge, "payment_intent")}});
-    list["data"].insert(list["data"].begin(), refund);
     objects.push_back({std::move(refund)});
-  }
-  for (GivenObject& each : objects) {
-    if (text_at(each.fields, "object") == "charge") each.fields["refunds"] = list;
   }
 }
 
