@@ -65,6 +65,16 @@ class Probe(Trials):
                                ("follows_subscription", "customer.subscription.updated")):
             self.assertIn("response 200", self.trial(3, handler, "--probe", "--event", event))
 
+    def test_the_expanded_refunds_of_a_charge_include_a_new_one(self):
+        output = self.trial(3, "refunds_more", "--probe", "--event", "charge.refunded",
+                            "--objects", '{"charge": {"amount_refunded": 100, "refunded": false}}')
+        self.assertIn("response 200 [5, 100]", output)
+
+    def test_an_error_quotes_the_response_without_its_token(self):
+        output = self.trial(2, "only_returns_token")
+        self.assertIn('Its response was: {"access_token": "***"}', output)
+        self.assertNotIn("hunter2", output + json.dumps(self.report))
+
     def test_a_built_in_body_is_compact(self):
         self.assertIn("response 200", self.trial(3, "keeps_one_draft", "--probe", *GITHUB))
 

@@ -71,6 +71,29 @@ TEST_CASE("a transcribed statement shows its keys, and no other value") {
   CHECK(shown("select id from api_keys where key = 'a'") == "select id from api_keys where key = ?");
   CHECK(shown("insert into t values ('{\"id\": \"try-1\"}', $$a$$, $0, $9)") ==
         "insert into t values (?, ?, ?, ?)");
+  for (const char* const sql :
+       {"select id from u where $1 = password", "select id from u where decrypt(mail, $1) = 'a'",
+        "select id from u where data->>'token' = $1",
+        "select id from u where json_extract(data, '$.token') = $1",
+        "select id from u where password = (select salt from s where id = 1) || $1"})
+    CHECK(shown(sql, {"private"}).find("private") == std::string::npos);
+  const char* const plain = "select id from u where lower(a) in ('b', 'c') and d->>'e' >= -1 limit 2";
+  CHECK(shown(plain) == plain);
+}
+
+TEST_CASE("a transcribed error shows no value that its statement hides") {
+  const auto shown = [](const char* error) {
+    TranscriptLine line{"database", "insert into u values ('try-1', ?)"};
+    add_sql_error(line, error);
+    return line.result;
+  };
+  CHECK(shown("Duplicate entry 'it's private' for key 'password'") == "Duplicate entry ? for key 'password'");
+  CHECK(shown(R"(malformed array literal: "{"a": "private"}")") == "malformed array literal: ?");
+  CHECK(shown(R"(dup key: { key: "private" })") == "dup key: { key: ? }");
+  for (const char* const error :
+       {"Table 'shop.u' doesn't exist", R"(column "n" of relation "u" does not exist)",
+        R"(invalid input syntax for type uuid: "try-1")"})
+    CHECK(shown(error) == error);
 }
 
 TEST_CASE("the channel of a notification is a name, a string or a parameter") {

@@ -1,5 +1,6 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
 #include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string/replace.hpp>
 
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
@@ -100,6 +101,7 @@ class Runner {
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     locator_.add_places(answer);
     hide_secrets(options_, answer);
+    hide_tokens_of_response(answer.trouble);
     add_transcript(answer);
     if (options_.share != nullptr) options_.share->located_runs = locator_.runs();
     if (record != nullptr) *record = judged;
@@ -125,6 +127,14 @@ class Runner {
     ready_sign_.attach(consumer);
     ports_.check_names();
     ports_.confine(*consumer);
+  }
+
+  // The rest of the error stays, because its advice may name a test key.
+  void hide_tokens_of_response(std::string& error) const {
+    if (error.empty() || history_.runs.empty()) return;
+    const std::string sentence =
+        Secrets(options_).mask(response_sentence(history_.fault_free()), Secrets::Text::quoted);
+    boost::replace_all(error, sentence, without_own_tokens(sentence));
   }
 
   // A probe of a consumer that never got its message ends with the usual error.

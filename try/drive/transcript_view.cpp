@@ -63,11 +63,17 @@ void keep_decisive_advice(TranscriptLines& lines) {
   }
 }
 
-// The consumer's own tokens are in no option, so only their form or their name shows them.
+// A value of SQL becomes "?", a field of a request "#ab", and a known secret "$NAME".
+bool is_masked_value(const std::string& value) {
+  return value.empty() || value == "?" || value.starts_with('#') ||
+         (value.starts_with('$') && boost::all(value, boost::is_upper() || boost::is_any_of("$_.")));
+}
+
+}  // namespace
+
 std::string without_own_tokens(std::string text) {
   for (const Credential& each : credentials_in(text)) {
-    if (each.value != "?" && !each.value.starts_with('#') && !each.value.empty())
-      boost::replace_all(text, each.before + each.value, each.before + "***");
+    if (!is_masked_value(each.value)) boost::replace_all(text, each.before + each.value, each.before + "***");
   }
   for (const Credential& each : random_words_in(text)) {
     // A built-in commit hash ends with its payment's number.
@@ -75,8 +81,6 @@ std::string without_own_tokens(std::string text) {
   }
   return text;
 }
-
-}  // namespace
 
 std::vector<TranscriptLine> whole_view(std::vector<TranscriptLine> lines) {
   remove_routine_lines(lines);

@@ -5,6 +5,9 @@
 
 namespace ackboard::trial {
 
+// The consumer's own tokens are in no option, so only their form or their name shows them.
+std::string without_own_tokens(std::string text);
+
 // For --probe: the errors of the start, and everything from the first message on. Repetitions are counted.
 std::vector<TranscriptLine> whole_view(std::vector<TranscriptLine> lines);
 

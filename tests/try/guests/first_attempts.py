@@ -76,6 +76,17 @@ def follows_refund(event):
     charge(refund["id"])
 
 
+def refunds_more(event):
+    charge_id = event["data"]["object"]["id"]
+    assert "refunds" not in call("/v1/charges/" + charge_id)
+    call("/v1/refunds", {"charge": charge_id, "amount": 5})
+    return [each["amount"] for each in call(f"/v1/charges/{charge_id}?expand[]=refunds")["refunds"]["data"]]
+
+
+def only_returns_token(_):
+    return {"access_token": "hunter2"}
+
+
 def follows_subscription(event):
     customer = call(f"/v1/customers/{event['data']['object']['customer']}?expand[]=subscriptions")
     charge(customer["subscriptions"]["data"][0]["id"])

@@ -38,21 +38,51 @@ std::vector<std::string> tokens_with_parameters(std::string_view sql,
   return tokens;
 }
 
+// A server quotes names and values alike. A name follows its kind, as in `column "total"`.
+std::string without_hidden_values(const std::string& error, const std::string& statement) {
+  constexpr std::string_view kKindsOfName =
+      " column constraint database extension field function in index key parameter relation role savepoint "
+      "schema sequence statement table type user variable view ";
+  const auto ends_word = [&](std::size_t at) { return at + 1 == error.size() || error[at + 1] == ' '; };
+  std::string text;
+  for (std::size_t at = 0; at < error.size(); ++at) {
+    const char quote = error[at];
+    if ((quote != '"' && quote != '\'') || (at > 0 && boost::is_alnum()(error[at - 1]))) {
+      text += quote;
+      continue;
+    }
+    const std::string before = boost::to_lower_copy(boost::trim_right_copy(text));
+    const bool is_name = is_among(before.substr(before.rfind(' ') + 1), kKindsOfName);
+    // A value may contain quotes, as JSON does.
+    std::size_t end = at + 1;
+    while (end < error.size() && (error[end] != quote || !(is_name || ends_word(end)))) ++end;
+    const std::string quoted = error.substr(at, end + 1 - at);
+    text += is_name || boost::contains(statement, error.substr(at + 1, end - at - 1)) ? quoted : "?";
+    at = end;
+  }
+  return text;
+}
+
 }  // namespace
 
 std::string statement_with_keys(std::string_view sql, const std::vector<std::string>& parameters,
                                 const std::function<bool(std::string_view)>& names_payment) {
   std::string text, table;
-  bool is_condition = false, is_secret = false;
+  bool is_condition = false, is_secret = false, follows_comparison = false;
   for (const std::string& token : tokens_with_parameters(sql, parameters)) {
     if (without_values(token).find('?') != std::string::npos) {
-      text += is_short_key(token) && !(is_condition && is_secret) && (is_condition || names_payment(token))
-                  ? token
-                  : "?";
+      const bool is_key = (is_condition && follows_comparison) || names_payment(token);
+      const bool is_member = boost::trim_right_copy(text).ends_with('>') || token.starts_with("'$.");
+      text += is_key && is_short_key(token) && !(is_condition && is_secret) ? token : "?";
+      // A string names the member of a JSON value.
+      is_secret = is_secret ||
+                  (is_member && hides_values({"", table}, boost::trim_copy_if(token, !boost::is_alnum())));
       continue;
     }
     const std::string word = boost::to_lower_copy(token), name = boost::erase_all_copy(token, "\"");
     if (is_among(word, " where ; set values select ")) is_condition = word == "where";
+    if (!is_among(word, " ( [ , - any array ") && word != " ")
+      follows_comparison = is_among(word, " = < > in like ilike between limit offset ");
     if (boost::iends_with(text, "from ") || boost::iends_with(text, "update ") ||
         (!is_condition && text.ends_with('.')))
       table = name;
@@ -88,7 +118,7 @@ void add_row_count(TranscriptLine& line, std::optional<std::uint64_t> rows) {
 }
 
 void add_sql_error(TranscriptLine& line, const std::string& message) {
-  add_result(line, message, TranscriptLine::Mark::error);
+  add_result(line, without_hidden_values(message, line.request), TranscriptLine::Mark::error);
   const bool lacks_table =
       boost::contains(message, "does not exist") || boost::contains(message, "doesn't exist");
   line.advice = lacks_table ? "Create your tables with --migrate." : "";
