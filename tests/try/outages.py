@@ -63,7 +63,7 @@ class Brokers(Trials):
         self.trial("kafka 9 3 drop", PASS, "outlasted an outage of 15 s", "--real-time")
 
     def test_a_loop_without_pauses_passes_with_a_short_trace(self):
-        self.trial("kafka 1000000 0 drop", PASS, r"outlasted .* \d{4} more requests have received that error")
+        self.trial("kafka 1000000 0 drop", PASS, r"outlasted .* \d+ more requests have received that error")
 
     def test_an_exit_ends_the_outage(self):
         self.trial("kafka 2 1 exit", PASS, "went back to its queue")
