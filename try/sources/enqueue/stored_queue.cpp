@@ -107,9 +107,10 @@ bool StoredQueue::is_open(const Job& job) {
   });
 }
 
-// A library such as Celery stores a job again just after it has popped it.
+// A library such as Celery stores a job again just after it has popped it. A burst records no steps.
 bool StoredQueue::may_be_in_transit(const Job& job) const {
-  return was_popped(job) && (command_.empty() || !history.stores.queue_libraries.empty());
+  return was_popped(history.runs[job.run].is_serial() ? job : history.fault_free().jobs.back()) &&
+         (command_.empty() || !history.stores.queue_libraries.empty());
 }
 
 Task<std::vector<Job*>> StoredQueue::read_unfinished(std::vector<Job*> jobs) {
