@@ -425,9 +425,10 @@ class Runner {
         (source_of(options_).has_queue &&
          ((has_reconnected && !source_->invokes_processes()) || may_depend_on_process_age(history_))))
       return false;
+    const bool may_follow = run.is_serial() || !source_->consumer_reconnects();  // a burst has resets too
     const bool is_plain = traits.charges_name_jobs && !may_write_later(history_);
     return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
-           run.is_serial() && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
+           may_follow && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
   }
 
   void check_clock(Run& run, const Consumer& consumer) {
