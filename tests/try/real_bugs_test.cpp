@@ -68,7 +68,9 @@ TrialOptions endpoint(const std::string& design, const std::string& version, con
 std::string verdict_of(const TrialOptions& options) {
   const TrialAnswer answer = run_trial(options);
   const TrialRow* const row = decisive_run(answer);
-  return answer.trouble + answer.output + verdict_line(answer) +
+  std::string results;
+  for (const TranscriptLine& line : answer.transcript) results += line.result;
+  return answer.trouble + results + answer.output + verdict_line(answer) +
          (row == nullptr ? "" : " " + row->name + ": " + row->found);
 }
 

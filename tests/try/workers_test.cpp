@@ -45,7 +45,7 @@ TEST_CASE_METHOD(Worker, "a worker of a real RabbitMQ", "[rabbitmq][real]") {
     options.command = {python_with_pika(), example("worker_mended.py")};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() + answer.equivalents.size() == 30);
+    CHECK(names_of(answer, Outcome::holds).size() + answer.equivalents.size() == 31);
   }
   SECTION("charges twice without keys when its acknowledgment is lost") {
     options.command = {python_with_pika(), example("worker_naive.py")};
