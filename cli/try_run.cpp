@@ -23,6 +23,7 @@
 #include "try/division/review_shares.hpp"
 #include "try/division/shard_file.hpp"
 #include "try/model/settings_file.hpp"
+#include "try/process/spring/spring_variables.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database.hpp"
@@ -126,10 +127,21 @@ void report_errors(std::vector<std::string> errors, Format format, Console& cons
   for (const std::string& error : errors) report_bad_input(error, "", format, console);
 }
 
+std::vector<std::string> spring_property_warnings(const trial::TrialOptions& options) {
+  const std::string database = options.setting("database");
+  trial::DatabaseAddress proxy(database == trial::kTemporaryDatabase ? "postgres://127.0.0.1/test"
+                                                                     : database);
+  proxy.host = "127.0.0.1";
+  proxy.port = trial::kStandInPort;
+  return trial::spring_warnings(options, trial::database_kind_of(proxy) == nullptr
+                                             ? trial::Variables()
+                                             : trial::database_variables(proxy, options));
+}
+
 void print_input_warnings(const trial::TrialOptions& options, Console& console) {
   for (const auto check :
        {trial::live_key_warnings, trial::other_database_warnings, trial::kept_variable_warnings,
-        trial::down_migration_warnings, trial::payload_warnings}) {
+        trial::down_migration_warnings, trial::payload_warnings, spring_property_warnings}) {
     for (const std::string& warning : check(options))
       console.error << "warning: " << printable(warning) << '\n';
   }

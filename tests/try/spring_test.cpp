@@ -87,4 +87,86 @@ TEST_CASE("Spring's files are read from a jar, and a damaged jar has none") {
   CHECK(shop.variable(kUrl).ends_with("/shop_test"));
 }
 
+TEST_CASE("each Spring property is redirected on its own") {
+  const Application shop(Variables{{"application.properties", R"(
+spring.datasource.url=jdbc:postgresql://localhost:${PGPORT}/shop
+spring.flyway.url=jdbc:postgresql://db:40041/shop
+spring.kafka.bootstrap-servers=${KAFKA_BROKERS}
+spring.kafka.producer.bootstrap-servers[0]=kafka:9092
+spring.rabbitmq.port=4002
+spring.rabbitmq.addresses=rabbit:5672
+shop.cache=${REDIS_URL}
+)"}});
+  CHECK(shop.variable(kUrl) == "unset");
+  CHECK(shop.variable("SPRING_FLYWAY_URL") == "jdbc:postgresql://127.0.0.1:4004/shop_test");
+  CHECK(shop.variable("SPRING_KAFKA_BOOTSTRAP_SERVERS") == "unset");
+  CHECK(shop.variable("SPRING_KAFKA_PRODUCER_BOOTSTRAP_SERVERS") == "127.0.0.1:4001");
+  CHECK(shop.variable("SPRING_RABBITMQ_ADDRESSES") == "127.0.0.1:4002");
+  CHECK(shop.variable("SPRING_DATA_REDIS_PORT") == "4003");
+}
+
+TEST_CASE("a warning names each Spring property that bypasses the proxies") {
+  Application shop(Variables{{"application.properties", R"(
+spring.datasource.url=jdbc:postgresql://db/shop
+spring.data.redis.host=cache
+spring.data.redis.sentinel.nodes=cache:26379
+spring.kafka.producer.bootstrap-servers[0]=kafka:9092
+audit.url=jdbc:postgresql://db/audit
+reports.url=jdbc:postgresql://localhost:${PGPORT:5432}/shop
+)"}});
+  shop.options.settings["kafka"] = "payments";
+  shop.options.add_pair("proxy", "redis=temporary");
+  shop.options.command.emplace_back("-Dspring.flyway.url=jdbc:postgresql:shop");
+  shop.options.command.emplace_back("--spring.kafka.bootstrap-servers=kafka:9092");
+  shop.options.command.emplace_back("--spring.kafka.admin.bootstrap-servers=localhost:{queue_port}");
+  shop.options.environment.emplace_back("SPRING_APPLICATION_JSON",
+                                        R"({"spring": {"liquibase.url": "jdbc:postgresql://db/shop"}})");
+  std::string names;
+  for (const std::string& each :
+       spring_warnings(shop.options, {{"DATABASE_URL", "postgres://127.0.0.1:1/test"}, {"PGPORT", "1"}}))
+    names += each.substr(0, each.find(" names")).substr(std::string_view("the Spring property").size());
+  CHECK(names ==
+        " audit.url spring.data.redis.sentinel.nodes spring.flyway.url spring.kafka.bootstrap-servers "
+        "spring.liquibase.url");
+}
+
+TEST_CASE("Spring's files have Spring's order, names and imports") {
+  const std::string url = "spring.datasource.url: jdbc:postgresql://db/a?from=";
+  Application shop({{"in/application.properties", url + "properties"},
+                    {"in/application.yml", url + "yaml"},
+                    {"in/my-shop.yml", url + "name"},
+                    {"in/my-shop-ci.yml", url + "ci\nspring.config.import: optional:classpath:/db/first.yml"},
+                    {"in/db/first.yml", "spring.config.import: [first.yml, second.properties]"},
+                    {"in/db/second.properties", url + "import"}});
+  const std::string folder = shop.guard.folder();
+  REQUIRE(works("python3 -m zipfile -c " + folder + "/shop.jar " + folder + "/in"));
+  for (const char* const place : {"/in", "/shop.jar"}) {
+    shop.options.command = {"java", "-cp", folder + place};
+    CHECK(shop.variable(kUrl).ends_with("=properties"));
+    shop.options.command.emplace_back("--spring.config.name=my-shop");
+    CHECK(shop.variable(kUrl).ends_with("=name"));
+    shop.options.command.emplace_back("--spring.profiles.active=ci");
+    CHECK(shop.variable(kUrl).ends_with("=import"));
+    shop.options.command.push_back("--spring.config.import=file:" + folder + "/in/application.yml");
+    CHECK(shop.variable(kUrl).ends_with("=yaml"));
+  }
+}
+
+TEST_CASE("a Spring URL without a server gets the proxy, and a driver for it") {
+  Application shop(Variables{{"application.properties", R"(
+spring.datasource.url=${SHOP_URL}
+spring.datasource.driverClassName=org.h2.Driver
+spring.jpa.database-platform=org.hibernate.dialect.H2Dialect
+)"}});
+  for (const char* const url : {"jdbc:postgresql:shop", "jdbc:tc:postgresql:16:///shop?TC_DAEMON=true",
+                                "jdbc:h2:mem:shop;MODE=MySQL"}) {
+    shop.launch.given["SHOP_URL"] = url;
+    CHECK(shop.variable(kUrl) == "jdbc:postgresql://127.0.0.1:4004/shop_test");
+  }
+  CHECK(shop.variable("SPRING_DATASOURCE_DRIVER_CLASS_NAME") == "org.postgresql.Driver");
+  CHECK(shop.variable("SPRING_JPA_DATABASE_PLATFORM") == "org.hibernate.dialect.PostgreSQLDialect");
+  shop.launch.given["SHOP_URL"] = "jdbc:sqlite:postgres.db";
+  CHECK(shop.variable(kUrl) == "unset");
+}
+
 }  // namespace ackboard::trial::spring_test

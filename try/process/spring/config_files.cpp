@@ -8,6 +8,7 @@
 #include "io/files/whole_file.hpp"
 #include "try/core/limits.hpp"
 #include "try/process/spring/jar_file.hpp"
+#include "try/process/spring/properties.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -75,12 +76,26 @@ std::vector<Variables> yaml_documents(std::string text) {
   return documents;
 }
 
-bool has_config_format(const ConfigPath& file) {
-  return file.extension() == ".properties" || file.extension() == ".yml" || file.extension() == ".yaml";
+// A later format outranks an earlier one.
+constexpr std::array<std::string_view, 3> kConfigFormats{".yaml", ".yml", ".properties"};
+
+std::ptrdiff_t config_format_rank(const ConfigPath& file) {
+  return std::ranges::find(kConfigFormats, file.extension().string()) - kConfigFormats.begin();
 }
 
-bool is_application_file(const ConfigPath& file) {
-  return has_config_format(file) && (file.stem().string() + "-").starts_with("application-");
+bool has_config_format(const ConfigPath& file) {
+  return config_format_rank(file) < std::ssize(kConfigFormats);
+}
+
+bool is_java_archive(const ConfigPath& place) {
+  return place.extension() == ".jar" || place.extension() == ".war";
+}
+
+std::vector<std::string> split_at_any(const std::string& text, const char* signs) {
+  std::vector<std::string> words;
+  boost::split(words, text, boost::is_any_of(signs));
+  std::erase(words, "");
+  return words;
 }
 
 std::set<ConfigPath> paths_in_folder(const ConfigPath& folder) {
@@ -92,31 +107,114 @@ std::set<ConfigPath> paths_in_folder(const ConfigPath& folder) {
   return paths;
 }
 
-struct ConfigSearch {
-  std::vector<SpringDocument> documents;
+struct SpringFile {
+  ConfigPath jar, path;  // the jar is empty for a file on disk
+  std::string text, profile;
+  ConfigPath format = path;  // has the extension that tells how to read it
+};
 
-  void add_file(const ConfigPath& file, const std::string& text, const std::string& profile) {
-    if (text.size() > limits::kJsonOption.most) return;
-    for (Variables& each :
-         file.extension() == ".properties" ? property_documents(text) : yaml_documents(text))
-      documents.push_back({profile, std::move(each)});
+struct ConfigSearch {
+  Variables environment;
+  std::vector<std::string> words;
+  std::vector<std::string> names = split_at_any(resolved("${spring.config.name:application}"), ", ");
+  std::vector<SpringDocument> documents{};
+  ConfigPath class_path{};  // the first place with documents
+  int imports_left = 200;
+  std::set<ConfigPath> importers{};  // imports may form a cycle
+
+  [[nodiscard]] std::string resolved(const std::string& text) const {
+    const SpringDocument document{"", {{"ackboard.text", text}}};
+    return SpringProperties({document}, environment, words).value_of("ackboard.text");
+  }
+
+  // An imported file outranks the document that imports it, and counts under the same profiles.
+  void add_file(const SpringFile& file) {
+    const ConfigPath identity = (file.jar / file.path).lexically_normal();
+    if (file.text.size() > limits::kJsonOption.most || !importers.insert(identity).second) return;
+    for (const Variables& each : file.format.extension() == ".properties" ? property_documents(file.text)
+                                                                          : yaml_documents(file.text)) {
+      documents.push_back({file.profile, each});
+      const SpringFile importer{file.jar, file.path, "", profile_condition(documents.back())};
+      for (const auto& [name, value] : each) {
+        if (relaxed_name(name).starts_with("springconfigimport")) add_locations(value, importer);
+      }
+    }
+    importers.erase(identity);
+  }
+
+  // Adds the files NAME and NAME-PROFILE that are in one of the folders. In a jar, a folder may be at any
+  // depth.
+  void add_named(const ConfigPath& jar, const std::vector<ConfigPath>& folders, const ConfigPath& name,
+                 const std::string& condition) {
+    const std::string stem = has_config_format(name) ? name.stem() : name;
+    const auto has_name = [&](const ConfigPath& file) {
+      return (has_config_format(name) ? file.extension() == name.extension() : has_config_format(file)) &&
+             (file.stem().string() + "-").starts_with(stem + "-");
+    };
+    std::vector<SpringFile> files;
+    for (const ConfigPath& folder : folders) {
+      const auto is_wanted = [&](const ConfigPath& file) {
+        return has_name(file) &&
+               ("/" / file).string().ends_with(("/" / folder / file.filename()).lexically_normal().string());
+      };
+      if (!jar.empty()) {
+        for (const auto& [path, text] : files_in_jar(jar, is_wanted))
+          files.push_back({jar, path, text, condition});
+        continue;
+      }
+      for (const ConfigPath& path : paths_in_folder("." / folder)) {
+        if (has_name(path)) files.push_back({jar, path, read_whole_file(path).value_or(""), condition});
+      }
+    }
+    std::ranges::sort(files, {}, [&](const SpringFile& each) {
+      return std::tuple(each.path.stem() != stem, each.path.parent_path(), each.path.stem(),
+                        config_format_rank(each.path));
+    });
+    for (SpringFile& each : files) {
+      if (each.path.stem() != stem)
+        each.profile = (condition.empty() ? "" : "(" + condition + ") & ") +
+                       each.path.stem().string().substr(stem.size() + 1);
+      add_file(each);
+    }
+  }
+
+  // A location is a file or a folder, as in "optional:classpath:db.yml" or "file:.env[.properties]".
+  void add_locations(const std::string& list, const SpringFile& importer) {
+    for (std::string location : split_at_any(resolved(list), ",;")) {
+      if (--imports_left < 0) return;
+      boost::trim(location);
+      boost::erase_first(location, "optional:");
+      const std::size_t start = location.find(':') + 1,
+                        hint = std::min(location.size(), location.find("[.", start));
+      ConfigPath jar, path = location.substr(start, hint - start);
+      if (location.starts_with("classpath:")) {
+        if (is_java_archive(class_path)) jar = class_path;
+        path = jar.empty() ? class_path / path.relative_path() : path.relative_path();
+      } else if (start == 0 && path.is_relative()) {
+        jar = importer.jar;
+        path = importer.path.parent_path() / path;
+      } else if (start > 0 && !location.starts_with("file:")) {
+        continue;
+      }
+      if (has_config_format(path)) {
+        add_named(jar, {path.parent_path()}, path.filename(), importer.profile);
+      } else if (hint < location.size() && jar.empty()) {
+        add_file({jar, path, read_whole_file(path).value_or(""), importer.profile,
+                  location.substr(0, location.size() - 1)});
+      } else {
+        for (const std::string& name : names) add_named(jar, {path}, name, importer.profile);
+      }
+    }
   }
 
   // `place` is a jar or a folder.
   void add_place(const ConfigPath& place) {
-    std::map<std::string, std::string> files;
-    if (place.extension() == ".jar" || place.extension() == ".war")
-      files = files_in_jar(place, is_application_file);
-    for (const ConfigPath& folder : {place, place / "config"}) {
-      for (const ConfigPath& file : paths_in_folder(folder)) {
-        if (is_application_file(file)) files[file] = read_whole_file(file).value_or("");
-      }
-    }
-    for (const bool is_for_profile : {false, true}) {
-      for (const auto& [file, text] : files) {
-        const std::string stem = ConfigPath(file).stem();
-        if ((stem != "application") == is_for_profile)
-          add_file(file, text, is_for_profile ? stem.substr(stem.find('-') + 1) : "");
+    if (documents.empty()) class_path = place;
+    for (const std::string& name : names) {
+      if (is_java_archive(place)) {
+        add_named(place, {ConfigPath()}, name, "");
+      } else {
+        add_named({}, {place, place / "config"}, name, "");
       }
     }
   }
@@ -131,13 +229,6 @@ struct ConfigSearch {
   }
 };
 
-std::vector<std::string> split_at_any(const std::string& text, const char* signs) {
-  std::vector<std::string> words;
-  boost::split(words, text, boost::is_any_of(signs));
-  std::erase(words, "");
-  return words;
-}
-
 }  // namespace
 
 std::vector<std::string> launch_words(const TrialOptions& options) {
@@ -151,7 +242,7 @@ std::vector<SpringDocument> spring_documents(const TrialOptions& options) {
   const std::vector<std::string> words = launch_words(options);
   std::vector<std::string> paths = split_at_any(boost::join(words, ":"), ":");
   paths.insert(paths.end(), options.command.begin(), options.command.end());  // a path may have spaces
-  ConfigSearch search;
+  ConfigSearch search{given_variables(options), words};
   for (const std::string& path : paths) {
     if (search.documents.empty() && !path.empty()) search.add_place(path);
   }
@@ -160,18 +251,8 @@ std::vector<SpringDocument> spring_documents(const TrialOptions& options) {
     if (search.documents.empty() && !path.empty()) search.add_project(path);
   }
   search.add_place(".");
-  Variables given = given_variables(options);
-  std::string locations;
-  for (const auto& [name, value] : given) {
-    if (name.starts_with("SPRING_CONFIG_")) locations += "," + value;
-  }
-  for (const std::string& word : words) {
-    if (boost::contains(word, "spring.config.")) locations += "," + word;
-  }
-  for (const std::string& path : split_at_any(locations, ",:=")) {
-    search.add_place(path);
-    if (has_config_format(path)) search.add_file(path, read_whole_file(path).value_or(""), "");
-  }
+  search.add_locations(
+      "${spring.config.location},${spring.config.additional-location},${spring.config.import}", {});
   return std::move(search.documents);
 }
 

@@ -1,6 +1,7 @@
 #include "try/process/spring/properties.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <nlohmann/json.hpp>
 
 namespace ackboard::trial {
 namespace {
@@ -26,14 +27,14 @@ bool take_profile_match(std::string_view& text, const std::set<std::string>& act
   return matches;
 }
 
+}  // namespace
+
 std::string profile_condition(const SpringDocument& document) {
   for (const auto& [name, value] : document.properties) {
     if (relaxed_name(name) == "springconfigactivateonprofile" || name == "spring.profiles") return value;
   }
   return document.profile;
 }
-
-}  // namespace
 
 std::string relaxed_name(std::string_view name) {
   std::string letters = boost::to_lower_copy(std::string(name));
@@ -44,11 +45,10 @@ std::string relaxed_name(std::string_view name) {
 SpringProperties::SpringProperties(const std::vector<SpringDocument>& documents, const Variables& environment,
                                    const std::vector<std::string>& arguments) {
   for (const auto& [name, value] : environment) overrides_[relaxed_name(name)] = value;
-  for (const std::string& word : arguments) {
-    const std::size_t equals = word.find('=');
-    if ((word.starts_with("--") || word.starts_with("-D")) && equals != std::string::npos)
-      overrides_[relaxed_name(*names_.insert(word.substr(2, equals - 2)).first)] = word.substr(equals + 1);
-  }
+  add_arguments(arguments, "-D");
+  add_arguments(arguments, "--");  // one of them may have the JSON
+  add_json(overrides_["springapplicationjson"]);
+  add_arguments(arguments, "--");
   for (const bool knows_profiles : {false, true}) {
     const std::set<std::string> active = active_profiles();
     for (const SpringDocument& document : documents) {
@@ -58,6 +58,28 @@ SpringProperties::SpringProperties(const std::vector<SpringDocument>& documents,
       for (const auto& [name, value] : document.properties)
         files_[relaxed_name(*names_.insert(name).first)] = value;
     }
+  }
+}
+
+void SpringProperties::add_arguments(const std::vector<std::string>& arguments, std::string_view prefix) {
+  for (const std::string& word : arguments) {
+    const std::size_t equals = word.find('=');
+    if (word.starts_with(prefix) && equals != std::string::npos)
+      overrides_[relaxed_name(*names_.insert(word.substr(2, equals - 2)).first)] = word.substr(equals + 1);
+  }
+}
+
+void SpringProperties::add_json(const std::string& text) {
+  constexpr int kDeepest = 16;
+  const auto is_shallow = [](int depth, auto /*event*/, const auto& /*value*/) { return depth < kDeepest; };
+  const nlohmann::json tree = nlohmann::json::parse(text, is_shallow, false);
+  if (!tree.is_object() || tree.empty()) return;
+  const nlohmann::json leaves = tree.flatten();
+  for (const auto& each : leaves.items()) {
+    if (!each.value().is_string() && !each.value().is_number()) continue;
+    const std::string name = boost::replace_all_copy(each.key().substr(1), "/", ".");
+    overrides_[relaxed_name(*names_.insert(name).first)] =
+        each.value().is_string() ? each.value().get<std::string>() : each.value().dump();
   }
 }
 

@@ -1,5 +1,5 @@
-// Points a Spring Boot application at the proxies. Variables outrank its files, so a service gets none if
-// those files, the command or --env lead to its proxy already.
+// Points a Spring Boot application at the proxies. Variables outrank its files, so a property gets none if
+// it leads to a proxy already, or if --env sets it.
 #pragma once
 
 #include "try/process/spring/config_files.hpp"
@@ -14,5 +14,10 @@ struct SpringLaunch {
 
 Variables spring_variables(const std::vector<SpringDocument>& documents, const SpringLaunch& launch,
                            const TrialOptions& options);
+
+// A warning for each property that would still lead past the proxies. No proxy listens yet, so `database` has
+// the variables for one at kStandInPort. It is empty without a database.
+inline constexpr int kStandInPort = 1;
+std::vector<std::string> spring_warnings(const TrialOptions& options, const Variables& database);
 
 }  // namespace ackboard::trial
