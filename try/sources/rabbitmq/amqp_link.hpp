@@ -56,6 +56,7 @@ struct AmqpLink {
   std::deque<AmqpMessage> held;                               // until it is their turn
   std::chrono::seconds heartbeat{0};                          // the negotiated timeout; 0 turns it off
   Elapsed skipped_at_heartbeat = skipped_time;
+  std::optional<Elapsed> first_passive_declaration;  // of the trial's queue
   bool is_open = false, is_subscribed = false;
   bool is_closing = false, is_closed = false;  // nothing is forwarded any more; the broker has confirmed that
 };

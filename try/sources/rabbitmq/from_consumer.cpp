@@ -94,7 +94,8 @@ Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
       FieldReader fields = fields_of(*frame, 2);
       const std::string queue = fields.short_text();
       const bool is_passive = (fields.number(1) & 1U) != 0;
-      if (is_passive && queue == queue_.name) co_await queue_.expect(link->connection->consumer);
+      if (is_passive && queue == queue_.name)
+        co_await queue_.expect(link->connection->consumer, link->first_passive_declaration);
       if (!is_passive && !queue.empty())
         queue_.learn_declaration(queue, destination_of("", queue),
                                  frame->payload.find("x-dead-letter-exchange") != std::string::npos);

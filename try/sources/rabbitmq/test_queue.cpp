@@ -82,9 +82,9 @@ Task<bool> TestQueue::verify(ConsumerPointer consumer) {
   co_return is_ours_ = true;
 }
 
-Task<> TestQueue::expect(ConsumerPointer consumer) {
-  if (!first_expected_at_) first_expected_at_ = loop.now();
-  if (loop.since(*first_expected_at_) > Timeouts::kSlowPoll) co_await verify(consumer);
+Task<> TestQueue::expect(ConsumerPointer consumer, std::optional<Elapsed>& first_at) {
+  if (!first_at) first_at = loop.now();
+  if (own_broker_ && loop.since(*first_at) > Timeouts::kSlowPoll) co_await verify(consumer);
 }
 
 Task<bool> TestQueue::publish(std::vector<OutgoingMessage> messages) {

@@ -15,9 +15,10 @@ class TestQueue : private TrialContext {
   Task<> open();
   // Runs when a consumer subscribes. Returns false if the queue has foreign messages or another consumer.
   Task<bool> verify(ConsumerPointer consumer);
-  // Runs at a passive declaration. Spring AMQP repeats that until the queue exists, so a later one creates
-  // it. The first does not, because a consumer may go on to declare the queue with its own arguments.
-  Task<> expect(ConsumerPointer consumer);
+  // Runs at a passive declaration. Spring AMQP repeats that until the queue exists, so a later one on the
+  // same connection creates it on a temporary broker. The first does not, because a consumer may go on to
+  // declare the queue with its own arguments. `first_at` belongs to the connection.
+  Task<> expect(ConsumerPointer consumer, std::optional<Elapsed>& first_at);
   // On a temporary broker, it first makes the exchange and its binding if the consumer has not.
   Task<bool> publish(std::vector<OutgoingMessage> messages);
   Task<> purge();
@@ -34,7 +35,6 @@ class TestQueue : private TrialContext {
 
  private:
   std::optional<OwnBroker> own_broker_;
-  std::optional<Elapsed> first_expected_at_;
   bool is_checked_ = false, is_ours_ = false;
 };
 
