@@ -66,7 +66,7 @@ FENCING, OUTAGE = fault("twin before the transaction commit"), fault("long outag
 
 SPRING = {
     "example": Case(Consumer("spring-inbox", ("trial.json",)), QUICK),
-    "no_inbox": Case(spring("no-inbox"), QUICK, FAIL, "ledger twice"),
+    "no_inbox": Case(spring("no-inbox"), QUICK, FAIL, r"ledger twice.*Billing\.java:\d+"),
     "self_call": Case(spring("self-call"), (*KILL, "--env", "SPRING_KAFKA_BOOTSTRAP_SERVERS=127.0.0.1:{queue_port}"),
                       FAIL, r"FAIL(?!.*SERVERS\d)"),
     "check_then_insert": Case(spring("check-then-insert"), fault("twin before the commit"), FAIL, "ledger twice"),
@@ -89,6 +89,7 @@ SPRING = {
     "shared_inbox": Case(spring("shared-inbox"), QUICK + contract(ledger=1, sale=1), FAIL, "sale", on_apache=True),
     "long_outage": Case(spring(), OUTAGE, on_apache=True),
     "default_handler": Case(spring("default-handler"), OUTAGE, FAIL, "DefaultErrorHandler", on_apache=True),
+    "three_retries": Case(spring("three-retries"), OUTAGE, FAIL, r"after 4 failed requests in (9|1\d) s"),
     "rebalance": Case(spring("cooperative"), REBALANCE, on_apache=True),
     "rebalance_skip": Case(spring("rebalance-skip"), REBALANCE, FAIL, "rebalance drops fetched", on_apache=True),
 }
@@ -103,9 +104,10 @@ GO = {
     "franz": Case(go("franz", "hasty"), ()),
     "franz_broken": Case(go("franz", "broken"), fault("fail at the query"), FAIL, "does not lead to a redelivery"),
     "sarama": Case(go("sarama", "correct"), ()),
-    "sarama_broken": Case(go("sarama", "broken"), fault("slow kill before the commit"), FAIL, "before the work"),
+    "sarama_broken": Case(go("sarama", "broken"), fault("slow kill before the commit"), FAIL,
+                          "before the work.*MarkMessage"),
     "kafkago": Case(go("kafkago", "correct"), ()),
-    "kafkago_broken": Case(go("kafkago", "broken"), QUICK, FAIL, "before the work"),
+    "kafkago_broken": Case(go("kafkago", "broken"), QUICK, FAIL, r"(?=.*\.go:\d+).*before the work.*FetchMessage"),
 }
 
 

@@ -87,6 +87,9 @@ class KafkaGroups(Trials):
     def test_the_record_of_a_fenced_producer_is_not_read(self):
         self.check(PASS, "twin before the transaction commit", *groups("transactions", "no-key"))
 
+    def test_a_resent_batch_counts_once(self):
+        self.check(PASS, "fail before the charge", "--topics", "approved", *groups("resends", "no-key"))
+
     def test_each_group_has_its_own_offset(self):
         self.check(PASS, "kill before the 2nd charge", *groups("two-groups", "no-key"))
 
@@ -99,7 +102,21 @@ class KafkaClients(Trials):
         fault = "kill before the transaction commit"
         self.check(TWICE, fault, *groups("transactions", "no-key", "isolation.level=read_uncommitted"))
         self.check(LOST, fault, *groups("transactions", "offset-outside"))
-        self.check(PASS, "", "--quick", *groups("transactions"))
+        self.check((0, "rebalance away at the publish of job 1"), "", "--quick", *groups("transactions"))
+
+    def test_a_replaced_process_commits_unless_it_is_fenced(self):
+        traits = "transactions", "pays-first", "unkeyed-charges", "no-member"
+        self.check((1, "twice"), "twin before the charge", *groups(*traits, "own-id"))
+        self.check((0, "only a shared transactional.id"), "twin before the charge", *groups(*traits))
+
+    def test_only_a_pool_keeps_its_process_after_a_database_reset(self):
+        schema = self.folder / "schema.sql"
+        schema.write_text("create table ledger (id text primary key, amount int)")
+        skips = "--skip", "kill,twin,outage,race,cross race,rebalance,rebalance away"
+        for spare in "0", "3":
+            self.check(PASS, "", "--quick", *skips, "--database", "temporary", "--migrate", schema,
+                       "--kafka", "payments", "--", PYTHON, "kafka_ledger.py", spare, self.folder / spare)
+        self.assertGreater(len((self.folder / "0").read_text()), len((self.folder / "3").read_text()))
 
     def test_two_groups(self):
         self.check((1, "/v1/transfers"), "fail before the 2nd charge", *groups("two-groups", "payouts-skips"))
@@ -146,6 +163,19 @@ class OwnBroker(Trials):
     def test_it_inherits_no_settings(self):
         self.error(2, LOGS=str(self.folder), RABBITMQ_QUORUM_DIR=str(self.folder / "mine"), ERL_FLAGS="+unknown")
         self.assertEqual(os.listdir(self.folder), ["started"])
+
+    def test_only_a_repeated_passive_declaration_creates_the_queue(self):
+        (self.folder / "look.py").write_text("""import os, pika, time
+first, second = (pika.BlockingConnection(pika.URLParameters(os.environ["AMQP_URL"])) for _ in range(2))
+for connection in first, second, first:
+    try:
+        print(connection.channel().queue_declare("payments", passive=True).method.queue)
+    except pika.exceptions.ChannelClosedByBroker as error:
+        print(error.reply_code)
+    time.sleep(1.1)
+""")
+        self.error(2, f"test -e seen || {PYTHON} look.py > seen")
+        self.assertEqual((self.folder / "seen").read_text().split(), ["404", "404", "payments"])
 
     def test_its_exit_is_reported_with_its_output(self):
         (self.folder / "erl").write_text("#!/bin/sh\necho no memory; exit 1")

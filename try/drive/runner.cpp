@@ -411,16 +411,32 @@ class Runner {
     if (loop_.is_ok() && !run.is_stuck) co_await supervisor_.start_totals(run);
   }
 
+  // A Kafka client or a pool sets up all connections alike. Two database connections may be a handler's and a
+  // relay's, so only more count as a pool.
+  [[nodiscard]] bool library_reconnects(const Consumer& consumer, Party party) const {
+    if (source_->consumer_reconnects()) return false;
+    if (party != party_at(MomentKind::committing)) return party == Party::source;
+    const auto port = consumer.placeholders.find("{database_port}");
+    const auto is_to_database = [&](const std::weak_ptr<Connection>& each) {
+      const ConnectionPointer connection = each.lock();
+      ErrorCode closed;
+      return connection && std::to_string(connection->socket.local_endpoint(closed).port()) == port->second;
+    };
+    return port != consumer.placeholders.end() &&
+           std::ranges::count_if(consumer.connections, is_to_database) > 2;
+  }
+
   // Only a consumer whose work ends with its acknowledgment can serve another run. A relay would mix two
   // runs.
-  [[nodiscard]] bool may_keep_process(const Run& run) const {
+  [[nodiscard]] bool may_keep_process(const Run& run, const Consumer& consumer) const {
     const Traits& traits = history_.traits;
     // A new connection may be set up by other code than the first one.
-    const bool has_reconnected = source_->consumer_reconnects() && run.exits == 0 &&
-                                 std::ranges::any_of(run.faults, [&](const TrialFault& each) {
-                                   return kind_of(each.action).makes(Move::cut) && run.is_serial() &&
-                                          !sight_at(run, each.moment).queue.is_of_library;
-                                 });
+    const bool has_reconnected =
+        run.exits == 0 && std::ranges::any_of(run.faults, [&](const TrialFault& each) {
+          return kind_of(each.action).makes(Move::cut) && run.is_serial() &&
+                 !sight_at(run, each.moment).queue.is_of_library &&
+                 !library_reconnects(consumer, party_at(each.moment.kind));
+        });
     if (!source_->can_keep_processes() ||
         (source_of(options_).has_queue &&
          ((has_reconnected && !source_->invokes_processes()) || may_depend_on_process_age(history_))))
@@ -475,7 +491,7 @@ class Runner {
     for (const auto& service : services_) {
       if (run.is_baseline() && (is_scheduled || !last->is_dead)) service->inspect(*last);
     }
-    if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run)) {
+    if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run, *last)) {
       co_await waiter_.until_run_has_ended(run);
       bool is_kept = co_await source_->is_clean_after(run);
       if (is_kept) is_kept = co_await supervisor_.end_totals(true);

@@ -4,8 +4,11 @@ An argument NAME=VALUE is a setting of the consumer.
 """
 import json
 import os
+import socket
+import struct
 import sys
 import threading
+import time
 import urllib.request
 
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
@@ -20,7 +23,8 @@ def post(path, record):
         order = json.loads(record.value())["order_id"]
     except ValueError:
         return
-    headers = {} if "no-key" in traits else {"Idempotency-Key": path + order}
+    has_no_key = "no-key" in traits or "unkeyed-" + path.split("/")[-1] in traits
+    headers = {} if has_no_key else {"Idempotency-Key": path + order}
     body = json.dumps({"order": order, "amount": 999}).encode()
     urllib.request.urlopen(urllib.request.Request(os.environ["PAYMENTS_URL"] + path, body, headers)).close()
 
@@ -49,25 +53,59 @@ def consume(group, topic, path):
 
 def forward():
     """Moves each payment to another topic exactly once."""
-    producer = Producer({**broker, "transactional.id": "forwarder"})
+    producer = Producer({**broker, "transactional.id": str(os.getpid()) if "own-id" in traits else "forwarder"})
     producer.init_transactions()
+    producer.list_topics("approved")
     consumer = subscribe("forwarder", "payments")
+    member = Consumer({"group.id": "forwarder"}) if "no-member" in traits else consumer
     while True:
         record = consumer.poll(1)
         if record is None or record.error():
             continue
+        if "pays-first" in traits:
+            post("/v1/transfers", record)
         producer.begin_transaction()
         producer.produce("approved", record.value(), partition=0)
+        if "pays-first" in traits:  # the transaction stays open for several fetches
+            producer.flush()
+            end = time.monotonic() + 0.5
+            while time.monotonic() < end:
+                pass
         if "offset-outside" in traits:
             consumer.commit(record, asynchronous=False)
         else:
             producer.send_offsets_to_transaction([TopicPartition("payments", record.partition(), record.offset() + 1)],
-                                                 consumer.consumer_group_metadata())
+                                                 member.consumer_group_metadata())
         producer.commit_transaction()
 
 
+def request(key, version, body):
+    with socket.create_connection(os.environ["KAFKA_BROKERS"].split(":")) as connection:
+        connection.sendall(struct.pack(">ihhih", len(body) + 10, key, version, 1, -1) + body)
+        return connection.recv(1000)[8:]
+
+
+def resend():
+    """Sends each batch of an idempotent producer twice, as a client does after a timeout."""
+    producer_and_epoch = request(22, 0, struct.pack(">hi", -1, 0))[6:16]
+    consumer, sequence = subscribe("forwarder", "payments"), 0
+    while True:
+        record = consumer.poll(1)
+        if record is None or record.error():
+            continue
+        value = json.dumps({"order_id": json.loads(record.value())["order_id"]}).encode()
+        content = bytes([2 * len(value) + 12, 0, 0, 0, 1, 2 * len(value)]) + value + bytes(1)
+        batch = struct.pack(">qiib26x10sii", 0, len(content) + 49, -1, 2, producer_and_epoch, sequence, 1) + content
+        body = struct.pack(">hhiih8siii", -1, -1, 9000, 1, 8, b"approved", 1, 0, len(batch)) + batch
+        assert request(0, 3, body) == request(0, 3, body), "the resent batch has another offset"
+        sequence += 1
+        consumer.commit(record, asynchronous=False)
+
+
+if "resends" in traits:
+    threading.Thread(target=resend, daemon=True).start()
 if "transactions" in traits:
     threading.Thread(target=forward, daemon=True).start()
 if "two-groups" in traits:
     threading.Thread(target=consume, args=("payouts", "payments", "/v1/transfers"), daemon=True).start()
-consume("billing", "approved" if "transactions" in traits else "payments", "/v1/charges")
+consume("billing", "approved" if {"transactions", "resends"} & set(traits) else "payments", "/v1/charges")

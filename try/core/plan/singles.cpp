@@ -83,7 +83,8 @@ class Singles {
     if (fault.action == FaultAction::kill)
       candidate.is_quick = !repeats_earlier_payment(choices_.history.fault_free(), fault.moment.job) &&
                            equivalents_.follows_durable_step(fault.moment);
-    if (kind_of(fault.action).ownership != Ownership::kept) candidate.is_quick = false;
+    // A cooperative member, as with group.protocol=consumer, sees a revocation only if its partition leaves.
+    if (kind_of(fault.action).ownership == Ownership::lost) candidate.is_quick = false;
     const std::optional<TrialFault> other = equivalents_.substitute_for(fault);
     if (candidate.is_default && other && is_wanted(*other)) {
       candidate.is_default = false;

@@ -35,7 +35,7 @@ constexpr std::array kKafkaPoints{
                    "Your consumer produces a record for {}", "record for {}", false, kProduceErrors,
                    "when it produced a record for {}"},
     InjectionPoint{MomentKind::broker_commit, PointFaults::duplicate, "before the transaction commit",
-                   "after it committed its Kafka transaction for {} but before Kafka received the commit",
+                   "after it sent the commit of its Kafka transaction for {} but before Kafka received it",
                    "Your consumer commits its Kafka transaction for {}", "commit transaction of {}"},
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the offset commit",
                    "after it committed the offset of {} but before Kafka received the commit",
@@ -394,7 +394,8 @@ const SourceKind Kafka::kKind{
     .board_protocol = "amqp",
     .accepted = "committed",
     .not_tested =
-        "crashes with payments on several partitions, a group without committed offsets, aborted payments, "
+        "crashes with payments on several partitions, a group without committed offsets, input records from "
+        "aborted transactions, "
         "transaction timeouts and broker failures",
     .advice_on_loss =
         "Commit an offset only after the record's work has succeeded. If your client commits on a timer, "

@@ -46,6 +46,9 @@ class Proxy : private SourceContext {
   // These are in proxy_writes.cpp.
   Task<Fields> commit(Fields request, ConnectionPointer connection);
   Task<Fields> produce(Fields request, ConnectionPointer connection);
+  // Returns the result for one partition.
+  Task<Fields> produce_batch(const PartitionFields& wanted, bool is_transactional,
+                             ConnectionPointer connection);
   Task<Fields> end_transaction(Fields request, int fenced, ConnectionPointer connection);
   // Commits the offsets, and the transaction if there is one. Returns false if the connection must end.
   Task<bool> settle(Offsets offsets, std::shared_ptr<Transaction> transaction, ConnectionPointer connection);
@@ -55,6 +58,8 @@ class Proxy : private SourceContext {
   Broker& broker_;
   std::size_t polls_without_input_ = 0;  // in a row
   std::map<std::size_t, RunLog> logs_;
+  // The results for the batches of idempotent producers. One is null while the broker stores its batch.
+  std::map<std::pair<PartitionName, std::string>, Fields> stored_batches_;
 };
 
 }  // namespace ackboard::trial::kafka

@@ -50,6 +50,10 @@ Task<Fields> Proxy::commit(Fields request, ConnectionPointer connection) {
   if (request.contains("transaction")) {
     transaction = transactions.latest(request);
     if (!transaction) co_return with_error(request, transactions.why_none(request));
+    if (text_at(request, "member").empty())
+      traits.gaps.emplace(
+          "instances that each have their own transactional.id (your transactions commit offsets without the "
+          "group's member ID, so only a shared transactional.id fences a replaced process)");
   }
   if (const int error = coordinator.check_commit(request); error != 0) {
     recorder.trace(*consumer->run, "Kafka rejects an offset commit, because the group has rebalanced.");
@@ -116,42 +120,53 @@ void Proxy::count_effect(const Produced& record) {
     record.job->put_aside.push_back(destination);
 }
 
-Task<Fields> Proxy::produce(Fields request, ConnectionPointer connection) {
+// A resent batch gets the result of the first one, and is no further step of its job.
+Task<Fields> Proxy::produce_batch(const PartitionFields& wanted, bool is_transactional,
+                                  ConnectionPointer connection) {
   const Consumer& consumer = *connection->consumer;
   RunLog& log = log_of(*consumer.run);
-  const std::vector<PartitionFields> wanted = partitions_in(request);
-  for (const PartitionFields& each : wanted) {
-    const std::string records = text_at(each.fields, "records");
-    const Batch batch = first_batch(records);
-    const std::vector<Record> decoded = decode_records(decompressed(batch.content, batch.codec), batch.count);
-    const std::vector<Job*> jobs = jobs_in(decoded);
+  const std::string records = text_at(wanted.fields, "records");
+  const Batch batch = first_batch(records);
+  const std::vector<Record> decoded = decode_records(decompressed(batch.content, batch.codec), batch.count);
+  const std::vector<Job*> jobs = jobs_in(decoded);
+  const std::pair key(wanted.name, sequence_key(batch));
+  if (!stored_batches_.contains(key)) {
     const bool was_retired = consumer.is_retired;
     const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, connection);
     if (!may_pass || consumer.is_retired != was_retired) co_return Fields();
-    if (std::exchange(connection->error, {})) {
-      each.fields["error"] = kTopicNotAuthorized;
-      continue;
+    if (std::exchange(connection->error, {})) co_return object_with("error", kTopicNotAuthorized);
+  }
+  while (loop.is_ok() && stored_batches_.contains(key) && stored_batches_.at(key).is_null())
+    co_await loop.changed();
+  const std::shared_ptr<Transaction> transaction =
+      is_transactional ? transactions.latest(batch.header) : nullptr;
+  if (is_transactional && !transaction) co_return object_with("error", transactions.why_none(batch.header));
+  if (!key.second.empty() && !stored_batches_.try_emplace(key).second) co_return stored_batches_.at(key);
+  const std::string stored = transaction ? without_transaction(batch) : records;
+  const Fields result = co_await log.append(wanted.name, stored, jobs, true, transaction);
+  stored_batches_.erase(key);
+  if (number_at(result, "error") != 0) co_return result;
+  if (!key.second.empty()) stored_batches_[key] = result;
+  const Partition* const partition = co_await log.partition(wanted.name);
+  for (std::size_t i = 0; i < jobs.size(); ++i) {
+    if (jobs[i] == nullptr) continue;
+    const Produced record{jobs[i], partition, wanted.name.first, decoded[i].value};
+    if (transaction) {
+      transaction->records.push_back(record);
+    } else {
+      count_effect(record);
     }
-    const bool is_transactional = !text_at(request, "transaction").empty();
-    const std::shared_ptr<Transaction> transaction =
-        is_transactional ? transactions.latest(batch.header) : nullptr;
-    if (is_transactional && !transaction) {
-      each.fields["error"] = transactions.why_none(batch.header);
-      continue;
-    }
-    const std::string stored = transaction ? without_transaction(batch) : records;
-    const Fields result = co_await log.append(each.name, stored, jobs, true, transaction);
-    const Partition* const partition = co_await log.partition(each.name);
-    each.fields = result;
-    for (std::size_t i = 0; i < jobs.size(); ++i) {
-      if (jobs[i] == nullptr || number_at(result, "error") != 0) continue;
-      const Produced record{jobs[i], partition, each.name.first, decoded[i].value};
-      if (transaction) {
-        transaction->records.push_back(record);
-      } else {
-        count_effect(record);
-      }
-    }
+  }
+  co_return result;
+}
+
+Task<Fields> Proxy::produce(Fields request, ConnectionPointer connection) {
+  const bool is_transactional = !text_at(request, "transaction").empty();
+  const std::vector<PartitionFields> wanted = partitions_in(request);
+  for (const PartitionFields& each : wanted) {
+    const Fields result = co_await produce_batch(each, is_transactional, connection);
+    if (result.is_null()) co_return result;
+    each.fields.update(result);
   }
   co_return request;
 }

@@ -13,6 +13,7 @@ constexpr std::string_view
     kBeforeChecked = "epoch:4? magic:1 crc:4",
     kChecked = "attributes:2 last_delta:4 time:8 last_time:8 producer:8? epoch:2? sequence:4? count:4";
 
+constexpr std::int64_t kTransactionalBit = 16;
 constexpr const char* kNullLength = "\x01";
 
 // Varints use zigzag encoding, which doubles a number that is not negative.
@@ -84,8 +85,15 @@ Batch first_batch(std::string_view bytes) {
           header};
 }
 
+// The proxy numbers the transactional producers and the broker the others, so their IDs can be equal.
+std::string sequence_key(const Batch& batch) {
+  Fields header = batch.header;
+  if (number_at(header, "producer") < 0 || number_at(header, "sequence") < 0) return "";
+  header["attributes"] = number_at(header, "attributes") & kTransactionalBit;
+  return encode("attributes:2 producer:8 epoch:2 sequence:4 count:4", 0, header);
+}
+
 std::string without_transaction(const Batch& batch) {
-  constexpr std::int64_t kTransactionalBit = 16;
   Fields header = batch.header;
   header["attributes"] = number_at(header, "attributes") & ~kTransactionalBit;
   for (const char* const name : {"producer", "epoch", "sequence"}) header.erase(name);

@@ -21,6 +21,8 @@ struct Batch {
 
 std::string encode_batch(const std::vector<Record>& records, Millis unix_time);
 Batch first_batch(std::string_view bytes);
+// What a resent batch has in common with the first one. Empty unless the producer is idempotent.
+std::string sequence_key(const Batch& batch);
 // Returns the same records in a batch that belongs to no producer.
 std::string without_transaction(const Batch& batch);
 // `content` is that of a batch, after any decompression.

@@ -69,7 +69,7 @@ int Transactions::why_none(const Fields& request, int fenced) const {
 bool Transactions::must_await(const Transaction& transaction) {
   for (auto& [id, producer] : producers_) {
     if (producer.transaction.get() == &transaction && producer.is_open() &&
-        (producer.is_abandoned() || loop.since(transaction.began_at) > producer.timeout))
+        (producer.cannot_go_on() || loop.since(transaction.began_at) > producer.timeout))
       fence(producer);
   }
   return transaction.state == Transaction::State::open;

@@ -39,7 +39,7 @@ class Transactions : private TrialContext {
   // The error code for a request for which latest() has found nothing.
   [[nodiscard]] int why_none(const Fields& request, int fenced = kInvalidEpoch) const;
 
-  // Whether a reader must wait for the transaction. One of a dead or retired process times out instead.
+  // Whether a reader must wait for the transaction. One of a dead or paused process times out instead.
   bool must_await(const Transaction& transaction);
   bool has_pending_offset(Cursor& cursor);
   [[nodiscard]] bool is_any_open() const;
@@ -56,6 +56,10 @@ class Transactions : private TrialContext {
       return transaction && transaction->state == Transaction::State::open;
     }
     [[nodiscard]] bool is_abandoned() const { return process->is_dead || process->is_retired; }
+    // A retired process is paused until its duplicate has run, and may commit after that.
+    [[nodiscard]] bool cannot_go_on() const {
+      return process->is_dead || (process->is_retired && process->run->is_duplicating);
+    }
   };
 
   [[nodiscard]] int check(const Fields& request, int fenced = kInvalidEpoch) const;
