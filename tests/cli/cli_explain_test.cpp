@@ -74,9 +74,7 @@ TEST_CASE("stories that are alike are told three times and then counted, unless 
   const std::string board = source_path("scenarios/idempotent-consumer.json");
   const Answer some = ackboard_says({"explain", board, "--variant", "every-delivery", "--verbose"});
   CHECK(some.status == 0);
-  CHECK(
-      contains(some.out,
-               "every-delivery (\"Every delivery runs the effect\"): 200 duplicates and 1 violated goal.\n"));
+  CHECK(contains(some.out, "every-delivery (\"ID check off\"): 200 duplicates and 1 violated goal.\n"));
   CHECK(contains(some.out, "\n  Job 30 was charged at 0.296 s and again at 30.296 s: "));
   CHECK(!contains(some.out, "Job 40 "));
   CHECK(contains(some.out, "\n  and 197 more like them: jobs 40, 50, 60, 70, 80, ... and 2,000\n"));

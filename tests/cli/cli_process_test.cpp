@@ -226,9 +226,10 @@ TEST_CASE("colour appears on a terminal only, and not against NO_COLOR") {
 TEST_CASE("the table fits the width of the terminal") {
   const Answer wide = terminal_says({"run", idempotent_consumer()}, 100);
   CHECK(wide.status == 0);
-  CHECK(contains(wide.out, "Every delivery runs the effect"));
+  CHECK(contains(wide.out, std::string(51, '-')));
   const Answer narrow = terminal_says({"run", idempotent_consumer()}, 50);
-  CHECK_FALSE(contains(narrow.out, "Every delivery runs the effect"));
+  CHECK_FALSE(contains(narrow.out, std::string(51, '-')));
+  CHECK(contains(narrow.out, "ID check on"));
 }
 
 }  // namespace ackboard::testing::cli_process_test

@@ -35,13 +35,13 @@ TEST_CASE("the table of the idempotent consumer is the one of the design") {
   CHECK(contains(answer.out, R"(PASS: idempotent-consumer: 1 variant passes, 1 fails as expected.
 2,000 payments, every tenth acknowledgment lost.
 
-                 goal        Every delivery runs the effect  Key checked before the effect
-------------------------------------------------------------------------------------------
-Duplicates       none        200        fail                 0          pass
-Completion time  under 40 s  10.1 s     pass                 10.1 s     pass
-Lost writes      none        0          pass                 0          pass
-Monthly cost                 12 USD/mo                       12 USD/mo
-Error rate                   0%                              0%
+                 goal        ID check off     ID check on
+-------------------------------------------------------------
+Duplicates       none        200        fail  0          pass
+Completion time  under 40 s  10.1 s     pass  10.1 s     pass
+Lost writes      none        0          pass  0          pass
+Monthly cost                 12 USD/mo        12 USD/mo
+Error rate                   0%               0%
 
 Limits:
   - Only the file's fault was tried, with seed 1. `ackboard search` tries faults at every point.
