@@ -299,6 +299,23 @@ class MistakeFinder {
   std::vector<EntryId> writes_;
 };
 
+// Whether a `check` finds the key that this handler has committed, and so skips or rolls back some work.
+bool finds_its_own_key(std::span<const BoardStep> steps) {
+  const BoardStep* record = nullptr;
+  bool is_open = false, is_committed = false, has_found = false, has_pending_work = false;
+  for (const BoardStep& step : steps) {
+    is_open = step.role == StepRole::opens || (is_open && step.role != StepRole::closes);
+    if (record == nullptr && step.role == StepRole::records) record = &step;
+    is_committed = is_committed || (record != nullptr && !is_open);
+    has_found = has_found || (is_committed && step.role == StepRole::looks_up &&
+                              step.key_space == record->key_space && step.key == record->key);
+    const bool is_work = has_effect(step.role) || step.role == StepRole::publishes;
+    has_pending_work = is_open && (has_pending_work || (is_work && step.role != StepRole::calls));
+    if (has_found && (is_work || has_pending_work)) return true;
+  }
+  return false;
+}
+
 }  // namespace
 
 Mistake mistake_behind_end(const Chronicle& chronicle, const JobTrack& track) {
@@ -311,30 +328,22 @@ Mistake mistake_behind_end(const Chronicle& chronicle, const JobTrack& track) {
 
 std::string why_always_lost(const Chronicle& chronicle, const JobTrack& track) {
   if (chronicle.board().effects_of(track.job).empty()) return say("no step of the handler does the work");
+  std::string flaw;
   for (const MessageTrack& message : track.messages) {
     for (const DeliveryTrack& each : message.deliveries) {
-      if (!each.has(What::key_recorded) || each[What::suppressed] < each[What::key_recorded]) continue;
+      if (!each.has(What::attempt_started)) continue;
       const std::span<const BoardStep> steps = chronicle.part_of(each[What::attempt_started]).handler();
-      const auto record = std::find_if(steps.begin(), steps.end(),
-                                       [](const BoardStep& step) { return step.role == StepRole::records; });
-      const auto count_before = [&](StepRole role) {
-        return std::count_if(steps.begin(), record,
-                             [role](const BoardStep& step) { return step.role == role; });
-      };
-      bool is_committed = count_before(StepRole::opens) == count_before(StepRole::closes), has_found = false;
-      for (auto step = record; step != steps.end(); ++step) {
-        is_committed = is_committed || step->role == StepRole::closes;
-        has_found = has_found || (is_committed && step->role == StepRole::looks_up &&
-                                  step->key_space == record->key_space && step->key == record->key);
-        const bool is_work =
-            has_effect(step->role) || step->role == StepRole::publishes || step->role == StepRole::closes;
-        if (has_found && is_work)
-          return say(
-              "`check` comes after `record`, so it found the key that the same delivery had just recorded");
-      }
+      if (!finds_its_own_key(steps)) continue;
+      if (each.has(What::key_recorded) && each[What::key_recorded] < each[What::suppressed])
+        return say(
+            "`check` comes after `record`, so it found the key that the same delivery had just recorded");
+      // A fault kept this delivery from its check. Only a condition could have saved the work.
+      if (std::none_of(steps.begin(), steps.end(),
+                       [](const BoardStep& step) { return step.role == StepRole::tests; }))
+        flaw = say("`check` comes after `record`, so the handler skips its work even without a fault");
     }
   }
-  return {};
+  return flaw;
 }
 
 Mistake mistake_behind_duplicate(const Chronicle& chronicle, const JobTrack& track, EntryId first,

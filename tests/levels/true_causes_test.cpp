@@ -171,8 +171,20 @@ class Laboratory {
  private:
   void examine_run(const Design& design, std::set<std::string>& seen) {
     for (const auto& [which, damage] : damages_of(design, level_.seed)) {
-      if (seen.insert(without_digits(damage.headline)).second) experiment(design, which, damage);
+      if (!seen.insert(without_digits(damage.headline)).second) continue;
+      experiment(design, which, damage);
+      if (which.first == StoryKind::lost_write && contains(damage.headline, "crashed"))
+        remove_crashes(design, which, damage);
     }
+  }
+
+  // An added crash is not to blame for what the order of the steps loses anyway.
+  void remove_crashes(Design design, Damages::key_type which, const Damage& damage) {
+    design.faults.clear();
+    const Damage after = damages_of(design, level_.seed)[which];
+    if (after.count >= damage.count && contains(after.headline, "comes after"))
+      refuted.emplace("Lost without the crash too: " + without_digits(damage.headline),
+                      document_text(*design.document.find("board")->find("worker")));
   }
 
   static std::string without_digits(std::string text) {
