@@ -132,19 +132,61 @@ EffectSet ignored_statuses(const EndRules& rules) {
   return ignored;
 }
 
+// What the handlers of this queue, and of those upstream, apply before they reach a listed status.
+EffectSet effects_before_outcome(const Board& board, const EndRules& rules, QueueId queue) {
+  EffectSet effects;
+  for (const QueueId above : board.queues[index(queue)].fed_by)
+    effects |= effects_before_outcome(board, rules, above);
+  for (const StatusRules::Flow& flow : rules.statuses.flows) {
+    if (flow.queue != queue || !flow.is_handler) continue;
+    for (const StatusRules::Step& step : flow.steps) {
+      if (!step.effect || step.undoes) continue;
+      if (step.transition && rules.listed[*step.effect]) break;
+      effects.set(*step.effect);
+    }
+  }
+  return effects & ~rules.statuses.all;
+}
+
+// The unlisted effects that a job may keep when an `on_giving_up` ends it in a listed status.
+EffectSet effects_kept_after_giving_up(const Board& board, const EndRules& rules) {
+  EffectSet kept, undone;
+  for (const StatusRules::Transition& each : rules.statuses.transitions) {
+    if (each.is_giving_up && rules.listed[each.status])
+      kept |= effects_before_outcome(board, rules, each.queue);
+  }
+  for (const StatusRules::Flow& flow : rules.statuses.flows) {
+    for (const StatusRules::Step& step : flow.steps) {
+      if (step.effect && step.undoes) undone.set(*step.effect);
+    }
+  }
+  return kept & ~undone & ~rules.listed;
+}
+
+// "`debit` or `charge`".
+std::string any_of_effects(const Part& origin, const EffectSet& effects) {
+  std::string names;
+  for (std::size_t at = 0; at < origin.effects.size(); ++at) {
+    if (effects[at]) names.append(names.empty() ? "`" : " or `").append(origin.effects[at].name) += '`';
+  }
+  return names;
+}
+
 std::string doubt_about_outcomes(const Board& board) {
+  std::string doubts;
+  const auto add = [&doubts](const std::string& doubt) {
+    doubts.append(doubts.empty() ? "do not list " : "; they do not list ").append(doubt);
+  };
   for (const Part& origin : board.parts) {
     if (origin.end_rules.allowed.empty()) continue;
-    const EffectSet ignored = ignored_statuses(origin.end_rules);
-    std::string names;
-    for (std::size_t at = 0; at < origin.effects.size(); ++at) {
-      if (ignored[at]) names.append(names.empty() ? "`" : " or `").append(origin.effects[at].name) += '`';
-    }
-    if (!names.empty())
-      return "do not list the status " + names +
-             ", so a job that ends in it is judged only by its other effects";
+    if (const EffectSet ignored = ignored_statuses(origin.end_rules); ignored.any())
+      add("the status " + any_of_effects(origin, ignored) +
+          ", so a job that ends in it is judged only by its other effects");
+    if (const EffectSet kept = effects_kept_after_giving_up(board, origin.end_rules); kept.any())
+      add(any_of_effects(origin, kept) +
+          ", so a job that is given up may keep it and pass; add it to the outcomes that need it");
   }
-  return {};
+  return doubts;
 }
 
 // Such a doubt is about damage that no goal counts, so another variant without it does not excuse it.

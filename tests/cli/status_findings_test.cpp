@@ -221,6 +221,23 @@ TEST_CASE("a compensated job is stuck only if its compensation stopped halfway")
   CHECK(says(halfway.out, "stuck in the status `failed`"));
 }
 
+TEST_CASE("a debit that a given-up job keeps gets a note, and fails once an outcome lists it") {
+  const auto run = [](const std::string& ready) {
+    return answer_on("stuck-status-counts-as-untouched", {"run"}, R"({
+        "faults": [{"kind": "fail", "part": "exporter", "step": "record", "job": 1, "delivery": "any"}],
+        "board": {"exporter": {
+          "handler": [{"step": "effect", "name": "debit", "does": "set"}, "record",
+                      {"step": "status", "from": "new", "becomes": "ready"}, {"step": "effect", "name": "mail"}, "ack"],
+          "on_giving_up": [{"step": "status", "from": "new", "becomes": "failed"}]}},
+        "outcomes": {"failed": ["failed"], "ready": )" + ready + "}}");
+  };
+  const Answer unlisted = run(R"(["ready"])"), listed = run(R"(["ready", "debit"])");
+  CHECK(unlisted.status == 0);
+  CHECK(says(unlisted.error, "do not list `debit`, so"));
+  CHECK(listed.status == 1);
+  CHECK_FALSE(says(listed.error, "do not list"));
+}
+
 TEST_CASE("the statuses that an outcome ignores get a note, and no blame") {
   const Answer answer = answer_on("stuck-status-counts-as-untouched", {"run"},
                                   R"({"outcomes": {"ready": ["file"], "untouched": null}})");
