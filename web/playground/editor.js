@@ -93,7 +93,7 @@ export class Editor {
       syntaxHighlighting(classHighlighter), autocompletion({override: [complete], icons: false}), descriptions, fixHighlight,
       hangingIndent, dimming, stepHighlight,
       keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
-      EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON'}),
+      EditorView.contentAttributes.of({'aria-label': 'Scenario as JSON', tabindex: '0'}),
       EditorView.updateListener.of(update => update.docChanged && onChange()),
       EditorView.domEventHandlers({paste: event => onPaste(event.clipboardData?.getData('text/plain') ?? '')}),
     ]});
