@@ -1,7 +1,9 @@
 #include "report/html/page_search.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
+#include <utility>
 
 #include "explain/diagram/prose.hpp"
 #include "io/scenario/open_values.hpp"
@@ -72,13 +74,30 @@ std::string counterexample_html(const BrokenGoal& broken, const Sequence& diagra
          (note.empty() ? "" : search_paragraph(note)) + sequence_html(diagram);
 }
 
+// The counterexample with articles before the names of parts. A replay shows the first damage of the run,
+// so if the search has explained a later one, its words stay.
+Sequence prose_diagram_of(const BrokenGoal& broken, std::uint64_t seed) {
+  Sequence plain = diagram_of(broken);
+  Sequence prose = prose_sequence(*broken.variant, seed, broken.goal ? broken.goal->measure : nullptr,
+                                  broken.found.faults);
+  const auto is_same_event = [](const SequenceRow& one, const SequenceRow& other) {
+    return one.entry == other.entry;
+  };
+  if (plain.rows.empty() ||
+      !std::equal(plain.rows.begin(), plain.rows.end(), prose.rows.begin(), prose.rows.end(), is_same_event))
+    return plain;
+  prose.cause = std::move(plain.cause);  // it also tells the faults that the steps only show
+  locate_steps(prose, broken.variant->document);
+  return prose;
+}
+
 // All violated goals but the first are folded.
 std::string failed_search_html(const VariantSearch& searched, const ScenarioSearch& whole) {
   std::string html;
   std::vector<Sequence> drawn;
   for (const BrokenGoal& broken : searched.broken) {
     const std::size_t before = drawn.size();
-    add_distinct(drawn, diagram_of(broken));
+    add_distinct(drawn, prose_diagram_of(broken, whole.options.seed));
     const std::string one =
         counterexample_html(broken, drawn.size() > before ? drawn.back() : Sequence{}, whole);
     html += html.empty() ? one

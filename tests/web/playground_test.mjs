@@ -86,8 +86,12 @@ for (const width of [360, 1280]) {
       assert.equal(await page.locator('#board text.damage:visible').count() > 0, true);
       const report = JSON.parse(command(await downloaded(page), 'search', '-', '--faults', '1', '--format', 'json').stdout);
       const {explanation, causes} = report.variants[0].breaks[0], plain = text => text.replaceAll('`', '');
-      assert.equal(await page.locator('#search figcaption').textContent(), plain(explanation.headline));
-      assert.deepEqual(await page.locator('#search figure li').allTextContents(), explanation.steps.map(plain));
+      // The page puts articles before the names of parts.
+      const bare = text => plain(text).replaceAll('the ', '');
+      const steps = await page.locator('#search figure li').allTextContents();
+      assert.equal(bare(await page.locator('#search figcaption').textContent()), bare(explanation.headline));
+      assert.deepEqual(steps.map(bare), explanation.steps.map(bare));
+      assert.match(steps.join('\n'), /^the (endpoint|worker) /m);
       assert.equal(await page.locator('#search figure details p').textContent(), plain(causes[0]));
       await page.locator('#search figure li').last().click();
       assert.match(await page.locator('#editor .step-line').textContent(), /"name": "ledger"/);

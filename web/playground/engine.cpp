@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "explain/diagram/prose.hpp"
 #include "gui/logic/board_link.hpp"
 #include "io/edit/line_diff.hpp"
 #include "io/files/embedded.hpp"
@@ -76,12 +77,15 @@ Json run_result(const ScenarioFile& file, const std::string& name) {
   const std::size_t chosen = chosen_variant(scenario, name);
   const Variant& variant = scenario.variants[chosen];
   const VariantResult& run = result.variants[chosen];
-  const std::vector<Sequence> diagrams = diagrams_of(variant, run, scenario.seed);
+  std::vector<Sequence> diagrams;
   const ScenarioSearch plan = plan_search(scenario, {}, {});
   std::vector<std::string> reasons = run.doubts;
   for (const GoalResult& goal : run.report.goals) {
-    if (!goal.met) reasons.push_back(judged_goal_text(goal));
+    if (goal.met) continue;
+    reasons.push_back(judged_goal_text(goal));
+    add_distinct(diagrams, prose_sequence(variant, scenario.seed, goal.goal.measure));
   }
+  for (Sequence& diagram : diagrams) locate_steps(diagram, variant.document);
   if (conclusion_of(run) == Conclusion::error) reasons = {attention_text(run)};
   std::string html;
   for (const Sequence& diagram : diagrams) html += sequence_html(diagram);
