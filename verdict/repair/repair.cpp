@@ -139,21 +139,40 @@ void prefer_original_goals(RepairReport& report, const Variant& variant, const S
   }
 }
 
-// Smaller changes that fail only the complete search can use up the confirmations, so the change that
-// `ackboard search` advises gets one of its own.
-void add_advised_repair(RepairReport& report, const Variant& variant, const ScreenOptions& options) {
-  const Variant searched = variant_to_search(variant, options.keeps_faults);
-  const JudgedSearch failed = judge_search(searched, options.search);
-  if (conclusion_of(failed) != Conclusion::fail) return;
-  const std::optional<BriefRepair> advice =
-      brief_repair(searched, {options.search, true}, kLimitsOfAdvice, &failed);
-  if (!advice) return;
-  std::optional<Repair> repair =
-      best_design(variant, options, {.designs = 0, .start = advice->repair.changes});
-  if (!repair || repair->changes.empty()) return;
+// The changes that `ackboard search` advises. Empty if it advises none.
+std::vector<Remedy> advised_changes(const Variant& searched, const ScreenOptions& options) {
+  JudgedSearch search = judge_search(searched, options.search);
+  if (conclusion_of(search) != Conclusion::fail) {
+    options.searches->emplace(document_text(searched.document), std::move(search));
+    return {};
+  }
+  std::optional<BriefRepair> advice =
+      brief_repair(searched, {options.search, true}, kLimitsOfAdvice, &search);
+  return advice ? std::move(advice->repair.changes) : std::vector<Remedy>{};
+}
+
+// The advice is confirmed first, because other changes can use up the confirmations or the budget. It is
+// reported unless the search finds a repair that is as good. See search_repairs_of_both() for `options`.
+RepairReport search_repairs_after(const std::vector<Remedy>& advice, const Variant& variant,
+                                  ScreenOptions& options, const RepairLimits& limits) {
+  const auto confirm_advice = [&] {
+    return advice.empty() ? RepairReport{}
+                          : search_repairs(variant, options, {.repairs = 1, .designs = 0, .start = advice});
+  };
+  RepairReport advised = confirm_advice();
+  RepairReport report = advised.repairs.empty() ? search_repairs_of_both(variant, options, limits)
+                                                : search_repairs(variant, options, limits);
+  if (report.outcome == RepairOutcome::not_found && !options.tolerated_in_run.empty())
+    advised = confirm_advice();
+  if (advised.repairs.empty()) return report;
+  Repair& repair = advised.repairs.front();
   report.outcome = RepairOutcome::repaired;
-  report.violated_by_own_faults = repair->screening.violated_in_run;
-  report.repairs.push_back(std::move(*repair));
+  add_missing(report.violated, advised.violated);
+  report.violated_by_own_faults = repair.screening.violated_in_run;
+  if (report.repairs.empty() || is_better_repair(repair, report.repairs.front()))
+    report.repairs.insert(report.repairs.begin(), std::move(repair));
+  if (report.repairs.size() > limits.repairs) report.repairs.pop_back();
+  return report;
 }
 
 // A compensation runs only once, so a second fault can defeat even a correct one. The missing undo or
@@ -210,10 +229,10 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
   RepairLimits limits{.is_thorough = is_thorough};
   if (uncertain.rule_out_repair) limits.designs = 0;
   ScreenOptions lenient = options;
-  RepairReport report = search_repairs_of_both(variant, lenient, limits);
-  if (report.outcome == RepairOutcome::not_found && report.has_untried && !uncertain.rule_out_repair &&
-      options.search.most_faults > 0)
-    add_advised_repair(report, variant, lenient);
+  std::vector<Remedy> advice;
+  if (!uncertain.rule_out_repair && options.search.most_faults > 0)
+    advice = advised_changes(searched, options);
+  RepairReport report = search_repairs_after(advice, variant, lenient, limits);
   if (report.outcome == RepairOutcome::not_found) {
     lenient = tolerating_targets(variant, lenient);
     if (uncertain.rule_out_repair) {

@@ -22,10 +22,6 @@ bool has_topics_of(const std::vector<Remedy>& changes, const std::vector<Remedy>
   });
 }
 
-bool is_better_repair(const Repair& one, const Repair& other) {
-  return std::pair(!one.caution().empty(), one.size) < std::pair(!other.caution().empty(), other.size);
-}
-
 // Whether the repair has all the edits of another that needs no caution, so that its further edits add
 // nothing.
 bool extends_one_of(const std::vector<Repair>& others, const Repair& repair) {
@@ -36,6 +32,10 @@ bool extends_one_of(const std::vector<Repair>& others, const Repair& repair) {
 }
 
 }  // namespace
+
+bool is_better_repair(const Repair& one, const Repair& other) {
+  return std::pair(!one.caution().empty(), one.size) < std::pair(!other.caution().empty(), other.size);
+}
 
 void RepairSearch::extend(const TriedDesign& design, const std::vector<Remedy>& changes,
                           const Violation& failure, bool is_idle) {

@@ -46,6 +46,9 @@ struct Repair {
   }
 };
 
+// A repair without a caution is better, and then a smaller one.
+bool is_better_repair(const Repair& one, const Repair& other);
+
 class RepairSearch {
  public:
   RepairSearch(const Variant& original, ScreenOptions options, const RepairLimits& limits)
