@@ -86,12 +86,8 @@ for (const width of [360, 1280]) {
       assert.equal(await page.locator('#board text.damage:visible').count() > 0, true);
       const report = JSON.parse(command(await downloaded(page), 'search', '-', '--faults', '1', '--format', 'json').stdout);
       const {explanation, causes} = report.variants[0].breaks[0], plain = text => text.replaceAll('`', '');
-      // The page puts articles before the names of parts.
-      const bare = text => plain(text).replaceAll('the ', '');
-      const steps = await page.locator('#search figure li').allTextContents();
-      assert.equal(bare(await page.locator('#search figcaption').textContent()), bare(explanation.headline));
-      assert.deepEqual(steps.map(bare), explanation.steps.map(bare));
-      assert.match(steps.join('\n'), /^the (endpoint|worker) /m);
+      assert.equal(await page.locator('#search figcaption').textContent(), plain(explanation.headline));
+      assert.deepEqual(await page.locator('#search figure li').allTextContents(), explanation.steps.map(plain));
       assert.equal(await page.locator('#search figure details p').textContent(), plain(causes[0]));
       await page.locator('#search figure li').last().click();
       assert.match(await page.locator('#editor .step-line').textContent(), /"name": "ledger"/);
@@ -190,6 +186,12 @@ test('long traffic shows the result of the default search before every job is tr
     await page.getByText('The default search passes. Trying single faults at more jobs').waitFor({timeout: 120_000});
     await press(page, 'Cancel');
     assert.equal(await outcome(page), 'inconclusive');
+  }));
+
+test('the steps of a failure have articles', () =>
+  playground(fragment(design()), {}, async page => {
+    assert.equal(await outcome(page), 'fail');
+    assert.match(await page.locator('#search figure ol').first().textContent(), /the queue .* the worker/);
   }));
 
 test('a failing run is no pass, although the search passes', () =>
