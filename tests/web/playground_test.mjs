@@ -188,6 +188,12 @@ test('long traffic shows the result of the default search before every job is tr
     assert.equal(await outcome(page), 'inconclusive');
   }));
 
+test('the steps of a failure have articles', () =>
+  playground(fragment(design()), {}, async page => {
+    assert.equal(await outcome(page), 'fail');
+    assert.match(await page.locator('#search figure ol').first().textContent(), /the queue .* the worker/);
+  }));
+
 test('a failing run is no pass, although the search passes', () =>
   playground(fragment(design(kSafe, {faults: [1, 2, 3, 4, 5].map(delivery => ({kind: 'lose', what: 'delivery', job: 1, delivery}))})), {}, async page => {
     assert.equal(await outcome(page), 'fail');
