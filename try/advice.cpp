@@ -18,6 +18,7 @@ std::string advice_on_untestable(const TrialRow& row) {
 std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
   switch (row.doubt) {
     case Doubt::put_off:
+      if (row.horizon.count() > 0) return "Raise --horizon past the time at which the work may be due.";
       if (answer.source->is_scheduled)
         return row.horizon > std::chrono::milliseconds(0)
                    ? "Raise --horizon beyond the expiry of your lock."

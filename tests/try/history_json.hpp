@@ -70,7 +70,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has
                                                 shifts_clock, sends_rivals, sends_unreadable,
                                                 repeats_in_batch, sends_siblings, may_reject_related,
                                                 may_ignore_related, deadlocks, sequence_length, sums_sequence,
-                                                runs_again)
+                                                runs_again, has_long_outage)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,

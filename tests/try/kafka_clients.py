@@ -91,7 +91,7 @@ SPRING = {
     "default_handler": Case(spring("default-handler"), OUTAGE, FAIL, "DefaultErrorHandler", on_apache=True),
     "three_retries": Case(spring("three-retries"), OUTAGE, FAIL, r"after 4 failed requests in (9|1\d) s"),
     "rebalance": Case(spring("cooperative"), REBALANCE, on_apache=True),
-    "rebalance_skip": Case(spring("rebalance-skip"), REBALANCE, FAIL, "rebalance drops fetched", on_apache=True),
+    "rebalance_skip": Case(spring("rebalance-skip"), REBALANCE, FAIL, "After a rebalance", on_apache=True),
 }
 
 SPRING_AMQP = {

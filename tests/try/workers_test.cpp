@@ -237,13 +237,13 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     options.tries_many_at_once = false;  // it is slow
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() + answer.equivalents.size() == 30);
+    CHECK(names_of(answer, Outcome::holds).size() + answer.equivalents.size() == 31);
   }
   SECTION("may leave it to others to declare its queue") {
     options.command = {python_with_pika(), guest_program("worker.py"), "undeclared"};
     const TrialAnswer answer = run_trial(options);
     INFO(answer.trouble << answer.output);
-    CHECK(names_of(answer, Outcome::holds).size() + answer.equivalents.size() == 30);
+    CHECK(names_of(answer, Outcome::holds).size() + answer.equivalents.size() == 31);
   }
   SECTION("may read a new queue from two processes") {
     options.command = {python_with_pika(), guest_program("worker.py"), "two_readers"};
@@ -256,7 +256,7 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     CHECK(held.size() == answer.rows.size());
     const std::size_t cross_races =
         std::erase_if(held, [](const std::string& name) { return name.starts_with("cross race"); });
-    CHECK(held.size() + answer.equivalents.size() == 28);
+    CHECK(held.size() + answer.equivalents.size() == 29);
     const auto is_missed_race = [](const std::string& gap) { return gap.starts_with("some races"); };
     CHECK(std::ranges::any_of(answer.not_tested, is_missed_race) == (cross_races < 2));
   }

@@ -357,9 +357,11 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   const bool came_again =
       (seen.row.was_redelivered && !(is_error && seen.shows(Clue::fault_in_last_delivery))) || is_resent;
   if (last.makes(Move::rebalance) && !came_again)
-    return Diagnosis{"A rebalance drops fetched records, and a commit then covers them.",
-                     "After a failed commit, finish the rest of the poll or seek back, because a partition "
-                     "that stays is not rewound. At a revocation, commit only the records that are done."};
+    return Diagnosis{
+        "After a rebalance, a commit covers records that were never processed.",
+        "At a revocation, commit only the records that are done, and resume from the committed "
+        "offset. If a commit fails, finish the rest of the poll or seek back, because a partition "
+        "that stays is not rewound."};
   if (last.makes(Move::terminate) && !came_again)
     return Diagnosis{"The shutdown acknowledges or drops unfinished work.",
                      "On SIGTERM, stop taking messages and finish those in progress, or exit without "

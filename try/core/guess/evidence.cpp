@@ -239,7 +239,9 @@ class EvidenceFinder {
       if (sight.kind == MomentKind::committed && !sight.queue.is_of_library) is_open = false;
       is_open = is_open || (sight.kind == MomentKind::queried && !sight.queue.is_of_library &&
                             sight.durability != Durability::read);
-      const bool is_push = sight.kind == MomentKind::called && boost::contains(sight.operation, "PUSH ");
+      // An unknown library adds its job to a list, a sorted set or a stream, perhaps in a script.
+      const bool is_push = sight.kind == MomentKind::called &&
+                           contains_any(sight.operation, {"PUSH ", "ZADD ", "XADD ", "EVAL"});
       const bool is_stored =
           sight.queue.stores_job && (sight.kind == MomentKind::called || sight.kind == MomentKind::committed);
       has_added = has_added || (is_open && (is_push || is_stored));

@@ -60,6 +60,7 @@ class Proxy : private SourceContext {
   std::map<std::size_t, RunLog> logs_;
   // The results for the batches of idempotent producers. One is null while the broker stores its batch.
   std::map<std::pair<PartitionName, std::string>, Fields> stored_batches_;
+  std::set<std::string> usual_topics_{input.first};  // the consumer reads a payment there without a fault
 };
 
 }  // namespace ackboard::trial::kafka

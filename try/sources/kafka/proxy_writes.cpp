@@ -111,7 +111,8 @@ void Proxy::count_effect(const Produced& record) {
     const auto copies = std::ranges::count_if(log_of(run).entries, [&](const LogEntry& each) {
       return each.job == record.job && each.cursor == &record.partition->cursors.front();
     });
-    if (run.outage.awaits_retry && record.topic != input.first && copies <= 1)
+    if (run.is_baseline()) usual_topics_.insert(record.topic);
+    if (run.outage.awaits_retry && !usual_topics_.contains(record.topic) && copies <= 1)
       record.job->put_aside.push_back(destination);
     return;
   }
@@ -129,7 +130,9 @@ Task<Fields> Proxy::produce_batch(const PartitionFields& wanted, bool is_transac
   const Batch batch = first_batch(records);
   const std::vector<Record> decoded = decode_records(decompressed(batch.content, batch.codec), batch.count);
   const std::vector<Job*> jobs = jobs_in(decoded);
-  const std::pair key(wanted.name, sequence_key(batch));
+  std::pair key(wanted.name, sequence_key(batch));
+  // The mock cluster draws producer IDs at random, so two processes can get the same one.
+  if (!key.second.empty()) key.second += " " + std::to_string(consumer.group);
   if (!stored_batches_.contains(key)) {
     const bool was_retired = consumer.is_retired;
     const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, connection);
