@@ -66,7 +66,7 @@ TEST_CASE("a Spring application that reaches a proxy keeps its settings") {
   }
 }
 
-TEST_CASE("--env and the command outrank Spring's variables") {
+TEST_CASE("the command and --env outrank Spring's variables") {
   Application shop({});
   shop.launch.given = {{"SPRING_KAFKA_BOOTSTRAPSERVERS", "mine"}, {"SPRING_DATASOURCE_USERNAME", "mine"}};
   CHECK(shop.variable("SPRING_KAFKA_BOOTSTRAP_SERVERS") == "unset");
