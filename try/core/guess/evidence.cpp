@@ -240,7 +240,7 @@ class EvidenceFinder {
       is_open = is_open || (sight.kind == MomentKind::queried && !sight.queue.is_of_library &&
                             sight.durability != Durability::read);
       // An unknown library adds its job to a list, a sorted set or a stream, perhaps in a script.
-      const bool is_push = sight.kind == MomentKind::called &&
+      const bool is_push = (sight.kind == MomentKind::called || sight.kind == MomentKind::unnamed_called) &&
                            contains_any(sight.operation, {"PUSH ", "ZADD ", "XADD ", "EVAL"});
       const bool is_stored =
           sight.queue.stores_job && (sight.kind == MomentKind::called || sight.kind == MomentKind::committed);
