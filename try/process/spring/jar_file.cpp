@@ -1,5 +1,6 @@
 #include "try/process/spring/jar_file.hpp"
 
+#define ZLIB_CONST
 #include <zlib.h>
 
 #include <fstream>
