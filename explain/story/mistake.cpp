@@ -299,15 +299,17 @@ class MistakeFinder {
   std::vector<EntryId> writes_;
 };
 
-// Whether a `check` finds the key that this handler has committed, and so skips or rolls back some work.
+// Whether a `check` finds the key that this handler has recorded, and so skips or rolls back some work.
 bool finds_its_own_key(std::span<const BoardStep> steps) {
   const BoardStep* record = nullptr;
-  bool is_open = false, is_committed = false, has_found = false, has_pending_work = false;
+  bool is_open = false, is_complete = false, has_found = false, has_pending_work = false;
   for (const BoardStep& step : steps) {
     is_open = step.role == StepRole::opens || (is_open && step.role != StepRole::closes);
-    if (record == nullptr && step.role == StepRole::records) record = &step;
-    is_committed = is_committed || (record != nullptr && !is_open);
-    has_found = has_found || (is_committed && step.role == StepRole::looks_up &&
+    if (step.role == StepRole::records && step.key != KeyOf::fresh && step.key != KeyOf::per_call)
+      record = &step;
+    is_complete =
+        is_complete || (record != nullptr && (!record->awaits_result || step.role == StepRole::saves));
+    has_found = has_found || (is_complete && step.role == StepRole::looks_up &&
                               step.key_space == record->key_space && step.key == record->key);
     const bool is_work = has_effect(step.role) || step.role == StepRole::publishes;
     has_pending_work = is_open && (has_pending_work || (is_work && step.role != StepRole::calls));

@@ -7,6 +7,7 @@
 #include "sim/parts/broker.hpp"
 #include "sim/parts/producer.hpp"
 #include "sim/parts/subscription.hpp"
+#include "sim/stores/rows.hpp"
 
 namespace ackboard {
 namespace {
@@ -84,7 +85,9 @@ ACKBOARD_INLINE bool Attempt::pauses() {
 bool Attempt::misses_requirement() {
   const BoardStep& step = current_step();
   if (step.required == BoardStep::kNoRequirement) return false;
-  if (simulation_.stands(message_of(row_.delivery).job, step.required)) return false;
+  if (row_.open ? stands_in_transaction(simulation_, own_errand(), step.required)
+                : simulation_.stands(message_of(row_.delivery).job, step.required))
+    return false;
   row_.kept_by = note(What::effect_missing, row_, step.required);
   fail(!step.if_missing                       ? params_.on_failure
        : step.if_missing == IfMissing::ack    ? OnFailure::ack

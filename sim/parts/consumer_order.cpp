@@ -49,6 +49,25 @@ Sentence why_unsatisfiable(const Board& board, const Part& consumer, const std::
           {place, name, names}};
 }
 
+// Returns the effect of that name if the first `steps` steps may have skipped, undone or replaced it, and
+// kNoRequirement if they always leave it applied. Precondition: is_applied_by().
+std::uint8_t uncertain_own_effect(const Board& board, const Part& consumer, std::size_t steps,
+                                  const std::string& name) {
+  std::uint8_t effect = BoardStep::kNoRequirement;
+  bool is_certain = false, is_status = false;
+  for (std::size_t at = 0; at < steps; ++at) {
+    const BoardStep& step = consumer.steps[at];
+    if (is_status && step.kind->sets_status) is_certain = false;
+    if (!has_effect(step.role) || board.effects_of(consumer)[step.effect].name != name) continue;
+    const bool may_skip =
+        step.on_error == AfterAnswer::go_on || (at > 0 && consumer.steps[at - 1].role == StepRole::tests);
+    effect = step.effect;
+    is_status = step.kind->sets_status;
+    is_certain = !step.undoes && (is_certain || !may_skip);
+  }
+  return is_certain ? BoardStep::kNoRequirement : effect;
+}
+
 // A handler sees its own earlier writes, even before it commits them. `on_giving_up` runs after their
 // rollback.
 void lay_out_order_of_steps(const Board& board, Part& consumer, std::vector<BoardProblem>& problems) {
@@ -63,6 +82,8 @@ void lay_out_order_of_steps(const Board& board, Part& consumer, std::vector<Boar
       step.required = foreign_effect(board, consumer, required, stated.is_giving_up);
       if (step.required == BoardStep::kNoRequirement)
         problems.push_back({path, why_unsatisfiable(board, consumer, place, required)});
+    } else if (!required.empty()) {
+      step.required = uncertain_own_effect(board, consumer, at, required);
     }
     if (step.only_if_newer && !has_entities(board, board.origin_of(consumer))) {
       problems.push_back(

@@ -76,7 +76,11 @@ inline void Store::apply(const Errand& errand, const BoardStep& step, std::size_
 StepResult Store::look_up(const Errand& errand, const BoardStep& step, std::uint64_t key) {
   forget_old_rows();
   if (simulation_.key_row(key) == kCommitted) return StepResult::repeat;
-  if (step.is_inside) transaction(errand).looked_up = key;
+  if (step.is_inside) {
+    TransactionRow& open = transaction(errand);
+    if (open.has_key && open.key == key && !open.awaits_result) return StepResult::repeat;
+    open.looked_up = key;
+  }
   note(What::key_not_found, errand);
   return StepResult::go_on;
 }
@@ -108,13 +112,21 @@ ACKBOARD_INLINE StepResult Store::record(const Errand& errand, const BoardStep& 
   return StepResult::go_on;
 }
 
-// Where the record is committed already, the result makes it whole.
+// The result completes the record. Inside a transaction, others see it only after the commit.
 void Store::save_result(const Errand& errand, const BoardStep& step, std::uint64_t key) {
   TransactionRow& open = transaction(errand);
   note(What::result_saved, errand);
   if (step.is_inside && open.has_key) {
     open.awaits_result = false;
-  } else if (std::uint32_t& row = simulation_.key_row(key); row == kWithoutResult) {
+    return;
+  }
+  std::uint32_t& row = simulation_.key_row(key);
+  if (row != kWithoutResult) return;
+  if (step.is_inside) {
+    open.has_key = open.was_there = true;
+    open.awaits_result = false;
+    open.key = key;
+  } else {
     row = kCommitted;
   }
 }
@@ -453,8 +465,8 @@ constexpr StepKind kDatabaseSteps[] = {
      .role = StepRole::opens,
      .joins_transaction = true},
     {.name = "check",
-     .meaning = "Looks for the key among the committed rows of the deduplication table; if it is there, the "
-                "delivery is a duplicate.",
+     .meaning = "Looks for the key in the deduplication table; if it is committed, or recorded by this "
+                "transaction, the delivery is a duplicate.",
      .number = 1,
      .role = StepRole::looks_up,
      .joins_transaction = true},

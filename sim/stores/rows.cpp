@@ -93,7 +93,25 @@ void read_total(Simulation& simulation, const Errand& errand, const BoardStep& r
   read_by(simulation, errand.delivery, read.read_column) = change;
 }
 
+// A conditional write cannot be outdated once its own transaction has overwritten the stored version.
+bool follows_own_overwrite(const State& state, const Errand& errand, const BoardStep& step) {
+  bool follows = false;
+  for_each_own_write(state, errand, step, [&follows](const BoardStep& write) {
+    follows = follows || (write.sets && !write.undoes && !write.only_if_newer);
+  });
+  return follows;
+}
+
 }  // namespace
+
+[[gnu::noinline]] bool stands_in_transaction(Simulation& simulation, const Errand& errand,
+                                             std::uint8_t effect) {
+  BoardStep reader;
+  reader.is_inside = true;
+  reader.effect = effect;
+  return finds_effect(simulation, errand, reader) ||
+         (simulation.board().tests_newer && sees_waiver(simulation, errand, effect));
+}
 
 bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t place) {
   using On = Condition::On;
@@ -142,7 +160,8 @@ StepResult Rows::run(std::size_t place) {
   if (step.role == StepRole::stores_offset && message.place < state_.record[offset_place(errand_.delivery)])
     return StepResult::repeat;
   if (step.is_inside) own().pending_effects |= 1U << place;
-  if (step.is_inside && step.only_if_newer && step.locks) prepare_write(simulation_, step, errand_.delivery);
+  if (step.is_inside && step.only_if_newer && step.locks && !follows_own_overwrite(state_, errand_, step))
+    prepare_write(simulation_, step, errand_.delivery);
   if (!step.is_inside && writes_row(step)) outdate_others(step);
   if (step.role == StepRole::stores_offset) return note(What::offset_stored, StepResult::go_on);
   if (step.role == StepRole::tests && !meets_condition(simulation_, errand_, place)) return StepResult::skip;

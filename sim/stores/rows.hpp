@@ -11,6 +11,9 @@ namespace ackboard {
 // Notes the result of a step with StepRole::tests, and returns whether its step may run.
 bool meets_condition(Simulation& simulation, const Errand& errand, std::size_t place);
 
+// Like Simulation::stands(), but it includes the writes of the errand's open transaction.
+bool stands_in_transaction(Simulation& simulation, const Errand& errand, std::uint8_t effect);
+
 class Rows {
  public:
   Rows(Simulation& simulation, const Errand& errand, const StoreParams& params)

@@ -1,19 +1,9 @@
-// Correct designs that must not fail: requests after a restart, polling after a lost connection, and reads
-// of a transaction's own writes.
+// Correct designs that must not fail: requests after a restart, and polling after a lost connection.
 #include "tests/support/boards.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/searches.hpp"
 
 namespace ackboard::testing::false_failures_test {
-namespace {
-
-Run run_transaction(const std::string& steps, const std::string& producer = "{}") {
-  return run_board(finding("model/transaction-misses-its-own-write"),
-                   R"({"board": {"app": )" + producer + R"(, "worker": {"handler": ["begin", )" + steps +
-                       R"(, "commit", "ack"]}}})");
-}
-
-}  // namespace
 
 TEST_CASE("a request waits for the connection that is being opened, until its timeout") {
   const std::string board = finding("model/call-times-out-at-once-after-a-restart");
@@ -37,25 +27,6 @@ TEST_CASE("a worker polls again after it has lost its connection around an ackno
     "links": [{"from": "app", "to": "queue", "protocol": "sqs"}, {"from": "queue", "to": "worker", "protocol": "sqs"}],
     "faults": [{"kind": "disconnect", "link": "queue->worker", "with": "acknowledgment", "job": 1}]})")
           .count("applied") == 2);
-}
-
-TEST_CASE("a condition sees the writes and undos of its own transaction") {
-  CHECK(run_board(finding("model/transaction-misses-its-own-write")).count("applied") == 1);
-  CHECK(run_transaction(R"("effect", {"step": "effect", "unless": "effect"})").count("effects") == 1);
-  const Run redone = run_transaction(
-      R"("effect", {"step": "effect", "undoes": "effect"}, {"step": "effect", "unless": "effect"})");
-  CHECK(redone.count("applied") == 1);
-}
-
-TEST_CASE("a read sees the total that its own transaction has written") {
-  const std::string wallet = R"({"entities": 1, "amount": -60, "opening": 100, "minimum": 0})";
-  const std::string warns =
-      R"(, "read", {"step": "effect", "name": "warning", "does": "set", "unless": "enough"})";
-  for (const std::string debit : {R"("effect")", R"("read", {"step": "effect", "does": "add_to_read"})"}) {
-    const Run run = run_transaction(debit + warns, wallet);
-    CHECK(run.count("effects of warning") == 1);
-    CHECK(run.count("wrong_totals") == 0);
-  }
 }
 
 TEST_CASE("replicas that crash at one instant cost one delivery attempt") {

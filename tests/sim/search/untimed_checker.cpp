@@ -260,7 +260,7 @@ class Checker {
         break;
       case Step::check:
         transaction.has_read = transaction.is_open;
-        if (job.is_recorded) skip(world, worker);
+        if (job.is_recorded || transaction.has_recorded) skip(world, worker);
         break;
       case Step::record:
         if (design_.has_unique_key && job.is_recorded) return skip(world, worker);
