@@ -70,7 +70,7 @@ std::string still_violated_text(const Repair& repair, const Style& style) {
 }
 
 // The diff, and what is known about the design.
-std::string repair_evidence(const ShownRepair& shown, const Style& style) {
+std::string repair_evidence(const ShownRepair& shown, const SearchOptions& options, const Style& style) {
   const Repair& repair = *shown.repair;
   const JudgedSearch& search = repair.screening.search;
   std::string text = "\n" + inked_diff(shown.diff, style) + "\n" + still_violated_text(repair, style);
@@ -103,9 +103,9 @@ std::string repair_evidence(const ShownRepair& shown, const Style& style) {
   }
   text += paragraph("  Cost:    ", cost_sentence(shown.costs), style.columns);
   if (!repair.wait.empty()) text += paragraph("  Wait:    ", printable(repair.wait), style.columns);
-  std::vector<std::string> margins = tightest_margin_sentences(search.margins);
-  if (margins != margin_sentences(search.margins))
-    margins.emplace_back("These are the tightest; search --verbose lists all.");
+  if (search.margins.empty()) return text;
+  const std::vector<std::string> margins =
+      duration_guarantees(repair.design.searched, options, search.margins);
   for (const std::string& margin : margins)
     text += paragraph(&margin == &margins.front() ? "  Margins: " : "           ", printable(margin),
                       style.columns);
@@ -116,9 +116,10 @@ std::string repair_title(const std::string& title, const Style& style) {
   return "\n" + inked(style, Ink::bold, title) + "\n";
 }
 
-std::string repair_section(const std::string& title, const ShownRepair& shown, const Style& style) {
+std::string repair_section(const std::string& title, const ShownRepair& shown, const SearchOptions& options,
+                           const Style& style) {
   return repair_title(title + " (" + counted(shown.repair->size, "edit") + ")", style) +
-         changes_text(shown.repair->changes, shown.code, style) + repair_evidence(shown, style);
+         changes_text(shown.repair->changes, shown.code, style) + repair_evidence(shown, options, style);
 }
 
 std::string uncertain_effects_text(const RepairReport& report) {
@@ -169,7 +170,7 @@ std::vector<PartCode> common_code(const VariantFix& fix) {
   return code;
 }
 
-std::string choices_text(const VariantFix& fix, const Style& style) {
+std::string choices_text(const VariantFix& fix, const SearchOptions& options, const Style& style) {
   const RepairReport& report = fix.report;
   if (report.uncertain_effects.empty()) return {};
   const std::vector<Remedy> common = common_changes(report);
@@ -203,7 +204,7 @@ std::string choices_text(const VariantFix& fix, const Style& style) {
     std::erase_if(
         code, [&shared](const PartCode& each) { return std::count(shared.begin(), shared.end(), each) > 0; });
     if (changes.empty()) text += "  This choice needs no change of its own.\n";
-    text += changes_text(changes, code, style) + repair_evidence(shown, style);
+    text += changes_text(changes, code, style) + repair_evidence(shown, options, style);
   }
   return text;
 }
@@ -218,9 +219,9 @@ std::string variant_fix_text(const VariantFix& fix, const ScenarioFix& whole, co
   if (report.outcome == RepairOutcome::inconclusive)
     text += titled_list("Change the scenario, because:", report.doubts, style);
   for (std::size_t at = 0; at < fix.repairs.size(); ++at)
-    text += repair_section("Repair " + std::to_string(at + 1), fix.repairs[at], style);
-  text += choices_text(fix, style);
-  if (fix.closest) text += repair_section("The closest design", *fix.closest, style);
+    text += repair_section("Repair " + std::to_string(at + 1), fix.repairs[at], whole.options, style);
+  text += choices_text(fix, whole.options, style);
+  if (fix.closest) text += repair_section("The closest design", *fix.closest, whole.options, style);
   if (report.outcome == RepairOutcome::not_found)
     text +=
         titled_list("Some changes were rejected, since they pass only because:", report.rejections, style);

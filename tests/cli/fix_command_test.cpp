@@ -142,7 +142,7 @@ TEST_CASE("fix writes the repair in place, and keeps the rest of the file") {
   const Words command{"fix", mini_board(), "--variant", "every-delivery", "--faults", "1", "--out", out};
   const Answer answer = ackboard_says(command);
   CHECK(answer.status == 0);
-  CHECK(says(answer.out, "Safe while broker is down for up to 38 s"));
+  CHECK(says(answer.out, "Outages of up to 1 s pass the search, and spot checks pass up to 38 s"));
   CHECK(says(answer.out, "Cost: 12 USD/mo (unchanged)"));
   const std::string after = file_text(out), expectation = R"( "expect": {"fail": "duplicates"}})";
   const std::size_t at = before.find(expectation);
