@@ -48,7 +48,37 @@ class CauseChooser {
     for (const Story& story : stories_) {
       if (story.sentence == cause.sentence) return add(story);
     }
-    if (!cause.sentence.empty() && sentences_.insert(cause.sentence).second) add(cause, 0);
+    if (!cause.sentence.empty() && sentences_.insert(cause.sentence).second)
+      add(cause, measure.told_by == ToldBy::unapplied ? others_held_with(cause.harm.job) : 0);
+  }
+
+  // A job that is still queued at the end has no story that could count it.
+  [[nodiscard]] std::uint64_t others_held_with(JobId job) const {
+    const auto is_held = [this](JobId id) {
+      const JobTrack track = chronicle_.track(id);
+      return track.completed == kNoEntry &&
+             std::any_of(track.messages.begin(), track.messages.end(),
+                         [](const MessageTrack& each) { return each.gone == kNoEntry; });
+    };
+    if (job == kNoJob || !is_held(job)) return 0;
+    std::uint64_t held = 0;
+    for (std::uint32_t each = 0; each < board_.jobs; ++each) held += std::uint64_t{is_held(JobId{each})};
+    return held - 1;
+  }
+
+  [[nodiscard]] bool has_outlived_rollback(JobId job) const {
+    if (job == kNoJob) return false;
+    const JobTrack track = chronicle_.track(job);
+    return std::any_of(track.effects.begin(), track.effects.end(), [&](EntryId id) {
+      return chronicle_.part_of(id).role == Role::called &&
+             track.delivery(chronicle_[id]).has(What::rolled_back);
+    });
+  }
+
+  // The count of the first cause includes each job whose headline differs only in its numbers.
+  bool is_new_headline(std::string headline) {
+    std::erase_if(headline, [](char each) { return each >= '0' && each <= '9'; });
+    return headlines_.insert(std::move(headline)).second;
   }
 
   void add(const Story& story) {
@@ -68,6 +98,7 @@ class CauseChooser {
     const std::string contradiction = contradiction_words(cause.harm);
     if (!contradiction.empty()) cause.harm.words = contradiction;
     Sequence sequence = sequence_of(chronicle_, cause);
+    if (!is_new_headline(sequence.headline)) return;
     if (!contradiction.empty())
       replace_in(sequence, nearest_outcome_words(board_, chronicle_.track(cause.harm.job)), contradiction);
     for (SequenceRow& row : sequence.rows) {
@@ -75,7 +106,8 @@ class CauseChooser {
           pause != nullptr && row.mark == RowMark::fault)
         row.text = say("paused for {1}", {rounded_text(pause->amount)});
     }
-    chosen_.push_back({in_prose(std::move(sequence), recording_.board()), cause.decided, others});
+    chosen_.push_back({in_prose(std::move(sequence), recording_.board()), cause.decided, others,
+                       has_outlived_rollback(cause.harm.job)});
   }
 
   // The reader of a debrief has not seen the list of outcomes. Empty unless effects exclude each other.
@@ -116,6 +148,7 @@ class CauseChooser {
   std::vector<Story> stories_;
   std::vector<MainCause> chosen_;
   std::set<std::string> sentences_;  // of the causes that are not stories
+  std::set<std::string> headlines_;
   std::set<StoryKind> kinds_;
   std::set<std::pair<StoryKind, JobId>> covered_;
   std::set<Harm> harms_;

@@ -15,6 +15,7 @@ struct MainCause {
   EntryId decided = kNoEntry;
   // The number of other jobs with the same harm, whatever caused it. Only the first cause of a harm has it.
   std::uint64_t others = 0;
+  bool outlived_rollback = false;  // a call of the job took effect, although its transaction was rolled back
 };
 
 // Returns the cause of each violated goal, and then other causes of the same kinds of damage, up to `most`.

@@ -23,7 +23,8 @@ EntryId verdict_on_write(const Chronicle& chronicle, EntryId id) {
   return id;
 }
 
-// Whether the delivery spent more than half of its lease between its arrival and the start of its handler.
+}  // namespace
+
 bool has_waited_in_buffer(const Chronicle& chronicle, const DeliveryTrack& delivery, EntryId lease_end) {
   if (!delivery.has(What::received) || !delivery.has(What::attempt_started)) return false;
   const Time arrived = chronicle[delivery[What::received]].at, end = chronicle[lease_end].at;
@@ -32,8 +33,6 @@ bool has_waited_in_buffer(const Chronicle& chronicle, const DeliveryTrack& deliv
   return !was_stopped && !had_ended && arrived < end &&
          (chronicle[delivery[What::attempt_started]].at - arrived) * 2 > end - arrived;
 }
-
-}  // namespace
 
 std::string expired_claim_words(const Chronicle& chronicle, EntryId expired) {
   const Entry& entry = chronicle[expired];

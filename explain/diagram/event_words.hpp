@@ -51,4 +51,7 @@ std::string expired_claim_words(const Chronicle& chronicle, EntryId expired);
 // What a fault or another trouble did, without its time. `own` is the job that the words call "it".
 std::string trouble_words(const Chronicle& chronicle, EntryId id, JobId own);
 
+// Whether the delivery spent more than half of its lease between its arrival and the start of its handler.
+bool has_waited_in_buffer(const Chronicle& chronicle, const DeliveryTrack& delivery, EntryId lease_end);
+
 }  // namespace ackboard

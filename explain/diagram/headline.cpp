@@ -82,6 +82,24 @@ class Headline {
     return first_words(harm_);
   }
 
+  // Whether no handler ever started on the job, and this crash on another job cost it a delivery.
+  [[nodiscard]] bool was_prefetched_at(EntryId crash) const {
+    const Entry& entry = chronicle_[crash];
+    if (entry.what != What::crashed || is_webhook_part(chronicle_.board(), entry.part)) return false;
+    const DeliveryTrack* const running = tracks_.delivery_of(entry.cause);
+    if (running == nullptr || !running->has(What::attempt_stopped) || running->has(What::acknowledged))
+      return false;
+    bool was_discarded = false;
+    for (const MessageTrack& message : track_.messages) {
+      for (const DeliveryTrack& each : message.deliveries) {
+        if (each.has(What::attempt_started)) return false;
+        was_discarded =
+            was_discarded || (each[What::discarded] > crash && consumer_of(chronicle_, each) == entry.part);
+      }
+    }
+    return was_discarded;
+  }
+
   [[nodiscard]] std::string trigger_words() const {
     const EntryId id = events_.trigger.entry;
     const Entry& entry = chronicle_[id];
@@ -93,6 +111,12 @@ class Headline {
         id < own.front())
       return say("{1} was down", {part});
     if (entry.what == What::selected) return say("{1} published it again", {part});
+    if (was_prefetched_at(id))
+      return say("{1} prefetched it but crashed on {2}", {part, job_text(chronicle_[entry.cause].job)});
+    if (entry.what == What::lease_ended && entry.job == track_.job &&
+        cause_.harm.kind == StoryHarm::Kind::other &&
+        has_waited_in_buffer(chronicle_, *tracks_.delivery_of(id), id))
+      return say("its <lease> expired after a long wait in the prefetch buffer");
     const bool is_own = entry.job == track_.job || entry.job == kNoJob;
     std::string words;
     if (entry.what == What::lease_ended) {

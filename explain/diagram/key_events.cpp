@@ -257,7 +257,7 @@ class KeyEventChooser {
     if (what == claim_events().expired) return harm_.kind == StoryHarm::Kind::overwrite ? 4 : 0;
     if (what == What::slowed || what == What::frozen) return 1;
     if (is_fault_event(what)) return 4;
-    if (is_timer_of_sender(entry)) return 2;
+    if (is_timer_of_sender(entry) || what == What::still_busy) return 2;
     return what == What::failed || !event_kind(what).trouble.empty() ? 3 : 0;
   }
 

@@ -14,9 +14,12 @@
 namespace ackboard {
 namespace {
 
-// "30 s" instead of "29.9 s" or "30.0 s".
+// "30 s" instead of "29.9 s" or "30.0 s". A short pause keeps its tenths.
 std::string pause_text(Duration pause) {
-  std::string text = rounded_text(std::chrono::round<std::chrono::seconds>(pause));
+  using Tenths = std::chrono::duration<Duration::rep, std::deci>;
+  std::string text =
+      rounded_text(pause < std::chrono::seconds(10) ? std::chrono::round<Tenths>(pause)
+                                                    : std::chrono::round<std::chrono::seconds>(pause));
   const std::size_t point = text.find('.'), unit = text.find(' ');
   if (point == std::string::npos) return text;
   const std::size_t last = text.find_last_not_of('0', unit - 1), end = last == point ? point : last + 1;

@@ -1,5 +1,7 @@
 #include "explain/story/deciders.hpp"
 
+#include <algorithm>
+
 #include "explain/story/road.hpp"
 
 namespace ackboard {
@@ -16,8 +18,13 @@ Deciders::Deciders(const Chronicle& chronicle) : chronicle_(chronicle) {
   for (std::uint32_t job = 0; job < chronicle.board().jobs; ++job) read(JobId{job});
 }
 
+std::optional<JobId> Deciders::last_ended() const {
+  if (!have_all_ended_) return std::nullopt;
+  return last_dead_letter_ > last_ ? chronicle_[last_dead_letter_].job : last_applied;
+}
+
 void Deciders::read(JobId job) {
-  EntryId published = kNoEntry, failed = kNoEntry;
+  EntryId published = kNoEntry, failed = kNoEntry, dead_letter = kNoEntry;
   const Standing standing = chronicle_.standing_of(job);
   const EntryId applied = standing.completed();
   std::uint32_t deliveries = 0, gone = 0, stored = 0;  // of all its messages
@@ -27,6 +34,7 @@ void Deciders::read(JobId job) {
     const Entry& entry = chronicle_[id];
     if (entry.what == What::published && published == kNoEntry) published = id;
     if (entry.what == What::told_failed) failed = id;
+    if (entry.what == What::dead_lettered) dead_letter = id;
     is_confirmed = is_confirmed || entry.what == What::confirmed || entry.what == What::told_failed;
     under_way += int{entry.what == What::published} - int{has_arrived(entry.what)};
     deliveries += std::uint32_t{entry.what == What::sent};
@@ -53,6 +61,8 @@ void Deciders::read(JobId job) {
     if (standing.is_declined() && !declined) declined = job;
     if (standing.is_withdrawn()) withdrawn.push_back(job);
     if (!standing.is_withdrawn() && !never_applied) never_applied = job;
+    have_all_ended_ = have_all_ended_ && dead_letter != kNoEntry && stored == gone;
+    last_dead_letter_ = std::max(last_dead_letter_, dead_letter);
     return;
   }
   read_applied(job, published, applied);

@@ -22,12 +22,17 @@ class Deciders {
   std::optional<JobId> undone, declined;  // `never_applied` leaves these out
   std::vector<JobId> withdrawn;           // all that are not applied, but may end like this
 
+  // The job that was applied or dead-lettered last. Empty if some job is neither.
+  [[nodiscard]] std::optional<JobId> last_ended() const;
+
  private:
   void read(JobId job);
   void read_applied(JobId job, EntryId published, EntryId applied);
 
   const Chronicle& chronicle_;
   EntryId last_ = kNoEntry, before_ = kNoEntry, last_gone_ = kNoEntry;
+  EntryId last_dead_letter_ = kNoEntry;  // of the jobs that were never applied
+  bool have_all_ended_ = true;
   JobId job_before_ = kNoJob;
   Duration latency_{};
   std::uint32_t most_deliveries_ = 0;

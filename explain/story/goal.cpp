@@ -3,6 +3,7 @@
 #include <array>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "explain/story/chronicle.hpp"
 #include "explain/story/claims.hpp"
@@ -189,6 +190,17 @@ class GoalStory {
       draft_.say("{1} was delivered {2}", {job(), times_text(deliveries)});
     }
     return tell_causes();
+  }
+
+  Cause tell_last_dead_letter() {
+    const auto rank = [this](const MessageTrack& each) {
+      return std::pair(chronicle_[each.gone].what == What::dead_lettered, each.gone);
+    };
+    const MessageTrack& last = *std::max_element(
+        track_.messages.begin(), track_.messages.end(),
+        [&](const MessageTrack& left, const MessageTrack& right) { return rank(left) < rank(right); });
+    draft_.say("{1} ended last, as a dead letter {2}", {job(), at_time(last.gone)});
+    return tell_road_of(last, last.gone, Road::kAllDeliveries, last.gone);
   }
 
   Cause tell_drained() {
@@ -400,6 +412,12 @@ std::optional<Cause> tell_first(const Chronicle& chronicle, const Deciders& deci
     case ToldBy::drained:
       if (auto cause = tell_not_drained(chronicle, deciders)) return cause;
       if (deciders.last_gone) return story(deciders.last_gone).tell_drained();
+      break;
+    case ToldBy::last_applied:
+      // A dead letter ends its job, so it decides the completion time only if it comes last.
+      if (const std::optional<JobId> last = deciders.last_ended(); last && deciders.last_applied)
+        return last == deciders.last_applied ? story(last).tell_applied(later("{1} was {2} last, {3}"))
+                                             : story(last).tell_last_dead_letter();
       break;
     case ToldBy::slowest:
       if (deciders.slowest)

@@ -61,7 +61,8 @@ const char* protection_sentence(const Protection& protection, const Board& board
     case Safeguard::recorded_key:
       return protection.won_race
                  ? later(
-                       "Two workers raced for {1}. The unique constraint made the second wait, and then skip "
+                       "Two deliveries of {1} raced. The unique constraint made the second wait, and then "
+                       "skip "
                        "the charge.")
                  : later("When {1} came again, the step “{3}” found its ID and skipped the charge.");
     case Safeguard::redrive:
@@ -99,13 +100,15 @@ Telling tell_protection(const BoardRun& run, const Protection& protection) {
 std::vector<Telling> tell_failures(const BoardRun& run) {
   constexpr std::size_t kMostCauses = 2;  // a phone has no room for more
   std::vector<Telling> told;
-  for (const auto& [sequence, decided, others] : main_causes(run.playback.recording(), kMostCauses)) {
-    Sequence diagram = with_customer_names(in_card_words(sequence), run.playback.board());
+  for (const auto& [sequence, decided, others, outlived_rollback] :
+       main_causes(run.playback.recording(), kMostCauses)) {
+    Sequence diagram =
+        with_customer_names(in_card_words(sequence, run.playback.board()), run.playback.board());
     std::string sentence = diagram.headline.empty() ? diagram.cause : diagram.headline;
     if (others > 0)
       sentence += " " + say_count(others, "{1} other customer had this kind of problem.",
                                   "{1} other customers had this kind of problem.");
-    told.push_back({std::move(sentence), decided, std::move(diagram)});
+    told.push_back({std::move(sentence), decided, std::move(diagram), outlived_rollback});
   }
   return told;
 }
@@ -122,6 +125,8 @@ std::string repeats_words(const Board& board, const std::vector<JobId>& repeated
 std::string measure_words(const MeasureKind& measure, const Board& board) {
   if (measure.name == "duplicates" && board.most_effects == 1) return say("duplicate charges");
   if (measure.name == "deliveries" && board.queues.size() > 1) return say("deliveries of all queues");
+  // A payment with several effects can lose each of them.
+  if (measure.name == "lost_writes" && board.most_effects > 1) return say("lost writes");
   // A dead letter is unpaid too, but it is not lost.
   if (measure.name == "lost_writes" && board.params<BrokerParams>(broker_of(board)).dead_letter_queue)
     return has_sender(board) ? say("unpaid and not logged as failed") : say("unpaid and not dead-lettered");
@@ -258,11 +263,9 @@ std::string tell_hazard(Hazard hazard) {
   return {};
 }
 
-std::string tell_reach(const Board& board) {
-  const PartId worker = worker_of(board);
-  if (worker == kNoPart) return {};
-  const std::vector<BoardStep>& steps = board.parts[index(worker)].steps;
-  if (step_with(steps, StepRole::opens) < 0 || step_with(steps, StepRole::calls) < 0) return {};
+std::string tell_reach(const std::vector<Telling>& why) {
+  if (std::none_of(why.begin(), why.end(), [](const Telling& each) { return each.outlived_rollback; }))
+    return {};
   return say("A rollback undoes writes to your own database, and never a charge at the bank.");
 }
 

@@ -33,13 +33,14 @@ std::string par_words(const Level& level);
 struct Telling {
   std::string sentence;
   EntryId moment = kNoEntry;
-  Sequence diagram{};  // of a failure
+  Sequence diagram{};              // of a failure
+  bool outlived_rollback = false;  // see MainCause
 };
 // If a goal is missed, these are headlines of `ackboard explain`.
 std::vector<Telling> tell_why(const BoardRun& run);
 
-// What a rollback cannot undo; empty unless the handler has both a transaction and a call.
-std::string tell_reach(const Board& board);
+// What a rollback cannot undo; empty unless that happened in one of these failures.
+std::string tell_reach(const std::vector<Telling>& why);
 // The rule that the hazard illustrates; empty for Hazard::none.
 std::string tell_hazard(Hazard hazard);
 

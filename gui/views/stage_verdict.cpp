@@ -278,7 +278,7 @@ class VerdictPainter {
     const std::vector<Telling>& why = d_.stage.why();
     const bool is_small = d_.layout.is_stacked, is_won = shows_stars(d_),
                has_idea = shows_lesson(d_) && !is_small;
-    const std::string reach = is_incorrect(run_.playback.report()) ? tell_reach(run_.playback.board()) : "";
+    const std::string reach = is_incorrect(run_.playback.report()) ? tell_reach(why) : "";
     if (why.empty() && reach.empty() && !has_idea) return;
     y_ += d_.px(6);
     signs_.line({box_.from.x, y_}, {box_.to.x, y_}, theme_.border);
@@ -291,7 +291,7 @@ class VerdictPainter {
         for (const std::string& step : numbered_steps(why[at].diagram))
           paragraph(left, 14, theme_.text, step);
       }
-      if (why[at].moment != kNoEntry) draw_watch_link(left, why[at].moment, at);
+      draw_links(left, at);
       if (!is_won) y_ += d_.px(6 * zoom_);
     }
     if (is_incorrect(run_.playback.report()))
@@ -303,22 +303,24 @@ class VerdictPainter {
       paragraph(left, 14, theme_.warning, say("This level teaches: {1}", {say(topic->term)}));
   }
 
-  void draw_watch_link(float left, EntryId moment, std::size_t place) {
-    const std::string watch = say("Watch that moment");
+  // A cause can have a diagram although no single event decided it.
+  void draw_links(float left, std::size_t place) {
+    const Telling& told = d_.stage.why()[place];
+    const float top = y_;
+    const auto link = [&](const std::string& words, const std::string& name) {
+      y_ = top + d_.px(22);
+      const Box box{{left, top}, {left + signs_.size_of(15, words, true).x, y_}};
+      const Touched touched = is_measuring() ? Touched{} : touch(d_, name, box);
+      signs_.words(box.from, 15, touched.hovered ? theme_.text : theme_.accent, words, true);
+      left = box.to.x + d_.px(20);
+      return touched.pressed;
+    };
     const char* name = place == 0 ? "Watch that moment" : "Watch the other moment";
-    const Box link{{left, y_}, {left + signs_.size_of(15, watch, true).x, y_ + d_.px(22)}};
-    const Touched touched = is_measuring() ? Touched{} : touch(d_, name, link);
-    signs_.words(link.from, 15, touched.hovered ? theme_.text : theme_.accent, watch, true);
-    if (touched.pressed) watches_ = d_.stage.film().beat_of(moment).from;
-    if (!d_.stage.why()[place].diagram.rows.empty() && shown_diagram(d_) != place) {
-      const std::string words = say("Diagram");
-      const float from = link.to.x + d_.px(20);
-      const Box other{{from, y_}, {from + signs_.size_of(15, words, true).x, link.to.y}};
-      if (!is_measuring() && touch(d_, "diagram " + std::to_string(place + 1), other).pressed)
-        d_.stage.chosen_diagram = place;
-      signs_.words(other.from, 15, theme_.accent, words, true);
-    }
-    y_ = link.to.y;
+    if (told.moment != kNoEntry && link(say("Watch that moment"), name))
+      watches_ = d_.stage.film().beat_of(told.moment).from;
+    if (!told.diagram.rows.empty() && shown_diagram(d_) != place &&
+        link(say("Diagram"), "diagram " + std::to_string(place + 1)))
+      d_.stage.chosen_diagram = place;
   }
 
  public:

@@ -270,7 +270,7 @@ Saying verdict_saying(const StageDrawing& drawing) {
     if (!run.playback.report().met)
       return {outcome.headline,
               outcome.sentence + " " +
-                  say("The fault duplicated and lost nothing, so look at the settings too.")};
+                  say("The fault caused no duplicate or loss, so look at the settings too.")};
     return {say("The fault you made did no harm."), say("Run it again without, to win stars.")};
   }
   if (run.playback.report().met && !levels.stars()[Star::goals] && !levels.not_judged().empty())

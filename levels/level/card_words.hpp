@@ -6,6 +6,6 @@
 namespace ackboard {
 
 // Rewords the headline, the steps and the rows. A level does not show the full story, which stays as it is.
-Sequence in_card_words(Sequence sequence);
+Sequence in_card_words(Sequence sequence, const Board& board);
 
 }  // namespace ackboard

@@ -1,5 +1,6 @@
 #include "levels/level/grading.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -39,6 +40,9 @@ AnswerResult start_grading(const Level& level, ReadAnswer answer, const Context&
     find_cause(variant.board, result.search.options, missed);
     result.missed.push_back(std::move(missed));
   }
+  if (!result.missed.empty() && variant.board.jobs <= kMostShownJobs && !context.is_interrupted())
+    result.causes =
+        main_causes(Recording(variant, level.seed), std::max<std::size_t>(result.missed.size(), 2));
   if (result.judgement.stars[Star::goals])
     result.search.variants.emplace_back().stated = std::make_shared<const Variant>(variant);
   return result;

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "explain/counts/main_causes.hpp"
 #include "levels/level/judge.hpp"
 #include "verdict/search/scenario_search.hpp"
 
@@ -14,6 +15,7 @@ struct AnswerResult {
   ReadAnswer answer;
   Judgement judgement;             // its search is in `search`
   std::vector<BrokenGoal> missed;  // goals that the board misses without any further fault, with the causes
+  std::vector<MainCause> causes;   // of those, as the player chooses them; empty if the run is too large
   bool is_interrupted = false;
   ScenarioSearch search;  // of the one variant; empty if a goal is missed
   std::string limit;      // see debrief_limit(); empty without the second star

@@ -20,7 +20,8 @@ namespace {
 std::string counterexample_words(const Level& level, const Variant& searched, const Break& broken,
                                  const Goal& goal) {
   const std::string headline =
-      in_card_words(prose_sequence(searched, level.seed, goal.measure, broken.faults)).headline;
+      in_card_words(prose_sequence(searched, level.seed, goal.measure, broken.faults), searched.board)
+          .headline;
   const std::array kind{
       kind_that_hits(searched.board, untried_kinds(level.lesson.fault_kinds), broken.faults.front().point)};
   if (broken.faults.size() > 1 || kind.front() == nullptr)

@@ -90,7 +90,23 @@ std::string broken_text(const std::vector<BrokenGoal>& all, const AnswerResult& 
     text += "\n" +
             paragraph("", missed_words(*broken, result.answer.variant->board, result.search), style.columns);
     for (const std::string& fault : broken->faults) text += paragraph("  - ", fault, style.columns);
-    text += cause_text(in_card_words(broken->explanation), style);
+    text += cause_text(in_card_words(broken->explanation, result.answer.variant->board), style);
+  }
+  return text;
+}
+
+// One goal can have several causes, and one cause can violate several goals.
+std::string missed_text(const AnswerResult& result, const Style& style) {
+  if (result.causes.empty()) return broken_text(result.missed, result, style);
+  const Board& board = result.answer.variant->board;
+  std::string text = "\n";
+  for (const BrokenGoal& each : result.missed)
+    text += paragraph("", missed_words(each, board, result.search), style.columns);
+  for (const MainCause& cause : result.causes) {
+    Sequence told = in_card_words(cause.sequence, board);
+    if (cause.others > 0)
+      told.headline += " " + counted(cause.others, "other job") + " had this kind of problem.";
+    text += cause_text(told, style);
   }
   return text;
 }
@@ -122,7 +138,7 @@ std::string answer_text(const AnswerResult& result, const Style& style) {
     text += paragraph("", untried_words(level.lesson.fault_kinds), style.columns);
     if (!result.limit.empty()) text += paragraph("", result.limit, style.columns);
   }
-  text += broken_text(result.missed, result, style);
+  text += missed_text(result, style);
   if (const VariantSearch* faults = result.faults()) text += broken_text(faults->broken, result, style);
   text += "\n" + changes_text(result, style) + "\n" + table_text(result, style);
   if (stars < kStars) text += "\nFor a hint: ackboard levels show " + level.name + " --hint 1\n";

@@ -247,7 +247,20 @@ TEST_CASE("counts leave out the second consumer, which the player does not build
   CHECK(outcome_of(run).sentence == "Cleo’s payment was delivered again, and did no harm.");
   CHECK(fixed_steps(level) == 5);
   CHECK(par_words(level_named("delivered-twice")) == "at most 3 steps");
-  CHECK(tell_reach(level_named("slow-hands").solution.board).empty());
+}
+
+TEST_CASE("a debrief mentions a rollback only if a charge has outlived one", "[player][stage]") {
+  const auto reach = [](const char* name) {
+    return tell_reach(tell_why(BoardRun(level_named(name).untouched, 1)));
+  };
+  CHECK(contains(reach("somebody-elses-books"), "rollback"));
+  for (const char* name : {"which-number", "half-done", "slow-hands"}) CHECK(reach(name).empty());
+}
+
+TEST_CASE("two lost writes of one payment are not two lost payments", "[player][stage]") {
+  const MeasureKind& lost = *find_measure_kind("lost_writes");
+  CHECK(measure_words(lost, level_named("opening-day").untouched.board) == "lost writes");
+  CHECK(measure_words(lost, level_named("charged-once").untouched.board) == "lost payments");
 }
 
 TEST_CASE("a debrief counts every customer with the same harm, whatever caused it", "[player][stage]") {

@@ -290,9 +290,11 @@ TEST_CASE("a check after the charge is blamed for its place, in the words of the
   REQUIRE(design.rebuild());
   Variant variant = level.untouched;
   variant.board = design.board;
-  CHECK(in_card_words(failure_sequence(variant, level.seed, find_measure_kind("duplicates"), {})).headline ==
-        "Job 4 was charged twice: nothing looks for the ID before the charge, because `check` comes after "
-        "`effect`.");
+  CHECK(
+      in_card_words(failure_sequence(variant, level.seed, find_measure_kind("duplicates"), {}), variant.board)
+          .headline ==
+      "Job 4 was charged twice: nothing looks for the ID before the charge, because `check` comes after "
+      "`effect`.");
 }
 
 }  // namespace ackboard::true_causes_test
