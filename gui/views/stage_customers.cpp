@@ -19,15 +19,19 @@ struct Seen {
   bool is_over;  // no run goes on: who was not charged never will be
 
   [[nodiscard]] std::size_t times() const { return customer.times(money); }
+  [[nodiscard]] bool has_duplicate() const {
+    return times() > 1 || std::any_of(customer.taken.begin(), customer.taken.end(),
+                                      [](const Taken& each) { return each.again; });
+  }
   [[nodiscard]] bool is_wronged() const {
-    return times() > 1 || is_free() || customer.overwrote || has_wrong_outcome();
+    return has_duplicate() || is_free() || customer.overwrote || has_wrong_outcome();
   }
   [[nodiscard]] bool has_wrong_outcome() const { return is_over && customer.standing.end().is_wrong; }
   [[nodiscard]] bool is_free() const {
     return is_over && times() == 0 && !customer.set_aside && !customer.standing.is_withdrawn();
   }
   [[nodiscard]] Mood mood() const {
-    if (times() > 1 || customer.overwrote || has_wrong_outcome()) return Mood::angry;
+    if (has_duplicate() || customer.overwrote || has_wrong_outcome()) return Mood::angry;
     return is_over && times() == 1 && customer.standing.completed() != kNoEntry ? Mood::happy : Mood::calm;
   }
 };

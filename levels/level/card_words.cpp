@@ -31,7 +31,7 @@ const Part* only_database(const Board& board) {
   return std::any_of(effects.begin(), effects.end(), has_its_name) ? nullptr : &database;
 }
 
-// Replaces the names that only the level's file has. A card shows the kind of its step.
+// Replaces the names that only the level's file has. A card shows the kind of its step, and its key.
 std::vector<CardPhrase> name_phrases(const Board& board) {
   std::vector<CardPhrase> phrases;
   const auto add = [&phrases](const CardPhrase& phrase) {
@@ -40,8 +40,12 @@ std::vector<CardPhrase> name_phrases(const Board& board) {
         {phrase, {with_curly_quotes(phrase.told), with_curly_quotes(phrase.on_card), phrase.ends_clause}});
   };
   for (const Part& part : board.parts) {
+    if (part.role == Role::publisher && part.jobs == board.jobs)
+      add({'`' + part.name + '`', say("the client")});
     const std::span<const BoardStep> steps = part.handler();
     for (const BoardStep& step : steps) {
+      if (step.role == StepRole::records && step.key == KeyOf::message_id)
+        add({say("recorded the key"), say("recorded the message ID")});
       const auto is_alike = [&step](const BoardStep& each) { return each.kind == step.kind; };
       if (has_effect(step.role) && !step.undoes && std::count_if(steps.begin(), steps.end(), is_alike) == 1)
         add({say("step `{1}`", {board.effects_of(part)[step.effect].name}),

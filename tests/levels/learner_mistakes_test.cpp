@@ -58,6 +58,9 @@ TEST_CASE("a cause uses no name that only the level's file has") {
   CHECK(contains(told.steps.at(2).text, "before step `call`"));
   CHECK(contains(told.rows.at(2).text, "before step “call”"));
   CHECK(told.lanes.at(2).name == "database");
+  const Sequence copied = causes_on("9").at(0).sequence;
+  CHECK(copied.steps.at(1).text == "the client published job 2 again");
+  CHECK(copied.steps.at(3).text == "worker 2 recorded the message ID of job 2");
 }
 
 TEST_CASE("a cause names the timeout and the wait that led to it") {
