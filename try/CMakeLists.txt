@@ -10,6 +10,8 @@ ackboard_embed(ackboard_try own_worker_files model/steps_worker.py)
 ackboard_embed(ackboard_try source_files sources/*/*.py sources/*/*.cjs)
 ackboard_embed(ackboard_try node_location_files locations/preloads/locate.cjs)
 ackboard_embed(ackboard_try python_location_files locations/preloads/locate.py)
+ackboard_embed(ackboard_try node_statement_files services/sqlite/preloads/log_statements.cjs)
+ackboard_embed(ackboard_try python_statement_files services/sqlite/preloads/log_statements.py)
 ackboard_embed(ackboard_try provider_files services/provider/stripe_objects.json
                services/provider/redirect/stripe_to_mock.cjs services/provider/redirect/stripe_client.py)
 ackboard_embed(ackboard_try api_files services/mock/apis/*.jsonc)

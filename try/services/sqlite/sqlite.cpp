@@ -13,6 +13,7 @@
 #include "try/services/request_log.hpp"
 #include "try/services/sqlite/busy_lock.hpp"
 #include "try/services/sqlite/sqlite_snapshot.hpp"
+#include "try/services/sqlite/statement_log.hpp"
 #include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
@@ -86,7 +87,9 @@ class SqliteWatcher : public Service, private ServiceContext {
     // Otherwise some releases of Node open files without a system call.
     if (watches_all) consumer->variables["UV_USE_IO_URING"] = "0";
     if (is_copy && !consumer->before_exec) loop.refuse(kUnwatchedCopy);
-    if (consumer->before_exec) loop.spawn(serve(watch, consumer));
+    if (!consumer->before_exec) return;
+    statements_.attach(*consumer);
+    loop.spawn(serve(watch, consumer));
   }
 
   void inspect(const Consumer& consumer) override {
@@ -95,6 +98,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   Task<> read_store(Snapshot& snapshot) override {
+    statements_.read();
     reader_.read(snapshot);
     co_return;
   }
@@ -115,6 +119,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     const auto writes = std::make_shared<Writes>();
     for (;;) {
       const std::optional<SystemCall> call = co_await watch->next();
+      statements_.read();
       if (!call) co_return;
       traits.watches_sqlite = true;
       if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread))
@@ -364,6 +369,7 @@ class SqliteWatcher : public Service, private ServiceContext {
   }
 
   SqliteReader reader_{folder};
+  StatementLog statements_{*this};
   std::map<std::string, std::pair<std::size_t, Snapshot>> last_commits_;  // by path, the run and the contents
   UnnamedWrites unnamed_{options, traits};
   std::optional<Elapsed> first_commit_at_;
