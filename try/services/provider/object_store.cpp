@@ -91,6 +91,7 @@ Fields ObjectStore::shown(Fields object, const Fields& parameters, const std::st
     expand(object, path.substr(within.size()));
   }
   if (!hidden.empty()) object.erase(hidden);
+  if (type != nullptr) count_list_members(object);
   return object;
 }
 

@@ -159,6 +159,14 @@ bool is_expandable_list(const std::string& type, const std::string& member) {
   return std::count(lists.begin(), lists.end(), Fields(member)) > 0;
 }
 
+void count_list_members(Fields& object) {
+  walk_fields(object, [](const std::string& /*name*/, Fields& value) {
+    if (field_at(value, "object") != "list" || !field_at(value, "data").is_array()) return;
+    const std::size_t count = value.at("data").size();
+    if (field_at(value, "has_more") != true || !value.contains("total_count")) value["total_count"] = count;
+  });
+}
+
 std::vector<std::string> stripe_event_types() {
   std::vector<std::string> types;
   for (const auto& event : stripe_data().at("events").items()) types.push_back(event.key());
@@ -181,6 +189,7 @@ Fields stripe_event(const std::string& type, const Fields& changes, JobId id) {
   event["type"] = type;
   event["data"]["object"] = payment_objects(type, changes, id)[text_at(kind, "about")];
   event["data"]["object"].erase(stripe_type_named(text_at(kind, "about"))->on_request);
+  count_list_members(event);
   if (kind.contains("previous")) event["data"]["previous_attributes"] = kind.at("previous");
   if (field_at(changes, "event").is_object()) merge_fields(event, changes.at("event"));
   return event;

@@ -21,6 +21,8 @@ const StripeType* stripe_type_of_id(const std::string& id);
 // Whether `expand` adds this member, with the objects that name their owner, as for a customer's
 // subscriptions.
 bool is_expandable_list(const std::string& type, const std::string& member);
+// Sets `total_count` in each list that is a member of the object. The result of a list request has none.
+void count_list_members(Fields& object);
 
 std::vector<std::string> stripe_event_types();
 // In these functions, `changes` is the value of --objects with the job's ID filled in.
