@@ -358,7 +358,7 @@ CommandAction declare_levels(CLI::App& app) {
   add("exercise", "Write a broken consumer in Python or Node for you to fix", declare_levels_exercise);
   app.require_subcommand(1);
   app.footer(
-      "A level is an exercise: a board (a system design) that fails its goals, and a list of what you\n"
+      "A level is a puzzle: a board (a system design) that fails its goals, and a list of what you\n"
       "may change to fix it. A solution wins up to three stars.\n\n"
       "Examples:\n"
       "  ackboard levels list\n"

@@ -1,5 +1,6 @@
 // A webhook endpoint and a client for the payment provider. The lessons are in the files that import this one.
 import { createServer } from "node:http";
+import { basename } from "node:path";
 import { text } from "node:stream/consumers";
 
 /** @typedef {{id: string, amount: number, eventId: string}} Payment `eventId` names the message that announced it. */
@@ -40,6 +41,16 @@ export async function openDatabase(file) {
 }
 
 /**
+ * The innermost line of the main program in the error's stack.
+ * @param {unknown} error
+ */
+function lineOf(error) {
+  const file = basename(process.argv[1]);
+  const position = error instanceof Error ? error.stack?.split(`/${file}:`)[1] : undefined;
+  return position ? `${file}:${parseInt(position)}: ` : "";
+}
+
+/**
  * Calls `handle` for each Stripe event that announces a payment, and acknowledges it with 200 when `handle` has
  * finished. If it fails, the 500 makes the sender redeliver. An endpoint on the internet must also verify the signature.
  * @param {(payment: Payment) => unknown} handle
@@ -53,7 +64,7 @@ export function serve(handle) {
         await handle({ id: intent.metadata.order_id, amount: intent.amount, eventId: event.id });
       response.writeHead(200).end();
     } catch (error) {
-      console.error(String(error));
+      console.error(lineOf(error) + String(error));
       response.writeHead(500).end();
     }
   }).listen(Number(process.env.PORT), "127.0.0.1");

@@ -263,8 +263,10 @@ std::string quoted_output(std::string_view output) {
   std::string text;
   while (!output.empty()) {
     const std::string_view line = output.substr(0, output.find('\n'));
-    output.remove_prefix(std::min(output.size(), line.size() + 1));
-    text += "  | " + printable(line) + "\n";
+    std::size_t copies = 0;
+    for (; !output.empty() && output.substr(0, output.find('\n')) == line; ++copies)
+      output.remove_prefix(std::min(output.size(), line.size() + 1));
+    text += "  | " + printable(line) + (copies > 1 && !line.empty() ? " (repeated)" : "") + "\n";
   }
   return text;
 }
@@ -280,7 +282,11 @@ std::vector<trial::StoryLine> with_short_output(const std::vector<trial::StoryLi
   for (std::size_t i = 0; i < story.size(); ++i) {
     std::size_t end = i;  // of what it wrote from here on
     while (end < story.size() && end - i <= most && story[end].kind == Kind::output) ++end;
-    if (end - i <= most) shorter.push_back(story[i]);
+    if (end - i <= most) {
+      shorter.push_back(story[i]);
+    } else if (most > 1 && (i == 0 || story[i - 1].kind != Kind::output)) {
+      shorter.emplace_back(story[i]).text += " [more lines are left out]";
+    }
   }
   return shorter;
 }

@@ -3,6 +3,7 @@
 import json
 import os
 import pty
+import re
 import shlex
 import subprocess
 import sys
@@ -188,6 +189,12 @@ class Exercises(InFolder):
         self.assertRegex(output, r'"acct_me" instead of "acct_seller". Written at consumer.py:\d+.* Cause: ')
         self.assertNotRegex(output, "review|Solved|Found")
         self.assertIn("is its task", self.trial(2, "--review", "trial.json"))
+
+    def test_an_exception_has_its_line_once_and_no_advice_on_options(self):
+        self.solution("which-number", "payment.id", "payment.number")
+        output = self.trial(2, "trial.json")
+        self.assertEqual(len(re.findall(r"consumer.py:\d+: AttributeError", output)), 1, output)
+        self.assertNotIn("--ready", output)
 
     def test_a_missing_commit_is_named(self):
         self.solution("charged-once", '"COMMIT"', '"SELECT 1"')

@@ -84,9 +84,10 @@ bool has_effect(const TrialOptions& options, const History& history, const Job& 
 bool awaits_effect(const TrialOptions& options, const History& history, const Job& job) {
   const Contract contract = given_contract(options);
   if (contract.effects.empty()) return seems_unfinished(options, history, job);
-  // The handler of an exercise has done its work unless it stored the job for a relay, or has not begun.
+  // The handler of an exercise has done its work unless it stored the job for a relay. A timer
+  // shows in the watch after the run.
   if (!options.setting("exercise").empty() && !job.seen.contains(MomentKind::written) &&
-      (abandons_write(job) || !job.charges.empty()) && job.sights.back().kind == MomentKind::settled)
+      !job.sights.empty() && job.sights.back().kind == MomentKind::settled)
     return false;
   const Run& run = history.fault_free();
   return absent_effects(contract, history, job) >
