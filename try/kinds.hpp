@@ -80,9 +80,9 @@ inline constexpr std::array kCommonOptions{
                "in your consumer's output."},
     OptionSpec{"startup", "TIME", "The time limit for each start of your consumer (default: 75 s)",
                "The time limit for each start of your consumer, such as 3min. The default is 75 s."},
-    OptionSpec{"horizon", "TIME", "How long work may take to recover, where time is skipped (default: 2 h)",
+    OptionSpec{"horizon", "TIME", "Skipped time in which work must recover (default: 2 h; --cron: 25 h)",
                "How long work may take to recover after a fault, in a trial that skips idle time. The "
-               "default is 2 h."},
+               "default is 2 h, or 25 h with --cron."},
     OptionSpec{"outage", "TIME", "How long a long outage lasts (default: 60 s, or 15 s in real time)",
                "How long the fault `long outage` fails a dependency of a queue consumer. The default is 60 s "
                "where time is skipped, and otherwise 15 s."},

@@ -49,6 +49,12 @@ class Runs(Trials):
         self.assertIn("stops all later runs", self.trial(1, "lock_file", *CRASH))
         self.assertIn("within 16 min", self.trial(0, "lease", *LEASED_CRASH))
 
+    def test_the_program_can_create_the_tables_for_the_setup(self):
+        self.new_folder()
+        job = f"test -s shop.db || sqlite3 shop.db '{SCHEMA}'; {sys.executable} -S {GUESTS}/billing_run.py claims"
+        self.run_try(0, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{DUE}"', *CRASH, "--", "sh", "-c", job)
+        self.assertIn("--setup", self.run_try(2, "--cron", "--setup", "false {id}", "--", "sh", "-c", job))
+
     def test_bad_input(self):
         self.new_folder()
         self.assertIn("needs --setup", self.run_try(2, "--cron", "--", "true"))

@@ -63,7 +63,7 @@ class Supervisor : private TrialContext {
   Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false,
                                                Millis limit = Timeouts::kEffectsCommand);
   // Runs --setup in the middle of a run. Its changes do not count as those of the consumer.
-  Task<> set_up_within_run(std::string script);
+  Task<bool> set_up_within_run(std::string script, bool may_fail);
   // Updates each job's counts. A failure ends the trial unless `may_fail`: a running consumer can hold a
   // lock.
   Task<bool> count_effects(bool may_fail = false, Millis limit = Timeouts::kEffectsCommand);

@@ -116,11 +116,23 @@ class CronSource : public Source, private SourceContext {
   }
 
  private:
+  // Many programs create their tables when they start, so one runs if the first --setup fails.
+  Task<> set_up(Run& run, const Job& job) {
+    const std::string script = setup_script(options, job.id, folder);
+    const bool is_set_up =
+        co_await supervisor.set_up_within_run(script, run.is_baseline() && job.number == 1);
+    if (is_set_up || !launch_program(run)) co_return;
+    co_await until_all_exit(run);
+    co_await waiter.retire_all();
+    co_await supervisor.stores.drop_new_changes();
+    co_await supervisor.set_up_within_run(script, false);
+  }
+
   // A --setup that resets the earlier payments cannot make two of them due.
-  Task<> make_due(const Run& run, const Job& job) {
+  Task<> make_due(Run& run, const Job& job) {
     const StoreWatch& stores = supervisor.stores;
     const Snapshot before = stores.at_start();
-    co_await supervisor.set_up_within_run(setup_script(options, job.id, folder));
+    co_await set_up(run, job);
     if (!run.is_baseline() || job.number != 2) co_return;
     const auto names_first = [&](const auto& cell) {
       return find_id(cell.second, [&](JobId id) { return id == run.jobs.front().id; }).has_value();
