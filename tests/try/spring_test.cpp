@@ -54,6 +54,20 @@ loop: &self [*self]
   CHECK(shop.variable("SERVER_PORT") == "4005");
 }
 
+TEST_CASE("Quarkus gets the database and each Kafka channel, in its packaged profile") {
+  const Application shop(Variables{{"application.properties", R"(
+%prod.quarkus.datasource.jdbc.url=jdbc:postgresql://db/shop?currentSchema=inventory
+quarkus.datasource.jdbc.url=jdbc:postgresql://localhost/other
+%dev.quarkus.datasource.jdbc.url=jdbc:postgresql://localhost/dev
+mp.messaging.incoming.new-orders.bootstrap.servers=kafka:9092
+)"}});
+  CHECK(shop.variable("QUARKUS_DATASOURCE_JDBC_URL") ==
+        "jdbc:postgresql://127.0.0.1:4004/shop_test?currentSchema=inventory");
+  CHECK(shop.variable("QUARKUS_DATASOURCE_USERNAME") == "tester");
+  CHECK(shop.variable("MP_MESSAGING_INCOMING_NEW_ORDERS_BOOTSTRAP_SERVERS") == "127.0.0.1:4001");
+  CHECK(Application({}).variable("QUARKUS_DATASOURCE_JDBC_URL") == "unset");
+}
+
 TEST_CASE("a Spring application that reaches a proxy keeps its settings") {
   const std::string url = "spring.datasource.url = jdbc\\:postgresql://localhost:${PGPORT:5432}/shop\n";
   Application shop(

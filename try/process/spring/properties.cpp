@@ -55,8 +55,16 @@ SpringProperties::SpringProperties(const std::vector<SpringDocument>& documents,
       const std::string condition = profile_condition(document);
       std::string_view rest = condition;
       if (!condition.empty() && !(knows_profiles && take_profile_match(rest, active))) continue;
-      for (const auto& [name, value] : document.properties)
-        files_[relaxed_name(*names_.insert(name).first)] = value;
+      for (const auto& [name, value] : document.properties) {
+        if (!name.starts_with('%')) files_[relaxed_name(*names_.insert(name).first)] = value;
+      }
+      // Quarkus writes a profile before the name, as in %prod.quarkus.http.port.
+      const std::string profile = value_of("quarkus.profile"),
+                        prefix = "%" + (profile.empty() ? "prod" : profile) + ".";
+      for (const auto& [name, value] : document.properties) {
+        if (name.starts_with(prefix))
+          files_[relaxed_name(*names_.insert(name.substr(prefix.size())).first)] = value;
+      }
     }
   }
 }

@@ -107,7 +107,10 @@ class SpringRedirection {
     if (!stays("spring.kafka.bootstrap-servers")) set("spring.kafka.bootstrap-servers", address);
     for (const std::string& name : names_) {
       const std::string letters = relaxed_name(name);
-      if (!letters.starts_with("spring") || !boost::contains(letters, "kafka")) continue;
+      const bool is_of_quarkus = name.starts_with("mp.messaging.") || name.starts_with("kafka.");
+      if (!(is_quarkus() && is_of_quarkus) &&
+          !(letters.starts_with("spring") && boost::contains(letters, "kafka")))
+        continue;
       if (is_kafka_address(name) && !stays(name)) set(without_list_index(name), address);
       if (letters.ends_with("securityprotocol")) set(name, "PLAINTEXT");
     }
@@ -132,6 +135,8 @@ class SpringRedirection {
 
   void to_database(const DatabaseAddress& proxy) {
     if (jdbc_product(proxy.scheme).empty()) return;
+    if (is_quarkus() && !has_own_data_source(proxy))
+      redirect("quarkus.datasource.", "jdbc.url", "username", proxy);
     if (!properties_.value_of("spring.datasource.url").empty() || !has_own_data_source(proxy))
       redirect("spring.datasource.", "url", "username", proxy);
     for (const auto& [prefix, url, user] :
@@ -144,7 +149,7 @@ class SpringRedirection {
   }
 
   void to_free_port(const std::string& port) {
-    set("server.port", port);
+    set(is_quarkus() ? "quarkus.http.port" : "server.port", port);
     replace("management.server.port", "0");
   }
 
@@ -166,6 +171,10 @@ class SpringRedirection {
   Variables variables;
 
  private:
+  [[nodiscard]] bool is_quarkus() const {
+    return std::ranges::any_of(names_, [](const std::string& each) { return each.starts_with("quarkus."); });
+  }
+
   [[nodiscard]] bool is_given(const std::string& property) const {
     return std::ranges::any_of(
         launch_.given, [&](const auto& each) { return relaxed_name(each.first) == relaxed_name(property); });

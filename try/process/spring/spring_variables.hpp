@@ -1,5 +1,5 @@
-// Points a Spring Boot application at the proxies. Variables outrank its files, so a property gets none if
-// it leads to a proxy already, or if --env sets it.
+// Points a Spring Boot or Quarkus application at the proxies. Variables outrank its files, so a property gets
+// none if it leads to a proxy already, or if --env sets it.
 #pragma once
 
 #include "try/process/spring/config_files.hpp"
