@@ -55,4 +55,21 @@ TEST_CASE("the line is the innermost one that unrelated statements do not share"
   CHECK(chosen_frame({driver, orm, plugin}, {driver}) == plugin);
 }
 
+TEST_CASE("the installed Python package that names its tables has the lines") {
+  const CodeLine orm{"v/site-packages/orm/insert.py", 1}, lookup{"v/site-packages/shop/export.py", 9},
+      commit{"v/site-packages/shop/export.py", 20}, task{"v/site-packages/shop/tasks.py", 1},
+      worker{"v/site-packages/queue/worker.py", 1};
+  std::vector<LocatedRun> runs(1);
+  const auto add = [&](MomentKind kind, const char* sql, const CodeLocation& stack) {
+    runs[0].story.push_back({.text = "", .moment = Moment{kind}, .request = sql, .location = stack});
+  };
+  add(MomentKind::queried, "select * from users", {lookup, task, worker});
+  add(MomentKind::queried, "insert into notes values (?)", {orm, commit, task, worker});
+  add(MomentKind::queried, "update exports set done = ?", {commit, task, worker});
+  add(MomentKind::committing, "insert into notes, update exports", {commit, task, worker});
+  choose_frames(runs, [](const CodeLine& frame) { return frame.line == 9 ? "User.query" : "save("; });
+  CHECK(runs[0].story[1].location == CodeLocation{commit, task});
+  CHECK(runs[0].story[3].location == CodeLocation{commit, task});
+}
+
 }  // namespace ackboard::trial::locations_test

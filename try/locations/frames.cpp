@@ -24,6 +24,14 @@ std::string package_of(const std::string& path) {
   return rest.substr(0, rest.find('/', rest.starts_with('@') ? rest.find('/') + 1 : 0));
 }
 
+// "shop" for "site-packages/shop/tasks.py". It is empty for other files.
+std::string python_package_of(const CodeLine& frame) {
+  constexpr std::string_view kFolder = "-packages/";
+  const std::size_t at = frame.file.rfind(kFolder), start = at + kFolder.size();
+  if (at == std::string::npos || !frame.file.ends_with(".py") || !is_library_frame(frame)) return "";
+  return frame.file.substr(start, frame.file.find('/', start) - start);
+}
+
 bool is_sql_step(MomentKind kind) {
   return kind == MomentKind::queried || kind == MomentKind::unnamed_query ||
          kind == MomentKind::unnamed_read || kind == MomentKind::committing;
@@ -73,6 +81,7 @@ class FrameChooser {
         if (line.moment && !line.request.empty()) count(line.moment->kind, line);
       }
     }
+    python_package_ = package_with_tables();
   }
 
   CodeLocation choose(MomentKind kind, const StoryLine& line) {
@@ -87,9 +96,18 @@ class FrameChooser {
       if (inside != frames.end())
         return {inside, inside + std::min(frames.end() - inside, std::ptrdiff_t{kMostShown})};
     }
+    const auto is_foreign = [this](const CodeLine& each) {
+      return python_package_of(each) != python_package_;
+    };
+    const bool is_installed = !python_package_.empty() && std::ranges::all_of(frames, is_library_frame) &&
+                              !std::ranges::all_of(frames, is_foreign);
+    std::erase_if(frames, [&](const CodeLine& each) {
+      return is_installed ? is_foreign(each) : is_library_frame(each);
+    });
     const std::optional<CodeLine> own = own_frame(frames, table),
-                                  inner = library_frame(frames, subject, table, own);
-    if (!inner) std::erase_if(frames, is_library_frame);
+                                  inner = is_installed ? std::nullopt
+                                                       : library_frame(line.location, subject, table, own);
+    if (inner) frames = line.location;
     frames.erase(frames.begin(), std::find(frames.begin(), frames.end(), inner ? inner : own));
     frames.resize(std::min(frames.size(), kMostShown));
     return frames;
@@ -111,10 +129,24 @@ class FrameChooser {
     }
   }
 
+  // A command such as gunicorn does not show which installed package is the application. Its lines name the
+  // tables that they use, which those of an ORM do only by chance.
+  [[nodiscard]] std::string package_with_tables() const {
+    std::map<std::string, std::set<std::string>> tables;
+    for (const auto& [frame, use] : uses_) {
+      const std::string package = python_package_of(frame);
+      if (!package.empty() && use.subjects.size() == 1 && is_sql_step(use.steps.begin()->first) &&
+          names_table(source_at_(frame), *use.subjects.begin()))
+        tables[package].insert(*use.subjects.begin());
+    }
+    const auto size = [](const auto& each) { return each.second.size(); };
+    const auto most = std::ranges::max_element(tables, {}, size);
+    return most != tables.end() && std::ranges::count(tables, size(*most), size) == 1 ? most->first : "";
+  }
+
   // A line with more subjects or steps than its caller is a wrapper such as query(sql). If the runs had only
   // one insert, an ORM's code for inserts is not shared either, but it does not name the table.
-  std::optional<CodeLine> own_frame(CodeLocation frames, const std::string& table) {
-    std::erase_if(frames, is_library_frame);
+  std::optional<CodeLine> own_frame(const CodeLocation& frames, const std::string& table) {
     if (frames.empty()) return std::nullopt;
     return *std::ranges::min_element(frames, {}, [&](const CodeLine& frame) {
       const Use& use = uses_[frame];
@@ -143,6 +175,7 @@ class FrameChooser {
 
   const SourceReader& source_at_;
   std::string package_;  // of the command's script
+  std::string python_package_;
   std::map<CodeLine, Use> uses_;
   std::set<std::string> subjects_;
 };
