@@ -5,7 +5,7 @@ root=$(cd -- "$(dirname -- "$0")/../.." && pwd)
 packages=$(cd -- "${1:?usage: registries.sh FOLDER}" && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
-cp "$root"/examples/{lambda/*.*,webhook_naive.py} "$root/scenarios/mini-board.json" "$folder"
+cp "$root"/examples/{lambda/*.*,webhook_naive.py} "$root"/{scenarios/mini-board.json,tests/try/guests/billing_run.py} "$folder"
 cd "$folder"
 
 expect() {
@@ -14,11 +14,22 @@ expect() {
   ((status == $1)) || { cat output && echo "status $status instead of $1: ${*:2}" && exit 1; }
 }
 
+# The lock of the killed run lasts ten minutes, so this passes only with the clock that the program carries.
+skip_time() {
+  rm -f shop.db
+  sqlite3 shop.db 'create table loans (id text, is_charged default false); create table fees (loan, cents);
+    create table locks (name text primary key, until float)'
+  expect 0 "$1" try --cron --jobs 1 --setup "sqlite3 shop.db \"insert into loans (id) values ('{id}')\"" \
+    --fault 'kill before the 3rd SQLite write of job 1' -- python3 billing_run.py lease
+  tr '\n' ' ' <output | grep 'within 16 min' >/dev/null
+}
+
 # use PROGRAM STATUS_OF_TRY
 use() {
   "$1" run mini-board.json --format json | node "$root/tests/package/check_mini_board.cjs"
   expect 1 "$1" search mini-board.json --variant every-delivery --faults 1
   expect "$2" "$1" try --webhook /webhook --fault 'kill after the charge of job 1' -- python3 webhook_naive.py
+  (($2 == 2)) || skip_time "$1"
 }
 
 npm install --silent --offline --omit=optional --prefix . "$packages"/ackboard-[0-9]*.tgz

@@ -98,5 +98,30 @@ class Rules(Trials):
         self.trial(1, "versions overwrites", *versions("new", "paid"), *state, *SWAP)
 
 
+@suite.needs("/usr/bin/python3 -c 'import confluent_kafka, pika, psycopg2' && which rabbitmq-server")
+class Queues(FolderTrials):
+    def check(self, source, *options):
+        messages = [{"body": {"order": "{id}", "version": number, "state": state}}
+                    for number, state in enumerate(("new", "paid"), 1)]
+        tables = ("create table orders (id text primary key, version int, state text);"
+                  "create table jobs (id serial primary key, body text)")
+        for status, habit in (0, "checks"), (1, "overwrites"):
+            self.new_folder()
+            self.run_try(status, *options, "--database", "temporary", "--migrate", tables, "--jobs", "1", *STRICT,
+                         "--sequence", json.dumps(messages), "--skip", "kill,cut,fail,sigterm,slow,twin,unreadable,long,many",
+                         "--", "/usr/bin/python3", GUESTS / "order_worker.py", source, habit)
+            self.assertLessEqual({"sequence order 2-1", "sequence repeat 1-2-1"},
+                                 self.faults("lost", "twice") if status else self.faults("holds"))
+
+    def test_kafka(self):
+        self.check("kafka", "--kafka", "orders")
+
+    def test_rabbitmq(self):
+        self.check("rabbitmq", "--queue", "orders")
+
+    def test_a_table_of_jobs(self):
+        self.check("table", "--enqueue", "psql -qc \"insert into jobs (body) values ('$PAYLOAD')\"")
+
+
 if __name__ == "__main__":
     suite.main()
