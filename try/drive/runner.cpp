@@ -15,6 +15,7 @@
 #include "try/drive/transcript_view.hpp"
 #include "try/drive/version_check.hpp"
 #include "try/kinds.hpp"
+#include "try/live/erased_tables.hpp"
 #include "try/live/ready_sign.hpp"
 #include "try/locations/locator.hpp"
 #include "try/process/memory_watch.hpp"
@@ -240,6 +241,8 @@ class Runner {
     const std::vector<FaultSchedule> schedules = locator_.schedules(judged_ ? *judged_ : history_);
     if (schedules.empty() || history_.runs.back().end == RunEnd::locked_out) co_return;
     if (!judged_) judged_ = history_;
+    if (waiter_.is_over_budget())
+      judged_->traits.notes.emplace("--budget ended before the search for the lines of code.");
     for (const FaultSchedule& schedule : schedules) {
       if (!loop_.is_ok() || waiter_.is_over_budget()) break;
       locator_.begin_run();
@@ -306,7 +309,7 @@ class Runner {
     obstacles += test_key_advice(options_, error + loop_.ending().output);
     obstacles += replaced_variables_advice(options_);
     if (!obstacles.empty() && !error.ends_with('.')) error += '.';
-    error += obstacles + last_advice_;
+    error += obstacles + (options_.setting("exercise").empty() ? last_advice_ : "");
   }
 
   void reject_consumer(const std::string& error) {
@@ -333,6 +336,7 @@ class Runner {
   Task<> run_baseline() {
     const FaultSchedule no_faults{workload_of(WorkloadKind::plain, options_.jobs_per_run())};
     co_await run_schedule(no_faults, false);
+    if (!options_.setting("setup").empty()) co_await reject_if_erased();
     const Run& run = history_.fault_free();
     Millis& after_ack = history_.traits.work_after_ack;
     for (const Job& job : run.jobs) after_ack = std::max(after_ack, job.work_after_ack());
@@ -373,13 +377,18 @@ class Runner {
     }
     if (run.is_stuck)
       reject_consumer("your consumer fails after a restart, even without a fault: " + run.trouble + ".");
+    co_await reject_if_erased();
+    if (loop_.is_ok()) learn_baseline();
+  }
+
+  Task<> reject_if_erased() {
     if (!loop_.is_ok()) co_return;
-    learn_baseline();
+    const Snapshot now = co_await supervisor_.stores.read();
+    reject_consumer(erased_tables_error(options_, history_, supervisor_.stores.at_start(), now));
   }
 
   // Many applications create their tables when they start. The failed --setup may have left rows, so the
-  // trial
-  // then begins again with new IDs.
+  // trial then begins again with new IDs.
   Task<> start_before_setup(Run& run) {
     co_await supervisor_.start_totals(run);
     co_await source_->open(run);
