@@ -18,7 +18,7 @@ MaybeDiagnosis diagnosis_of_transaction(const Symptom& seen) {
   // A transaction helps only where it is rolled back.
   if (seen.is_duplicate() && seen.repeats_after_redelivery()) return std::nullopt;
   if (seen.shows(Clue::outside_transaction) && !seen.shows(Clue::pending_row) &&
-      (seen.is_duplicate() || seen.row.was_redelivered))
+      !seen.shows(Clue::unsent_row) && (seen.is_duplicate() || seen.row.was_redelivered))
     return Diagnosis{"Your consumer makes " + seen.effect() + " outside the payment's transaction.",
                      seen.answer.store == TrialAnswer::Store::mongodb
                          ? "Pass the transaction's session to that operation."

@@ -13,7 +13,7 @@ FOLDER = Path(__file__).resolve().parent / "guests/outages"
 SOURCES = {"kafka": ["--kafka", "payments"], "rabbitmq": ["--queue", "payments"],
            "table": ["--enqueue", "psql -qc \"insert into jobs (payment) values ('{id}')\""]}
 DATABASE, PROVIDER = "long outage at the query of job 1", "long outage before the charge of job 1"
-PASS, FAIL, BAD_INPUT = 0, 1, 2
+PASS, FAIL, BAD_INPUT, INCONCLUSIVE = 0, 1, 2, 3
 
 
 class Trials(unittest.TestCase):
@@ -63,7 +63,15 @@ class Brokers(Trials):
         self.trial("kafka 9 3 drop", PASS, "outlasted an outage of 15 s", "--real-time")
 
     def test_a_loop_without_pauses_passes_with_a_short_trace(self):
-        self.trial("kafka 1000000 0 drop", PASS, r"outlasted .* \d+ more requests have received that error")
+        self.trial("kafka 1000000 0 drop", PASS, r"outlasted .* 1\d{3} more requests have received that error",
+                   "--outage", "5min")  # Each error after the first 1,000 is delayed.
+
+    def test_a_loop_that_ends_in_a_living_process_is_named(self):
+        self.trial("kafka 1 0 stop", FAIL, "keeps running, but handles no more", fault="cut after the commit of job 1")
+
+    def test_a_migration_that_waits_for_the_paused_copy_is_named(self):
+        self.trial("kafka 9 1 exit", INCONCLUSIVE, "waits for the paused transaction.* --migrate",
+                   "--env", "MIGRATES=1", fault="twin before the commit of job 1")
 
     def test_an_exit_ends_the_outage(self):
         self.trial("kafka 2 1 exit", PASS, "went back to its queue")

@@ -52,6 +52,9 @@ TEST_CASE("a statement has a short name and a summary without values") {
   CHECK(statement_summary(
             "select o.id, o.status, (select 1 from b), o.amount, o.currency from o where id = 'x'") ==
         "select ... from o where id = ?");
+  CHECK(statement_summary(
+            "select count(*) from (select o.id, o.status, o.amount, o.currency, o.customer from o) t") ==
+        "select count(*) from (select ... from o) t");
   CHECK(statement_summary("select id from o where n = 7") == "select id from o where n = ?");
 }
 

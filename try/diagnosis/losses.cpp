@@ -79,6 +79,11 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
             : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
   if (seen.shows(Clue::no_start))
     return Diagnosis{"Your consumer " + seen.text_of(Clue::no_start) + " after the fault."};
+  if (seen.shows(Clue::stopped_loop) && seen.row.faults.size() == 1 &&
+      (seen.makes(Move::cut) || seen.makes(Move::fail)))
+    return Diagnosis{
+        "After the error, your process keeps running, but handles no more messages.",
+        "Reconnect and retry the message after an error, or exit so that the process is restarted."};
   if (seen.row.faults.size() == 1 && seen.makes(Move::kill) && seen.answer.source->has_queue &&
       is_silent_until_horizon(seen.row))
     return Diagnosis{
@@ -223,6 +228,12 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
             " was never sent or finished by your relay.",
         "Let the relay take up every unfinished row again: one that failed, one that a dead process had "
         "claimed, and one that committed after a later row. Mark a row only after its work has succeeded."};
+  if (seen.shows(Clue::unsent_row))
+    return Diagnosis{"The payment's row in " + seen.text_of(Clue::unsent_row) +
+                         " stays unfinished, and nothing takes it up again.",
+                     "Let a redelivery or a background task finish such rows. If a scheduled job does that "
+                     "already, start it "
+                     "beside your consumer: -- sh -c 'while sleep 600; do JOB; done & exec CONSUMER'."};
   if (seen.shows(Clue::refused_lock))
     return Diagnosis{
         "A delivery is accepted while another copy holds the lock.",

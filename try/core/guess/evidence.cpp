@@ -167,13 +167,17 @@ class EvidenceFinder {
     });
   }
 
+  [[nodiscard]] bool ends_redelivery(const RowChange& row) const {
+    return !job_.requests.empty() && job_.requests.back().delivery > 1 &&
+           job_.requests.back().kind == Request::Kind::read &&
+           writes_to({Request::Kind::write, job_.requests.back().text}, row.place);
+  }
+
   [[nodiscard]] bool is_record(const RowChange& row) const {
-    const bool ends_redelivery = !job_.requests.empty() && job_.requests.back().delivery > 1 &&
-                                 job_.requests.back().kind == Request::Kind::read &&
-                                 writes_to({Request::Kind::write, job_.requests.back().text}, row.place);
     return row.before.empty() && has_unique_id(row) && usual_.contains(row.place) &&
-           (ends_redelivery || (!names_account(row.place.name) &&
-                                !has_word(row.place.name, " attempt retry delivery count counter cache ")));
+           (ends_redelivery(row) ||
+            (!names_account(row.place.name) &&
+             !has_word(row.place.name, " attempt retry delivery count counter cache ")));
   }
 
   // Whether the row is committed before a request to the provider, and did not keep another delivery from
@@ -228,6 +232,15 @@ class EvidenceFinder {
       row_.clues[Clue::fault_after_ack];
     if (run_.end == RunEnd::never_ready) row_.clues[Clue::no_start] = "never becomes ready";
     if (run_.end == RunEnd::exit_limit) row_.clues[Clue::no_start] = "keeps exiting";
+    const auto is_later = [this](std::uint32_t job) { return job > run_.faults.back().moment.job; };
+    // A client library may go on fetching in a thread of its own.
+    const auto is_prefetch = [](const Moment& each) {
+      return each == Moment{MomentKind::delivered, each.job};
+    };
+    if (source_of(options_).has_queue && run_.is_stuck && run_.exits == 0 && !run_.faults.empty() &&
+        std::ranges::any_of(row_.broken_jobs, is_later) &&
+        std::ranges::all_of(std::span(run_.moments).subspan(run_.moments_at_hit), is_prefetch))
+      row_.clues[Clue::stopped_loop];
   }
 
   // Whether the job went into another store between a write and its commit.
@@ -397,8 +410,13 @@ class EvidenceFinder {
         (names_queue(row.place.name) || is_pending ||
          (history_.traits.looks_up_work && is_unlike_usual(row))))
       return Clue::pending_row;
+    if (job_.is_settled && row.before.empty() && differing_.contains(row.place) && is_unlike_usual(row) &&
+        (row_.harms.contains(Harm::missing_mail) || row_.harms.contains(Harm::missing_message)) &&
+        (is_pending || names_queue(row.place.name)))
+      return Clue::unsent_row;
     if (is_record(row) && is_intent(row)) return std::nullopt;
-    if (is_record(row) || (!row.before.empty() && !names_account(row.place.name))) return Clue::kept_record;
+    if (is_record(row) || (!row.before.empty() && (ends_redelivery(row) || !names_account(row.place.name))))
+      return Clue::kept_record;
     return std::nullopt;
   }
 

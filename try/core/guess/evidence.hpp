@@ -53,6 +53,8 @@ enum class Clue : std::uint8_t {
   unstored_job,          // the fault hit a job that had been popped, and was in no store
   early_job,             // the job was added inside a transaction, and the fault delayed the commit
   exhausted_retries,     // the consumer gave up during a long outage; how often and how long it had tried
+  stopped_loop,          // the process lived on, and took no step for a later payment
+  unsent_row,            // a row stands for the missing mail or message, and no relay was seen; its table
 };
 
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.

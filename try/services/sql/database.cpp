@@ -166,7 +166,7 @@ std::string sql_client_error(const TrialOptions& options) {
   const std::string given = options.setting("database");
   if (given.empty())
     return "--database postgres://..., mysql://... or temporary. For another database, give a shell command "
-           "that runs its client";
+           "that runs its client, such as: sqlite3 app.db \"SQL\"";
   const DatabaseKind* const kind =
       given == kTemporaryDatabase ? &kPostgres : database_kind_of(DatabaseAddress(given));
   return kind == nullptr ? "" : kind->missing_client();

@@ -28,6 +28,12 @@ std::set<std::string> names_in_sql(const std::string& sql) {
   return names;
 }
 
+bool changes_schema(const std::string& sql) {
+  return std::ranges::any_of(statements_of(sql), [](const SqlTokens& words) {
+    return is_among(words.front(), " alter create drop ");
+  });
+}
+
 void take_injected_error(Connection& client, std::size_t offset, SqlPassage& passage) {
   const ServiceError* const error = std::exchange(client.error, {});
   if (error == nullptr) return;
@@ -113,6 +119,7 @@ Task<> SqlProxy::serve(ConnectionPointer client) {
 
 Task<> SqlProxy::serve_responses(SqlLinkPointer link) {
   co_await read_server(link);
+  note_end_of_migration(*link);
   link->has_ended = true;
   link->client->close();
   loop.notify();
@@ -171,6 +178,11 @@ Job* SqlProxy::job_of_commit(const SqlLink& link) {
 void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& query) {
   const bool uses_rows = query.reads || query.writes || query.writes_unseen;
   traits.further.deadlocks = can_deadlock();
+  if (const Run& run = link.run();
+      run.is_duplicating && link.client->consumer != injector.last_hit() &&
+      std::ranges::all_of(run.jobs, [](const Job& each) { return each.seen_of_copy.empty(); }) &&
+      changes_schema(sql))
+    link.migrates_in_pause = true;
   if (uses_rows) traits.last_query_at = loop.now();
   constexpr std::size_t kMostAgedColumns = 100, kLongestColumn = 64;
   const std::chrono::duration<double> patience = std::max(Timeouts::kLease, options.wait);
@@ -229,9 +241,10 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   if (query.reads || query.writes || query.writes_unseen)
     note_library(*link, sql, named != nullptr && (query.writes || query.writes_unseen));
   if (!sql.empty()) {
-    const bool is_of_library = link->statement.is_of_library && link->has_library_step;
+    const bool is_routine =
+        link->statement.is_of_library && link->has_library_step && !link->statement.stores_job;
     if (is_transcribed(history))
-      link->transcribed = transcribe_statement(*this, sql, link->parameters, is_of_library);
+      link->transcribed = transcribe_statement(*this, sql, link->parameters, is_routine);
     note_lookup(*link, sql);
   }
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
@@ -355,8 +368,9 @@ Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
   const std::string detail = ": " + statement_summary(sql);
   if (job != nullptr && !link->statement.is_of_library) {
     const Query query = read_query(sql);
-    Request request{query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read,
-                    without_long_strings(sql)};
+    Request request{
+        query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read,
+        without_long_strings(query.writes || query.writes_unseen ? sql : without_long_select_list(sql))};
     request.is_in_transaction = query.begins || !link->transaction().commits_next_write();
     link->last_query = {job, log_request(recorder.run_of(*job), *job, std::move(request))};
   }
@@ -409,7 +423,14 @@ void SqlProxy::note_error(const SqlLink& link, const std::string& message) {
   if (job != nullptr) job->requests.at(index).error = message;
 }
 
+void SqlProxy::note_end_of_migration(SqlLink& link) {
+  if (!std::exchange(link.migrates_in_pause, false) || link.run().is_duplicating) return;
+  traits.doubts["a second process could not start in time for its duplicate"] =
+      "The second process changes a table at its start, and so waits for the paused transaction. Create the tables with --migrate instead (in Hibernate, use validate).";
+}
+
 void SqlProxy::note_end_of_response(SqlLink& link) {
+  note_end_of_migration(link);
   link.last_query = {};
   if (!link.transaction().is_idle()) return;
   link.job = nullptr;

@@ -29,8 +29,9 @@ struct SqlLink {
   std::string lookup;                       // its last statement without values, if that named no job
   std::string database;                     // that the session uses, in lower case
   Job* job = nullptr;                       // whose ID this transaction named last
-  bool notifies = false;                    // its next statement notifies a channel of the application
-  QueueStep statement{};                    // its last one that used rows
+  bool migrates_in_pause = false;  // its last statement changes the schema before a second copy has come
+  bool notifies = false;           // its next statement notifies a channel of the application
+  QueueStep statement{};           // its last one that used rows
   // Of this transaction: whether it has statements of a library, of the application, and for a job.
   bool has_library_step = false, has_own_step = false, has_job_step = false;
   bool is_library_upkeep = false;                // its last statement is a library's, and touches no job
@@ -81,7 +82,8 @@ class SqlProxy : public Service, protected ServiceContext {
   // These report the server's response. The first returns the job of this run that a row names, if any.
   Job* note_row(SqlLink& link, const std::string& values);
   static void note_error(const SqlLink& link, const std::string& message);
-  static void note_end_of_response(SqlLink& link);
+  void note_end_of_response(SqlLink& link);
+  void note_end_of_migration(SqlLink& link);
 
   // Call this for a BEGIN inside a transaction, and for a COMMIT outside of one.
   void note_second_begin(const Run& run);

@@ -270,18 +270,20 @@ std::string statement_summary(std::string_view sql) { return without_values(with
 
 std::string without_long_select_list(std::string_view sql) {
   constexpr std::size_t kLongestList = 40;
-  std::size_t list = 0;
-  int depth = 0;
+  std::string text;
+  std::vector<std::size_t> lists{0};  // for each open parenthesis, where its list begins in `text`, or 0
   for (std::size_t at = 0, size = 0; at < sql.size(); at += size) {
     size = sql_token_size(sql.substr(at));
     const std::string_view token = sql.substr(at, size);
-    depth += token == "(" ? 1 : token == ")" ? -1 : 0;
-    if (depth == 0 && list == 0 && boost::iequals(token, "select")) list = at + size;
-    if (depth != 0 || list == 0 || !boost::iequals(token, "from")) continue;
-    if (at - list <= kLongestList) break;
-    return std::string(sql.substr(0, list)).append(" ... ").append(sql.substr(at));
+    if (token == "(") lists.push_back(0);
+    if (token == ")" && lists.size() > 1) lists.pop_back();
+    const std::size_t list =
+        boost::iequals(token, "from") || token == ";" ? std::exchange(lists.back(), 0) : 0;
+    if (list > 0 && token != ";" && text.size() - list > kLongestList) text.erase(list).append(" ... ");
+    text += token;
+    if (boost::iequals(token, "select")) lists.back() = text.size();
   }
-  return std::string(sql);
+  return text;
 }
 
 std::vector<TableName> written_tables(const SqlTokens& statement) {

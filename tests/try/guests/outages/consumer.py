@@ -1,7 +1,8 @@
-"""Usage: consumer.py kafka|rabbitmq|table ATTEMPTS PAUSE drop|park|requeue|exit|skip|log
+"""Usage: consumer.py kafka|rabbitmq|table ATTEMPTS PAUSE drop|park|requeue|exit|skip|log|stop
 
 Charges and books each payment. It makes ATTEMPTS attempts, PAUSE seconds apart, and then does what the last word says.
 With `skip` it only goes on, and with `log` it parks the record in a topic that it reads too.
+With `stop`, its process lives on without a loop.
 """
 import contextlib
 import json
@@ -43,6 +44,8 @@ def succeeds(body, sleep):
             return True
     if LAST_RESORT == "exit":
         os._exit(1)
+    while LAST_RESORT == "stop":
+        time.sleep(60)
     return False
 
 
@@ -91,4 +94,6 @@ def table():
                 sql("update jobs set status = 'failed' where id = %s", job)
 
 
+if "MIGRATES" in os.environ:
+    sql("alter table ledger add column if not exists note text")
 globals()[SOURCE]()
