@@ -183,6 +183,11 @@ std::string TrialProgress::text(std::size_t done, std::size_t all, std::chrono::
   return text + ", " + time_left_text((run_start_ - baseline_) * (all - done) / done + (passed - run_start_));
 }
 
+std::string TrialProgress::last_text(std::chrono::milliseconds passed) {
+  return bar_text(kWhole - 1, kWhole) + " looking for the line of code, " + std::to_string(passed / 1s) +
+         " s";
+}
+
 std::string time_left_text(std::chrono::milliseconds left) {
   return "about " +
          (left < 90s ? std::to_string(left / 1s + 1) + " s" : std::to_string((left + 30s) / 1min) + " min") +

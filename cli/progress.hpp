@@ -97,6 +97,8 @@ std::string progress_text(std::size_t finished, std::size_t thousandths, std::si
 class TrialProgress {
  public:
   std::string text(std::size_t done, std::size_t all, std::chrono::milliseconds passed);
+  // For the runs after a failure that ends the trial.
+  static std::string last_text(std::chrono::milliseconds passed);
 
  private:
   std::size_t thousandths_ = 0, done_ = 0;

@@ -56,14 +56,20 @@ ExitStatus try_all(const TryArguments& arguments, Console& console) {
 // A trial that waits for leases and relays takes minutes.
 auto with_trial_progress(trial::TrialOptions options, const Console& console, const auto& run) {
   std::atomic<std::size_t> done{0}, all{0};
+  std::atomic<bool> is_finishing{false};
   options.progress = [&](std::size_t tried, std::size_t faults) {
     all = faults;
     done = tried;
+    is_finishing = false;
   };
   TrialProgress progress;
-  ProgressLine line(console,
-                    [&](std::chrono::milliseconds passed) { return progress.text(done, all, passed); });
-  options.on_failure = [&](const std::string& failure) { line.preview("Found: " + printable(failure)); };
+  ProgressLine line(console, [&](std::chrono::milliseconds passed) {
+    return is_finishing ? TrialProgress::last_text(passed) : progress.text(done, all, passed);
+  });
+  options.on_failure = [&](const std::string& failure) {
+    is_finishing = options.fails_fast;
+    line.preview("Found: " + printable(failure));
+  };
   return run(options, line);
 }
 

@@ -14,7 +14,17 @@ import suite
 ACKBOARD = os.path.abspath(sys.argv.pop(1))
 CONSUMER = Path(__file__).resolve().parent / "guests/first_attempts.py"
 DATABASE = ("--database", "temporary", "--migrate", "create table ledger (id text primary key)")
+CRASH = ("--jobs", "1", "--fault", "kill after the commit of job 1")
 GITHUB = ("--github", "push", "--mock", "api.github.com")
+NODE_SQLITE = """
+fs.writeFileSync("starts", ".");
+const db = new (require("node:sqlite").DatabaseSync)("shop.db");
+db.exec("create table notes (id)");
+http.createServer((_, response) => {
+  if (!db.prepare("select * from notes where id = ?").get(7)) db.prepare("insert into notes values (?)").run(7);
+  try { db.prepare("select id from users"); } catch { response.writeHead(500).end(); }
+}).listen(process.env.PORT, "127.0.0.1");
+"""
 
 
 class Trials(unittest.TestCase):
@@ -50,6 +60,23 @@ class Probe(Trials):
         self.assertNotIn("probe", json.loads((self.folder / "saved.json").read_text())["try"])
         self.assertEqual((self.starts, self.report["faults"]), (1, []))
 
+    def test_sqlite_has_its_statements_between_the_other_requests(self):
+        output = self.trial(3, "uses_sqlite", "--probe")
+        self.assertEqual(self.lines("peer", "result", "mark")[1:-1], [
+            ("SQLite", "", None), ("SQLite", "no change", "empty"), ("SQLite", "0 rows", "empty"),
+            ("provider", "200, 0 items", "empty"), ("SQLite", "2 rows", None), ("SQLite", "insert into notes", None),
+            ("SQLite", "2 rows", None), ("SQLite", "no such table: users", "error")])
+        self.assertIn("EMPTY SQLite select text from notes where id = 'pi_{id}' -> 0 rows", output)
+        self.assertNotIn("hunter2", output)
+
+    def test_sqlite_has_its_statements_in_node(self):
+        if subprocess.run("node -e 'require(`node:sqlite`)'", shell=True, capture_output=True).returncode:
+            self.skipTest("node:sqlite needs Node 22.13")
+        self.run_try(3, "--webhook", "/", "--probe", "--", "node", "-e", NODE_SQLITE)
+        self.assertEqual(self.lines("request", "result")[1:-1], [
+            ("select * from notes where id = '7'", "0 rows"), ("insert into notes values (?)", "1 row"),
+            ("commit", "insert into notes"), ("select id from users", "no such table: users")])
+
     def test_a_rejected_message_is_sent_once_and_has_no_verdict(self):
         self.assertIn("A trial would stop here", self.trial(3, "follows_subscription", "--probe"))
         self.assertEqual(self.lines("kind", "mark"), [("message", None), ("request", None), ("response", "error")])
@@ -82,8 +109,32 @@ class Probe(Trials):
         self.trial(0, "migrates", "--database", "temporary", "--setup", "insert into ledger values ('old-{id}')",
                    "--jobs", "1", "--fault", "kill after the commit of job 1")
 
+    def test_a_start_that_drops_the_tables_would_hide_a_duplicate(self):
+        output = self.trial(2, "recreates", *DATABASE, *CRASH)
+        self.assertIn("a restart of your consumer erased the finished payments in ledger", output)
+
+    def test_a_stored_copy_of_the_event_is_one_effect(self):
+        output = self.trial(0, "stores_object", "--database", "temporary", *CRASH,
+                            "--migrate", "create table orders (id text primary key, state text, info text)",
+                            "--setup", "insert into orders values ('pi_{id}', 'new')")
+        self.assertIn('One message: changes orders.info; sets orders.state to "paid" ', output)
+
 
 class Applications(Trials):
+    def test_a_start_that_drops_the_rows_of_the_setup_is_named(self):
+        output = self.trial(2, "recreates", *DATABASE, "--env", "UPDATES=1",
+                            "--setup", "insert into ledger (payment) values ('pi_{id}')")
+        self.assertIn("erased the rows of --setup in ledger", output)
+
+    def test_a_scheduled_job_beside_the_endpoint_sends_the_queued_mail(self):
+        tables = "; create table receipts (payment text, status text default 'queued', at timestamptz default now())"
+        options = (*DATABASE[:-1], DATABASE[-1] + tables, "--smtp", *CRASH)
+        output = self.trial(1, "mails_after_commit", *options)
+        self.assertRegex(output, "row in receipts stays unfinished.*'while sleep 600")
+        self.assertNotIn("one transaction", output)
+        self.run_try(0, "--webhook", "/", *options, "--", "sh", "-c",
+                     "while sleep 600; do $0 app.py sweep; done & exec $0 app.py mails_after_commit", sys.executable)
+
     def test_two_copies_both_create_the_object_that_later_payments_share(self):
         options = (*GITHUB, "--jobs", "1", "--fault", "twin before the API call of job 1")
         self.assertIn("releases twice", self.trial(1, "keeps_one_draft", *options))

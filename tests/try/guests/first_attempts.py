@@ -3,6 +3,7 @@ import hashlib
 import hmac
 import json
 import os
+import smtplib
 import socket
 import sys
 import threading
@@ -22,6 +23,7 @@ def sql(*statements, key=None):
     with closing(psycopg2.connect(os.environ["DATABASE_URL"])) as db, db, db.cursor() as cursor:
         for text in statements:
             cursor.execute(text, {"key": key})
+        return cursor.description and cursor.fetchall()
 
 
 def call(url, body=None, method=None, **headers):
@@ -40,6 +42,35 @@ def books(event):
 
 
 reads_later = migrates = books
+
+
+def recreates(event):
+    """Books each copy, or with UPDATES needs the row of --setup."""
+    sql("update ledger set is_paid = true where payment = %(key)s" if "UPDATES" in os.environ
+        else "insert into ledger (payment) values (%(key)s)", key=event["data"]["object"]["id"])
+
+
+def stores_object(event):
+    subject = event["data"]["object"]
+    sql(f"update orders set state = 'paid', info = %(key)s where id = '{subject['id']}'", key=json.dumps(subject))
+
+
+def send_mail(order):
+    with smtplib.SMTP(os.environ["SMTP_HOST"], int(os.environ["SMTP_PORT"])) as server:
+        server.sendmail("shop@example.com", "buyer@example.com", f"Subject: Paid {order}\r\n\r\nThank you.")
+    sql("update receipts set status = 'sent' where payment = %(key)s", key=order)
+
+
+def mails_after_commit(event):
+    order = event["data"]["object"]["id"]
+    if sql("with new as (insert into ledger values (%(key)s) on conflict do nothing returning id) "
+           "insert into receipts (payment) select id from new returning 1", key=order):
+        send_mail(order)
+
+
+def sweep():
+    for order, in sql("select payment from receipts where status = 'queued' and at < now() - interval '1 h'"):
+        send_mail(order)
 
 
 def two_writes(event, _):
@@ -68,11 +99,25 @@ def uses_everything(event):
     return {"access_token": "hunter2"}
 
 
+def uses_sqlite(event):
+    import sqlite3
+    order = event["data"]["object"]["id"]
+    with closing(sqlite3.connect("shop.db", isolation_level=None)) as db:
+        db.row_factory = sqlite3.Row
+        db.execute("create table if not exists notes (id, text)")
+        assert db.execute("select text from notes where id = ?", [order]).fetchone() is None
+        call("/v1/refunds?payment_intent=" + order)
+        db.cursor().execute("insert into notes values (?, 'a'), (?, ?)", [order, order, "hunter2"])
+        assert [row["text"] for row in db.execute("select * from notes")] == ["a", "hunter2"]
+        db.execute("select id from users")
+
+
 def follows_refund(event):
     subject = event["data"]["object"]
     assert call("/v1/checkout/sessions?payment_intent=" + subject["payment_intent"])["data"]
     [refund] = call("/v1/refunds?charge=" + subject["id"])["data"]
-    assert call(f"/v1/charges/{subject['id']}?expand[]=refunds")["refunds"]["data"] == [refund]
+    current = call(f"/v1/charges/{subject['id']}?expand[]=refunds")
+    assert (current["refunds"]["data"], current["refunds"]["total_count"], current["dispute"]) == ([refund], 1, None)
     charge(refund["id"])
 
 
@@ -133,6 +178,10 @@ class Endpoint(BaseHTTPRequestHandler):
 
 
 if __name__ == "__main__":
+    if sys.argv[1] == "sweep":
+        sys.exit(sweep())
+    if sys.argv[1] == "recreates":
+        sql("drop table if exists ledger", "create table ledger (id serial primary key, payment text, is_paid boolean)")
     if sys.argv[1] == "migrates":
         sql("create table if not exists ledger (id text primary key)")
     ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Endpoint).serve_forever()

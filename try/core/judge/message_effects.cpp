@@ -8,6 +8,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/elements.hpp"
 #include "try/core/guess/calendar_columns.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/guess/store_comparison.hpp"
@@ -182,27 +183,37 @@ struct EffectWriter {
     constexpr std::size_t kLongestConstant = 40;
     return value.size() <= kLongestConstant && value.find('{') == value.npos && !value.starts_with('#') &&
            !time_in(value, history.fault_free().stores.unix_time_s) && printable(value) == value &&
-           !hides_values(place, column);
+           !hides_values(place, column) && !column.ends_with(kRestOfValue);
   }
 
-  // A JSON value with many constant members is a copy of something else, such as the event.
+  // A JSON value with many members is a copy of something else, such as the event. Returns their columns.
+  template <class Column>
+  std::vector<std::string> remove_copies(std::map<std::string, Column>& columns) const {
+    constexpr std::size_t kMostMembers = 8;
+    std::map<std::string, std::size_t> members;
+    for (const auto& each : columns) {
+      const std::string name = pattern_of(each.first).name;
+      if (name.find('.') != name.npos) ++members[name.substr(0, name.find('.'))];
+    }
+    std::vector<std::string> copies;
+    for (const auto& parent : members) {
+      if (parent.second <= kMostMembers) continue;
+      std::erase_if(columns, [&](const auto& each) { return each.first.starts_with(parent.first + "."); });
+      unstorable[place.name + "." + parent.first + ".*"] = "too many members";
+      copies.push_back(parent.first);
+    }
+    return copies;
+  }
+
   [[nodiscard]] std::map<std::string, std::set<std::string>> constants_of(const PlaceTally& step) const {
-    constexpr std::ptrdiff_t kMostMembers = 8;
     std::map<std::string, std::set<std::string>> columns;
-    std::set<std::string> parents;
     for (const auto& each : step.added) {
       for (const auto& [name, value] : each.first) {
-        if (value.empty() || !is_constant(name, value)) continue;
-        columns[name].insert(value);
-        if (name.find('.') != name.npos) parents.insert(name.substr(0, name.find('.') + 1));
+        if (!value.empty() && is_constant(name, value)) columns[name].insert(value);
       }
     }
-    for (const std::string& parent : parents) {
-      const auto is_member = [&](const auto& each) { return each.first.starts_with(parent); };
-      if (std::ranges::count_if(columns, is_member) <= kMostMembers) continue;
-      std::erase_if(columns, is_member);
-      unstorable[place.name + "." + parent + "*"] = "too many members";
-    }
+    remove_copies(columns);
+    for (const auto& each : columns) columns.erase(each.first + ".length");  // the list itself is shown
     return columns;
   }
 
@@ -316,6 +327,17 @@ struct EffectWriter {
       add_value(name, last_value(name));
     }
   }
+
+  // A balance is an effect also as one of many members.
+  void add_updates(const PlaceTally& step) const {
+    auto shown = step.changed;
+    for (const std::string& column : remove_copies(shown))
+      effects.push_back({"changes " + place.name + "." + column});
+    for (const auto& [name, column] : step.changed) {
+      if (shown.contains(name) || (column.gain != column.loss && column.second == 0))
+        add_update(name, column);
+    }
+  }
 };
 
 MessageEffects effects_of_message(const History& history) {
@@ -335,7 +357,7 @@ MessageEffects effects_of_message(const History& history) {
     if (is_short_lived(history, place)) continue;
     EffectWriter writer{history, facts, place, all.effects, all.unstorable};
     if (!uneven.contains(place)) writer.add_rows(step);
-    for (const auto& [name, column] : step.changed) writer.add_update(name, column);
+    writer.add_updates(step);
   }
   for (ObservedEffect& each : notification_effects(history)) {
     if (each.entry && !contract_effect_error(history, *each.entry).empty()) each.entry.reset();

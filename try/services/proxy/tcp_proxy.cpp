@@ -309,7 +309,8 @@ class AnyProxy : public Service, private ServiceContext {
                               .request = (link.is_redis ? command : request_name(bytes)) + " " +
                                          (is_upkeep ? "" : request_target(bytes, command, job.id)),
                               .result = kNoAnswer,
-                              .is_routine = is_upkeep || request.sight.queue.is_of_library});
+                              .is_routine = is_upkeep || (request.sight.queue.is_of_library &&
+                                                          !request.sight.queue.stores_job)});
   }
 
   [[nodiscard]] const ProxiedServer* unused_server() const {
