@@ -16,6 +16,7 @@ CONSUMER = Path(__file__).resolve().parent / "guests/first_attempts.py"
 DATABASE = ("--database", "temporary", "--migrate", "create table ledger (id text primary key)")
 CRASH = ("--jobs", "1", "--fault", "kill after the commit of job 1")
 GITHUB = ("--github", "push", "--mock", "api.github.com")
+NODE = shutil.which(CONSUMER.parents[3] / "build/nodejs/bin/node") or "node"
 NODE_SQLITE = """
 fs.writeFileSync("starts", ".");
 const db = new (require("node:sqlite").DatabaseSync)("shop.db");
@@ -65,17 +66,9 @@ class Probe(Trials):
         self.assertEqual(self.lines("peer", "result", "mark")[1:-1], [
             ("SQLite", "", None), ("SQLite", "no change", "empty"), ("SQLite", "0 rows", "empty"),
             ("provider", "200, 0 items", "empty"), ("SQLite", "2 rows", None), ("SQLite", "insert into notes", None),
-            ("SQLite", "2 rows", None), ("SQLite", "no such table: users", "error")])
+            ("SQLite", "2 rows", None), ("SQLite", "1 row", None), ("SQLite", "no such table: users", "error")])
         self.assertIn("EMPTY SQLite select text from notes where id = 'pi_{id}' -> 0 rows", output)
         self.assertNotIn("hunter2", output)
-
-    def test_sqlite_has_its_statements_in_node(self):
-        if subprocess.run("node -e 'require(`node:sqlite`)'", shell=True, capture_output=True).returncode:
-            self.skipTest("node:sqlite needs Node 22.13")
-        self.run_try(3, "--webhook", "/", "--probe", "--", "node", "-e", NODE_SQLITE)
-        self.assertEqual(self.lines("request", "result")[1:-1], [
-            ("select * from notes where id = '7'", "0 rows"), ("insert into notes values (?)", "1 row"),
-            ("commit", "insert into notes"), ("select id from users", "no such table: users")])
 
     def test_a_rejected_message_is_sent_once_and_has_no_verdict(self):
         self.assertIn("A trial would stop here", self.trial(3, "follows_subscription", "--probe"))
@@ -113,6 +106,14 @@ class Probe(Trials):
         output = self.trial(2, "recreates", *DATABASE, *CRASH)
         self.assertIn("a restart of your consumer erased the finished payments in ledger", output)
 
+    def test_rows_that_a_payment_removes_or_overwrites_are_not_erased(self):
+        tables = "create table if not exists carts (id); create table if not exists orders (id primary key)"
+        self.trial(0, "empties_cart", "--setup", f"sqlite3 shop.db \"{tables}; insert into carts values ('pi_{{id}}')\"",
+                   "--jobs", "1", "--fault", "kill after the SQLite commit of job 1")
+        output = self.trial(3, "keeps_last_payment", "--database", "temporary", *CRASH,
+                            "--migrate", "create table subscriptions (customer int primary key, payment text)")
+        self.assertIn("does not change in the same way for each payment", output)
+
     def test_a_stored_copy_of_the_event_is_one_effect(self):
         output = self.trial(0, "stores_object", "--database", "temporary", *CRASH,
                             "--migrate", "create table orders (id text primary key, state text, info text)",
@@ -121,6 +122,13 @@ class Probe(Trials):
 
 
 class Applications(Trials):
+    @suite.needs(f"{NODE} -e 'require(`node:sqlite`)'")
+    def test_sqlite_has_its_statements_in_node(self):
+        self.run_try(3, "--webhook", "/", "--probe", "--", NODE, "-e", NODE_SQLITE)
+        self.assertEqual(self.lines("request", "result")[1:-1], [
+            ("select * from notes where id = '7'", "0 rows"), ("insert into notes values (?)", "1 row"),
+            ("commit", "insert into notes"), ("select id from users", "no such table: users")])
+
     def test_a_start_that_drops_the_rows_of_the_setup_is_named(self):
         output = self.trial(2, "recreates", *DATABASE, "--env", "UPDATES=1",
                             "--setup", "insert into ledger (payment) values ('pi_{id}')")

@@ -178,6 +178,12 @@ MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
                          (record.empty() ? " to its store" : " to " + record) +
                          ", so the redelivery is skipped.",
                      "Make that write only after a success, not in a finally block or after a caught error."};
+  if (seen.shows(Clue::unsent_row))
+    return Diagnosis{"The payment's row in " + seen.text_of(Clue::unsent_row) +
+                         " stays unfinished, and nothing takes it up again.",
+                     "Let a redelivery or a background task finish such rows. If a scheduled job does that "
+                     "already, start it "
+                     "beside your consumer: -- sh -c 'while sleep 600; do JOB; done & exec CONSUMER'."};
   if (seen.row.lacks_only_messages && seen.harm == Harm::missing_mail)
     return Diagnosis{"The payment is marked as done before its mail is sent.",
                      "Write the mail to an outbox in the same transaction as the effect, and send it from "
@@ -228,12 +234,6 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
             " was never sent or finished by your relay.",
         "Let the relay take up every unfinished row again: one that failed, one that a dead process had "
         "claimed, and one that committed after a later row. Mark a row only after its work has succeeded."};
-  if (seen.shows(Clue::unsent_row))
-    return Diagnosis{"The payment's row in " + seen.text_of(Clue::unsent_row) +
-                         " stays unfinished, and nothing takes it up again.",
-                     "Let a redelivery or a background task finish such rows. If a scheduled job does that "
-                     "already, start it "
-                     "beside your consumer: -- sh -c 'while sleep 600; do JOB; done & exec CONSUMER'."};
   if (seen.shows(Clue::refused_lock))
     return Diagnosis{
         "A delivery is accepted while another copy holds the lock.",

@@ -36,7 +36,7 @@ struct Foreknowledge {
   std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
   bool has_late_rows = false;
   bool may_have_slow_relay = true;
-  bool has_started_before_setup = false;
+  bool may_lack_tables = true;
   bool separates_api_objects = false;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
@@ -48,6 +48,7 @@ class Runner {
       : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
     history_.traits.privileged_program = known_.privileged_program;
     waiter_.may_have_slow_relay = known_.may_have_slow_relay && !options.probes;
+    supervisor_.may_lack_tables = known_.may_lack_tables;
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
@@ -112,6 +113,7 @@ class Runner {
     Foreknowledge known = known_;
     known.privileged_program = history_.traits.privileged_program;
     known.may_have_slow_relay = waiter_.may_have_slow_relay;
+    known.may_lack_tables = supervisor_.may_lack_tables;
     return known;
   }
   // Why the trial must begin again with new servers and in real time, or an empty string.
@@ -384,7 +386,8 @@ class Runner {
   Task<> reject_if_erased() {
     if (!loop_.is_ok()) co_return;
     const Snapshot now = co_await supervisor_.stores.read();
-    reject_consumer(erased_tables_error(options_, history_, supervisor_.stores.at_start(), now));
+    const std::string error = erased_tables_error(options_, history_, supervisor_.stores.at_start(), now);
+    if (!error.empty()) loop_.refuse(error);
   }
 
   // Many applications create their tables when they start. The failed --setup may have left rows, so the
@@ -397,7 +400,7 @@ class Runner {
     if (consumer) co_await source_->until_restarted(waiter_, consumer);
     co_await waiter_.until_idle_after_start(consumer, kNever);
     co_await waiter_.retire_all();
-    known_.has_started_before_setup = !options_.interrupted();
+    supervisor_.may_lack_tables = options_.interrupted();
     loop_.fail(TrialEnd::interrupted);
   }
 
@@ -411,7 +414,7 @@ class Runner {
     for (const JobId id : ids) {
       if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
       const std::string filled = setup_script(options_, id, guard_.folder());
-      const bool may_lack_tables = run.is_baseline() && id == ids.front() && !known_.has_started_before_setup;
+      const bool may_lack_tables = run.is_baseline() && id == ids.front() && supervisor_.may_lack_tables;
       const std::optional<std::string> output =
           co_await supervisor_.run_command("setup", filled, run.is_reused || may_lack_tables);
       if (!output && may_lack_tables && loop_.is_ok()) co_await start_before_setup(run);

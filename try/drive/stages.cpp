@@ -88,6 +88,9 @@ Task<> Stages::run_all() {
     if (!plan.schedules.empty()) co_await run_plan(plan);
     if (!goes_on()) break;
   }
+  if (loop.ending().end == TrialEnd::budget_ended && share == nullptr && expected_ > planned_)
+    traits.notes.insert("Faults are planned in stages. The whole trial would have about " +
+                        std::to_string(expected_) + ".");
   if (!options.fault.empty() && !history.finished.empty()) {
     // A new process would finish the work that the selected fault has left undone.
     const Run& selected = history.runs[history.finished.back()];

@@ -39,11 +39,13 @@ TranscriptLines with_counted_repeats(const TranscriptLines& lines) {
 
 // A poll that also found nothing before the first message says nothing about that message.
 void remove_routine_lines(TranscriptLines& lines) {
-  // A client may try a command that the server lacks, and then work without it.
+  // A client of Redis may try a command or a script that the server lacks, and then work without it.
   std::set<std::string> working_peers;
   std::for_each(lines.rbegin(), lines.rend(), [&](TranscriptLine& line) {
     if (line.mark == TranscriptLine::Mark::found) working_peers.insert(line.peer);
-    if (line.is_routine && working_peers.contains(line.peer)) line.mark = TranscriptLine::Mark::none;
+    const bool is_unknown = line.result.starts_with("ERR unknown") || line.result.starts_with("NOSCRIPT");
+    if (line.is_routine && is_unknown && working_peers.contains(line.peer))
+      line.mark = TranscriptLine::Mark::none;
   });
   std::multiset<std::string> of_start;
   for (const TranscriptLine& line : lines) {

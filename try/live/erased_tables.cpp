@@ -1,6 +1,7 @@
 #include "try/live/erased_tables.hpp"
 
 #include "io/text/quoted_text.hpp"
+#include "try/core/compare/runs.hpp"
 #include "try/core/guess/expected_state.hpp"
 
 namespace ackboard::trial {
@@ -12,62 +13,69 @@ bool has_id_of(const RowValues& row, const Job& job) {
   });
 }
 
-// The tables that have lost a row of each of the run's payments. A new row may have taken its serial number.
-std::set<StorePlace> tables_without_rows_of(const Run& run, const Snapshot& before, const Snapshot& after) {
+enum class RowCount : std::int8_t { fell = -1, rose = 1 };
+
+// The places where the number of rows moved this way for each payment of the run. A new row may have taken
+// the serial number of an erased one, and then looks like an update.
+std::set<StorePlace> places_where(RowCount way, const Run& run, const std::vector<RowChange>& changes) {
   std::map<StorePlace, std::map<JobId, int>> growth;
-  for (const RowChange& row : changes_between(before, after, {})) {
+  for (const RowChange& row : changes) {
     for (const Job& job : run.jobs)
       growth[row.place][job.id] += (has_id_of(row.after, job) ? 1 : 0) - (has_id_of(row.before, job) ? 1 : 0);
   }
-  std::set<StorePlace> tables;
+  std::set<StorePlace> places;
   for (const auto& [place, by_payment] : growth) {
-    if (std::ranges::all_of(by_payment, [](const auto& each) { return each.second < 0; }) &&
-        !before.tables.at(place)->info.is_key_value)  // keys expire
-      tables.insert(place);
+    if (std::ranges::all_of(by_payment,
+                            [way](const auto& each) { return each.second * static_cast<int>(way) > 0; }))
+      places.insert(place);
   }
-  return tables;
+  return places;
 }
 
-// A store in which other rows of the first run remain was only cleaned up.
-std::vector<std::string> tables_erased_at_restart(const CompareRule& rule, const History& history,
-                                                  const std::set<StorePlace>& emptied) {
+// A store that still knows the first payment was only cleaned up or archived. A table without a row for each
+// new payment is overwritten or drained.
+std::set<StorePlace> erased_at_restart(const History& history, const CompareRule& rule,
+                                       const std::vector<RowChange>& changes) {
   const Run& first = history.fault_free();
   const Job& job = first.jobs.front();
-  const ChangeSum usual = sum_of_changes(first, {job.id});
+  std::set<StorePlace> emptied = places_where(RowCount::fell, first, changes);
   std::set<std::string> lasting_stores;
-  for (const RowChange& row : first.stores.rows) {
-    if (!emptied.contains(row.place) && has_id_of(row.after, job)) lasting_stores.insert(row.place.store);
+  for (const auto* const rows : {&first.stores.rows, &changes}) {
+    for (const RowChange& row : *rows) {
+      if (!emptied.contains(row.place) && has_id_of(row.after, job)) lasting_stores.insert(row.place.store);
+    }
   }
-  std::vector<std::string> names;
-  for (const StorePlace& place : emptied) {
-    if (!lasting_stores.contains(place.store) && sum_at(usual, place).added > 0 &&
-        role_in(history, rule, place, sum_at(usual, place)) == PlaceRole::business)
-      names.push_back(place.name);
-  }
-  return names;
+  const std::set<StorePlace> refilled = places_where(RowCount::rose, history.runs.back(), changes);
+  const ChangeSum usual = sum_of_changes(first, {job.id});
+  std::erase_if(emptied, [&](const StorePlace& each) {
+    const PlaceRole role = role_in(history, rule, each, sum_at(usual, each));
+    return lasting_stores.contains(each.store) || !refilled.contains(each) || !usual.contains(each) ||
+           role == PlaceRole::outbox || (role == PlaceRole::bookkeeping && !history.has_contract);
+  });
+  return emptied;
 }
 
-std::vector<std::string> tables_erased_before_delivery(const History& history,
-                                                       const std::set<StorePlace>& emptied) {
+std::set<StorePlace> erased_before_delivery(const History& history, const std::vector<RowChange>& changes) {
   const auto later = history.stores.after.find(kFirstDelivery);
-  std::vector<std::string> names;
-  for (const StorePlace& place : emptied) {
-    if (later != history.stores.after.end() && !later->second.columns.contains(place))
-      names.push_back(place.name);
-  }
-  return names;
+  if (later == history.stores.after.end()) return {};
+  std::set<StorePlace> emptied = places_where(RowCount::fell, history.fault_free(), changes);
+  std::erase_if(emptied, [&](const StorePlace& each) { return later->second.columns.contains(each); });
+  return emptied;
 }
 
 }  // namespace
 
 std::string erased_tables_error(const TrialOptions& options, const History& history, const Snapshot& before,
                                 const Snapshot& after) {
-  std::set<StorePlace> emptied = tables_without_rows_of(history.fault_free(), before, after);
+  const std::vector<RowChange> changes = changes_between(before, after, {});
   const CompareRule rule(options.setting("compare"));
-  std::erase_if(emptied, [&](const StorePlace& each) { return !rule.says(each.name).value_or(true); });
   const bool is_first = history.runs.size() == 1;
-  const std::vector<std::string> names = is_first ? tables_erased_before_delivery(history, emptied)
-                                                  : tables_erased_at_restart(rule, history, emptied);
+  std::vector<std::string> names;
+  for (const StorePlace& place :
+       is_first ? erased_before_delivery(history, changes) : erased_at_restart(history, rule, changes)) {
+    const bool may_expire = info_at(history, place).is_key_value;
+    if (!may_expire && rule.says(place.name).value_or(true)) names.push_back(place.name);
+  }
   if (names.empty()) return "";
   return (is_first ? "the start of your consumer erased the rows of --setup in "
                    : "a restart of your consumer erased the finished payments in ") +

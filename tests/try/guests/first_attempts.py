@@ -5,6 +5,7 @@ import json
 import os
 import smtplib
 import socket
+import sqlite3
 import sys
 import threading
 import time
@@ -100,7 +101,6 @@ def uses_everything(event):
 
 
 def uses_sqlite(event):
-    import sqlite3
     order = event["data"]["object"]["id"]
     with closing(sqlite3.connect("shop.db", isolation_level=None)) as db:
         db.row_factory = sqlite3.Row
@@ -109,7 +109,20 @@ def uses_sqlite(event):
         call("/v1/refunds?payment_intent=" + order)
         db.cursor().execute("insert into notes values (?, 'a'), (?, ?)", [order, order, "hunter2"])
         assert [row["text"] for row in db.execute("select * from notes")] == ["a", "hunter2"]
+        db.execute('select 1 from notes where text in (?2, "hunter2") and id = ?1', [order, "hunter2"]).fetchall()
         db.execute("select id from users")
+
+
+def empties_cart(event):
+    with closing(sqlite3.connect("shop.db")) as db, db:
+        for text in "insert into orders select id from carts where id = ?", "delete from carts where id = ?":
+            db.execute(text, [event["data"]["object"]["id"]])
+
+
+def keeps_last_payment(event):
+    order = event["data"]["object"]["id"]
+    charge(order)
+    sql("insert into subscriptions values (1, %(key)s) on conflict (customer) do update set payment = %(key)s", key=order)
 
 
 def follows_refund(event):

@@ -186,7 +186,8 @@ struct EffectWriter {
            !hides_values(place, column) && !column.ends_with(kRestOfValue);
   }
 
-  // A JSON value with many members is a copy of something else, such as the event. Returns their columns.
+  // A JSON value with many constant members is a copy of something else, such as the event. Returns the
+  // columns of such values.
   template <class Column>
   std::vector<std::string> remove_copies(std::map<std::string, Column>& columns) const {
     constexpr std::size_t kMostMembers = 8;
@@ -330,12 +331,15 @@ struct EffectWriter {
 
   // A balance is an effect also as one of many members.
   void add_updates(const PlaceTally& step) const {
-    auto shown = step.changed;
-    for (const std::string& column : remove_copies(shown))
-      effects.push_back({"changes " + place.name + "." + column});
+    auto constants = step.changed;
+    std::erase_if(constants, [this](const auto& each) {
+      return each.second.values.size() != 1 || !is_constant(each.first, each.second.values.begin()->first);
+    });
+    const std::vector<std::string> copies = remove_copies(constants);
+    for (const std::string& column : copies) effects.push_back({"changes " + place.name + "." + column});
     for (const auto& [name, column] : step.changed) {
-      if (shown.contains(name) || (column.gain != column.loss && column.second == 0))
-        add_update(name, column);
+      const bool is_in_copy = std::ranges::count(copies, name.substr(0, name.find('.'))) > 0;
+      if (!is_in_copy || (column.gain != column.loss && column.second == 0)) add_update(name, column);
     }
   }
 };

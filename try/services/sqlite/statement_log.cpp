@@ -1,6 +1,6 @@
 #include "try/services/sqlite/statement_log.hpp"
 
-#include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string.hpp>
 #include <nlohmann/json.hpp>
 
 #include "io/files/embedded.hpp"
@@ -15,6 +15,33 @@ std::span<const EmbeddedFile> node_statement_files();
 std::span<const EmbeddedFile> python_statement_files();
 
 namespace trial {
+namespace {
+
+// SQLite reads "text" as a string if no column has that name, so it must be masked like one.
+std::string without_double_quoted_values(std::string_view sql) {
+  std::string text;
+  bool is_in_values = false;
+  for (std::string last; !sql.empty();) {
+    const std::string token(sql.substr(0, sql_token_size(sql)));
+    sql.remove_prefix(token.size());
+    const bool is_value = is_in_values || is_among(last, " = < > like | ");
+    text += is_value && token.starts_with('"') && !sql.starts_with('.') ? "''" : token;
+    if (!boost::is_space()(token.front())) last = boost::to_lower_copy(token);
+    if (is_among(last, " values in on returning select and or order ; "))
+      is_in_values = is_among(last, " values in ");
+  }
+  return text;
+}
+
+// With ?2 or :name, the order of the values need not be that of the question marks.
+bool has_named_parameter(std::string_view sql) {
+  const auto begins_name = [](char sign, char next) {
+    return sign == '?' ? boost::is_digit()(next) : boost::is_any_of(":@$")(sign);
+  };
+  return std::ranges::adjacent_find(sql, begins_name) != sql.end();
+}
+
+}  // namespace
 
 void StatementLog::attach(Consumer& consumer) {
   if (!context_.options.probes || !is_transcribed(context_.history)) return;
@@ -41,12 +68,14 @@ void StatementLog::add(const std::string& record) {
   const std::string id = text_in(json["id"]);
   if (const std::string sql = text_in(json["sql"]); !sql.empty()) {
     std::vector<std::string> parameters;
-    std::ranges::transform(json["parameters"], std::back_inserter(parameters), text_in);
+    if (!has_named_parameter(sql))
+      std::ranges::transform(json["parameters"], std::back_inserter(parameters), text_in);
     const Query query = read_query(sql);
     // SqliteWatcher shows each commit with its changes.
     const bool is_routine = boost::istarts_with(sql, "pragma") || (query.commits && !query.writes);
     recent_.push_front(
-        {id, transcribe_statement(context_, sql, parameters, is_routine), query.reads || query.writes});
+        {id, transcribe_statement(context_, without_double_quoted_values(sql), parameters, is_routine),
+         query.reads || query.writes});
     recent_.front().line->peer = "SQLite";
     if (recent_.size() > kMostRecent) recent_.pop_back();
     return;

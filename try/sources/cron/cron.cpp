@@ -116,16 +116,17 @@ class CronSource : public Source, private SourceContext {
   }
 
  private:
-  // Many programs create their tables when they start, so one runs if the first --setup fails.
+  // Many programs create their tables when they start, so one runs if the first --setup fails. That may have
+  // left rows, so the trial then begins again with new IDs.
   Task<> set_up(Run& run, const Job& job) {
     const std::string script = setup_script(options, job.id, folder);
-    const bool is_set_up =
-        co_await supervisor.set_up_within_run(script, run.is_baseline() && job.number == 1);
+    const bool is_set_up = co_await supervisor.set_up_within_run(
+        script, run.is_baseline() && job.number == 1 && supervisor.may_lack_tables);
     if (is_set_up || !launch_program(run)) co_return;
     co_await until_all_exit(run);
     co_await waiter.retire_all();
-    co_await supervisor.stores.drop_new_changes();
-    co_await supervisor.set_up_within_run(script, false);
+    supervisor.may_lack_tables = options.interrupted();
+    loop.fail(TrialEnd::interrupted);
   }
 
   // A --setup that resets the earlier payments cannot make two of them due.

@@ -36,8 +36,9 @@ def logging_statement(execute: Callable[..., Any]) -> Callable[..., Any]:
 
 
 def count_rows(cursor: Any, rows: int) -> None:
-    if cursor.description:
-        cursor.logged_rows += rows
+    """A long loop over single rows is logged only at its start and its end."""
+    cursor.logged_rows += rows
+    if cursor.description and (rows != 1 or cursor.logged_rows <= 10):
         log(id=cursor.logged_id, rows=cursor.logged_rows)
 
 
@@ -81,11 +82,11 @@ def patch_sqlite(module: Any) -> None:
         return connect(*values, **named)
 
     module.Cursor = type("Cursor", (cursor,), {
-        "logged_id": "", "logged_rows": 0, "__next__": next_row, "fetchone": fetchone,
+        "__module__": "sqlite3", "logged_id": "", "logged_rows": 0, "__next__": next_row, "fetchone": fetchone,
         "fetchmany": counting_list(cursor.fetchmany), "fetchall": counting_list(cursor.fetchall),
         **{name: logging_statement(getattr(cursor, name)) for name in statements}})
     module.Connection = type("Connection", (connection,), {
-        "cursor": lambda self, factory=module.Cursor: connection.cursor(self, factory),
+        "__module__": "sqlite3", "cursor": lambda self, factory=module.Cursor: connection.cursor(self, factory),
         **{name: with_new_cursor(name) for name in statements}})
     module.connect = connect_with_log
 
