@@ -31,6 +31,18 @@ Elapsed regular_recovery(const History& history) {
   return Elapsed(0);
 }
 
+// Whether the queue has brought a job back long after the only fault, and holds no payment now.
+bool has_recovered_all_jobs(const Run& run) {
+  const auto fault = std::ranges::find(run.story, StoryLine::Kind::fault, &StoryLine::kind);
+  const auto is_late_step = [&](const StoryLine& line) {
+    return line.moment && line.moment->job == run.faults.front().moment.job &&
+           !is_unnamed_step(line.moment->kind) && party_at(line.moment->kind) != Party::source &&
+           line.at > fault->at + Timeouts::kLease;
+  };
+  return run.faults.size() == 1 && run.unsettled() == nullptr &&
+         std::any_of(fault, run.story.end(), is_late_step);
+}
+
 // For how much of a silence the clock may take long steps, which leave out polls. A known library recovers
 // its jobs by their times, however often it polls, and a broker needs no poll of a store.
 Elapsed time_for_long_steps(const History& history, const Run& run, bool has_broker) {
@@ -39,7 +51,8 @@ Elapsed time_for_long_steps(const History& history, const Run& run, bool has_bro
   if (library == nullptr) return regular_recovery(history) * 19 / 20;
   const bool has_lost_worker =
       run.needs_restart() || run.exits > 0 || run.makes(Move::redeliver) || run.awaited_restart;
-  return library->recovers_by_chance && has_lost_worker ? Elapsed(0) : Elapsed::max();
+  return library->recovers_by_chance && has_lost_worker && !has_recovered_all_jobs(run) ? Elapsed(0)
+                                                                                        : Elapsed::max();
 }
 
 // To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a
