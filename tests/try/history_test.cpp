@@ -120,10 +120,6 @@ Names results_of(const TrialAnswer& answer) {
   for (const EquivalentFault& each : answer.equivalents)
     results.push_back(each.name + ": " +
                       std::ranges::find(answer.rows, each.substitute, &TrialRow::name)->found);
-  // The saved histories have no long outage, which outages.py tests.
-  std::erase_if(results, [](const std::string& each) {
-    return each.find("long outage") != each.npos || each.find("--outage") != each.npos;
-  });
   std::ranges::sort(results);
   return results;
 }
@@ -246,7 +242,7 @@ TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill
 
 TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") {
   SavedTrial trial("queue-keyed");
-  CHECK(trial.planned(Stage::extras, 12) == Names{"republish after the acknowledgment of job 1"});
+  CHECK(trial.planned(Stage::extras) == Names{"republish after the acknowledgment of job 1"});
   CHECK(trial.planned(Stage::batches) ==
         Names{"batch after the acknowledgment of job 1", "fail in a batch before the charge of job 2"});
   CHECK(trial.planned(Stage::pairs) ==
@@ -261,7 +257,9 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
               "cut after the charge of job 8", "kill before the acknowledgment of job 8",
               "cut before the acknowledgment of job 8"});
   CHECK(verdict_line(trial.answer()) ==
-        "PASS: 30 single faults and 6 pairs caused no duplicate or missing charge.");
+        "PASS: 25 single faults and 6 pairs caused no duplicate or missing charge. In an outage of up to 15 "
+        "s, the message went back to its queue.");
+  CHECK(trial.answer().equivalents.size() == 6);
   SECTION("and --skip applies to the concurrent runs too") {
     trial.options.settings["skip"] = "kill";
     CHECK(trial.planned(Stage::concurrent_faults, 27) ==
@@ -272,7 +270,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
     for (Run& run : trial.history.runs) {
       for (Job& job : run.jobs) job.mails = !job.can_succeed() ? 0 : run.is_serial() ? 1 : 2;
     }
-    CHECK(verdict_line(trial.answer()).ends_with("and no lost mail."));
+    CHECK(verdict_line(trial.answer()).find("and no lost mail.") != std::string::npos);
   }
   SECTION("and a retry that comes too late for its 409 is listed as not tested") {
     for (Run& run : trial.history.runs) run.hits = std::min<std::size_t>(run.hits, 1);
@@ -283,7 +281,7 @@ TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") 
   }
   SECTION("unless a fault was never injected") {
     trial.only_run().hits = 0;
-    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 30 single faults could not be injected.");
+    CHECK(verdict_line(trial.answer()) == "INCONCLUSIVE: 1 of 25 single faults could not be injected.");
   }
   SECTION("unless a retry is still pending") {
     trial.only_run().awaits_retry = true;
