@@ -1,7 +1,4 @@
 // Connects the parts of a trial, and executes what the planner asks for, one run at a time.
-#include <boost/algorithm/string/predicate.hpp>
-#include <boost/algorithm/string/replace.hpp>
-
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/judge/checker.hpp"
@@ -10,9 +7,9 @@
 #include "try/core/net/http.hpp"
 #include "try/core/plan/points.hpp"
 #include "try/drive/driver.hpp"
+#include "try/drive/first_run_report.hpp"
 #include "try/drive/share.hpp"
 #include "try/drive/stages.hpp"
-#include "try/drive/transcript_view.hpp"
 #include "try/drive/version_check.hpp"
 #include "try/kinds.hpp"
 #include "try/live/erased_tables.hpp"
@@ -22,7 +19,6 @@
 #include "try/process/shifted_clock.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/events.hpp"
-#include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
 #include "try/services/sql/script_command.hpp"
@@ -98,12 +94,13 @@ class Runner {
     add_untested(options_, judged, answer);
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
     if (has_early_verdict_) static_cast<Ending&>(answer) = {};
-    if (answer.end == TrialEnd::guest_failed && history_.finished.empty()) add_obstacles(answer.trouble);
+    if (answer.end == TrialEnd::guest_failed && history_.finished.empty())
+      first_run_.add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
     locator_.add_places(answer);
     hide_secrets(options_, answer);
-    hide_tokens_of_response(answer.trouble);
-    add_transcript(answer);
+    first_run_.hide_tokens_of_response(answer.trouble);
+    first_run_.add_transcript(answer);
     if (options_.share != nullptr) options_.share->located_runs = locator_.runs();
     if (record != nullptr) *record = judged;
     return answer;
@@ -129,34 +126,6 @@ class Runner {
     ready_sign_.attach(consumer);
     ports_.check_names();
     ports_.confine(*consumer);
-  }
-
-  // The rest of the error stays, because its advice may name a test key.
-  void hide_tokens_of_response(std::string& error) const {
-    if (error.empty() || history_.runs.empty()) return;
-    const std::string sentence =
-        Secrets(options_).mask(response_sentence(history_.fault_free()), Secrets::Text::quoted);
-    boost::replace_all(error, sentence, without_own_tokens(sentence));
-  }
-
-  // A probe of a consumer that never got its message ends with the usual error.
-  void add_transcript(TrialAnswer& answer) const {
-    const bool has_failed =
-        answer.end == TrialEnd::guest_failed && history_.runs.size() <= history_.fault_free_runs;
-    if (history_.runs.empty() || !(has_failed || (options_.probes && answer.end == TrialEnd::tried))) return;
-    std::vector<TranscriptLine> lines;
-    lines.reserve(recorder_.transcript.size());
-    for (const auto& line : recorder_.transcript) lines.push_back(*line);
-    const Run& run = history_.fault_free();
-    if (options_.probes && (!has_failed || std::ranges::count(lines, 1U, &TranscriptLine::payment) > 0)) {
-      answer.transcript = whole_view(lines);
-      conclude_probe(answer);
-    } else if (history_.runs.size() == 1 || !history_.runs.back().is_stuck) {
-      const Job* const failed = run.unsettled();
-      answer.transcript =
-          decisive_view(lines, failed == nullptr || failed->seen.empty() ? 1 : failed->number);
-    }
-    make_readable(answer.transcript, options_, run);
   }
 
   void abort(TrialEnd end) {
@@ -255,65 +224,6 @@ class Runner {
     co_await waiter_.retire_all();
   }
 
-  [[nodiscard]] std::string response_sentence(const Run& run) const {
-    constexpr std::size_t kMostBytes = 300;
-    std::string response = without_secrets(options_, run.response);
-    // Of a framework's error page, only the title says what went wrong.
-    const std::string_view opening = "<title>";
-    const std::size_t title = response.find(opening), end = response.find("</title>", title);
-    if (end != std::string::npos) response = response.substr(0, end).substr(title + opening.size());
-    std::ranges::replace_if(
-        response, [](char each) { return each == '\n' || each == '\r'; }, ' ');
-    if (response.empty()) return "";
-    return " Its response was: " + response.substr(0, kMostBytes) +
-           (response.size() > kMostBytes ? "..." : ".");
-  }
-
-  // The consumer's response to the delivery that failed, and the options that may help. Sets last_advice_.
-  std::string baseline_hints(const Run& run) {
-    std::string hints = source_->hint();
-    for (const auto& service : services_) hints += service->hint();
-    if (!hints.empty() && !hints.starts_with(' ')) hints.insert(0, " ");
-    const bool has_job = run.jobs.front().seen.contains(MomentKind::delivered);
-    if (!has_job && supervisor_.has_exited_cleanly)
-      return " It ended with status 0 before any payment, so the command starts no server or worker. For a "
-             "Lambda handler, use --lambda, and for a scheduled job, --cron.";
-    if (run.end == RunEnd::start_deadline) {
-      if (is_start_overdue_) last_advice_ = std::string(" ") + kMoreStartTime;
-      if (!has_job && options_.setting("ready").empty())
-        last_advice_ += " If it reads its port or an address from another variable, set that with --env.";
-      return response_sentence(run);
-    }
-    if (has_job && options_.setting("provider").empty() &&
-        boost::icontains(run.response + supervisor_.last_output(), "stripe"))
-      last_advice_ =
-          " Its error mentions Stripe. To send the requests of Stripe's SDK to the mock, add --provider "
-          "stripe.";
-    if (!source_of(options_).has_queue && run.jobs.front().first_rejected_at && recorder_.mentions() == 0 &&
-        options_.setting("ready").empty())
-      last_advice_ += " If your consumer responds like this while it starts, add --ready.";
-    return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints;
-  }
-
-  // Whether the consumer accepted the first payment without an effect. Its response often says why.
-  [[nodiscard]] bool has_ignored_payment() const {
-    if (history_.runs.empty() || !history_.fault_free().trouble.empty()) return false;
-    const Job& first = history_.fault_free().jobs.front();
-    return first.is_settled && first.charges.empty() && first.messages.empty() && first.mails == 0 &&
-           !history_.baseline.counts_rows && supervisor_.commands().empty();
-  }
-
-  // What the services saw comes before the general advice.
-  void add_obstacles(std::string& error) const {
-    std::string obstacles = has_ignored_payment() ? response_sentence(history_.fault_free()) : "";
-    for (const auto& service : services_) obstacles += service->obstacles();
-    if (const Service* const own = source_->service()) obstacles += own->obstacles();
-    obstacles += test_key_advice(options_, error + loop_.ending().output);
-    obstacles += replaced_variables_advice(options_);
-    if (!obstacles.empty() && !error.ends_with('.')) error += '.';
-    error += obstacles + (options_.setting("exercise").empty() ? last_advice_ : "");
-  }
-
   void reject_consumer(const std::string& error) {
     if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error, supervisor_.last_output());
   }
@@ -347,7 +257,8 @@ class Runner {
         reject_consumer(service->baseline_error() + " It also exited without a fault.");
     }
     if (loop_.is_ok() && (run.is_stuck || run.exits > 0))
-      reject_consumer("your consumer fails even without a fault: " + run.trouble + "." + baseline_hints(run));
+      reject_consumer("your consumer fails even without a fault: " + run.trouble + "." +
+                      first_run_.hints_for(run, is_start_overdue_));
     for (const auto& service : services_) reject_consumer(service->baseline_error());
     if (!loop_.is_ok()) co_return;
     co_await supervisor_.count_effects();
@@ -523,7 +434,6 @@ class Runner {
   ProcessGuard guard_;  // first, so that its process inherits no socket
   Loop loop_;
   bool is_over_limit_ = false, has_early_verdict_ = false, is_start_overdue_ = false;
-  std::string last_advice_;  // ends the error of a consumer that fails without a fault
   Recorder recorder_{loop_};
   History& history_ = recorder_.history;
   TrialContext shared_{options_, loop_, recorder_};
@@ -541,6 +451,7 @@ class Runner {
   Driver driver_{context_, *source_, late_work_, late_rows_};
   std::optional<History> judged_;  // as it was before the cleanup
   std::vector<std::unique_ptr<Service>> services_;
+  FirstRunReport first_run_{context_, *source_, services_};
   Stages stages_{context_, late_work_, [this](const FaultSchedule& schedule, bool may_reuse) {
                    return run_schedule(schedule, may_reuse);
                  }};
