@@ -31,8 +31,10 @@ Elapsed regular_recovery(const History& history) {
   return Elapsed(0);
 }
 
-// Whether the queue has brought a job back long after the only fault, and holds no payment now.
-bool has_recovered_all_jobs(const Run& run) {
+// Whether the queue has brought a job back long after the only fault, and holds no payment now. With
+// --worker, a payment is settled by the response of its endpoint, which says nothing about the queue.
+bool has_recovered_all_jobs(const TrialOptions& options, const Run& run) {
+  if (options.setting("enqueue").empty() || run.exits > 0) return false;
   const auto fault = std::ranges::find(run.story, StoryLine::Kind::fault, &StoryLine::kind);
   const auto is_late_step = [&](const StoryLine& line) {
     return line.moment && line.moment->job == run.faults.front().moment.job &&
@@ -45,14 +47,16 @@ bool has_recovered_all_jobs(const Run& run) {
 
 // For how much of a silence the clock may take long steps, which leave out polls. A known library recovers
 // its jobs by their times, however often it polls, and a broker needs no poll of a store.
-Elapsed time_for_long_steps(const History& history, const Run& run, bool has_broker) {
+Elapsed time_for_long_steps(const TrialOptions& options, const History& history, const Run& run,
+                            bool has_broker) {
   if (run.idle_time > Millis(0) || (has_broker && !history.traits.has_relay)) return Elapsed::max();
   const KnownQueue* const library = library_with_jobs(history.stores);
   if (library == nullptr) return regular_recovery(history) * 19 / 20;
   const bool has_lost_worker =
       run.needs_restart() || run.exits > 0 || run.makes(Move::redeliver) || run.awaited_restart;
-  return library->recovers_by_chance && has_lost_worker && !has_recovered_all_jobs(run) ? Elapsed(0)
-                                                                                        : Elapsed::max();
+  return library->recovers_by_chance && has_lost_worker && !has_recovered_all_jobs(options, run)
+             ? Elapsed(0)
+             : Elapsed::max();
 }
 
 // To the consumer, a step past its first deadline is a short pause of its process. Allowing that for a
@@ -195,7 +199,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   std::vector<pid_t> groups;
   for (const ConsumerPointer& each : supervisor_.all()) groups.push_back(each->group);
   Sleepers sleepers(*clock_, groups);
-  const Elapsed long_steps = time_for_long_steps(history, run, on_step != nullptr);
+  const Elapsed long_steps = time_for_long_steps(options, history, run, on_step != nullptr);
   is_skipping_ = true;
   for (;;) {
     const bool is_still = co_await until_still(sleepers, must_stop);

@@ -73,8 +73,8 @@ class Supervisor : private TrialContext {
   [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
 
   // May add preloads to a consumer that is about to start.
-  bool may_lack_tables = true;  // no start has followed a failed --setup yet
   std::function<void(Consumer&)> before_launch = [](Consumer&) {};
+  bool may_lack_tables = true;      // no start has followed a failed --setup yet
   StoreWatch stores{*this};         // read together with the effects and the totals
   bool has_exited_cleanly = false;  // the last process that ended by itself had status 0
   std::size_t closed_runs = 0;      // this many runs keep the counts that they have

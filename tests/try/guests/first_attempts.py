@@ -109,7 +109,8 @@ def uses_sqlite(event):
         call("/v1/refunds?payment_intent=" + order)
         db.cursor().execute("insert into notes values (?, 'a'), (?, ?)", [order, order, "hunter2"])
         assert [row["text"] for row in db.execute("select * from notes")] == ["a", "hunter2"]
-        db.execute('select 1 from notes where text in (?2, "hunter2") and id = ?1', [order, "hunter2"]).fetchall()
+        query = 'select 1 from notes where text in (?2, lower("hunter2")) and id = ?1'
+        db.execute(query, [order, "hunter2"]).fetchall()
         db.execute("select id from users")
 
 

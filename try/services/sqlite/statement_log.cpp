@@ -17,18 +17,23 @@ std::span<const EmbeddedFile> python_statement_files();
 namespace trial {
 namespace {
 
-// SQLite reads "text" as a string if no column has that name, so it must be masked like one.
+// SQLite reads "text" as a string if no column has that name, so it must be masked like one. In a clause with
+// values, only a qualified name or the left side of an operator stays.
 std::string without_double_quoted_values(std::string_view sql) {
   std::string text;
   bool is_in_values = false;
   for (std::string last; !sql.empty();) {
     const std::string token(sql.substr(0, sql_token_size(sql)));
     sql.remove_prefix(token.size());
-    const bool is_value = is_in_values || is_among(last, " = < > like | ");
-    text += is_value && token.starts_with('"') && !sql.starts_with('.') ? "''" : token;
+    const std::string_view rest = sql.substr(std::min(sql.size(), sql.find_first_not_of(" \t\r\n")));
+    const std::string next(rest.substr(0, rest.empty() ? 0 : sql_token_size(rest)));
+    const bool is_name = !is_in_values || last == "." ||
+                         is_among(boost::to_lower_copy(next), " . = < > ! + - is in not like ");
+    text += token.starts_with('"') && !is_name ? "''" : token;
     if (!boost::is_space()(token.front())) last = boost::to_lower_copy(token);
-    if (is_among(last, " values in on returning select and or order ; "))
-      is_in_values = is_among(last, " values in ");
+    if (is_among(last, " values set where ") || (last == "select" && boost::istarts_with(text, "insert")))
+      is_in_values = true;
+    if (is_among(last, " from conflict returning by ; ")) is_in_values = false;
   }
   return text;
 }
