@@ -87,7 +87,7 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
     case What::undone:
       return say("undid `{1}`", {chronicle_.board().effects_of(job_)[entry.detail].name});
     case What::effect_missing:
-      return say("required `{1}`, which was not committed",
+      return say("required `{1}`, which was missing",
                  {chronicle_.board().effects_of(job_)[entry.detail].name});
     case What::published:
       if (part_of(entry).role == Role::called)

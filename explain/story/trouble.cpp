@@ -40,11 +40,12 @@ EntryId crash_of_step_server(const Chronicle& chronicle, EntryId failed) {
 void say_missing_effect(StoryDraft& draft, const Chronicle& chronicle, EntryId missing) {
   const Entry& entry = chronicle[missing];
   const std::span<const EntryId> entries = chronicle.entries_of(entry.job);
-  const bool came = std::any_of(entries.rbegin(), entries.rend(), [&](EntryId id) {
+  const auto applied = std::find_if(entries.begin(), entries.end(), [&](EntryId id) {
     return chronicle[id].what == What::applied && chronicle[id].detail == entry.detail;
   });
-  draft.say(came ? later("{1} required `{2}` {3} before it was committed")
-                 : later("{1} required `{2}` {3}, which was never committed"),
+  draft.say(applied == entries.end() ? later("{1} required `{2}` {3}, which was never committed")
+            : *applied < missing     ? later("{1} required `{2}` {3} after it was undone or replaced")
+                                     : later("{1} required `{2}` {3} before it was committed"),
             {chronicle.part_of(missing).drafted, chronicle.board().effects_of(entry.job)[entry.detail].name,
              at_time(missing)});
 }

@@ -282,7 +282,8 @@ const StepMember kStepMembers[] = {
      [](const HandlerStep& step) { return std::string(step.only_if_newer ? "\"newer\"" : ""); }},
     {{.name = "requires",
       .type = ParamType::name,
-      .meaning = "Another effect of the same job that must be committed when this step starts, such as the "
+      .meaning = "Another effect of the same job that must be committed, or written by this transaction, "
+                 "when this step starts, such as the "
                  "order that it updates.",
       .unset = "none"},
      may_require,
@@ -291,7 +292,7 @@ const StepMember kStepMembers[] = {
      name_text<&HandlerStep::required>},
     {{.name = "if_missing",
       .type = ParamType::choice,
-      .meaning = "What happens to the delivery if the required effect is not committed. The remaining steps "
+      .meaning = "What happens to the delivery if the required effect is missing. The remaining steps "
                  "do not run.",
       .unset = "the handler fails",
       .choices = if_missing_names()},

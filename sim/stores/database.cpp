@@ -27,8 +27,7 @@ ACKBOARD_INLINE StepResult Store::run(const Errand& errand, const BoardStep& ste
     case StepRole::records:
       return record(errand, step, key);
     case StepRole::saves:
-      save_result(errand, step, key);
-      return StepResult::go_on;
+      return save_result(errand, step, key);
     case StepRole::publishes:
       if (step.is_inside) {
         open.pending_effects |= 1U << place;
@@ -112,30 +111,36 @@ ACKBOARD_INLINE StepResult Store::record(const Errand& errand, const BoardStep& 
   return StepResult::go_on;
 }
 
-// The result completes the record. Inside a transaction, others see it only after the commit.
-void Store::save_result(const Errand& errand, const BoardStep& step, std::uint64_t key) {
+// The result completes the record. Like an UPDATE, it waits for the row's lock, and holds it until the
+// commit.
+StepResult Store::save_result(const Errand& errand, const BoardStep& step, std::uint64_t key) {
   TransactionRow& open = transaction(errand);
-  note(What::result_saved, errand);
   if (step.is_inside && open.has_key) {
     open.awaits_result = false;
-    return;
-  }
-  std::uint32_t& row = simulation_.key_row(key);
-  if (row != kWithoutResult) return;
-  if (step.is_inside) {
+  } else if (std::uint32_t& row = simulation_.key_row(key); row == kWithoutResult && step.is_inside) {
     open.has_key = open.was_there = true;
     open.awaits_result = false;
     open.key = key;
-  } else {
+    if (params_.unique_record) row = errand.attempt + 1;
+  } else if (row == kWithoutResult) {
     row = kCommitted;
+  } else if (row != kNoRow && row != kCommitted) {
+    state_.waiting.push_back({key, errand.attempt, errand.call});
+    note(What::waiting_for_key, errand);
+    return StepResult::wait;
   }
+  note(What::result_saved, errand);
+  return StepResult::go_on;
 }
 
 // `was_there`: as a row without a result.
 ACKBOARD_INLINE void Store::commit_key(const Errand& errand, std::uint64_t key, bool awaits_result,
                                        bool was_there) {
   Counters& counters = state_.counters;
-  simulation_.key_row(key) = awaits_result ? kWithoutResult : kCommitted;
+  std::uint32_t& row = simulation_.key_row(key);
+  if (was_there && row != kWithoutResult && row != errand.attempt + 1)
+    return;  // it has expired, or has a result
+  row = awaits_result ? kWithoutResult : kCommitted;
   if (was_there) return;
   ++state_.parts[index(part_id_)].record_rows;
   if (++counters.record_rows > counters.record_peak) counters.record_peak = counters.record_rows;
@@ -215,8 +220,7 @@ void Store::roll_back(const Errand& errand) {
   if (!closed.has_key) return;
   closed.has_key = false;
   std::uint32_t& row = simulation_.key_row(closed.key);
-  if (row != errand.attempt + 1) return;  // without a unique key nobody waits for it
-  row = closed.was_there ? kWithoutResult : kNoRow;
+  if (row == errand.attempt + 1) row = closed.was_there ? kWithoutResult : kNoRow;
   if (!state_.waiting.empty()) wake_waiters(simulation_, part_id_, closed.key);
 }
 
@@ -498,7 +502,8 @@ constexpr StepKind kDatabaseSteps[] = {
      .follows = "record",
      .if_first = "{1} needs a `record` step before it"},
     {.name = "read",
-     .meaning = "Reads a committed total, such as a balance, for a later `add_to_read` or `enough`.",
+     .meaning = "Reads a total, such as a balance, for a later `add_to_read` or `enough`. It sees committed "
+                "writes and those of its own transaction.",
      .number = 11,
      .role = StepRole::reads,
      .joins_transaction = true},

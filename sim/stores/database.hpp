@@ -121,7 +121,7 @@ class Store {
  private:
   StepResult look_up(const Errand& errand, const BoardStep& step, std::uint64_t key);
   StepResult record(const Errand& errand, const BoardStep& step, std::uint64_t key);
-  void save_result(const Errand& errand, const BoardStep& step, std::uint64_t key);
+  StepResult save_result(const Errand& errand, const BoardStep& step, std::uint64_t key);
   void commit_key(const Errand& errand, std::uint64_t key, bool awaits_result, bool was_there);
   StepResult run_on_rows(const Errand& errand, const BoardStep& step, std::size_t place);
   void apply(const Errand& errand, const BoardStep& step, std::size_t place);

@@ -62,6 +62,23 @@ TEST_CASE("only its own transaction sees a saved result before the commit") {
   }
 }
 
+TEST_CASE("a saved result locks its row, and does not bring back an expired one") {
+  const std::string board = finding("model/transaction-misses-its-own-write");
+  const std::string worker = R"({"board": {"worker": {"workers": 2, "prefetch": 2,
+      "handler": ["record", "begin", "save_result", "effect", "commit", "ack"]}, )";
+  const std::string pause = R"(}, "faults": [
+      {"kind": "slow", "part": "worker", "before": "commit", "job": 1, "delivery": 1, "by": "3 s"})";
+  const Run overlap = run_board(
+      board, worker + R"("queue": {"product": null, "redelivery": "lease", "lease": "2 s"})" + pause + "]}");
+  CHECK(overlap.count("deliveries") == 2);
+  CHECK(overlap.count("effects") == 1);
+  const Run expiry =
+      run_board(board, worker + R"("app": {"jobs": 2}, "db": {"record_kept_for": "2 s"})" + pause + R"(,
+      {"kind": "slow", "part": "worker", "before": "record", "job": 2, "by": "2.5 s"},
+      {"kind": "crash", "part": "worker", "job": 1, "before": "ack", "restart_after": "60 s"}]})");
+  CHECK(expiry.count("duplicates") == 1);
+}
+
 TEST_CASE("a requirement sees what its own transaction has written, skipped and undone") {
   const std::string needs = R"(, {"step": "effect", "name": "mail", "requires": "order"})";
   const auto mails = [&](const std::string& steps) {
