@@ -37,7 +37,9 @@ std::string passed_search_lines(const FileFindings& file, const Style& style) {
       verdict_paragraph(file.status, line + ".", {.colour = style.colour, .columns = SIZE_MAX});
   for (const Subject& variant : file.subjects) {
     text += paragraph("  ", printable(variant.tried), style.columns);
-    for (const std::string& margin : tightest_margin_sentences(variant.margins))
+    if (variant.margins.empty()) continue;
+    for (const std::string& margin :
+         duration_guarantees(*variant.search->variant, search.options, variant.margins))
       text += paragraph("    - ", printable(margin), style.columns);
   }
   return text;

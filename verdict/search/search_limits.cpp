@@ -196,20 +196,6 @@ std::string skipped_variants(const std::vector<std::string>& names, const std::s
   return "Not searched, because " + (names.size() == 1 ? one : many) + ": " + listed(quoted) + ".";
 }
 
-constexpr std::size_t kTightestMargins = 3;
-
-// The tightest margins suggest that every other fault may last as long. This names the exception, if any.
-std::string unsimulated_durations(const std::vector<ExplainedMargin>& margins) {
-  std::size_t real = 0;
-  for (const ExplainedMargin& margin : margins) {
-    if (margin.harm.empty() && !has_no_limit(margin))
-      return "some long faults, such as those over " + exact_text(margin.safe_up_to) +
-             (margin.where.empty() ? "" : " at " + margin.where);
-    if (!margin.harm.empty() && ++real == kTightestMargins) break;
-  }
-  return {};
-}
-
 std::vector<std::string> untested_faults(const VariantSearch& search, const SearchOptions& options) {
   std::vector<std::string> gaps;
   if (options.kinds.size() < searched_fault_kinds().size())
@@ -255,17 +241,6 @@ std::vector<std::string> duration_guarantees(const Variant& variant, const Searc
   for (const AssumedDuration& each : assumed_durations(variant, options))
     sentences.push_back(guarantee_sentence(each, margins));
   return sentences;
-}
-
-std::vector<std::string> tightest_margin_sentences(const std::vector<ExplainedMargin>& margins) {
-  std::vector<std::string> sentences;
-  for (const ExplainedMargin& margin : margins) {
-    if (!margin.harm.empty() && sentences.size() < kTightestMargins)
-      sentences.push_back(margin_sentence(margin));
-  }
-  if (const std::string gap = unsimulated_durations(margins); !gap.empty())
-    sentences.push_back("Not tested: " + gap + ".");
-  return sentences.empty() ? margin_sentences(margins) : sentences;
 }
 
 std::string long_fault_note(const BrokenGoal& broken, const SearchOptions& options) {

@@ -22,10 +22,6 @@ OwnLimits own_limits(const VariantSearch& search, const ScenarioSearch& whole);
 std::vector<std::string> duration_guarantees(const Variant& variant, const SearchOptions& options,
                                              const std::vector<ExplainedMargin>& margins);
 
-// The three shortest margins beyond which a goal is violated, as sentences. A further one says if some fault
-// was not simulated for as long, or that none has a limit.
-std::vector<std::string> tightest_margin_sentences(const std::vector<ExplainedMargin>& margins);
-
 // Says why a fault of the counterexample is longer than assumed. Empty if none is.
 std::string long_fault_note(const BrokenGoal& broken, const SearchOptions& options);
 
