@@ -196,6 +196,10 @@ class Exercises(InFolder):
         self.assertEqual(len(re.findall(r"consumer.py:\d+: AttributeError", output)), 1, output)
         self.assertNotIn("--ready", output)
 
+    def test_a_constant_key_has_its_line_and_cause(self):
+        self.solution("which-number", "payment.id", "payment.amount")
+        self.assertRegex(self.trial(2, "trial.json"), r"share an idempotency key.* consumer.py:\d+: HTTPError")
+
     def test_a_missing_commit_is_named(self):
         self.solution("charged-once", '"COMMIT"', '"SELECT 1"')
         self.assertRegex(self.trial(1, "trial.json"), r"consumer.py:\d+.*INSERT INTO ledger.* Is COMMIT missing")

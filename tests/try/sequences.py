@@ -34,7 +34,7 @@ class BuiltIn(Trials):
 
     def test_refunds_must_add_up(self):
         self.assertIn("300 instead of 700", self.trial(1, "refunds books_once", *REFUNDS, "--quick"))
-        self.trial(0, "refunds", *REFUNDS, *STRICT)
+        self.assertIn("crashes and errors in the other messages", self.trial(0, "refunds", *REFUNDS, *STRICT))
 
     def test_bad_input(self):
         for sequence, error in (("stripe-refund", '"stripe-refunds"?'), ("shopify-order", "--shopify"),

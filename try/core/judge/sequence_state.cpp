@@ -113,6 +113,9 @@ void add_sequence_notes(const TrialOptions& options, const History& history, Tri
     if (history.traits.further.sums_sequence)
       answer.notes.emplace_back(
           "In the sequence, message 1 refunds 30% of the charge, and message 2 another 40%.");
+    if (!answer.is_one_fault)
+      answer.not_tested.emplace_back(
+          "crashes and errors in the other messages of --sequence (give each a trial of its own)");
     for (const char number : answer.is_one_fault ? "" : idle_messages(history, run.faults.front().order))
       answer.not_tested.push_back(std::string("the work of message ") + number +
                                   " of the sequence (it caused no request or write in any order)");

@@ -43,6 +43,9 @@ TranscriptLine transcript_of(const ApiCall& call, const ProviderAnswer& answer) 
   }
   if (is_provider && (line.mark == Mark::empty || answer.status == 404))
     line.advice = "If your consumer needs that object, add it with --objects.";
+  if (answer.is_key_reused)
+    line.advice =
+        "Two different requests share an idempotency key. Derive it from the payment ID and the operation.";
   return line;
 }
 

@@ -245,7 +245,10 @@ class SqliteWatcher : public Service, private ServiceContext {
       last_commits_[path] = {run.index, reader_.contents_of(path)};
       change = commit_text(before.mapped().second, last_commits_[path].second);
     }
-    transcribe(*this, {"SQLite", "commit", change, change == kNoChange ? Mark::empty : Mark::found});
+    transcribe(*this, {"SQLite", "commit", change, change == kNoChange ? Mark::empty : Mark::found,
+                       options.setting("exercise").empty()
+                           ? "If your consumer needs a row in SQLite, create it with --setup."
+                           : ""});
     return change;
   }
 
