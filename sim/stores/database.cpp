@@ -502,8 +502,8 @@ constexpr StepKind kDatabaseSteps[] = {
      .follows = "record",
      .if_first = "{1} needs a `record` step before it"},
     {.name = "read",
-     .meaning = "Reads a total, such as a balance, for a later `add_to_read` or `enough`. It sees committed "
-                "writes and those of its own transaction.",
+     .meaning = "Reads a total such as a balance, with the writes of its own transaction, for a later "
+                "`add_to_read` or `enough`.",
      .number = 11,
      .role = StepRole::reads,
      .joins_transaction = true},
