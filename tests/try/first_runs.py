@@ -108,7 +108,8 @@ class Probe(Trials):
 
     def test_rows_that_a_payment_removes_or_overwrites_are_not_erased(self):
         tables = "create table if not exists carts (id); create table if not exists orders (id primary key)"
-        self.trial(0, "empties_cart", "--setup", f"sqlite3 shop.db \"{tables}; insert into carts values ('pi_{{id}}')\"",
+        self.trial(0, "empties_cart",
+                   "--setup", f"sqlite3 shop.db \"{tables}; insert into carts values ('pi_{{id}}')\"",
                    "--jobs", "1", "--fault", "kill after the SQLite commit of job 1")
         output = self.trial(3, "keeps_last_payment", "--database", "temporary", *CRASH,
                             "--migrate", "create table subscriptions (customer int primary key, payment text)")

@@ -108,7 +108,8 @@ class Queues(FolderTrials):
         for status, habit in (0, "checks"), (1, "overwrites"):
             self.new_folder()
             self.run_try(status, *options, "--database", "temporary", "--migrate", tables, "--jobs", "1", *STRICT,
-                         "--sequence", json.dumps(messages), "--skip", "kill,cut,fail,sigterm,slow,twin,unreadable,long,many",
+                         "--sequence", json.dumps(messages),
+                         "--skip", "kill,cut,fail,sigterm,slow,twin,unreadable,long,many",
                          "--", "/usr/bin/python3", GUESTS / "order_worker.py", source, habit)
             self.assertLessEqual({"sequence order 2-1", "sequence repeat 1-2-1"},
                                  self.faults("lost", "twice") if status else self.faults("holds"))

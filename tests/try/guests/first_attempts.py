@@ -123,7 +123,8 @@ def empties_cart(event):
 def keeps_last_payment(event):
     order = event["data"]["object"]["id"]
     charge(order)
-    sql("insert into subscriptions values (1, %(key)s) on conflict (customer) do update set payment = %(key)s", key=order)
+    sql("insert into subscriptions values (1, %(key)s) on conflict (customer) do update set payment = %(key)s",
+        key=order)
 
 
 def follows_refund(event):

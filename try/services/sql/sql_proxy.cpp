@@ -426,7 +426,8 @@ void SqlProxy::note_error(const SqlLink& link, const std::string& message) {
 void SqlProxy::note_end_of_migration(SqlLink& link) {
   if (!std::exchange(link.migrates_in_pause, false) || link.run().is_duplicating) return;
   traits.doubts["a second process could not start in time for its duplicate"] =
-      "The second process changes a table at its start, and so waits for the paused transaction. Create the tables with --migrate instead (in Hibernate, use validate).";
+      "The second process changes a table at its start, and so waits for the paused transaction. Create the "
+      "tables with --migrate instead (in Hibernate, use validate).";
 }
 
 void SqlProxy::note_end_of_response(SqlLink& link) {
