@@ -237,8 +237,8 @@ class EvidenceFinder {
     const auto is_prefetch = [](const Moment& each) {
       return each == Moment{MomentKind::delivered, each.job};
     };
-    if (source_of(options_).has_queue && run_.is_stuck && run_.exits == 0 && !run_.faults.empty() &&
-        std::ranges::any_of(row_.broken_jobs, is_later) &&
+    if (source_of(options_).has_queue && run_.is_serial() && run_.is_stuck && run_.exits == 0 &&
+        !run_.faults.empty() && std::ranges::any_of(row_.broken_jobs, is_later) &&
         std::ranges::all_of(std::span(run_.moments).subspan(run_.moments_at_hit), is_prefetch))
       row_.clues[Clue::stopped_loop];
   }

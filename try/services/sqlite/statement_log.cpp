@@ -31,7 +31,8 @@ std::string without_double_quoted_values(std::string_view sql) {
                          is_among(boost::to_lower_copy(next), " . = < > ! + - is in not like ");
     text += token.starts_with('"') && !is_name ? "''" : token;
     if (!boost::is_space()(token.front())) last = boost::to_lower_copy(token);
-    if (is_among(last, " values set where ") || (last == "select" && boost::istarts_with(text, "insert")))
+    if (is_among(last, " values set where in when like = < > ") ||
+        (last == "select" && boost::istarts_with(text, "insert")))
       is_in_values = true;
     if (is_among(last, " from conflict returning by ; ")) is_in_values = false;
   }
