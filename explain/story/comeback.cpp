@@ -420,8 +420,11 @@ class Comeback {
 
   [[nodiscard]] bool is_waiting(EntryId end) const {
     if (!has(What::waiting_for_key) || (*this)[What::waiting_for_key] > end) return false;
-    return (!has(What::suppressed) || (*this)[What::suppressed] > end) &&
-           (!has(What::key_recorded) || (*this)[What::key_recorded] > end);
+    const auto ends_wait = [&](What what) {
+      return (*this)[what] > (*this)[What::waiting_for_key] && (*this)[what] <= end;
+    };
+    return !ends_wait(What::suppressed) && !ends_wait(What::key_recorded) && !ends_wait(What::key_taken_up) &&
+           !ends_wait(What::result_saved);
   }
 
   StoryDraft& draft_;

@@ -203,7 +203,8 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
     return say("the deduplication table of {1} did not have {2}, which {3} made",
                {part.name, effect, other.name});
   }
-  if (came_first(What::key_taken_up))
+  if (came_first(What::key_taken_up) || (has_same_key && came_first(What::key_recorded) &&
+                                         repeat[What::key_recorded] < first[What::key_taken_up]))
     return say("its key was in the deduplication table without a result, so its handler continued");
   if (!came_first(What::key_recorded) && first_step_with(part, StepRole::looks_up)->key != record->key)
     return say("`check` and `record` use different keys");

@@ -91,11 +91,8 @@ ACKBOARD_INLINE StepResult Store::record(const Errand& errand, const BoardStep& 
   std::uint32_t& row = simulation_.key_row(key);
   if (params_.unique_record) {
     if (row == kCommitted) return StepResult::repeat;
-    if (row != kNoRow && row != kWithoutResult) {
-      state_.waiting.push_back({key, errand.attempt, errand.call});
-      note(What::waiting_for_key, errand);
-      return StepResult::wait;
-    }
+    if (row != kNoRow && row != kWithoutResult)
+      return Rows(simulation_, errand, params_).wait_for_key(step, key);
   }
   note(row == kWithoutResult ? What::key_taken_up : What::key_recorded, errand);
   TransactionRow& open = transaction(errand);
@@ -125,9 +122,9 @@ StepResult Store::save_result(const Errand& errand, const BoardStep& step, std::
   } else if (row == kWithoutResult) {
     row = kCommitted;
   } else if (row != kNoRow && row != kCommitted) {
-    state_.waiting.push_back({key, errand.attempt, errand.call});
-    note(What::waiting_for_key, errand);
-    return StepResult::wait;
+    if (step.is_inside && open.looked_up == 0)
+      open.looked_up = key;  // `serializable` refuses a second writer
+    return Rows(simulation_, errand, params_).wait_for_key(step, key);
   }
   note(What::result_saved, errand);
   return StepResult::go_on;

@@ -182,6 +182,14 @@ StepResult Rows::lock(std::size_t place) {
   return note(What::waiting_for_row, StepResult::wait);
 }
 
+[[gnu::noinline]] StepResult Rows::wait_for_key(const BoardStep& step, std::uint64_t key) {
+  const std::uint32_t holder = step.is_inside && simulation_.board().has_rows ? holder_of(key) : kNone;
+  if (holder != kNone && holder != errand_.transaction && waits_for_this(holder))
+    return note(What::deadlock, StepResult::refuse);
+  state_.waiting.push_back({key, errand_.attempt, errand_.call});
+  return note(What::waiting_for_key, StepResult::wait);
+}
+
 // A transaction has no serial order if others have both overtaken one of its reads and missed one of its
 // writes.
 bool Rows::commit() {

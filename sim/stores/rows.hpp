@@ -28,6 +28,8 @@ class Rows {
   bool commit();
   // Lets the steps that wait for the transaction's rows try again.
   void release();
+  // Waits for the transaction that holds this key of the deduplication table, unless that would deadlock.
+  StepResult wait_for_key(const BoardStep& step, std::uint64_t key);
 
  private:
   [[nodiscard]] const MessageRow& message_of(std::uint32_t delivery) const;

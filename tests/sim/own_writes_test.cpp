@@ -79,6 +79,26 @@ TEST_CASE("a saved result locks its row, and does not bring back an expired one"
   CHECK(expiry.count("duplicates") == 1);
 }
 
+TEST_CASE("a wait for a key can end in a deadlock or a serialization failure") {
+  const auto run_two = [](const std::string& steps, const std::string& database) {
+    return run_board(finding("model/transaction-misses-its-own-write"),
+                     R"({"board": {"queue": {"product": null, "redelivery": "lease", "lease": "2 s"},
+        "worker": {"workers": 2, "prefetch": 2, "handler": [)" +
+                         steps + R"(, "commit", "ack"]}, "db": )" + database + R"(}, "faults": [
+        {"kind": "slow", "part": "worker", "before": "save_result", "job": 1, "delivery": 1, "by": "3 s"},
+        {"kind": "slow", "part": "worker", "before": "commit", "job": 1, "delivery": 2, "by": "1.5 s"}]})");
+  };
+  const Run cycle =
+      run_two(R"("record", "begin", {"step": "status", "becomes": "begun", "unless": "redelivered"},
+      "save_result", {"step": "status", "becomes": "paid"}, "effect")",
+              "{}");
+  CHECK(cycle.moments(What::deadlock).size() == 1);
+  CHECK(cycle.moments(What::transaction_committed).size() == 1);
+  const std::string unguarded = R"("record", "begin", "save_result", "effect")";
+  CHECK(run_two(unguarded, "{}").count("duplicates") == 1);
+  CHECK(run_two(unguarded, R"({"isolation": "serializable"})").count("duplicates") == 0);
+}
+
 TEST_CASE("a requirement sees what its own transaction has written, skipped and undone") {
   const std::string needs = R"(, {"step": "effect", "name": "mail", "requires": "order"})";
   const auto mails = [&](const std::string& steps) {
