@@ -134,9 +134,7 @@ void report_errors(std::vector<std::string> errors, Format format, Console& cons
 }
 
 std::vector<std::string> spring_property_warnings(const trial::TrialOptions& options) {
-  const std::string database = options.setting("database");
-  trial::DatabaseAddress proxy(database == trial::kTemporaryDatabase ? "postgres://127.0.0.1/test"
-                                                                     : database);
+  trial::DatabaseAddress proxy = trial::database_of(options);
   proxy.host = "127.0.0.1";
   proxy.port = trial::kStandInPort;
   return trial::spring_warnings(options, trial::database_kind_of(proxy) == nullptr

@@ -57,9 +57,7 @@ std::string obstacle_to_copies(const TrialOptions& options) {
   if (options.setting("isolate").empty() && (has_listen || Url(options.setting("webhook")).port))
     return std::string(has_listen ? "--listen" : "--webhook") +
            " fixes a port. With --isolate, each copy has its own ports";
-  const std::string database = options.setting("database");
-  if (!database.empty() && database != kTemporaryDatabase &&
-      database_kind_of(database_of(options)) != &kPostgres)
+  if (!options.setting("database").empty() && database_kind_of(database_of(options)) != &kPostgres)
     return "Ackboard can copy --database only if it is PostgreSQL";
   for (const auto& [name, address] : options.pairs("proxy")) {
     if (!is_redis_proxy(name, address)) return "Ackboard cannot copy the server of --proxy " + name;

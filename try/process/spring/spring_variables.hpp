@@ -2,6 +2,7 @@
 // none if it leads to a proxy already, or if --env sets it.
 #pragma once
 
+#include "try/core/stand_in.hpp"
 #include "try/process/spring/config_files.hpp"
 
 namespace ackboard::trial {
@@ -17,7 +18,6 @@ Variables spring_variables(const std::vector<SpringDocument>& documents, const S
 
 // A warning for each property that would still lead past the proxies. No proxy listens yet, so `database` has
 // the variables for one at kStandInPort. It is empty without a database.
-inline constexpr int kStandInPort = 1;
 std::vector<std::string> spring_warnings(const TrialOptions& options, const Variables& database);
 
 }  // namespace ackboard::trial

@@ -3,9 +3,13 @@
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "try/core/stand_in.hpp"
+#include "try/services/temporary_server.hpp"
+
 namespace ackboard::trial {
 
 Url proxied_url(const std::string& address) {
+  if (address == kTemporary) return Url("redis://" + stand_in_address());
   Url url(boost::contains(address, "://") ? address : "://" + address);
   if (url.scheme == "redis" && !url.port) url.port = 6379;
   return url;

@@ -6,6 +6,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/shell_words.hpp"
 #include "try/core/net/address.hpp"
+#include "try/core/stand_in.hpp"
 #include "try/live/service.hpp"
 #include "try/services/mongodb/mongodb.hpp"
 #include "try/services/mysql/mysql.hpp"
@@ -112,7 +113,10 @@ const DatabaseKind* database_kind_of(const DatabaseAddress& address) {
 }
 
 DatabaseAddress database_of(const TrialOptions& options) {
-  DatabaseAddress address(options.setting("database"));
+  const std::string given = options.setting("database");
+  DatabaseAddress address(given == kTemporaryDatabase
+                              ? "postgresql://postgres@" + stand_in_address() + "/" + kTemporaryName
+                              : given);
   if (const DatabaseKind* const kind = database_kind_of(address))
     address.port = address.port.value_or(kind->default_port);
   return address;
@@ -167,8 +171,7 @@ std::string sql_client_error(const TrialOptions& options) {
   if (given.empty())
     return "--database postgres://..., mysql://... or temporary. For another database, give a shell command "
            "that runs its client, such as: sqlite3 app.db \"SQL\"";
-  const DatabaseKind* const kind =
-      given == kTemporaryDatabase ? &kPostgres : database_kind_of(DatabaseAddress(given));
+  const DatabaseKind* const kind = database_kind_of(database_of(options));
   return kind == nullptr ? "" : kind->missing_client();
 }
 

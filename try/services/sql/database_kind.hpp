@@ -34,7 +34,7 @@ struct DatabaseKind {
 const DatabaseKind* database_kind_of(const DatabaseAddress& address);
 std::span<const DatabaseKind* const> database_kinds();
 
-// The address of --database, with a port if it has a kind.
+// The address of --database, with a port if it has a kind. A temporary server has a stand-in until it starts.
 DatabaseAddress database_of(const TrialOptions& options);
 
 class Loop;

@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include "try/process/env_files.hpp"
-#include "try/services/postgres/postgres.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/sql_text.hpp"
@@ -206,8 +205,7 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
 }
 
 std::vector<std::string> other_database_warnings(const TrialOptions& options) {
-  DatabaseAddress trial = database_of(options);
-  if (options.setting("database") == kTemporaryDatabase) trial.scheme = kPostgres.schemes.front();
+  const DatabaseAddress trial = database_of(options);
   const DatabaseKind* const kind = database_kind_of(trial);
   if (kind == nullptr) return {};
   std::map<std::string, std::string> titles;
