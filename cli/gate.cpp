@@ -10,6 +10,7 @@
 #include "report/ci/ci_reports.hpp"
 #include "report/html/html_report.hpp"
 #include "report/text/findings_text.hpp"
+#include "report/text/overview_text.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 
@@ -33,6 +34,7 @@ Gate::Gate(std::string_view command, const GateArguments& arguments, Console& co
       shown_(fill_standard_output(arguments.reports) ? console.with_text_beside() : console),
       given_(arguments.text ? GivenFiles{arguments.files} : files_of(arguments.files)) {
   report_.command = command;
+  report_.has_overview = !is_single_file();
   if (arguments.baseline) baseline_ = read_baseline(*arguments.baseline, command);
 }
 
@@ -105,6 +107,7 @@ void Gate::add_interrupted_files() {
 void Gate::print_ending(const std::string& summary, ExitStatus without_baseline) {
   const Style& style = shown_.out_style;
   const bool is_all_skipped = report_.is_all_skipped() && report_.status != ExitStatus::all_met;
+  if (report_.has_overview && !arguments_.quiet) shown_.out << "\n" << overview_text(report_, style);
   if (!is_single_file() && (!arguments_.quiet || is_all_skipped)) {
     shown_.out << "\n"
                << paragraph("", std::string(verdict_word(report_.status)) + ": " + summary, style.columns);

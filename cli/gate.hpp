@@ -59,7 +59,7 @@ class Gate {
   [[nodiscard]] bool is_single_file() const { return given_.files.size() == 1 && !given_.has_folder; }
   // Whether a file that passes gets only a line, because a folder may have many.
   [[nodiscard]] bool is_in_lines() const { return given_.has_folder && !arguments_.quiet; }
-  // If false, add() needs only the name and the status of a file.
+  // If false, add() needs only the name, the status and the run of a file.
   [[nodiscard]] bool wants_report() const;
   [[nodiscard]] bool wants_page() const;
 

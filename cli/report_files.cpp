@@ -1,12 +1,31 @@
 #include "cli/report_files.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <ostream>
 #include <sstream>
+#include <system_error>
 
 #include "cli/log_guard.hpp"
 
 namespace ackboard {
+namespace {
+
+// The first thing that writing this file creates: its outermost missing folder, or else the file itself.
+std::filesystem::path first_to_create(std::filesystem::path path) {
+  while (path.has_relative_path() && path.has_parent_path() && !is_there(path.parent_path()))
+    path = path.parent_path();
+  return path;
+}
+
+std::string why_report_is_unwritable(const ReportTarget& target) {
+  if (target.file == "-") return {};
+  const bool can_be_created = !target.file.ends_with('/') &&
+                              why_unwritable(first_to_create(target.file), target.format->kind).empty();
+  return can_be_created ? "" : why_unwritable(target.file, target.format->kind);
+}
+
+}  // namespace
 
 const std::vector<ReportFormat>& report_formats() {
   static const std::vector<ReportFormat> formats = {
@@ -15,7 +34,7 @@ const std::vector<ReportFormat>& report_formats() {
       {ReportKind::markdown, "markdown", "a pull-request comment or job summary"},
       {ReportKind::github, "github", "annotations at the lines of violated goals", FileKind::report, true},
       {ReportKind::csv, "csv", "a row for each measure of each variant"},
-      {ReportKind::html, "html", "a page that illustrates the first failure", FileKind::page},
+      {ReportKind::html, "html", "a page with every result and failure", FileKind::page},
   };
   return formats;
 }
@@ -36,6 +55,8 @@ std::vector<std::string> write_reports(const std::vector<ReportTarget>& targets,
       out << text;
       continue;
     }
+    std::error_code ignored;  // writing the file reports it
+    std::filesystem::create_directories(std::filesystem::path(target.file).parent_path(), ignored);
     std::string fault = write_whole_file(target.file, text, target.format->kind);
     if (!fault.empty()) faults.push_back(std::move(fault));
   }
@@ -51,7 +72,7 @@ bool fill_standard_output(const std::vector<ReportTarget>& targets) {
 std::vector<std::string> why_reports_are_unwritable(const std::vector<ReportTarget>& targets) {
   std::vector<std::string> faults;
   for (const ReportTarget& target : targets) {
-    std::string fault = target.file == "-" ? "" : why_unwritable(target.file, target.format->kind);
+    std::string fault = why_report_is_unwritable(target);
     if (!fault.empty()) faults.push_back(std::move(fault));
   }
   return faults;

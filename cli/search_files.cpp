@@ -134,9 +134,8 @@ class SearchCheck {
     const bool is_written = is_skipped || run_planned(search, file, progress);
     FileFindings findings = findings_of(search, file, arguments_.read);
     if (!is_written) findings.status = worse(findings.status, ExitStatus::internal_fault);
-    // The page shows only the first file that does not pass.
-    if (gate_.wants_page() && findings.status == ExitStatus::goal_missed &&
-        gate_.report().status == ExitStatus::all_met)
+    // The page animates only the first counterexample.
+    if (gate_.wants_page() && findings.status == ExitStatus::goal_missed && !std::exchange(has_failed_, true))
       findings.run = counterexample_run(file, *search, progress);
     if (arguments_.is_text()) print(findings);
     gate_.add(std::move(findings));
@@ -179,7 +178,7 @@ class SearchCheck {
   Console& console_;
   Gate gate_;
   Clock::time_point start_ = Clock::now();
-  bool has_printed_ = false, was_short_ = false;
+  bool has_failed_ = false, has_printed_ = false, was_short_ = false;
   bool has_short_form_ = false;  // some pass was printed without its limits
 };
 
@@ -191,7 +190,7 @@ ExitStatus search_files(const SearchArguments& arguments, Console& console) {
 
 SearchPolicy SearchArguments::search_settings() const {
   SearchPolicy all = settings;
-  all.takes_all_variants = !read.variants.empty();
+  all.takes_all_variants = !read.variants.empty() || !read.switches.is_empty();
   // A report has a result for each goal, and may become a baseline.
   all.needs_every_goal = baseline || !reports.empty();
   return all;

@@ -89,7 +89,8 @@ Verdict verdict_of(const JudgedRun& run) {
     const bool fails = conclusion == Conclusion::fail && missing_failures(run).empty();
     return fails ? Verdict::misses_as_expected : Verdict::meets_unexpectedly;
   }
-  if (conclusion == Conclusion::fail) return Verdict::misses;
+  if (conclusion == Conclusion::fail)
+    return run.is_for_comparison ? Verdict::misses_as_expected : Verdict::misses;
   return conclusion == Conclusion::pass ? Verdict::meets : Verdict::inconclusive;
 }
 

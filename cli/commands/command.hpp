@@ -48,6 +48,9 @@ CLI::Validator not_empty(const std::string& sentence);
 // parsing.
 void add_read_options(CLI::App& app, ReadOptions& options, const std::string& variant_help);
 
+// Adds --id-check and --idempotency-key. `request` must outlive the parsing.
+void add_switch_options(CLI::App& app, SwitchRequest& request);
+
 // Adds --report, --baseline, --fail-on and --quiet. `arguments` must outlive the parsing.
 void add_gate_options(CLI::App& app, GateArguments& arguments);
 

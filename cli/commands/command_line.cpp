@@ -39,6 +39,7 @@ extern const Command compare_command;
 extern const Command trace_command;
 extern const Command try_command;
 extern const Command page_command;
+extern const Command play_command;
 extern const Command levels_command;
 extern const Command catalog_command;
 
@@ -66,9 +67,9 @@ std::string exit_status_help() {
 // In the order of the help.
 std::span<const Command* const> commands() {
   static constexpr std::array list{
-      &try_command,     &new_command,   &import_command, &run_command,    &check_command,
-      &search_command,  &fix_command,   &sweep_command,  &merge_command,  &explain_command,
-      &compare_command, &trace_command, &page_command,   &levels_command, &catalog_command,
+      &try_command,  &new_command,   &import_command, &run_command,     &check_command,   &search_command,
+      &fix_command,  &sweep_command, &merge_command,  &explain_command, &compare_command, &trace_command,
+      &page_command, &play_command,  &levels_command, &catalog_command,
   };
   return list;
 }
@@ -216,7 +217,7 @@ ExitStatus report_unknown_command(const Arguments& arguments, Console& console) 
 }
 
 constexpr const char* kMainTerms =
-    "\nTerms:\n"
+    "Terms:\n"
     "  scenario  a JSON file with a board, faults, goals and variants\n"
     "  board     a system design: components and the links between them\n"
     "  fault     an injected failure, such as a crash or a lost message\n"
@@ -226,12 +227,27 @@ constexpr const char* kMainTerms =
     "  effect    the change that a job must make once, such as a charge\n\n";
 
 constexpr const char* kMainExamples =
-    "Examples:\n"
-    "  ackboard try --webhook /webhook -- python3 app.py\n"
+    "\nExamples:\n"
+    "  ackboard play\n"
     "  ackboard new design.json\n"
-    "  ackboard run design.json\n"
-    "  ackboard search design.json\n\n"
-    "To play the game, or to watch a scenario, run ackboard-player.";
+    "  ackboard run design.json --id-check both\n"
+    "  ackboard search design.json\n"
+    "  ackboard run scenarios --report junit=run.xml\n"
+    "  ackboard try --webhook /webhook -- python3 app.py\n";
+
+bool wants_full_help(const Arguments& arguments) {
+  const auto end = std::find(arguments.begin(), arguments.end(), "--");
+  return std::find(arguments.begin(), end, "--help") != end;
+}
+
+// `help` means `-h`, and `help run` means `run --help`.
+Arguments with_help_as_option(Arguments arguments) {
+  if (arguments.empty() || arguments.front() != "help") return arguments;
+  std::erase(arguments, "help");
+  std::erase_if(arguments, [](const std::string& word) { return word.starts_with('-'); });
+  arguments.emplace_back(arguments.empty() ? "-h" : "--help");
+  return arguments;
+}
 
 // Parses and does what was asked for.
 ExitStatus dispatch(const Arguments& arguments, Console& console) {
@@ -240,19 +256,18 @@ ExitStatus dispatch(const Arguments& arguments, Console& console) {
   use_help_layout(app);
   app.set_version_flag("--version", kEngine, "Print the version and exit");
   app.set_help_flag("--help,-h", "Print this help and exit");
-  app.footer(kMainExamples);
   std::vector<std::pair<CLI::App*, CommandAction>> actions;
   for (const Command* command : commands()) {
     CLI::App* subcommand = app.add_subcommand(command->name, command->summary);
     actions.emplace_back(subcommand, command->declare(*subcommand));
   }
-  // A terminal keeps the end of the help in view, so the commands and examples come last. The subcommands
-  // have inherited the layout without this opening.
-  use_help_layout(app, kMainTerms + exit_status_help() + "\n");
+  // The subcommands must not inherit these two.
+  use_help_layout(app, kMainExamples);
+  app.footer(kMainTerms + exit_status_help());
   try {
     app.parse(Arguments(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::CallForHelp&) {
-    console.out << app.help();
+    console.out << (wants_full_help(arguments) ? app.help() : short_help(app));
     return ExitStatus::all_met;
   } catch (const CLI::CallForVersion& version) {
     console.out << version.what() << "\n";
@@ -264,7 +279,7 @@ ExitStatus dispatch(const Arguments& arguments, Console& console) {
   for (const auto& [subcommand, action] : actions) {
     if (subcommand->parsed()) return action(console);
   }
-  console.error << app.help();  // nothing was asked for
+  console.error << short_help(app);  // nothing was asked for
   return ExitStatus::bad_input;
 }
 
@@ -304,7 +319,7 @@ ExitStatus run_command_line(const std::vector<std::string>& arguments, Console& 
   console.out.exceptions(std::ios::badbit);
   try {
     errno = 0;
-    const ExitStatus status = run_or_report(arguments, console);
+    const ExitStatus status = run_or_report(with_help_as_option(arguments), console);
     console.out.flush();
     return status;
   } catch (const std::ios_base::failure&) {

@@ -10,6 +10,7 @@ namespace ackboard {
 namespace {
 
 constexpr std::size_t kHelpColumn = 30;  // where descriptions start
+constexpr CLI::AppFormatMode kShortHelp = CLI::AppFormatMode::Sub;
 
 struct HelpSection {
   std::string title;
@@ -83,6 +84,9 @@ std::string usage_line(const CLI::App& app, const std::string& name) {
 
 std::vector<HelpSection> help_sections(const CLI::App& app, const std::vector<HelpGroup>& groups) {
   std::vector<HelpSection> sections;
+  for (const CLI::App* command : app.get_subcommands({})) {
+    add_help_row(sections, help_title(command->get_group()), command->get_name(), command->get_description());
+  }
   for (const CLI::Option* option : app.get_options()) {
     if (!option->get_positional() || option->get_group().empty()) continue;
     add_help_row(sections, "Positionals", option->get_name(true, false) + option_details(*option),
@@ -105,23 +109,31 @@ std::vector<HelpSection> help_sections(const CLI::App& app, const std::vector<He
     add_help_row(sections, help_title(option->get_group()),
                  option->get_name(false, true) + option_details(*option), option->get_description());
   }
-  for (const CLI::App* command : app.get_subcommands({})) {
-    add_help_row(sections, help_title(command->get_group()), command->get_name(), command->get_description());
-  }
   return sections;
 }
 
 }  // namespace
 
 void use_help_layout(CLI::App& app, const std::string& opening, const std::vector<HelpGroup>& groups) {
-  app.formatter_fn([opening, groups](const CLI::App* command, const std::string& name, CLI::AppFormatMode) {
-    std::string text = command->get_description().empty() ? "" : command->get_description() + "\n";
-    text += usage_line(*command, name) + opening;
-    for (const HelpSection& section : help_sections(*command, groups))
-      text += "\n" + section.title + ":\n" + section.rows;
-    if (!command->get_footer().empty()) text += "\n" + command->get_footer() + "\n";
-    return text;
-  });
+  app.formatter_fn(
+      [opening, groups](const CLI::App* command, const std::string& name, CLI::AppFormatMode mode) {
+        const bool is_short = mode == kShortHelp && !opening.empty();
+        std::string text = command->get_description().empty() ? "" : command->get_description() + "\n";
+        text += usage_line(*command, name) + opening;
+        for (const HelpSection& section : help_sections(*command, groups)) {
+          if (is_short && !groups.empty() && section.title != groups.front().title) continue;
+          text += "\n" + section.title + ":\n" + section.rows;
+        }
+        if (is_short)
+          return text + "\n" + name +
+                 (groups.empty()
+                      ? " help COMMAND describes a command, and --help adds the terms and exit statuses.\n"
+                      : " --help lists all options.\n");
+        if (!command->get_footer().empty()) text += "\n" + command->get_footer() + "\n";
+        return text;
+      });
 }
+
+std::string short_help(const CLI::App& app) { return app.help("", kShortHelp); }
 
 }  // namespace ackboard

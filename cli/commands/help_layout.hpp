@@ -18,4 +18,8 @@ struct HelpGroup {
 void use_help_layout(CLI::App& app, const std::string& opening = "",
                      const std::vector<HelpGroup>& groups = {});
 
+// The help for -h of the command that was parsed. A command with an opening shows only that, its subcommands
+// and its first group of options, so that the help fits a screen.
+std::string short_help(const CLI::App& app);
+
 }  // namespace ackboard

@@ -19,13 +19,15 @@ constexpr const char* kRunFooter =
     "with \"expect\": \"fail\" is expected to fail, and counts as a failure only if it does not.\n\n"
     "A variant is inconclusive if it violates no goal but was not really tested: for\n"
     "example, one of its faults was never triggered, or it has no goals.\n\n"
-    "A fix is suggested only if a simulation with that change confirms it.\n\n"
-    "For a folder, each file gets one line, followed by its failures. Notes on standard\n"
-    "error point out likely mistakes, and do not change the exit status. --quiet hides\n"
-    "notes and passes, but does not affect --format json.\n\n"
+    "A fix is suggested only if this run passes with the change.\n\n"
+    "With a switch set to both, off and on stand side by side, and on decides the status.\n\n"
+    "For a folder, each file gets one line and its failures, and a table has every variant.\n"
+    "Notes on standard error point out likely mistakes, and do not change the exit status.\n"
+    "--quiet hides notes and passes, but does not affect --format json.\n\n"
     "Exit status: 0 PASS, 1 FAIL, 3 INCONCLUSIVE. See ackboard --help for the others.\n\n"
     "Examples:\n"
     "  ackboard run scenarios/mini-board.json\n"
+    "  ackboard run scenarios/mini-board.json --id-check both\n"
     "  ackboard run scenarios/mini-board.json --variant id-check --format json\n"
     "  ackboard run scenarios/mini-board.json --set board.payments.prefetch=1\n"
     "  ackboard run scenarios --report junit=ackboard.xml --report github=-\n"
@@ -62,7 +64,7 @@ void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gat
       std::make_shared<const FileRun>(FileRun{file, run_with_progress(*file.scenario, options, console)});
   const ScenarioResult& result = run->result;
   const ExitStatus status = interrupted() ? ExitStatus::interrupted : status_of(result);
-  FileFindings findings{.file = file.file, .name = file.name};
+  FileFindings findings{.file = file.file, .name = file.name, .run = run};
   if (gate.wants_report())
     findings =
         findings_of(run, arguments.read, arguments.search_follows ? kLimitOfRunBeforeSearch : kLimitOfRun);
@@ -75,7 +77,8 @@ void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gat
   if (!arguments.quiet)
     console.error << notes_text(file.name, run_notes(*file.scenario, result), console.error_style);
   // The player reads the file as it is.
-  if (arguments.is_text() && arguments.read.set.empty() && !arguments.read.seed)
+  if (arguments.is_text() && arguments.read.set.empty() && !arguments.read.seed &&
+      arguments.read.switches.is_empty())
     console.out << player_hint(file.file, result, arguments.player_url);
 }
 
@@ -98,6 +101,7 @@ CommandAction declare_run(CLI::App& app) {
   const auto arguments = std::make_shared<RunArguments>();
   add_files(app, arguments->files);
   add_read_options(app, arguments->read, "Run only this variant (repeatable)");
+  add_switch_options(app, arguments->read.switches);
   add_format(app, arguments->format, {Format::text, Format::json});
   add_gate_options(app, *arguments);
   app.add_flag("--search-follows", arguments->search_follows, "Do not say in the reports that no search ran");

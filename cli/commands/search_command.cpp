@@ -60,7 +60,7 @@ void add_search_options(CLI::App& app, SearchPolicy& settings) {
 constexpr const char* kSearchFooter =
     "Injects each fault at each point where it can occur, then each pair of faults, and\n"
     "reports the smallest set that violates a goal: the counterexample. The set of faults\n"
-    "in one run is a fault schedule. A fix is suggested only if a simulation confirms it.\n"
+    "in one run is a fault schedule. A fix is suggested only if the search passes with it.\n"
     "The search also tries races. A pass gives its margins: how long each fault may last.\n\n"
     "On long traffic it searches the first jobs in depth and chosen jobs of the rest, in a\n"
     "counted amount of work. --shard and --max-schedules imply --all-jobs.\n\n"
@@ -152,6 +152,7 @@ CommandAction declare_search(CLI::App& app) {
   add_search_options(app, command->settings);
   add_threads_option(app, command->threads);
   add_read_options(app, command->read, "Search only this variant (repeatable)");
+  add_switch_options(app, command->read.switches);
   add_format(app, command->format, {Format::text, Format::json});
   app.add_flag("--verbose", command->is_verbose,
                "Print every counterexample and margin, the table of faults and all limits");

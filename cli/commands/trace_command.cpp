@@ -17,6 +17,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
+#include "report/text/comparison.hpp"
 #include "report/trace/trace_formats.hpp"
 
 namespace ackboard {
@@ -200,10 +201,25 @@ std::string consequence_text(const ComparedRun& in, const ComparedRun& other, st
   return {};
 }
 
+// One position of a switch is compared with the board as it is written.
+ReadOptions options_to_compare(ReadOptions read) {
+  const auto& choices = read.switches.choices;
+  read.switches.keeps_original =
+      read.variants.size() < 2 && std::count(choices.begin(), choices.end(), SwitchChoice::both) == 0;
+  return read;
+}
+
 ExitStatus compare_variants(const CompareArguments& arguments, Console& console) {
-  const ScenarioFile file = read_scenario_file(arguments.file, arguments.read, console);
+  const ScenarioFile file = read_scenario_file(arguments.file, options_to_compare(arguments.read), console);
   if (!file.scenario) return report_problems(file, file.problems, Format::text, console);
-  const std::vector<Variant>& variants = file.scenario->variants;
+  const bool has_switches = !arguments.read.switches.is_empty();
+  std::vector<Variant> variants = file.scenario->variants;
+  // Of the four positions of two switches, all off is compared with all on.
+  if (has_switches && arguments.read.variants.size() < 2) variants = {variants.front(), variants.back()};
+  if (has_switches && variants.size() > 2)
+    return report_bad_input(
+        "compare needs two boards; give one --variant with `both`, or two with `on` or `off`", "",
+        Format::text, console);
   const bool chosen = variants.size() == 2 || (arguments.read.variants.empty() && variants.size() > 2);
   if (!chosen)
     return report_bad_input("compare needs exactly two variants; give --variant twice", "", Format::text,
@@ -214,6 +230,9 @@ ExitStatus compare_variants(const CompareArguments& arguments, Console& console)
   }
   const ComparedRun left(variants[0], file.scenario->seed), right(variants[1], file.scenario->seed);
   const std::size_t columns = console.out_style.columns;
+  if (has_switches)
+    console.out << comparison_text(comparison_of(run_scenario(*file.scenario, {}, {})), console.out_style)
+                << "\n";
   console.out << inked(console.out_style, Ink::bold,
                        printable(variants[0].name) + " and " + printable(variants[1].name))
               << "\n"
@@ -237,7 +256,12 @@ CommandAction declare_compare(CLI::App& app) {
   const auto arguments = std::make_shared<CompareArguments>();
   app.add_option("FILE", arguments->file, "Scenario file; - is standard input")->required()->type_name("");
   add_read_options(app, arguments->read, "Compare this variant; give it twice (default: the first two)");
-  app.footer("Example:\n  ackboard compare scenarios/mini-board.json");
+  add_switch_options(app, arguments->read.switches);
+  app.footer(
+      "A switch set to both compares off with on. Set to on or off, it compares the board as it\nis written "
+      "with the switched one.\n\n"
+      "Examples:\n  ackboard compare scenarios/mini-board.json\n"
+      "  ackboard compare scenarios/mini-board.json --id-check both");
   return [arguments](Console& console) { return compare_variants(*arguments, console); };
 }
 

@@ -9,14 +9,9 @@
 #include <string_view>
 
 #include "io/document/document.hpp"
+#include "io/switches/switch_request.hpp"
 
 namespace ackboard {
-
-enum class Switch : std::uint8_t {
-  id_check,  // payments are recorded, in one transaction with what is done for them
-  call_key,  // calls pass the payment's id, so that whoever is called knows a repeat
-};
-inline constexpr std::array kSwitches{Switch::id_check, Switch::call_key};
 
 struct SwitchWords {
   std::string_view name;

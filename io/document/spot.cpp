@@ -113,7 +113,10 @@ void Spot::complain_unknown(const Member& member, std::span<const std::string_vi
   std::string expected = hint(nearest, right);
   const bool is_part = path.starts_with("board.") && std::count(path.begin(), path.end(), '.') == 1;
   if (is_part || path.ends_with("goals") || path.ends_with("expect")) {
-    for (const UsualKey& key : kUsualKeys) expected = with_usual_key(std::move(expected), key, '"');
+    for (const UsualKey& key : kUsualKeys) {
+      if (std::find(right.begin(), right.end(), key.usual) == right.end())
+        expected = with_usual_key(std::move(expected), key, '"');
+    }
     nearest = nearest_term(member.name, right);
   }
   std::string sentence = "The name " + in_quotes(member.name) + " is unknown here" + expected;

@@ -6,6 +6,7 @@
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/edit/text_edit.hpp"
+#include "io/scenario/preset_calls.hpp"
 #include "io/scenario/standard_words.hpp"
 
 namespace ackboard {
@@ -73,6 +74,17 @@ void change_in_place(const Node& before, Node& after, const std::string& variant
   object_at(object_at(after, "variants"), variant) = std::move(patch);
 }
 
+// A repair may turn a preset into a list of steps, in which a fault must name the `call` itself.
+void name_preset_calls(Node& patch, const Node& base, const Node& document) {
+  for (const char* list : {"faults", "more_faults"}) {
+    Node stated = empty_node(Node::Kind::object);
+    set_member(stated, "faults", node_at(patch.find(list) != nullptr ? patch : base, list));
+    standardize_words(stated);
+    Node faults = faults_at_preset_calls(document, node_at(stated, "faults"));
+    if (!is_same_value(faults, node_at(stated, "faults"))) set_member(patch, list, std::move(faults));
+  }
+}
+
 Scenario only_variant(const std::string& text, const std::string& name) {
   ReadResult read = read_scenario(text, {.variants = {name}});
   if (!read.scenario)
@@ -99,6 +111,7 @@ std::string repaired_file(const std::string& text, const Variant& repaired, std:
   Node after = before;
   if (seed != scenario.seed) object_at(after, "seed") = value_from_text(std::to_string(seed));
   Node& patch = scenario.states_variants ? *after.find("variants")->find(repaired.name) : after;
+  name_preset_calls(patch, before, filed.document);
   record_difference(patch, scenario.states_variants ? &before : nullptr, filed.document, wanted);
   if (filed.expect_miss && passes_run) set_member(patch, "expect", {});
   if (scenario.states_variants) change_in_place(before, after, repaired.name);

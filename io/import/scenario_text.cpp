@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "io/import/imported_queue.hpp"
+#include "io/scenario/scenario.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/text/usual_terms.hpp"
@@ -94,8 +95,7 @@ std::string scenario_text(const std::string& file, const ImportedQueue& queue) {
   }
   const Row traffic{"jobs", std::to_string(std::max(jobs, kFewestImportedJobs)),
                     "Ackboard's choice: one burst that fills a batch. Set your own traffic."};
-  return comment_lines("",
-                       "Imported from " + file + ": " + queue.resource.id + " and its Lambda consumers.") +
+  return comment_lines("", kSignOfImport + file + ": " + queue.resource.id + " and its Lambda consumers.") +
          "// Replace each \"open\" with its real value. Until then, every result is inconclusive.\n"
          "// Keep the names of the queue and the functions: `ackboard import --check` finds them by name.\n" +
          comment_list("Warnings at the time of the import:", findings_of(queue)) +

@@ -8,9 +8,12 @@
 #include "io/document/error_limit.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/outcome_reader.hpp"
+#include "io/scenario/preset_calls.hpp"
 #include "io/scenario/problem_origins.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/param.hpp"
 #include "sim/parts/consumer.hpp"
@@ -29,6 +32,34 @@ std::vector<std::string_view> right_names(std::span<const ParamSpec> specs, std:
   if (!other.empty()) names.push_back(other);
   for (const ParamSpec& spec : specs) names.push_back(spec.name);
   return names;
+}
+
+// The places that have a parameter of this name, or one that a product calls so: "the worker", "a link".
+std::vector<std::string> owners_of_param(const std::string& name) {
+  const auto has_it = [&name](std::span<const ParamSpec> specs) {
+    return find_spec(specs, name) != nullptr ||
+           find_spec(specs, stored_key(name, KeyScope::worker)) != nullptr ||
+           std::any_of(their_words().begin(), their_words().end(), [&](const TheirWord& word) {
+             return word.theirs == name && find_spec(specs, word.ours) != nullptr;
+           });
+  };
+  std::vector<std::string> owners;
+  for (const PartKind* kind : part_kinds()) {
+    // A provider has the worker's parameters only because it can host a handler.
+    if (kind->can_be_called && has_it(find_part_kind("worker")->params())) continue;
+    if (has_it(kind->params())) owners.push_back("the " + std::string(usual_name(kind->name)));
+  }
+  if (has_it(link_params())) owners.emplace_back("a link");
+  return owners;
+}
+
+void complain_unknown_param(const Spot& object, const Member& member,
+                            std::span<const std::string_view> right) {
+  const std::vector<std::string> owners = owners_of_param(member.name);
+  if (owners.empty() || object.path.starts_with("faults") || !nearest_term(member.name, right).empty())
+    return object.complain_unknown(member, right);
+  object.complain_name(member, "The name " + in_quotes(member.name) + " is unknown here; it belongs to " +
+                                   alternatives(owners) + '.');
 }
 
 }  // namespace
@@ -60,7 +91,7 @@ void read_params(const Spot& object, std::span<const ParamSpec> specs, std::any&
   for (const Member& member : object.node.members) {
     if (has_too_many_errors(object.problems)) break;
     if (find_spec(specs, member.name) == nullptr && member.name != other)
-      object.complain_unknown(member, right_names(specs, other));
+      complain_unknown_param(object, member, right_names(specs, other));
   }
   read_those(true);
   read_those(false);
@@ -253,6 +284,8 @@ class DraftReader {
     PartDraft part{name, kind, kind->defaults()};
     const Node stated = without_open_values(spot.node, *kind);
     read_params({stated, spot.path, spot.problems}, kind->params(), part.params, kKindMember, known_);
+    if (auto* consumer = std::any_cast<ConsumerParams>(&part.params))
+      consumer->handler = with_preset_call(document_.node, name, std::move(consumer->handler));
     draft_.parts.push_back(std::move(part));
   }
 

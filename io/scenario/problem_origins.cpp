@@ -9,6 +9,7 @@
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/preset_calls.hpp"
 #include "io/scenario/standard_words.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/text/nearest.hpp"
@@ -303,8 +304,8 @@ Node changed(const Node& base, const Node& patch, std::span<const Setting> setti
     WrittenKeys().standardize(document, problems);
   }
   add_more_faults(document);
-  if (settings.empty()) return document;
-  standardize_words(document);
+  if (!settings.empty()) standardize_words(document);
+  move_faults_to_preset_calls(document);
   return document;
 }
 

@@ -8,13 +8,16 @@
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/open_values.hpp"
+#include "io/scenario/preset_calls.hpp"
 #include "io/scenario/problem_origins.hpp"
 #include "io/scenario/scenario_notes.hpp"
 #include "io/scenario/search_settings.hpp"
 #include "io/scenario/standard_words.hpp"
 #include "io/scenario/variants.hpp"
+#include "io/switches/switched_variants.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/shell_words.hpp"
 #include "io/values/goal_text.hpp"
 
 namespace ackboard {
@@ -49,7 +52,7 @@ class ScenarioReader {
     document.refuse_others(scenario_members());
     ScenarioHead head = read_head(document);
     head.seed = chosen_seed(head.seed, of_file);
-    const std::vector<VariantPatch> patches = read_variant_patches(document, head.name);
+    std::vector<VariantPatch> patches = read_variant_patches(document, head.name);
     const std::optional<Spot> level = document.find(kLevelMember);
     if (level && options_.read_level) options_.read_level(document, *level);
     check_chosen_variants(patches, of_file);
@@ -57,11 +60,12 @@ class ScenarioReader {
     problems_.add(std::move(of_file));
     const Node* variants = root_.find(kVariants);
     notes_.add_labels(variants, patches);
+    if (switches_base_board() && states_variants()) patches.push_back(base_patch(head.name));
     Scenario scenario{std::move(head.name),
                       std::move(head.summary),
                       head.seed,
-                      read_variants(patches),
-                      variants != nullptr && !variants->members.empty(),
+                      with_switches(read_variants(patches)),
+                      states_variants(),
                       {},
                       level.has_value(),
                       std::move(head.show)};
@@ -159,9 +163,32 @@ class ScenarioReader {
     }
   }
 
-  [[nodiscard]] bool is_chosen(const std::string& variant) const {
+  [[nodiscard]] bool states_variants() const {
+    const Node* variants = root_.find(kVariants);
+    return variants != nullptr && !variants->members.empty();
+  }
+
+  [[nodiscard]] bool switches_base_board() const {
+    return !options_.switches.is_empty() && options_.variants.empty();
+  }
+
+  [[nodiscard]] bool is_chosen(const VariantPatch& patch, const std::vector<VariantPatch>& all) const {
+    if (switches_base_board()) return &patch == &all.back();
     const std::vector<std::string>& chosen = options_.variants;
-    return chosen.empty() || std::find(chosen.begin(), chosen.end(), variant) != chosen.end();
+    return chosen.empty() || std::find(chosen.begin(), chosen.end(), patch.name) != chosen.end();
+  }
+
+  std::vector<Variant> with_switches(std::vector<Variant> chosen) {
+    if (options_.switches.is_empty()) return chosen;
+    std::vector<Variant> all;
+    for (const Variant& variant : chosen) {
+      SwitchedVariants made = switched_variants(variant, !switches_base_board(), options_.switches);
+      if (made.problems.empty() && !has_open_values(variant)) notes_.add(made.variants.back());
+      for (Problem& note : made.notes) notes_.add(std::move(note));
+      problems_.add(std::move(made.problems));
+      for (Variant& each : made.variants) all.push_back(std::move(each));
+    }
+    return all;
   }
 
   // Judges all, and keeps those that were asked for. Where very much is wrong it is the same in most
@@ -183,7 +210,7 @@ class ScenarioReader {
       std::vector<Problem> problems;
       notes_.add_removals(base, patch);
       const std::span<const Setting> settings =
-          is_chosen(patch.name) ? std::span<const Setting>(of_variants) : std::span<const Setting>();
+          is_chosen(patch, patches) ? std::span<const Setting>(of_variants) : std::span<const Setting>();
       notes_.add_overridden(patch, settings);
       Node document = changed(base, patch.changes, settings, problems);
       std::optional<Variant> variant = read_variant(patch, Spot{document, {}, problems}, &lists_);
@@ -193,6 +220,11 @@ class ScenarioReader {
       problems_.add_of_variant(patch.name, std::move(problems));
       if (!variant) continue;
       variant->document = std::move(document);
+      if (!settings.empty() && states_variants()) {
+        std::vector<Problem> none;
+        variant->label =
+            label_after_settings(*variant, changed(base, patch.changes, {}, none), patch.changes);
+      }
       variant->doubts = doubts_of(base, *variant, settings);
       const Node* of_file = base.find("faults");
       variant->replaces_faults =
@@ -204,7 +236,7 @@ class ScenarioReader {
       (has_choice ? has_choice_of_outcomes : lacks_choice_of_outcomes) = true;
       has_recovery = has_recovery || expects_recovery(*variant);
       suspend_if_open(*variant);
-      if (is_chosen(patch.name)) variants.push_back(std::move(*variant));
+      if (is_chosen(patch, patches)) variants.push_back(std::move(*variant));
     }
     // Several outcomes bring failing calls, which a variant must not escape by dropping an outcome.
     has_recovery = has_recovery || (has_choice_of_outcomes && lacks_choice_of_outcomes);
@@ -301,6 +333,7 @@ class ScenarioReader {
       doubts.push_back("every value meets its goal on " + in_quotes(goal.measure->name) +
                        "; write \"any\" if you intend that");
     }
+    for (std::string& doubt : doubts_about_presets(variant.document)) doubts.push_back(std::move(doubt));
     return doubts;
   }
 
@@ -313,6 +346,10 @@ class ScenarioReader {
 };
 
 }  // namespace
+
+std::string selection_of(const VariantHead& variant) {
+  return variant.switch_arguments.empty() ? variant_words(variant.name) : variant.switch_arguments;
+}
 
 bool expects_recovery(const Variant& variant) {
   const std::vector<Part>& parts = variant.board.parts;

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "io/document/document.hpp"
+#include "io/switches/switch_request.hpp"
 #include "sim/assumptions.hpp"
 #include "sim/board.hpp"
 #include "sim/goals.hpp"
@@ -23,6 +24,8 @@ namespace ackboard {
 struct Spot;
 
 inline constexpr std::string_view kLevelMember = "level";
+// How the summary of a scenario from `ackboard import` begins.
+inline constexpr const char* kSignOfImport = "Imported from ";
 
 // What a variant says of itself.
 struct VariantHead {
@@ -30,8 +33,15 @@ struct VariantHead {
   std::string label;         // for people; the variant's name if the file gives none
   bool expect_miss = false;  // it is there to fail: "expect": "miss"
   std::vector<const MeasureKind*>
-      expected_misses{};  // of {"miss": ["duplicates"]}: these at least; empty: any
+      expected_misses{};           // of {"miss": ["duplicates"]}: these at least; empty: any
+  std::string switch_arguments{};  // " --id-check on" selects it again; empty for a variant of the file
+  bool is_for_comparison = false;  // it has a `both` switch off, so its result does not decide the status
+
+  [[nodiscard]] bool may_fail() const { return expect_miss || is_for_comparison; }
 };
+
+// The arguments with which a command runs only this variant: " --variant NAME".
+std::string selection_of(const VariantHead& variant);
 
 // A named change to the rest of the file, already applied.
 struct Variant : VariantHead {
@@ -76,6 +86,8 @@ struct ReadOptions {
   std::vector<std::string> variants{};  // by name; empty: all
   // Reads and validates the member "level", if the file has one. Without it, that member is ignored.
   std::function<void(const Spot& document, const Spot& level)> read_level{};
+  // Applied after `set`, to each of `variants`, or else to the file's base board.
+  SwitchRequest switches{};
 };
 
 struct ReadResult {

@@ -206,6 +206,7 @@ void NoteCollector::add(const Variant& variant) {
       const Member& member = parts->members[at];
       const PartKind& kind = *board.parts[at].kind;
       add_params(board, at, kind.params(), member.value, "board." + member.name, kind.lacks);
+      if (board.parts[at].role == Role::called) add_called_part(variant, board.parts[at], member);
       const Node* const handler = member.value.find("handler");
       if (const std::string doubt = doubt_about_effects(board, board.parts[at]);
           handler != nullptr && !doubt.empty())
@@ -229,6 +230,25 @@ void NoteCollector::add(const Variant& variant) {
   if (const Node* outcomes = variant.document.find("outcomes"))
     add_value(*outcomes, "outcomes", doubt_about_outcomes(board));
   add_goals(variant);
+}
+
+// No goal counts a call that is missing from the handler, so another variant that makes it is no excuse.
+void NoteCollector::add_called_part(const Variant& variant, const Part& part, const Member& stated) {
+  const Board& board = variant.board;
+  const bool is_called = std::any_of(part.links.begin(), part.links.end(), [&board](LinkId link) {
+    const std::vector<BoardStep>& steps = board.parts[index(board.links[index(link)].client)].steps;
+    return std::any_of(steps.begin(), steps.end(), [link](const BoardStep& step) {
+      return step.link == link && asks_service(step.role);
+    });
+  });
+  const std::string
+      path = "board." + stated.name,
+      why = is_called
+                ? ""
+                : R"(is never called, so the result says nothing about it; add a "call" step to the handler)";
+  add_value(stated.value, path, why);
+  if (!is_called)
+    notes_.push_back({stated.value.place, path, why + " (in variant " + in_quotes(variant.name) + ")", {}});
 }
 
 void NoteCollector::add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,

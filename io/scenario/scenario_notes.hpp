@@ -17,6 +17,7 @@ namespace ackboard {
 class NoteCollector {
  public:
   void add(const Variant& variant);
+  void add(Problem note) { notes_.push_back(std::move(note)); }
   // Labels that two variants share. `variants`: the member of the file; null if it has none.
   void add_labels(const Node* variants, const std::vector<VariantPatch>& patches);
 
@@ -39,6 +40,7 @@ class NoteCollector {
   void add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,
                   const Node& object, const std::string& path, decltype(PartKind::lacks) lacks = nullptr);
   void add_goals(const Variant& variant);
+  void add_called_part(const Variant& variant, const Part& part, const Member& stated);
 
   std::map<std::pair<Place, std::string>, std::string> values_;  // why each is pointless; empty: it is not
   std::vector<Problem> notes_;

@@ -158,15 +158,15 @@ VariantPatch read_patch(const std::string& name, const Spot& variant) {
   return patch;
 }
 
-VariantPatch unchanged(const std::string& label) {
+}  // namespace
+
+VariantPatch base_patch(const std::string& label) {
   VariantPatch patch;
   patch.name = "default";
   patch.label = label;
   patch.changes.kind = Node::Kind::object;
   return patch;
 }
-
-}  // namespace
 
 void read_expectation(const Spot& owner, VariantHead& head) {
   static constexpr std::string_view kExpectations[] = {"pass", "fail", "meet", "miss"};
@@ -196,7 +196,7 @@ void read_expectation(const Spot& owner, VariantHead& head) {
 
 std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::string& scenario_name) {
   const std::optional<Spot> variants = document.find("variants");
-  if (!variants) return {unchanged(scenario_name)};
+  if (!variants) return {base_patch(scenario_name)};
   std::vector<VariantPatch> patches;
   if (!variants->expect(Node::Kind::object, "an object of variants")) return patches;
   if (variants->node.members.size() > kMostVariants) {
@@ -214,7 +214,7 @@ std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::
     if (!variant.expect(Node::Kind::object, "an object with what the variant changes")) continue;
     patches.push_back(read_patch(member.name, variant));
   }
-  if (variants->node.members.empty()) patches.push_back(unchanged(scenario_name));
+  if (variants->node.members.empty()) patches.push_back(base_patch(scenario_name));
   return patches;
 }
 

@@ -34,6 +34,9 @@ struct VariantPatch : VariantHead {
   Node changes;  // a merge patch of the members that a variant may change, and "more_faults"
 };
 
+// The variant "default", which changes nothing.
+VariantPatch base_patch(const std::string& label);
+
 // Reads the member "expect" of `owner`, if it has one: "meet", "miss", or {"miss": "duplicates"}.
 void read_expectation(const Spot& owner, VariantHead& head);
 

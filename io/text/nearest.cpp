@@ -156,6 +156,33 @@ constexpr TheirWord kTheirWords[] = {
     {"http_request", "call"},
     {"charge", "call"},
     {"begin_transaction", "begin"},
+    {"insert", "effect"},
+    {"update", "effect"},
+    {"upsert", "effect"},
+    {"write", "effect"},
+    {"id_check", "handler"},
+    {"steps", "handler"},
+    {"latency", "handling_time"},
+    {"delay", "handling_time"},
+    {"duration", "handling_time"},
+    {"processing_time", "handling_time"},
+    {"response_time", "handling_time"},
+    {"service_time", "handling_time"},
+    {"latency", "rtt"},
+    {"delay", "rtt"},
+    {"round_trip", "rtt"},
+    {"rate", "arrivals"},
+    {"arrival_rate", "arrivals"},
+    {"rps", "arrivals"},
+    {"throughput", "arrivals"},
+    {"count", "jobs"},
+    {"messages", "jobs"},
+    {"payments", "jobs"},
+    {"price", "monthly_cost"},
+    {"budget", "monthly_cost"},
+    {"time", "completion_time"},
+    {"duration", "completion_time"},
+    {"deadline", "completion_time"},
 };
 
 // Its name here, if it is a candidate. `is_known`: it is a word of theirs, so its spelling says nothing.
@@ -168,6 +195,18 @@ std::string_view translated(const std::string& name, std::span<const std::string
     if (found != candidates.end()) return *found;
   }
   return {};
+}
+
+// "cost" means "monthly_cost", unless another name ends in that word too.
+std::string_view only_name_ending_in(std::string_view word, std::span<const std::string_view> candidates) {
+  const std::string ending = "_" + lower_case(word);
+  std::string_view found;
+  for (const std::string_view candidate : candidates) {
+    if (word.size() <= kShortestPrefix || !candidate.ends_with(ending) || candidate == found) continue;
+    if (!found.empty()) return {};
+    found = candidate;
+  }
+  return found;
 }
 
 }  // namespace
@@ -194,7 +233,7 @@ std::string nearest_name(std::string_view wrong, std::span<const std::string_vie
       continue;
     if (cost(name, simplified(key.usual)) < std::min(least, kPrefixCost)) return std::string(key.usual);
   }
-  return std::string(nearest);
+  return std::string(nearest.empty() && !is_known ? only_name_ending_in(wrong, candidates) : nearest);
 }
 
 std::string nearest_term(std::string_view wrong, std::span<const std::string_view> stored) {

@@ -23,12 +23,12 @@ std::string variant_words(const std::string& name) {
   return (name.starts_with('-') ? " --variant=" : " --variant ") + shell_word(name);
 }
 
-std::string replay_command(const std::string& file, const std::string& variant, std::uint64_t seed,
+std::string replay_command(const std::string& file, const std::string& selection, std::uint64_t seed,
                            const std::vector<std::pair<std::string, std::string>>& set,
                            std::string_view subcommand) {
   if (file == "-") return {};
-  std::string command = "ackboard " + std::string(subcommand) + " " + file_word(file) +
-                        variant_words(variant) + " --seed " + std::to_string(seed);
+  std::string command = "ackboard " + std::string(subcommand) + " " + file_word(file) + selection +
+                        " --seed " + std::to_string(seed);
   for (const auto& [path, value] : set) command += " --set " + shell_word(path + "=" + value);
   return printable(command) == command ? command : std::string();
 }

@@ -20,8 +20,8 @@ std::string file_word(const std::string& file);
 std::string variant_words(const std::string& name);
 
 // "ackboard run FILE --variant NAME --seed 1 --set PATH=VALUE". Empty where the file was standard input, or a
-// name cannot be shown as it is.
-std::string replay_command(const std::string& file, const std::string& variant, std::uint64_t seed,
+// name cannot be shown as it is. `selection` has the arguments that choose the variant.
+std::string replay_command(const std::string& file, const std::string& selection, std::uint64_t seed,
                            const std::vector<std::pair<std::string, std::string>>& set,
                            std::string_view subcommand = "run");
 

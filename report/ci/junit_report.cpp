@@ -43,10 +43,12 @@ std::string attribute(std::string_view name, std::string_view value) {
 
 std::string case_text(const Check& check, std::string_view suite) {
   const std::string head = "    <testcase" + attribute("classname", suite) + attribute("name", check.name);
-  if (check.passes()) return head + "/>\n";
+  const std::string value =
+      check.value.empty() ? "" : "      <system-out>" + xml_text(check.value) + "</system-out>\n";
+  if (check.passes()) return head + (value.empty() ? "/>\n" : ">\n" + value + "    </testcase>\n");
   const std::string element = check.is_unjudged() ? "error" : "failure";
   return head + ">\n      <" + element + attribute("type", check.name) + attribute("message", check.message) +
-         ">" + xml_text(details_of(check)) + "</" + element + ">\n    </testcase>\n";
+         ">" + xml_text(details_of(check)) + "</" + element + ">\n" + value + "    </testcase>\n";
 }
 
 struct Totals {

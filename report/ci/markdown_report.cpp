@@ -8,6 +8,7 @@
 #include "io/text/unit_text.hpp"
 #include "report/ci/ci_reports.hpp"
 #include "report/ci/failure_diagrams.hpp"
+#include "report/ci/overview.hpp"
 #include "report/ci/summary.hpp"
 #include "report/text/comparison.hpp"
 #include "report/trace/mermaid_sequence.hpp"
@@ -84,7 +85,7 @@ std::string cell_markdown(const ComparisonCell& cell, const VariantResult& varia
   const std::string value = name_markdown(cell.value);
   const std::string goal = cell.goal.empty() ? "" : " (goal: " + name_markdown(cell.goal) + ")";
   if (cell.verdict != "fail") return value + (cell.verdict.empty() ? "" : " pass") + goal;
-  return (variant.expect_miss ? value + " expected" : "❌ **" + value + "** fail") + goal;
+  return (variant.may_fail() ? value + " expected" : "❌ **" + value + "** fail") + goal;
 }
 
 // Of a file with many variants, the table has the first few that failed.
@@ -110,6 +111,36 @@ std::string table_of(const FileFindings& file) {
     text += table_row(cells);
   }
   return text;
+}
+
+std::string overview_row_markdown(const OverviewRow& row) {
+  std::string verdict = row.ink == Ink::red ? "❌ **" + row.verdict + "**" : row.verdict;
+  if (!row.other_violations.empty()) verdict += ": " + name_markdown(row.other_violations);
+  std::vector<std::string> cells{name_markdown(row.file->name), name_markdown(row.variant), verdict};
+  for (const ComparisonCell& cell : row.cells) {
+    const std::string value = name_markdown(cell.value);
+    cells.push_back((cell.verdict == "fail" ? "**" + value + "** fail" : value) +
+                    (cell.goal.empty() ? "" : " (goal: " + name_markdown(cell.goal) + ")"));
+  }
+  return table_row(cells);
+}
+
+// The rows that need attention get their room first.
+std::string overview_section(const Findings& report, std::size_t bytes) {
+  constexpr std::size_t kBytesOfFrame = 300;
+  if (!report.has_overview || bytes < kBytesOfFrame) return {};
+  const std::vector<OverviewRow> rows = overview_of(report);
+  Allowance allowance(bytes - kBytesOfFrame);
+  std::vector<std::string> lines(rows.size()), head{"File", "Variant", "Verdict"};
+  for (const bool is_urgent : {true, false}) {
+    for (std::size_t at = 0; at < rows.size(); ++at) {
+      if ((rows[at].ink == Ink::red) == is_urgent)
+        lines[at] = allowance.take(overview_row_markdown(rows[at]));
+    }
+  }
+  for (const MeasureKind* measure : overview_measures()) head.emplace_back(measure->label);
+  return "\n" + table_row(head) + table_row(std::vector<std::string>(head.size(), "---")) +
+         joined(lines, "") + allowance.omitted_text("row");
 }
 
 std::string failure_markdown(const Failure& failure) {
@@ -273,9 +304,11 @@ std::string markdown_report(const Findings& report) {
                            plain_markdown(report_headline(report)) + "\n";
   const std::string rest =
       baseline_section(report) + tried_section(report) + margins_section(report) + limits_section(report);
-  // The diagrams get only the room that the text leaves.
+  // The table of all files gets the room that the text leaves, and the diagrams get the rest.
   const std::size_t used = head.size() + failures_section(report, 0).size() + rest.size();
-  return head + failures_section(report, kBytesOfComment - std::min(used, kBytesOfComment)) + rest;
+  const std::size_t room = kBytesOfComment - std::min(used, kBytesOfComment);
+  const std::string overview = overview_section(report, room);
+  return head + overview + failures_section(report, room - std::min(overview.size(), room)) + rest;
 }
 
 }  // namespace ackboard

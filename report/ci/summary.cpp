@@ -30,7 +30,8 @@ std::string headline_of_pass(const Findings& report, std::size_t known_failures)
   std::size_t passed = 0, expected = 0, faults = 0;
   for (const FileFindings& file : report.files) {
     for (const Subject& variant : file.subjects) {
-      ++(variant.run != nullptr && variant.run->expect_miss ? expected : passed);
+      if (variant.verdict == Verdict::meets) ++passed;
+      if (variant.verdict == Verdict::misses_as_expected) ++expected;
       if (variant.run == nullptr) continue;
       for (const FaultResult& fault : variant.run->faults) faults += fault.hits;
     }

@@ -8,7 +8,7 @@
 #include "report/ci/summary.hpp"
 #include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
-#include "report/text/problems_text.hpp"
+#include "report/html/overview_html.hpp"
 
 namespace ackboard {
 namespace {
@@ -27,25 +27,27 @@ std::string searched_variants_html(const Findings& report) {
   return html;
 }
 
-// The verdict of the whole run. The page below it illustrates one file, and may show an expected failure.
-std::string verdict_html(const Findings& report, const FileFindings& shown) {
+// The results of all files. The page below them illustrates `shown`, which may be null.
+std::string verdict_html(const Findings& report, const FileFindings* shown) {
   const auto item = [](const std::string& text) { return "<li>" + html_text(text) + "</li>\n"; };
-  std::string html = "<section style=\"margin:2rem 0 0;padding:1rem 1.5rem;border:1px solid\">\n<h2>" +
-                     html_text(report_headline(report)) + "</h2>\n<ul>\n";
-  for (const std::string& lost : report.baseline.lost_checks) html += item("Regression in " + lost + ".");
-  for (const Failure& failure : failures_in(shown)) {
-    html += item(failure.subject + ": " + failure.what);
-    for (const std::string& note : failure.notes) html += item(note);
-  }
-  if (report.is_search()) html += searched_variants_html(report);
+  const auto list = [](const std::string& title, const std::string& items) {
+    return items.empty() ? "" : "<h3>" + title + "</h3>\n<ul>\n" + items + "</ul>\n";
+  };
+  std::string changes, limits;
+  for (const std::string& lost : report.baseline.lost_checks) changes += item("Regression in " + lost + ".");
   if (report.baseline.has_shrunk_margin) {
-    for (const std::string& change : report.baseline.moved) html += item("Changed in " + change + ".");
+    for (const std::string& change : report.baseline.moved) changes += item("Changed in " + change + ".");
   }
-  for (const std::string& limit : report_limits(report)) html += item(limit);
-  if (!shown.run) return html + "</ul>\n</section>\n";
-  return html + "</ul>\n<p>The rest of this page shows " +
-         (report.is_search() ? "the first counterexample of " : "") + html_text(shown.name) +
-         ".</p>\n</section>\n";
+  for (const std::string& limit : report_limits(report)) limits += item(limit);
+  std::string html = "<section class=\"results\">\n<h2>" + html_text(report_headline(report)) + "</h2>\n" +
+                     overview_html(report) + list("Compared with the baseline", changes) +
+                     list("What was tried", report.is_search() ? searched_variants_html(report) : "") +
+                     list("Limits", limits);
+  if (shown != nullptr) {
+    html += std::string("<p>The rest of this page shows ") +
+            (report.is_search() ? "the first counterexample of " : "") + html_text(shown->name) + ".</p>\n";
+  }
+  return html + "</section>\n";
 }
 
 std::string report_diagrams_html(const Findings& report) {
@@ -61,34 +63,40 @@ std::string report_diagrams_html(const Findings& report) {
   return html;
 }
 
-std::string plain_page(const std::string& title, const std::string& body) {
-  return "<!doctype html>\n<meta charset=\"utf-8\">\n<meta name=\"generator\" content=\"" +
-         html_text(kEngine) + "\">\n<title>" + title + "</title>\n" + body;
+std::string plain_page(const std::string& title) {
+  return "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<meta name=\"generator\" "
+         "content=\"" +
+         html_text(kEngine) +
+         "\">\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" +
+         html_text(title) + "</title>\n<style>" + page_style() + "</style>\n<main></main>\n";
 }
 
-// Of a file that could not be run there is nothing to draw, but much to say.
-std::string page_of_problems(const FileFindings& file) {
-  const std::string title = html_text(file.name) + " could not be run";
-  return plain_page(title, "<h1>" + title + "</h1>\n<pre>" +
-                               html_text(problems_text(file.name, file.problems, "", {})) + "</pre>\n");
+// The first failing file that has a complete run, or the first file if all pass. Null if there is nothing to
+// draw.
+const FileFindings* illustrated_file(const Findings& report) {
+  const auto passes = [](const FileFindings& file) { return file.status == ExitStatus::all_met; };
+  const bool all_pass = std::all_of(report.files.begin(), report.files.end(), passes);
+  for (const FileFindings& file : report.files) {
+    if (file.run && file.problems.empty() && (all_pass || !passes(file))) return &file;
+  }
+  return nullptr;
+}
+
+std::string illustrated_page(const Findings& report, const FileRun& run, PageOptions options) {
+  const RunScenario page{*run.file.scenario, run.result, run.file.text};
+  options.diagrams = report_diagrams_html(report);
+  return page_html(page, page, options);
 }
 
 }  // namespace
 
 std::string html_report(const Findings& report, const PageOptions& options) {
   if (report.files.empty()) return {};
-  const auto wrong = std::find_if(report.files.begin(), report.files.end(), [](const FileFindings& file) {
-    return file.status != ExitStatus::all_met;
-  });
-  const FileFindings& shown = wrong != report.files.end() ? *wrong : report.files.front();
-  if (!shown.problems.empty()) return page_of_problems(shown);
-  // A search without a counterexample has nothing to draw.
-  if (!shown.run) return plain_page(html_text(report_headline(report)), verdict_html(report, shown));
-  const RunScenario page{*shown.run->file.scenario, shown.run->result, shown.run->file.text};
   constexpr std::string_view kMain = "<main>";
-  PageOptions with_diagrams = options;
-  with_diagrams.diagrams = report_diagrams_html(report);
-  std::string html = page_html(page, page, with_diagrams);
+  const FileFindings* shown = illustrated_file(report);
+  std::string html =
+      shown != nullptr ? illustrated_page(report, *shown->run, options) : plain_page(report_headline(report));
+  html.insert(html.find("</style>"), overview_style());
   return html.insert(html.find(kMain) + kMain.size(), verdict_html(report, shown));
 }
 

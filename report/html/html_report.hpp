@@ -8,7 +8,7 @@
 
 namespace ackboard {
 
-// The page of `ackboard page --single` for the first file that does not pass, below the verdict of all files.
+// The results and failures of all files, above the page of `ackboard page --single` for the first that fails.
 std::string html_report(const Findings& report, const PageOptions& options);
 
 }  // namespace ackboard

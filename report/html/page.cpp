@@ -412,6 +412,8 @@ std::string jobs_html(const Board& board) {
 
 }  // namespace
 
+std::string page_style() { return std::string(page_file("style")).append(page_file("figure")); }
+
 std::string result_table_html(const ScenarioResult& result) { return table_html(comparison_of(result)); }
 
 std::string page_html(const RunScenario& page, const RunScenario& demo, const PageOptions& options) {
@@ -439,7 +441,7 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"lead", html_text(lead)},
               {"url", html_text(options.url)},
               {"picture", html_text(options.picture)},
-              {"style", std::string(page_file("style")).append(page_file("figure"))},
+              {"style", page_style()},
               {"diagrams", options.diagrams.empty() ? page_diagrams_html(page) : options.diagrams},
               {"playground", options.has_playground ? "playground.html" : ""},
               {"site_header",

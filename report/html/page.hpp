@@ -33,6 +33,9 @@ struct PageOptions {
   bool has_playground = false;  // the playground and the manual are beside the page
 };
 
+// The CSS of a page and of its diagrams.
+std::string page_style();
+
 // The rows of the <table> that compares the variants.
 std::string result_table_html(const ScenarioResult& result);
 

@@ -154,7 +154,7 @@ std::string search_section_html(const Scenario& scenario, const ScenarioResult& 
   for (std::size_t at = 0; at < result.variants.size(); ++at) {
     if (conclusion_of(result.variants[at]) != Conclusion::pass) continue;
     const Variant& variant = scenario.variants[at];
-    std::string command = replay_command(name, variant.name, scenario.seed, read.set, "search");
+    std::string command = replay_command(name, selection_of(variant), scenario.seed, read.set, "search");
     if (command.empty()) command = "ackboard search FILE";
     html += "<div>";
     if (result.variants.size() > 1)

@@ -85,6 +85,7 @@ Json searched_variant_json(const Subject& subject, const SearchOptions& options)
   for (const AllowedOutcome& each : variant.board.outcomes)
     json["outcomes"][each.name]["effects"] = each.effects;
   json["failures"] = failures_json(subject.checks);
+  if (variant.is_for_comparison) json["for_comparison"] = true;
   json["search"] = variant_json(*subject.search, options);
   return json;
 }

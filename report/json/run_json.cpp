@@ -81,6 +81,7 @@ Json variant_json(const VariantResult& variant, const VariantResult& first) {
   for (const OutcomeCount& each : report.outcomes)
     json["outcomes"][each.outcome.name] = {{"effects", each.outcome.effects}, {"jobs", each.jobs}};
   if (!variant.simplification.empty()) json["simplification"] = variant.simplification;
+  if (variant.is_for_comparison) json["for_comparison"] = true;
   if (report.draws > 0) json["draws"] = report.draws;
   if (variant.seeds > 1) json["seeds"] = {{"count", variant.seeds}, {"goals", spreads_json(variant)}};
   if (variant.repeat) json["deterministic"] = verdict_of(variant) != Verdict::differs;

@@ -252,7 +252,9 @@ std::vector<CatalogGroup> catalog() {
                "\"business_id\"}`. When `check` or `record` finds a duplicate, the handler rolls back, "
                "acknowledges and skips its other steps."),
       group_of("handler", "Handlers",
-               "a preset for the \"handler\" of a consumer, in place of a list of steps", handler_presets()),
+               "a preset for the \"handler\" of a consumer, in place of a list of steps; its `effect` is a "
+               "`call` if the worker is linked to a provider or service",
+               handler_presets()),
       group_of("measure", "Measures", "the name of a goal in \"goals\"", measure_kinds(),
                "`duplicates`, `lost_writes` and `effects` can be limited to one effect, as in `duplicates of "
                "charge`. A measure that is undefined in a run fails any goal except `any`."),

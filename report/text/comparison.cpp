@@ -74,7 +74,7 @@ std::string common_goal(const ScenarioResult& scenario, const MeasureKind& measu
 
 Ink ink_of(const VariantResult& variant, bool met) {
   if (met) return Ink::green;
-  return variant.expect_miss ? Ink::yellow : Ink::red;
+  return variant.may_fail() ? Ink::yellow : Ink::red;
 }
 
 ComparisonCell cell_of(const VariantResult& variant, const MeasureKind& measure, const std::string& common) {

@@ -9,6 +9,8 @@
 
 namespace ackboard {
 
+inline constexpr const char* kLimitOfBoth = "With `both`, only the position \"on\" decides the exit status.";
+
 struct ComparisonCell {
   std::string value;     // "10.1 s"
   std::string verdict;   // "pass", "fail"; empty without a goal

@@ -262,10 +262,9 @@ std::string fix_text(const ScenarioFix& fix, const Style& style) {
       add_once(designs, choice.is_at_most_once ? "at-most-once" : "at-least-once");
   }
   if (!fix.written.empty())
-    return text + "\nWrote the " + (has_repair ? "first repair" : "accepted design") +
-           ", with the old comments. If you imported the file, change its template "
-           "too.\nCheck it: ackboard search " +
-           printable(file_word(fix.written)) + "\n";
+    return text + "\nWrote " + printable(fix.written) + "." +
+           (fix.is_imported ? " The scenario was imported, so change its template too." : "") +
+           "\nCheck it: ackboard search " + printable(file_word(fix.written)) + "\n";
   if (!designs.empty()) text += "\nSave a design with --out FILE --accept " + joined(designs, " or ") + ".\n";
   if (fix.was_asked_to_write)
     return has_repair ? text : text + "\nThere is no repair to write, so --out wrote no file.\n";

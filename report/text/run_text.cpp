@@ -101,6 +101,7 @@ void add_unequal_conditions(const ScenarioResult& scenario, std::vector<std::str
 
 std::vector<std::string> limits_of_run(const ScenarioResult& scenario) {
   std::vector<std::string> limits{faults_tried_text(scenario)};
+  if (scenario.variants.front().is_for_comparison) limits.emplace_back(kLimitOfBoth);
   add_unequal_conditions(scenario, limits);
   for (const VariantResult& variant : scenario.variants) {
     if (variant.seeds == 1 && variant.report.draws > 0)

@@ -8,6 +8,7 @@
 #include "io/text/shell_words.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "report/ci/overview.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/search_failure_text.hpp"
 #include "report/text/search_table.hpp"
@@ -126,14 +127,8 @@ std::string variant_findings(const VariantSearch& search, const ScenarioSearch& 
 }
 
 std::string fix_command_text(const VariantSearch& search, const Style& style) {
-  const std::string& name = search.variant->name;
-  const std::string purpose = search.fix && search.fix->is_confirmed
-                                  ? "For its code and for other repairs"
-                                  : "For repairs that pass the whole search";
-  return paragraph(
-      "",
-      printable(purpose + ", run ackboard fix FILE" + (name == "default" ? "" : variant_words(name)) + "."),
-      style.columns);
+  return paragraph("", printable(fix_command_sentence(*search.stated, search.fix.has_value())),
+                   style.columns);
 }
 
 // A command is copied, so it has a line of its own, however long.
@@ -200,9 +195,9 @@ std::string verbose_advice(const Subject& variant, std::vector<std::string>& def
 
 // "1 variant fails, 2 pass."
 std::string variants_sentence(const ScenarioSearch& search) {
-  std::size_t failed = 0, passed = 0;
+  std::size_t failed = 0, expected = 0, passed = 0;
   for (const VariantSearch& each : search.variants) {
-    if (!each.broken.empty()) ++failed;
+    if (!each.broken.empty()) ++(each.fails() ? failed : expected);
     if (status_of(each, search) == ExitStatus::all_met) ++passed;
   }
   std::string text;
@@ -212,8 +207,9 @@ std::string variants_sentence(const ScenarioSearch& search) {
         (text.empty() ? counted(count, "variant") : ", " + std::to_string(count)) + (count == 1 ? one : many);
   };
   add(failed, " fails", " fail");
-  add(search.variants.size() - failed - passed, " is inconclusive", " are inconclusive");
+  add(search.variants.size() - failed - expected - passed, " is inconclusive", " are inconclusive");
   add(passed, " passes", " pass");
+  add(expected, " fails as expected", " fail as expected");
   return text + ".";
 }
 
@@ -227,6 +223,18 @@ std::string goals_checked_text(const VariantSearch& search, const Style& style) 
   return paragraph("Goals checked: ", text, style.columns);
 }
 
+// A variant that does not decide the status gets no verdict word and no advice.
+std::string compared_search_text(const VariantSearch& search, const ScenarioSearch& whole,
+                                 SearchLayout layout, const Style& style) {
+  const std::string text =
+      "\n" +
+      paragraph("", printable(search.stated->label + ": " + outcome_sentence(search, whole)), style.columns);
+  if (layout.is_verbose || search.broken.empty())
+    return text + variant_findings(search, whole, layout.is_verbose, style);
+  const std::string& cause = search.broken.front().explanation.headline;
+  return cause.empty() ? text : text + paragraph("Cause: ", cause, style.columns);
+}
+
 // What --out has done, or how to get more out of a failure.
 std::string search_ending(const ScenarioSearch& search, SearchLayout layout, const Style& style) {
   const std::string gap = layout.is_verbose ? "\n" : "";
@@ -234,7 +242,7 @@ std::string search_ending(const ScenarioSearch& search, SearchLayout layout, con
     return gap + paragraph("", written, style.columns) +
            (search.written ? "Run it: ackboard run " + file_word(search.written->file) + "\n" : "");
   if (std::all_of(search.variants.begin(), search.variants.end(),
-                  [](const VariantSearch& each) { return each.broken.empty(); }))
+                  [](const VariantSearch& each) { return !each.fails(); }))
     return {};
   return gap +
          hint_paragraph(layout.is_verbose
@@ -263,12 +271,21 @@ SearchText search_text(const FileFindings& file, SearchLayout layout, const Styl
   const std::string ending = search_ending(search, layout, style);
   std::string start, text;
   if (!is_single) text = verdict_paragraph(status_of(search), name + ": " + variants_sentence(search), style);
+  if (!is_single && search.variants.front().stated->is_for_comparison)
+    text += "\n" + comparison_text(comparison_of_search(file), style) + hint_paragraph(kLimitOfBoth, style);
   std::vector<std::string> definitions;
   for (const Subject& variant : file.subjects) {
     const VariantSearch& each = *variant.search;
-    const std::string title = !is_single                  ? "variant " + variant_title(*each.variant)
-                              : variant.name == "default" ? name
-                                                          : name + ", variant " + variant.name;
+    if (each.stated->is_for_comparison) {
+      text += compared_search_text(each, search, layout, style);
+      continue;
+    }
+    const std::string title =
+        !is_single ? "variant " + variant_title(*each.variant)
+        : variant.name == "default"
+            ? name
+            : name + ", variant " +
+                  (each.stated->switch_arguments.empty() ? variant.name : variant_title(*each.stated));
     const std::string head = verdict_paragraph(is_single ? status_of(search) : status_of(each, search),
                                                title + ": " + outcome_sentence(each, search), style) +
                              goals_checked_text(each, style) +

@@ -34,20 +34,6 @@ Sentence keeps_no_key(const Board& board, std::size_t part) {
   return keeps ? "" : "does nothing: no step keeps a key in the worker itself";
 }
 
-// A preset's work goes to the service or provider that the worker is linked to.
-void adapt_preset(const Board& board, const Part& part, Handler& handler) {
-  const auto presets = handler_presets();
-  const auto preset = std::find_if(presets.begin(), presets.end(),
-                                   [&](const HandlerPreset& each) { return each.name == handler.preset; });
-  const bool can_call = std::any_of(part.links.begin(), part.links.end(), [&](LinkId link) {
-    return board.parts[index(board.links[index(link)].server)].role == Role::called;
-  });
-  if (preset == presets.end() || !preset->calls_if_linked || !can_call) return;
-  for (HandlerStep& step : handler.steps) {
-    if (step.kind->role == StepRole::applies) step.kind = find_step_kind("call");
-  }
-}
-
 }  // namespace
 
 void add_worker_params(std::vector<ParamSpec>& all) {
@@ -104,7 +90,6 @@ void adapt_consumer(Board& board, PartId id) {
   auto& params = std::any_cast<ConsumerParams&>(part.params);
   const auto& broker = board.params<BrokerParams>(link_of(board, index(id)).server);
   const QueueKind& queues = kind_of_queues(broker);
-  adapt_preset(board, part, params.handler);
   constexpr std::int64_t kBatchOutsideSqs = 100;
   if (params.runtime && !params.states_batch && !queues.is_timed())
     params.batch = std::min(kBatchOutsideSqs, params.prefetch.value_or(kBatchOutsideSqs));

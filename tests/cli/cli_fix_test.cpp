@@ -5,6 +5,7 @@
 #include "io/scenario/scenario.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
+#include "tests/support/temporary_folder.hpp"
 #include "tests/support/texts.hpp"
 #include "verdict/repair/advice.hpp"
 
@@ -86,10 +87,24 @@ TEST_CASE("the fix for a run also survives a crash elsewhere, or there is none")
   CHECK_FALSE(contains(explained("scenarios/designs/sqs-workers.json", "visibility-30-s"), "Fix:"));
 }
 
-TEST_CASE("advice that the budget cannot confirm is marked as unchecked", "[large]") {
-  CHECK(says(ackboard_says({"explain", idempotent_consumer(), "--variant", "every-delivery"}).out,
-             "Fix: (unchecked) In"));
-  CHECK(says(ackboard_says({"explain", mini_board(), "--variant", "every-delivery"}).out, "Fix: In"));
+TEST_CASE("the advice of a run claims the search only if that has passed", "[large]") {
+  const std::string large =
+      ackboard_says({"explain", idempotent_consumer(), "--variant", "every-delivery"}).out;
+  CHECK(says(large, "This run passes with the change."));
+  CHECK_FALSE(says(large, "The search passes"));
+  CHECK(
+      says(ackboard_says({"explain", mini_board(), "--variant", "every-delivery"}).out, "The search passes"));
+}
+
+TEST_CASE("a repair that moves a call before the commit says so") {
+  const TemporaryFolder folder;
+  const std::string out =
+      ackboard_says({"fix", source_path("tests/data/findings/first-use/mail-after-the-commit.json"),
+                     "--faults", "1", "--out", folder.file("fixed.json")})
+          .out;
+  CHECK(says(out, "send `mail` before the commit. It can then be repeated"));
+  CHECK_FALSE(says(out, "finds both or neither"));
+  CHECK(contains(out, "\nWrote " + folder.file("fixed.json") + ".\n"));
 }
 
 TEST_CASE("no fix is suggested for a violation that no known change removes") {

@@ -150,13 +150,24 @@ class DesignRoller {
     }
   }
 
+  // The reader makes a preset call the linked part, and a draft does not pass through the reader.
+  Handler powertools_of(const std::string& name) {
+    Handler handler = *handler_preset("powertools");
+    for (const LinkDraft& link : draft_.links) {
+      const PartKind& kind = *part(link.to).kind;
+      if (link.from == name && (kind.can_be_called || kind.role == Role::called))
+        handler.steps[1].kind = find_step_kind("call");
+    }
+    return handler;
+  }
+
   void change_consumer(const std::string& name) {
     const auto change = [&](std::uint64_t chances, std::string_view param, const Value& value) {
       sometimes(chances, [&] { set(part(name), param, value); });
     };
     sometimes(
         2, [&] { change_handler(name, [&](std::vector<HandlerStep>& steps) { add_claim(name, steps); }); });
-    change(8, "handler", *handler_preset("powertools"));
+    change(8, "handler", powertools_of(name));
     change(4, "handling_time", percentiles(time() / 10));
     sometimes(4, [&] {
       change_handler(name, [this](std::vector<HandlerStep>& steps) {

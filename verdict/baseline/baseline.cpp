@@ -126,6 +126,7 @@ class Comparing {
   }
 
   void add_variant(const Json& old, Subject& variant) {
+    if (variant.variant->is_for_comparison) return;
     const std::string before = old.value("verdict", ""), now(verdict_name(variant));
     const bool was_fine = before == name_of(Verdict::meets) || before == name_of(Verdict::misses_as_expected);
     if (before == name_of(Verdict::meets) && now == name_of(Verdict::misses_as_expected))

@@ -22,6 +22,14 @@ std::string_view verdict_name(const Subject& variant) {
                                                                            : name_of(variant.verdict);
 }
 
+void excuse_comparison(std::vector<Check>& checks) {
+  for (Check& check : checks) {
+    if (check.passes() || check.conclusion == Conclusion::error) continue;
+    check.value = check.message + ", only for comparison";
+    check.conclusion = Conclusion::pass;
+  }
+}
+
 void Findings::add(FileFindings file) {
   status = worse(status, file.status);
   files.push_back(std::move(file));

@@ -36,6 +36,7 @@ struct Check {
   std::optional<std::size_t> fault_count{};  // of the counterexample; a race counts as one fault
   std::uint32_t first_jobs = 0;  // set if the counterexample has only that many of the file's jobs
   Sequence explanation{};        // the short form of the cause; a real consumer has none
+  std::string value{};           // what was measured: "0", "1, fails as expected"
 
   [[nodiscard]] bool passes() const { return conclusion == Conclusion::pass; }
   // A search or a trial did not get to a result, which no baseline can excuse.
@@ -112,6 +113,7 @@ struct Findings {
   ExitStatus status = ExitStatus::all_met;
   std::vector<FileFindings> files{};
   BaselineComparison baseline{};
+  bool has_overview = false;  // a folder or several files were given, so the reports have a table of all
 
   void add(FileFindings file);
   [[nodiscard]] bool is_search() const { return command == kSearchCommand; }
@@ -126,6 +128,9 @@ FileFindings findings_of(const std::shared_ptr<const FileRun>& run, const ReadOp
 FileFindings findings_of(const std::shared_ptr<const ScenarioSearch>& search, const ScenarioFile& file,
                          const ReadOptions& read);
 FileFindings findings_of_errors(const ScenarioFile& file, ExitStatus status);
+
+// Lets the checks of a variant that only serves as a comparison pass, unless they show a bug in Ackboard.
+void excuse_comparison(std::vector<Check>& checks);
 
 // Where the file states this goal, or else where it states its goals.
 Place place_of_goal(const Variant& variant, std::string_view measure);

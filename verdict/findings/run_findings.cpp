@@ -20,7 +20,10 @@ Check check_of_goal(const Variant& variant, const VariantResult& result, std::si
   check.place = place_of_goal(variant, goal.goal.measure->name);
   check.measure = goal.goal.measure;
   check.seed = at < result.spreads.size() ? result.spreads[at].worst_seed : seed;
-  if (goal.met || result.expect_miss) return check;
+  check.value = measure_text(goal.goal, goal.value);
+  if (!goal.met && result.may_fail())
+    check.value += is_fine(verdict_of(result)) ? ", fails as expected" : ", fails";
+  if (goal.met || result.may_fail()) return check;
   check.conclusion = Conclusion::fail;
   if (variant.board.jobs <= kMostToldJobs)
     check.explanation = explain_goal(variant.board, goal.goal, *check.seed);
@@ -32,7 +35,9 @@ Check check_of_goal(const Variant& variant, const VariantResult& result, std::si
 // What no goal says: that a variant proves nothing, or does not miss what it should.
 std::optional<Check> check_besides(const Variant& variant, const VariantResult& result, std::uint64_t seed) {
   const Verdict verdict = verdict_of(result);
-  if (verdict == Verdict::meets || verdict == Verdict::misses) return std::nullopt;
+  if (verdict == Verdict::meets || verdict == Verdict::misses ||
+      (result.is_for_comparison && is_fine(verdict)))
+    return std::nullopt;
   Check check;
   check.name = verdict == Verdict::inconclusive ? "Is conclusive"
                : result.expect_miss             ? "Fails as expected"
@@ -54,6 +59,7 @@ std::vector<Check> checks_of_run(const Variant& variant, const VariantResult& re
     if (result.report.goals[at].is_shown()) checks.push_back(check_of_goal(variant, result, at, seed));
   }
   if (auto besides = check_besides(variant, result, seed)) checks.push_back(std::move(*besides));
+  if (result.is_for_comparison) excuse_comparison(checks);
   return checks;
 }
 
@@ -102,7 +108,8 @@ FileFindings findings_of(const std::shared_ptr<const FileRun>& run, const ReadOp
     for (Check& check : checks) {
       check.limits = limit;
       if (!check.passes())
-        check.replay = replay_command(file.file, variant.name, check.seed.value_or(results.seed), read.set);
+        check.replay =
+            replay_command(file.file, selection_of(variant), check.seed.value_or(results.seed), read.set);
     }
     findings.subjects.push_back({.name = result.name,
                                  .title = result.title(),

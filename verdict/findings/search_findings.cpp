@@ -39,7 +39,7 @@ std::string search_command_for(const std::string& file, const VariantSearch& sea
                                const ScenarioSearch& whole, const ReadOptions& read) {
   const SearchPolicy& settings = whole.settings;
   std::string command =
-      replay_command(file, search.variant->name, whole.options.seed, read.set, kSearchCommand);
+      replay_command(file, selection_of(*search.stated), whole.options.seed, read.set, kSearchCommand);
   if (command.empty()) return command;
   // With fewer faults, the search would choose other jobs or leave out the timed stage.
   const bool needs_same = search.coverage.timed_jobs > 0 || search.coverage.chosen_jobs > 0;
@@ -87,7 +87,7 @@ Verdict verdict_of_search(const VariantSearch& search) {
     case Conclusion::pass:
       return Verdict::meets;
     case Conclusion::fail:
-      return Verdict::misses;
+      return search.stated->is_for_comparison ? Verdict::misses_as_expected : Verdict::misses;
     case Conclusion::inconclusive:
     case Conclusion::incomplete:
       return Verdict::inconclusive;
@@ -114,11 +114,13 @@ void add_counterexample(Check& check, const BrokenGoal& broken, const VariantSea
     check.message += ", with " + scope_words(broken.scope, broken.variant->board);
     if (broken.scope.traffic == Scope::Traffic::first_jobs) check.first_jobs = broken.variant->board.jobs;
   }
+  check.value = broken.goal && broken.is_counted ? measure_text(*broken.goal, broken.value) : "violated";
   check.faults = broken.faults;
   check.fault_count = broken.found.fault_count();
   check.cause = joined(broken.causes, " ");
   check.explanation = broken.explanation;
-  if (search.fix) check.fix = joined(fix_sentences(*search.fix), " ");
+  check.fix =
+      search.fix ? joined(fix_sentences(*search.fix), " ") : fix_command_sentence(*search.stated, false);
 }
 
 // A goal that an unfinished search has not violated gets no check, because it did not pass either.
@@ -130,7 +132,8 @@ std::vector<Check> checks_of_goals(const VariantSearch& search) {
     const MeasureKind& measure = *each.goal.measure;
     checks.push_back({.name = std::string(measure.label) + ": " + goal_phrase(each.goal),
                       .place = place_of_goal(variant, measure.name),
-                      .measure = &measure});
+                      .measure = &measure,
+                      .value = "no violation found"});
     if (const BrokenGoal* broken = break_of(search, each.goal))
       add_counterexample(checks.back(), *broken, search);
   }
@@ -161,6 +164,7 @@ std::vector<Check> checks_of_search(const VariantSearch& search, const ScenarioS
   } else if (conclusion_of(search) == Conclusion::inconclusive) {
     add("Is conclusive", Conclusion::inconclusive, "is inconclusive: " + listed(search.doubts));
   }
+  if (search.stated->is_for_comparison) excuse_comparison(checks);
   return checks;
 }
 

@@ -1,7 +1,6 @@
 #include "verdict/repair/advice.hpp"
 
 #include <algorithm>
-#include <atomic>
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
@@ -11,7 +10,7 @@
 #include "io/values/value_text.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/repair/brief_repair.hpp"
-#include "verdict/repair/traffic_check.hpp"
+#include "verdict/run_verdict.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
@@ -41,15 +40,6 @@ std::vector<FixSetting> settings_of(const Repair& repair) {
   return settings;
 }
 
-std::string evidence_for(const BriefRepair& found) {
-  const Screening& screening = found.repair.screening;
-  if (found.standing == BriefRepair::Standing::confirmed)
-    return "The search passes with this change: no violation in " +
-           tried_schedules_text(screening.search.result) + ".";
-  return "This change removes the failure above, but the search has not confirmed it; `ackboard fix` checks "
-         "it in full.";
-}
-
 // Whether the variant's own faults violate a goal only after the changes.
 bool worsens_own_run(const Variant& variant, const std::vector<Remedy>& changes, SearchOptions options) {
   options.most_faults = 0;
@@ -68,38 +58,15 @@ bool worsens_own_run(const Variant& variant, const std::vector<Remedy>& changes,
                      [&known](const MeasureKind* each) { return !includes(known, each); });
 }
 
-// A change that has only met the first jobs may still fail under the file's backlog. Returns false if it
-// does.
-bool check_on_traffic(FixAdvice& fix, const Variant& fixed, SearchOptions options) {
-  std::atomic<std::uint64_t> spent{0};
-  options.threads = 1;
-  options.spent_events = &spent;
-  options.stop = [&spent, stop = options.stop] { return spent > kLimitsOfAdvice.events || (stop && stop()); };
-  options.progress = nullptr;
-  options.stage = nullptr;
-  const SearchResult result = search_at_busiest_job(fixed.board, fixed.goals, options);
-  options.stop = nullptr;
-  if (!result.breaks.empty()) return false;
-  fix.evidence += " " + traffic_sentence(fixed, options, result);
-  return true;
-}
-
-std::optional<FixAdvice> advice_for(const Variant& variant, const Variant& in_file,
-                                    const ScreenOptions& options, const JudgedSearch* failed) {
-  const std::optional<BriefRepair> found = brief_repair(variant, options, kLimitsOfAdvice, failed);
-  if (!found || (&in_file != &variant && worsens_own_run(in_file, found->repair.changes, options.search)))
-    return std::nullopt;
-  FixAdvice fix{{}, settings_of(found->repair), evidence_for(*found)};
-  for (const Remedy& change : found->repair.changes) add_once(fix.advice, change.reason);
-  fix.is_confirmed = found->standing == BriefRepair::Standing::confirmed;
-  const Variant& fixed = found->repair.design.searched;
-  if (!fix.is_confirmed && failed != nullptr &&
-      searched_variant(*failed, variant).board.jobs < variant.board.jobs &&
-      !check_on_traffic(fix, fixed, options_for(fixed, options.search)))
-    return std::nullopt;
-  if (!found->repair.caution().empty()) fix.evidence += " " + found->repair.caution();
+FixAdvice advice_of(const Repair& repair, std::string evidence) {
+  FixAdvice fix{{}, settings_of(repair), std::move(evidence)};
+  for (const Remedy& change : repair.changes) add_once(fix.advice, change.reason);
+  if (!repair.caution().empty()) fix.evidence += " " + repair.caution();
   return fix;
 }
+
+// The search advises only a change that passes all of it, which takes more work than finding the change.
+constexpr BriefLimits kLimitsOfSearchAdvice{4 * kLimitsOfAdvice.events, kLimitsOfAdvice.allows};
 
 }  // namespace
 
@@ -114,17 +81,46 @@ std::string goal_labels(const std::vector<const MeasureKind*>& measures) {
 std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context) {
   SearchOptions options = search_options_of(seed, {}, context);
   options.stop = context.interrupt;
-  return advice_for(variant, variant, {options, false}, nullptr);
+  const std::optional<BriefRepair> found = brief_repair(variant, {options, false}, kLimitsOfAdvice);
+  if (!found) return std::nullopt;
+  const Variant& fixed = found->repair.design.variant;
+  const RunReport run = run_without_fingerprint(
+      fixed.board, seed, fixed.goals, [&context](const RunProgress&) { return !context.is_interrupted(); });
+  const Conclusion conclusion = conclusion_of(judge_run(fixed, run));
+  if (run.interrupted || (conclusion != Conclusion::pass && conclusion != Conclusion::inconclusive))
+    return std::nullopt;
+  std::string evidence = run.draws > 0 ? "This run (seed " + std::to_string(seed) + ")" : "This run";
+  evidence +=
+      conclusion == Conclusion::pass ? " passes with the change." : " violates no goal with the change.";
+  evidence += found->standing == BriefRepair::Standing::confirmed
+                  ? " The search passes too: no violation in " +
+                        tried_schedules_text(found->repair.screening.search.result) + "."
+                  : " `ackboard fix` also tries other faults.";
+  return advice_of(found->repair, std::move(evidence));
 }
 
 std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& in_file,
                                         const JudgedSearch& failed, const SearchOptions& options) {
-  return advice_for(variant, in_file, {options, true}, &failed);
+  const std::optional<BriefRepair> found =
+      brief_repair(variant, {options, true}, kLimitsOfSearchAdvice, &failed);
+  if (!found || found->standing != BriefRepair::Standing::confirmed ||
+      (&in_file != &variant && worsens_own_run(in_file, found->repair.changes, options)))
+    return std::nullopt;
+  return advice_of(found->repair, "The search passes with this change: no violation in " +
+                                      tried_schedules_text(found->repair.screening.search.result) + ".");
+}
+
+std::string fix_command_sentence(const VariantHead& variant, bool has_advice) {
+  const std::string purpose =
+      has_advice ? "For its code and for other repairs" : "For repairs that pass the whole search";
+  // `fix` edits a file, so it has no switches.
+  if (!variant.switch_arguments.empty())
+    return purpose + ", save this board with --out FILE, and run ackboard fix FILE.";
+  return purpose + ", run ackboard fix FILE" + (variant.name == "default" ? "" : selection_of(variant)) + ".";
 }
 
 std::vector<std::string> fix_sentences(const FixAdvice& fix) {
   std::vector<std::string> sentences = fix.advice;
-  if (!fix.is_confirmed) sentences.front().insert(0, "(unchecked) ");
   for (const FixSetting& setting : fix.settings)
     sentences.push_back("Set " + usual_key(setting.path, KeyScope::part) + " to " + setting.value + ".");
   sentences.push_back(fix.evidence);

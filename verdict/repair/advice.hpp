@@ -21,17 +21,20 @@ struct FixSetting {
 struct FixAdvice {
   std::vector<std::string> advice;  // one sentence for each change to the design
   std::vector<FixSetting> settings;
-  std::string evidence;       // a sentence that says what was simulated with these settings, and the result
-  bool is_confirmed = false;  // the whole search passes; otherwise no run has failed, but the budget ended
+  std::string evidence;  // a sentence that says what was simulated with these settings, and the result
 };
 
-// Advice for a variant whose run fails with its own faults and this seed. Nothing if no known change helps.
+// Advice for a variant whose run fails with its own faults and this seed. That run passes with the advice.
 std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context);
 
 // Advice for a variant from variant_to_search(), whose search with these options has failed. `in_file` is
-// that variant with its own faults, whose run the advice must not make worse.
+// that variant with its own faults, whose run the advice must not make worse. The search passes with the
+// advice.
 std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& in_file,
                                         const JudgedSearch& failed, const SearchOptions& options);
+
+// Points to `ackboard fix`, after advice or in its place.
+std::string fix_command_sentence(const VariantHead& variant, bool has_advice);
 
 // "Duplicates" and "Lost writes", with the quotes. Null stands for a run that never finishes.
 std::string goal_labels(const std::vector<const MeasureKind*>& measures);

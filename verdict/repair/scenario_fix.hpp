@@ -42,6 +42,7 @@ struct ScenarioFix {
   bool was_asked_to_write = false;
   std::string written{};  // the file that --out wrote
   ExitStatus status = ExitStatus::all_met;
+  bool is_imported = false;  // `ackboard import` wrote the scenario
 };
 
 // The repairs of one variant, as its file has it. Each has passed the search with these settings.

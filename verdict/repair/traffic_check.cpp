@@ -33,13 +33,10 @@ std::string traffic_sentence(const Variant& file, const SearchOptions& options) 
   SearchOptions own = options_for(file, options);
   own.stage = nullptr;
   own.progress = nullptr;
-  return traffic_sentence(file, own, search_at_busiest_job(file.board, file.goals, own));
-}
-
-std::string traffic_sentence(const Variant& file, const SearchOptions& options, const SearchResult& result) {
+  const SearchResult result = search_at_busiest_job(file.board, file.goals, own);
   const std::string traffic =
       "The file's own traffic of " + number_text(file.board.jobs) + (file.board.jobs == 1 ? " job" : " jobs");
-  if (!result.breaks.empty()) return traffic + " still fails: " + violation_words(file, options, result);
+  if (!result.breaks.empty()) return traffic + " still fails: " + violation_words(file, own, result);
   return traffic + (result.exhausted ? " passes the single faults at its busiest job." : " was not checked.");
 }
 

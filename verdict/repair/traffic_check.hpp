@@ -16,7 +16,6 @@ SearchResult search_at_busiest_job(const Board& board, const std::vector<Goal>& 
 
 // A sentence with the result of that search. Precondition: `file` comes from variant_to_search().
 std::string traffic_sentence(const Variant& file, const SearchOptions& options);
-std::string traffic_sentence(const Variant& file, const SearchOptions& options, const SearchResult& result);
 
 // `"Lost writes" is 3 after this fault: ...`, for the result's first counterexample. Precondition: it has
 // one.

@@ -63,6 +63,7 @@ bool is_fine(Verdict verdict) { return status_of_verdict(verdict) == ExitStatus:
 ExitStatus status_of(const ScenarioResult& scenario) {
   ExitStatus status = scenario.is_complete() ? ExitStatus::all_met : ExitStatus::interrupted;
   for (const VariantResult& variant : scenario.variants) {
+    if (variant.is_for_comparison && verdict_of(variant) == Verdict::inconclusive) continue;
     status = worse(status, status_of_verdict(verdict_of(variant)));
   }
   return status;

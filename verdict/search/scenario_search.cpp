@@ -17,7 +17,7 @@ void find_fixes(ScenarioSearch& search, const Context& context) {
   SearchOptions options = search.options;
   options.stop = [&context] { return context.should_stop(); };
   for (VariantSearch& each : search.variants) {
-    if (!each.broken.empty())
+    if (each.fails())
       each.fix = fix_for_search(*each.stated, each.with_own_faults ? *each.with_own_faults : *each.stated,
                                 each, options);
   }
@@ -41,7 +41,10 @@ ExitStatus status_of(const VariantSearch& variant, const ScenarioSearch& search)
 
 ExitStatus status_of(const ScenarioSearch& search) {
   ExitStatus status = ExitStatus::all_met;
-  for (const VariantSearch& variant : search.variants) status = worse(status, status_of(variant, search));
+  for (const VariantSearch& variant : search.variants) {
+    if (!variant.stated->is_for_comparison || conclusion_of(variant) == Conclusion::error)
+      status = worse(status, status_of(variant, search));
+  }
   return search.end == SearchEnd::interrupted ? worse(status, ExitStatus::interrupted) : status;
 }
 

@@ -53,6 +53,9 @@ struct VariantSearch : JudgedSearch {
   std::vector<BrokenGoal> broken{};  // result.breaks, and other goals of later_failures, explained
   std::optional<FixAdvice> fix{};
   std::shared_ptr<const Variant> with_own_faults{};  // null unless the search has left some out
+
+  // Whether it has a counterexample that decides the status.
+  [[nodiscard]] bool fails() const { return !broken.empty() && !stated->is_for_comparison; }
 };
 
 // The counterexample that --out asked for.

@@ -69,8 +69,11 @@ std::uint64_t most_work(const VariantSearch& of) {
 }
 
 const VariantSearch* first_failed_variant(const ScenarioSearch& search) {
-  const auto found = std::find_if(search.variants.begin(), search.variants.end(),
-                                  [](const VariantSearch& each) { return !each.broken.empty(); });
+  auto found = std::find_if(search.variants.begin(), search.variants.end(),
+                            [](const VariantSearch& each) { return each.fails(); });
+  if (found == search.variants.end())
+    found = std::find_if(search.variants.begin(), found,
+                         [](const VariantSearch& each) { return !each.broken.empty(); });
   return found == search.variants.end() ? nullptr : &*found;
 }
 

@@ -43,6 +43,7 @@ Json arguments_json(const SearchRequest& request) {
                     {"with_faults", command.keeps_faults}};
   if (command.restart_after) arguments["overrides_outage"] = true;
   if (command.tries_all_timings) arguments["all_timings"] = true;
+  if (!request.read.switches.is_empty()) arguments["switches"] = request.read.switches.choices;
   return arguments;
 }
 
@@ -162,6 +163,7 @@ SearchRequest request_of_parts(const PartFile& parts) {
   request.read.set = search["set"].get<std::vector<std::pair<std::string, std::string>>>();
   if (!search["seed"].is_null()) request.read.seed = search["seed"].get<std::uint64_t>();
   request.read.variants = search["variants"].get<std::vector<std::string>>();
+  if (search.contains("switches")) search["switches"].get_to(request.read.switches.choices);
   command.most_faults = search["faults"].get<std::uint32_t>();
   command.kinds = kinds_of_json(search["kinds"]);
   command.kinds_together = kinds_of_json(search["kinds_together"]);

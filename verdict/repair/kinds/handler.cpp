@@ -1,7 +1,10 @@
 // Candidate changes to the order and the keys of a handler's steps.
 #include <algorithm>
 
+#include "io/text/layout.hpp"
+#include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
+#include "io/text/unit_text.hpp"
 #include "verdict/repair/kinds/all.hpp"
 #include "verdict/repair/kinds/steps.hpp"
 
@@ -67,6 +70,65 @@ const char* one_transaction_words(const Proposals& proposals) {
       "redelivery finds both or neither.");
 }
 
+// The calls that follow the first commit, by their effects: "`mail`". One transaction moves them before it.
+std::string calls_after_commit(const Proposals& proposals) {
+  std::vector<std::string> names;
+  bool is_committed = false;
+  for (const BoardStep& step : proposals.part().handler()) {
+    is_committed = is_committed || step.role == StepRole::closes;
+    if (!is_committed || step.role != StepRole::calls) continue;
+    add_once(names, step.undoes
+                        ? "`call`"
+                        : '`' + proposals.board().effects_of(proposals.part())[step.effect].name + '`');
+  }
+  return listed(names);
+}
+
+// Whether the handler already commits its key and all its writes together, and acknowledges last.
+bool has_one_transaction(const Proposals& proposals) {
+  bool is_committed = false;
+  for (const BoardStep& step : proposals.part().handler()) {
+    const bool writes = step.role == StepRole::records || step.role == StepRole::applies;
+    if ((writes && !step.is_inside) || (is_committed && (writes || step.role == StepRole::publishes)))
+      return false;
+    if (step.role == StepRole::acknowledges && &step != &proposals.part().handler().back()) return false;
+    is_committed = is_committed || step.role == StepRole::closes;
+  }
+  return has_step(proposals.handler(), StepRole::records);
+}
+
+// Each reason describes what the edit changes in this handler, and not what the handler does already.
+void propose_transactions(Proposals& proposals) {
+  const std::string late_calls = calls_after_commit(proposals);
+  const auto propose = [&](std::function<void(Handler&)> change, const char* reason) {
+    Remedy* remedy =
+        proposals.change_handler("transaction", kDuplicated | kUnapplied, std::move(change), reason);
+    if (remedy == nullptr || late_calls.empty()) return;
+    remedy->reason += " " + say("This moves {1} before the commit, where it can be repeated, or be sent for "
+                                "work that is rolled back.",
+                                {late_calls});
+  };
+  const bool is_atomic = has_one_transaction(proposals);
+  if (is_atomic && !late_calls.empty()) {
+    proposals.change_handler(
+        "transaction", kDuplicated | kUnapplied, use_one_transaction,
+        later(
+            "send {1} before the commit. It can then be repeated, or be sent for work that is rolled back."),
+        late_calls);
+  } else {
+    propose(use_one_transaction, one_transaction_words(proposals));
+  }
+  propose(
+      [database = database_to_name(proposals)](Handler& changed) {
+        if (!has_job_claim(changed)) deduplicate_in_transaction(changed, database);
+      },
+      is_atomic
+          ? later("record the job's business ID before any other work, so that a duplicate skips all of it.")
+          : later(
+                "insert the job's business ID into a deduplication table in the same transaction as the "
+                "effect, and send the <ack> after the commit, so that a redelivery finds both or neither."));
+}
+
 void write_only_if_newer(Handler& handler) {
   for (HandlerStep& step : handler.steps) {
     if (step.kind->role == StepRole::applies) step.only_if_newer = step.sets && step.undoes.empty();
@@ -106,15 +168,7 @@ void propose_for_handler(Proposals& proposals) {
                                  "every copy of a job and different between jobs."));
   const Handler& handler = proposals.handler();
   if (has_step(handler, StepRole::applies) || has_step(handler, StepRole::records)) {
-    proposals.change_handler("transaction", kDuplicated | kUnapplied, use_one_transaction,
-                             one_transaction_words(proposals));
-    proposals.change_handler(
-        "transaction", kDuplicated | kUnapplied,
-        [database = database_to_name(proposals)](Handler& changed) {
-          if (!has_job_claim(changed)) deduplicate_in_transaction(changed, database);
-        },
-        later("insert the job's business ID into a deduplication table in the same transaction as the "
-              "effect, and send the <ack> after the commit, so that a redelivery finds both or neither."));
+    propose_transactions(proposals);
   } else if (has_step(handler, StepRole::calls) && !has_job_claim(handler)) {
     proposals.change_handler("transaction", kDuplicated, check_then_record,
                              later("skip a job whose business ID is in a deduplication table, and record it "

@@ -1,0 +1,155 @@
+#include "io/switches/id_check.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include "io/document/node_edit.hpp"
+#include "io/scenario/preset_calls.hpp"
+#include "sim/step_kind.hpp"
+
+namespace ackboard {
+namespace {
+
+auto with_role(StepRole role) {
+  return [role](const HandlerStep& step) { return step.kind->role == role; };
+}
+
+bool belongs_to_check(const HandlerStep& step) {
+  const StepRole role = step.kind->role;
+  return role == StepRole::looks_up || role == StepRole::records || role == StepRole::saves;
+}
+
+// The first linked store whose kind has this property. Empty if there is none.
+std::string linked_store(const WorkerSteps& worker, bool PartKind::*property) {
+  for (const Node& link : node_at(worker.document, "links").items) {
+    const PartKind* kind = kind_of_part(worker.document, text_at(link, "to"));
+    if (text_at(link, "from") == worker.name && kind != nullptr && kind->*property)
+      return text_at(link, "to");
+  }
+  return {};
+}
+
+bool goes_to_cache(const WorkerSteps& worker, const HandlerStep& step) {
+  const PartKind* kind = kind_of_part(worker.document, step.to);
+  return kind != nullptr && kind->keeps_records;
+}
+
+bool has_unique_index(const WorkerSteps& worker) {
+  const std::string database = linked_store(worker, &PartKind::is_transactional);
+  const Node& keeper = node_at(node_at(worker.document, "board"), database.empty() ? worker.name : database);
+  const Node& unique = node_at(keeper, "unique_record");
+  return unique.kind != Node::Kind::boolean || unique.boolean;
+}
+
+// The steps from `begin` to `commit` of the transaction that has the record. Empty if there is none.
+std::span<const HandlerStep> transaction_of_record(std::span<const HandlerStep> steps) {
+  for (auto begin = steps.begin(); begin != steps.end(); ++begin) {
+    if (begin->kind->role != StepRole::opens) continue;
+    const auto commit = std::find_if(begin, steps.end(), with_role(StepRole::closes));
+    if (commit != steps.end() && std::any_of(begin, commit, with_role(StepRole::records)))
+      return {&*begin, static_cast<std::size_t>(commit - begin) + 1};
+  }
+  return {};
+}
+
+// No call is atomic with a commit. Where calls are all the work, the key must at least not commit before
+// them.
+bool is_atomic_check(const WorkerSteps& worker) {
+  const std::vector<HandlerStep>& steps = worker.steps;
+  const std::span<const HandlerStep> transaction = transaction_of_record(steps);
+  if (transaction.empty() || !has_unique_index(worker)) return false;
+  const bool has_writes = std::any_of(steps.begin(), steps.end(), with_role(StepRole::applies));
+  return std::all_of(steps.begin(), steps.end(), [&](const HandlerStep& step) {
+    const StepRole role = step.kind->role;
+    const bool is_inside = &step > &transaction.front() && &step < &transaction.back();
+    if (role == StepRole::records || role == StepRole::applies)
+      return is_inside && !goes_to_cache(worker, step);
+    return has_writes || (role != StepRole::calls && role != StepRole::publishes) ||
+           &step < &transaction.back();
+  });
+}
+
+bool is_named_by_fault(const WorkerSteps& worker, const HandlerStep& step) {
+  const SharedList<Node>& faults = node_at(worker.document, "faults").items;
+  return std::any_of(faults.begin(), faults.end(), [&](const Node& fault) {
+    const Member* named = step_of_fault(worker.document, fault, worker.name);
+    return named != nullptr && named->value.text == step.kind->name;
+  });
+}
+
+// Whether the transaction makes a difference without the check. One write at its end commits just as well
+// alone.
+bool needs_transaction(const WorkerSteps& worker, std::span<const HandlerStep> transaction) {
+  for (const HandlerStep& bound : {transaction.front(), transaction.back()}) {
+    if (bound != HandlerStep{bound.kind, std::nullopt} || is_named_by_fault(worker, bound)) return true;
+  }
+  bool has_written = false;
+  for (const HandlerStep& step : transaction.subspan(1, transaction.size() - 2)) {
+    if (belongs_to_check(step)) continue;
+    if (has_written || step.locks) return true;
+    has_written = step.kind->joins_transaction || step.kind->role == StepRole::publishes;
+  }
+  return false;
+}
+
+// Removes the steps of that kind. Returns the first with its options, or a new one.
+HandlerStep take_step(std::vector<HandlerStep>& steps, std::string_view name) {
+  const StepKind* kind = find_step_kind(name);
+  const auto first = std::find_if(steps.begin(), steps.end(), with_role(kind->role));
+  HandlerStep step = first != steps.end() ? *first : HandlerStep{kind, std::nullopt};
+  std::erase_if(steps, with_role(kind->role));
+  return step;
+}
+
+}  // namespace
+
+std::string_view other_deduplication(const WorkerSteps& worker) {
+  for (const HandlerStep& step : worker.steps) {
+    const bool locks_entity = step.key == KeyOf::entity && step.kind->follows.empty();
+    if (step.kind->role == StepRole::stores_offset || (step.kind->role == StepRole::custom && !locks_entity))
+      return step.kind->name;
+  }
+  return {};
+}
+
+SwitchState id_check_state(const WorkerSteps& worker) {
+  if (worker.steps.empty() || !other_deduplication(worker).empty()) return SwitchState::absent;
+  if (std::none_of(worker.steps.begin(), worker.steps.end(), with_role(StepRole::records)))
+    return SwitchState::off;
+  return is_atomic_check(worker) ? SwitchState::on : SwitchState::not_atomic;
+}
+
+std::vector<HandlerStep> with_id_check(const WorkerSteps& worker) {
+  std::vector<HandlerStep> steps = worker.steps, opening;
+  HandlerStep closing = take_step(steps, "record");
+  const std::string cache = linked_store(worker, &PartKind::keeps_records);
+  if (cache.empty() || !linked_store(worker, &PartKind::is_transactional).empty()) {
+    opening = {take_step(steps, "begin"), closing};
+    closing = take_step(steps, "commit");
+    take_step(steps, "check");  // it would find the key that its own transaction has just recorded
+  } else {                      // a cache has no transactions
+    opening = {take_step(steps, "check")};
+    opening.front().to = closing.to = cache;
+    closing.key = opening.front().key;
+    closing.is_shared = opening.front().is_shared;
+  }
+  const auto is_work = [](const HandlerStep& step) {
+    return step.kind->role != StepRole::acknowledges && step.kind->role != StepRole::custom;
+  };
+  steps.insert(std::find_if(steps.rbegin(), steps.rend(), is_work).base(), closing);
+  steps.insert(std::find_if(steps.begin(), steps.end(), is_work), opening.begin(), opening.end());
+  return steps;
+}
+
+std::vector<HandlerStep> without_id_check(const WorkerSteps& worker) {
+  const std::span<const HandlerStep> transaction = transaction_of_record(worker.steps);
+  const bool drops_transaction = !transaction.empty() && !needs_transaction(worker, transaction);
+  std::vector<HandlerStep> steps;
+  for (const HandlerStep& step : worker.steps) {
+    if (drops_transaction && (&step == &transaction.front() || &step == &transaction.back())) continue;
+    if (!belongs_to_check(step)) steps.push_back(step);
+  }
+  return steps;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,116 @@
+// --id-check and --idempotency-key, and presets that call their provider.
+#include <fstream>
+#include <string>
+#include <vector>
+
+#include "io/json/json.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/cli_session.hpp"
+#include "tests/support/temporary_folder.hpp"
+#include "tests/support/texts.hpp"
+
+namespace ackboard::testing::switch_options_test {
+namespace {
+
+std::string bank_board() {
+  return source_path("tests/data/findings/first-use/id-check-drops-the-charge.json");
+}
+
+Json file_result(std::vector<std::string> arguments) {
+  arguments.emplace_back("--format=json");
+  return parsed_json(ackboard_says(arguments).out).at("files").at(0);
+}
+
+std::vector<int> values_of(const Json& file, const char* measure) {
+  std::vector<int> values;
+  for (const Json& variant : file.at("variants"))
+    values.push_back(variant.at("measures").at(measure).at("value"));
+  return values;
+}
+
+TEST_CASE("both positions run side by side, and the one with all switches on decides", "[switches]") {
+  const Json mini = file_result({"run", mini_board(), "--id-check", "both"});
+  CHECK(values_of(mini, "duplicates") == std::vector{1, 0});
+  CHECK(mini["status"] == 0);
+  const Json bank = file_result({"run", bank_board(), "--id-check", "both", "--idempotency-key", "both"});
+  CHECK(values_of(bank, "duplicates") == std::vector{1, 0, 1, 0});
+  CHECK(bank["status"] == 0);
+  for (const char* command : {"run", "search"}) {
+    CAPTURE(command);
+    const Answer both =
+        ackboard_says({command, mini_board(), "--id-check", "both", "--quiet", "--report", "junit=-"});
+    CHECK(both.status == 0);
+    CHECK(both.error.empty());
+    CHECK_FALSE(contains(both.out, "<failure"));
+    CHECK(ackboard_says({command, bank_board(), "--id-check", "both"}).status == 1);
+  }
+}
+
+TEST_CASE("a switched variant loses its expectation, and its command repeats the switch", "[switches]") {
+  CHECK(file_result({"run", mini_board(), "--variant", "every-delivery", "--id-check", "on"})["status"] == 0);
+  CHECK(file_result({"run", mini_board(), "--variant", "every-delivery", "--id-check", "off"})["status"] ==
+        0);
+  const Json off = file_result({"run", mini_board(), "--variant", "id-check", "--id-check", "off"});
+  CHECK(off["status"] == 1);
+  CHECK(
+      contains(off["variants"][0]["failures"][0].value("replay", ""), " --variant id-check --id-check off "));
+}
+
+TEST_CASE("a check that is not atomic stays as it is, and says so", "[switches]") {
+  const Json file = file_result({"run", source_path("tests/data/findings/first-use/tickets.json"),
+                                 "--id-check=on", "--idempotency-key=on"});
+  CHECK(file["status"] == 1);
+  CHECK(contains(file["variants"][0].value("label", ""), "not atomic"));
+}
+
+TEST_CASE("a switch that does not apply is an error with its reason", "[switches]") {
+  const Answer key = ackboard_says({"run", mini_board(), "--idempotency-key", "on"});
+  CHECK(key.status == 2);
+  CHECK(says(key.error, "\"payments\" makes no call"));
+  CHECK(says(
+      ackboard_says({"search", bank_board(), "--set", "board.worker.handler=powertools", "--id-check=off"})
+          .error,
+      "`claim`"));
+  CHECK(ackboard_says({"run", mini_board(), "--id-check", "yes"}).status == 2);
+}
+
+TEST_CASE("compare and a divided search take the switches", "[switches]") {
+  CHECK(says(ackboard_says({"compare", mini_board(), "--id-check=both"}).out, "Only in id-check-off: Job 4"));
+  CHECK(says(ackboard_says({"compare", mini_board(), "--id-check=on"}).out, "Only in default: Job 4"));
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("shard"))
+      << ackboard_says({"search", mini_board(), "--id-check=off", "--faults=1", "--shard=1/1"}).out;
+  CHECK(ackboard_says({"merge", folder.file("shard")}).status == 1);
+}
+
+TEST_CASE("a label says when --set has changed what it describes", "[switches]") {
+  const auto label = [](const char* setting, std::size_t at) {
+    return file_result({"run", mini_board(), "--set", setting})["variants"][at].value("label", "");
+  };
+  CHECK(label("board.payments.handler=id_check", 0) == "ID check on (changed)");
+  CHECK(label("board.payments.handler=id_check", 1) == "ID check on");
+  CHECK(label("board.payments.prefetch=1", 0) == "ID check off");
+}
+
+TEST_CASE("a fault at a preset's effect hits its call, also after a switch or a repair", "[switches]") {
+  const TemporaryFolder folder;
+  const std::string file = folder.file("bank.json"), old = R"("before": "commit")";
+  std::string text = file_text(bank_board());
+  std::ofstream(file) << text.replace(text.find(old), old.size(), R"("after": "effect")");
+  CHECK(values_of(file_result({"run", file}), "duplicates") == std::vector{1});
+  CHECK(values_of(file_result({"run", file, "--idempotency-key=on"}), "provider_calls") == std::vector{3});
+  REQUIRE(ackboard_says({"fix", file, "--faults=1", "--out", folder.file("fixed.json")}).status == 0);
+  CHECK(ackboard_says({"run", folder.file("fixed.json")}).status == 0);
+}
+
+TEST_CASE("check and run note a provider that no step calls", "[switches]") {
+  std::string text = file_text(bank_board());
+  text.replace(text.find("\"id_check\""), 10, R"(["begin", "record", "effect", "commit", "ack"])");
+  for (const char* command : {"check", "run"}) {
+    CHECK(says(ackboard_says({command, "-"}, text).error, "is never called"));
+    CHECK_FALSE(says(ackboard_says({command, bank_board()}).error, "is never called"));
+  }
+}
+
+}  // namespace
+}  // namespace ackboard::testing::switch_options_test
