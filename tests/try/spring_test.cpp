@@ -119,6 +119,23 @@ shop.cache=${REDIS_URL}
   CHECK(shop.variable("SPRING_DATA_REDIS_PORT") == "4003");
 }
 
+TEST_CASE("Spring's mail goes to the mock, Docker Compose stays off, and MongoDB gets a warning") {
+  Application shop(Variables{{"application.properties", R"(
+spring.mail.host=mail.invalid
+spring.mail.properties.mail.smtp.starttls.enable=true
+spring.data.mongodb.uri=mongodb://mongo.invalid/shop
+)"}});
+  CHECK(shop.variable("SPRING_MAIL_HOST") == "unset");
+  shop.launch.own.insert(
+      {{"SMTP_URL", "smtp://127.0.0.1:4006"}, {"SMTP_HOST", "127.0.0.1"}, {"SMTP_PORT", "4006"}});
+  CHECK(shop.variable("SPRING_MAIL_HOST") == "127.0.0.1");
+  CHECK(shop.variable("SPRING_MAIL_PORT") == "4006");
+  CHECK(shop.variable("SPRING_MAIL_PROPERTIES_MAIL_SMTP_STARTTLS_ENABLE") == "false");
+  CHECK(shop.variable("SPRING_DOCKER_COMPOSE_ENABLED") == "false");
+  CHECK(spring_warnings(shop.options, {}).at(0).find("spring.data.mongodb.uri") != std::string::npos);
+  CHECK(spring_warnings(shop.options, {{"DATABASE_URL", "mongodb://127.0.0.1:1/shop_test"}}).empty());
+}
+
 TEST_CASE("a warning names each Spring property that bypasses the proxies") {
   Application shop(Variables{{"application.properties", R"(
 spring.datasource.url=jdbc:postgresql://db/shop

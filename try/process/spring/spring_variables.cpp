@@ -133,7 +133,27 @@ class SpringRedirection {
     }
   }
 
+  // The JVM does not trust the certificate of the mock.
+  void to_mail(const std::string& host, const std::string& port) {
+    const std::string prefix = is_quarkus() ? "quarkus.mailer." : "spring.mail.";
+    if (properties_.value_of(prefix + "host").empty() || is_given(prefix + "host")) return;
+    set(prefix + "host", host);
+    if (stays(prefix + "port")) return;
+    set(prefix + "port", port);
+    replace(prefix + "protocol", "smtp");
+    for (const char* const name :
+         {"ssl.enabled", "properties.mail.smtp.ssl.enable", "properties.mail.smtp.starttls.enable",
+          "properties.mail.smtp.starttls.required"})
+      replace(prefix + name, "false");
+  }
+
+  // The connections that spring-boot-docker-compose finds would outrank every property.
+  void without_docker_compose() { set("spring.docker.compose.enabled", "false"); }
+
   void to_database(const DatabaseAddress& proxy) {
+    for (const char* const name : {"spring.data.mongodb.uri", "spring.mongodb.uri"}) {
+      if (proxy.scheme == "mongodb" && !stays(name)) replace(name, proxy.text());
+    }
     if (jdbc_product(proxy.scheme).empty()) return;
     if (is_quarkus() && !has_own_data_source(proxy))
       redirect("quarkus.datasource.", "jdbc.url", "username", proxy);
@@ -153,7 +173,7 @@ class SpringRedirection {
     replace("management.server.port", "0");
   }
 
-  // The properties that name a server of a proxied product, and no proxy.
+  // The properties that name MongoDB or a server of a proxied product, and no proxy.
   [[nodiscard]] std::vector<std::string> bypassing_properties() const {
     std::map<std::string, std::string> found;
     for (const std::string& name : names_) {
@@ -202,6 +222,8 @@ class SpringRedirection {
       return launch_.placeholders.contains("{database}") && !jdbc_product(jdbc_scheme(value)).empty();
     if (is_kafka_address(name)) return launch_.own.contains("KAFKA_BROKERS");
     const std::string letters = relaxed_name(without_list_index(name));
+    if (value.starts_with("mongodb:") || value.starts_with("mongodb+")) return true;
+    if (letters.ends_with("mongodbhost")) return !reaches(letters.substr(0, letters.size() - 4) + "port");
     if (!(boost::contains(letters, "redis") && !redis_proxy_of(launch_.own).empty()) &&
         !(boost::contains(letters, "rabbit") && launch_.own.contains("AMQP_URL")))
       return false;
@@ -330,6 +352,10 @@ Variables spring_variables(const std::vector<SpringDocument>& documents, const S
   if (const std::string redis = redis_proxy_of(own); !redis.empty()) redirection.to_redis(redis);
   if (launch.placeholders.contains("{database}"))
     redirection.to_database(DatabaseAddress(launch.placeholders.at("{database}")));
+  if (own.contains("SMTP_HOST")) redirection.to_mail(own.at("SMTP_HOST"), own.at("SMTP_PORT"));
+  if (!documents.empty() && (has_kafka || has_rabbitmq || !redis_proxy_of(own).empty() ||
+                             launch.placeholders.contains("{database}")))
+    redirection.without_docker_compose();
   // A listener often has a web server too, whose port the first process has taken.
   if (launch.is_second && (has_kafka || has_rabbitmq) && !is_external && !documents.empty() &&
       options.setting("ready").empty())
