@@ -92,6 +92,16 @@ asio::ssl::context make_local_tls(const std::string& file) {
   return context;
 }
 
+// The key is on disk, so it belongs to an authority that no consumer trusts.
+bool write_server_identity(const std::string& file) {
+  Authority authority;
+  const OpenSslPointer<X509> certificate = authority.issue("localhost", "DNS:localhost,IP:127.0.0.1");
+  const OpenSslPointer<BIO> output(BIO_new_file(file.c_str(), "wx"), BIO_free_all);
+  return certificate && output && PEM_write_bio_X509(output.get(), certificate.get()) == 1 &&
+         PEM_write_bio_PrivateKey(output.get(), authority.server_key.get(), nullptr, nullptr, 0, nullptr,
+                                  nullptr) == 1;
+}
+
 bool use_certificate_for(SSL* connection, const std::string& host) {
   const OpenSslPointer<X509> certificate = local_authority().issue(host, "DNS:" + host);
   return certificate && SSL_use_certificate(connection, certificate.get()) == 1;

@@ -14,6 +14,10 @@ namespace ackboard::trial {
 // clients that verify it. Throws if it cannot.
 asio::ssl::context make_local_tls(const std::string& file);
 
+// Writes a new key and its certificate for this machine, for a server that Ackboard starts. Returns false if
+// it cannot.
+bool write_server_identity(const std::string& file);
+
 // Gives one connection a certificate for a DNS name instead. Returns false if it cannot.
 bool use_certificate_for(SSL* connection, const std::string& host);
 

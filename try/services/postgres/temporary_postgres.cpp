@@ -1,5 +1,7 @@
 #include "try/services/postgres/temporary_postgres.hpp"
 
+#include <sys/stat.h>
+
 #include <boost/algorithm/string/replace.hpp>
 #include <csignal>
 #include <filesystem>
@@ -7,6 +9,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "io/text/shell_words.hpp"
+#include "try/core/net/local_tls.hpp"
 #include "try/process/blocking_command.hpp"
 
 namespace ackboard::trial {
@@ -58,9 +61,14 @@ TemporaryPostgres::TemporaryPostgres(std::string database, std::function<bool()>
   std::string sql = "create database " + database_;
   for (const std::string& role : roles)
     sql += "\ncreate user \"" + boost::replace_all_copy(role, "\"", "\"\"") + '"';
+  // Commands connect without the proxy, and some clients insist on TLS. A build without TLS rejects ssl=on.
+  const std::string identity = folder_ + "/identity.pem";
+  if (write_server_identity(identity)) chmod(identity.c_str(), S_IRUSR | S_IRGRP | S_IROTH);
   const char* const script =
       R"("$0/initdb" -D data -U postgres --auth=trust -E UTF8 --no-locale --no-sync >/dev/null && )"
-      R"(printf '%s\n' "$1" | "$0/postgres" --single -F -D data postgres >/dev/null)";
+      R"(printf '%s\n' "$1" | "$0/postgres" --single -F -D data postgres >/dev/null && umask 077 && )"
+      R"(if "$0/postgres" -D data -c ssl=on -C ssl >/dev/null && cp identity.pem data/server.key && )"
+      R"(cp identity.pem data/server.crt; then echo 'ssl = on' >>data/postgresql.conf; fi)";
   const CommandResult result =
       run_to_end(as_owner({"/bin/sh", "-c", script, programs_, sql}), guard_, interrupted_);
   if (!result.succeeded) fail(result.output);
