@@ -25,10 +25,12 @@
 #include "try/model/settings_file.hpp"
 #include "try/process/spring/spring_variables.hpp"
 #include "try/secrets/secrets.hpp"
+#include "try/services/inherited/redirection.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/services/temporary_server.hpp"
 #include "try/shorthands.hpp"
 #include "try/sources/message/payload_format.hpp"
 
@@ -70,7 +72,11 @@ auto with_trial_progress(trial::TrialOptions options, const Console& console, co
     is_finishing = options.fails_fast;
     line.preview("Found: " + printable(failure));
   };
-  return run(options, line);
+  options.say = [&](const std::string& text) {
+    line.announce(printable(text));
+    if (console.progress == ProgressShown::never) console.error << printable(text) << '\n' << std::flush;
+  };
+  return run(options);
 }
 
 // Returns false after it has reported an error.
@@ -105,10 +111,9 @@ ExitStatus run_trial_shard(const TryArguments& arguments, const trial::TrialOpti
                         replay_command(options),
                         {}};
   file.identity["the scenario"] = file.scenario_text;
-  file.result =
-      with_trial_progress(options, console, [&](const trial::TrialOptions& shown, ProgressLine& /*line*/) {
-        return trial::NumberedShard(file.number, file.count).run(shown);
-      });
+  file.result = with_trial_progress(options, console, [&](const trial::TrialOptions& shown) {
+    return trial::NumberedShard(file.number, file.count).run(shown);
+  });
   if (file.result.ending.end != trial::TrialEnd::tried) {
     trial::TrialAnswer answer;
     static_cast<trial::Ending&>(answer) = file.result.ending;
@@ -144,8 +149,9 @@ std::vector<std::string> spring_property_warnings(const trial::TrialOptions& opt
 
 void print_input_warnings(const trial::TrialOptions& options, Console& console) {
   for (const auto check :
-       {trial::live_key_warnings, trial::other_database_warnings, trial::kept_variable_warnings,
-        trial::down_migration_warnings, trial::payload_warnings, spring_property_warnings}) {
+       {trial::live_key_warnings, trial::other_database_warnings, trial::other_server_warnings,
+        trial::kept_variable_warnings, trial::down_migration_warnings, trial::payload_warnings,
+        spring_property_warnings}) {
     for (const std::string& warning : check(options))
       console.error << "warning: " << printable(warning) << '\n';
   }
@@ -240,14 +246,12 @@ class ReviewTrials {
     options.share = share;
     // A migration may fail if it runs twice, and only a temporary server is new in each trial.
     const bool has_new_server = options.setting("database") == trial::kTemporaryDatabase ||
-                                (options.setting("database").empty() &&
-                                 options.setting("proxy").find("=temporary") != std::string::npos);
+                                (options.setting("database").empty() && trial::has_temporary_server(options));
     if (std::exchange(has_migrated_, true) && !has_new_server) options.settings.erase("migrate");
-    return with_trial_progress(options, console_,
-                               [&](const trial::TrialOptions& shown, ProgressLine& /*line*/) {
-                                 const InterruptWatch watch(kTrialStopTime);
-                                 return trial::run_trial(shown, &history);
-                               });
+    return with_trial_progress(options, console_, [&](const trial::TrialOptions& shown) {
+      const InterruptWatch watch(kTrialStopTime);
+      return trial::run_trial(shown, &history);
+    });
   }
 
   Console& questions() {
@@ -295,6 +299,8 @@ ExitStatus run_review(const TryArguments& arguments, trial::TrialOptions options
 }  // namespace
 
 ExitStatus run_try(const TryArguments& arguments, Console& plain) {
+  if (const std::string error = trial::unusable_folder_error(); !error.empty())
+    return report_bad_input(error, "", arguments.format, plain);
   if (!arguments.all.empty()) return try_all(arguments, plain);
   trial::TrialOptions options = arguments.options;
   if (!arguments.scenario.empty()) options.command.insert(options.command.begin(), arguments.scenario);
@@ -343,14 +349,7 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   if (!arguments.review_file.empty()) return run_review(arguments, options, as_given, board, masked, plain);
   const InterruptWatch watch(kTrialStopTime);
   if (arguments.shards > 0) return run_trial_shard(arguments, options, board, console, plain.out);
-  trial::TrialAnswer answer =
-      with_trial_progress(options, console, [&](const trial::TrialOptions& shown, ProgressLine& line) {
-        return trial::run_parallel_trial(shown, [&](const std::string& sentence) {
-          const std::string note = "note: " + printable(sentence);
-          line.announce(note);
-          if (console.progress == ProgressShown::never) console.error << note << '\n' << std::flush;
-        });
-      });
+  trial::TrialAnswer answer = with_trial_progress(options, console, trial::run_parallel_trial);
   answer.review_command = review_command(arguments, as_given);
   compare_with_board(answer, board, options);
   return report_trial(arguments, {answer, board, options, status_of(answer), consumer_file(options, board)},

@@ -17,6 +17,7 @@
 
 #include "try/core/code_place.hpp"
 #include "try/core/contract.hpp"
+#include "try/core/file_outcome.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
 #include "try/core/provider_rules.hpp"
@@ -25,7 +26,8 @@
 
 namespace ackboard::trial {
 
-class Share;  // see try/drive/share.hpp
+class OldFiles;  // see try/process/files/old_files.hpp
+class Share;     // see try/drive/share.hpp
 
 // What belongs to one copy of the consumer alone, while --parallel runs others beside it.
 struct CopyBounds {
@@ -48,11 +50,15 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
-  bool probes = false;       // --probe: the trial ends after its first run
-  bool is_quick = false;     // --quick, which the command combines with fails_fast
-  bool reviews = false;      // the trial goes on past differences that the user may still accept
-  std::uint32_t copies = 1;  // --parallel; run_trial() itself runs only one
-  Share* share = nullptr;    // selects the schedules, if the trial is divided
+  bool probes = false;            // --probe: the trial ends after its first run
+  bool is_quick = false;          // --quick, which the command combines with fails_fast
+  bool reviews = false;           // the trial goes on past differences that the user may still accept
+  std::uint32_t copies = 1;       // --parallel; run_trial() itself runs only one
+  Share* share = nullptr;         // selects the schedules, if the trial is divided
+  OldFiles* old_files = nullptr;  // set by run_trial(), if the trial protects the files from before it
+  // The servers that Ackboard has started, whose settings now have their addresses: "--database", "--broker",
+  // or the name of a --proxy.
+  std::set<std::string> started_servers;
   std::optional<CopyBounds> copy;
   bool locates = false;  // after the verdict, failures run again to find their lines in the consumer's code
   // Variables for the shell commands of options, such as the address of a temporary database.
@@ -63,6 +69,8 @@ struct TrialOptions {
   };
   // Receives the first failure of each cause as soon as it is confirmed.
   std::function<void(const std::string&)> on_failure = [](const std::string&) {};
+  // Receives each note or warning that the user must see however the trial ends, as a whole line.
+  std::function<void(const std::string&)> say = [](const std::string&) {};
   bool watches_sqlite = true, adds_second_job = true;
   // For what takes real time: so long the provider keeps an answer back, and a process that has outlived an
   // error is watched. 0: neither is tried.
@@ -253,6 +261,7 @@ struct Ending {
   std::string nearest;                       // of a name that there is not
   std::string output;                        // the last lines that the guest wrote, where they may help
   std::vector<TranscriptLine> transcript{};  // of --probe, or the part that explains a failed first run
+  std::vector<FileOutcome> files{};
 };
 
 // Something that one message does without faults.

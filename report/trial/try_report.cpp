@@ -279,6 +279,11 @@ std::string json_of_trial(const TrialReport& report) {
   for (const auto& [place, text] : answer.wrong_effects)
     json["wrong_effects"].push_back({{"place", place}, {"text", text}});
   if (!answer.transcript.empty()) json["transcript"] = transcript_json(answer.transcript);
+  for (const trial::FileOutcome& file : answer.files)
+    json["older_files"].push_back(
+        {{"path", valid_utf8(file.path)},
+         {"put_back", file.obstacle.empty()},
+         {"other_version", file.copy.empty() ? Json() : Json(valid_utf8(file.copy))}});
   json["questions"] = questions_json(answer);
   json["compared"] = answer.compared;
   json["ignored"] = answer.ignored;

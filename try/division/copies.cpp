@@ -90,6 +90,7 @@ std::string result_path(const TrialOptions& copy) { return copy.copy->folder + "
 bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignals& signals) {
   setenv("TMPDIR", options.copy->folder.c_str(), 1);
   options.locates = false;
+  options.old_files = nullptr;  // a copy may change only its own files
   options.interrupted = [&] { return signals.must_stop.load(); };
   options.on_failure = [&](const std::string& /*failure*/) {
     if (options.fails_fast) signals.needless_stages = kStages.size();

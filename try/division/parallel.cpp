@@ -4,6 +4,7 @@
 #include "try/division/copies.hpp"
 #include "try/division/merge.hpp"
 #include "try/division/store_copies.hpp"
+#include "try/process/files/old_files.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/prepared_database.hpp"
@@ -11,8 +12,6 @@
 
 namespace ackboard::trial {
 namespace {
-
-using Say = std::function<void(const std::string&)>;
 
 // Runs the schedules that it is given, whatever the planner would ask for.
 class Rerun : public Shard {
@@ -46,15 +45,15 @@ class Rerun : public Shard {
   std::map<Stage, Plan> plans_;
 };
 
-TrialAnswer run_serially(const TrialOptions& options, const std::string& obstacle, const Say& say) {
-  say("the trial runs serially, because " + without_secrets(options, obstacle) +
-      (obstacle.ends_with('.') ? "" : "."));
+TrialAnswer run_serially(const TrialOptions& options, const std::string& obstacle) {
+  options.say("note: the trial runs serially, because " + without_secrets(options, obstacle) +
+              (obstacle.ends_with('.') ? "" : "."));
   return run_trial(options);
 }
 
 class ParallelTrial {
  public:
-  ParallelTrial(TrialOptions options, Say say) : options_(std::move(options)), say_(std::move(say)) {
+  explicit ParallelTrial(TrialOptions options) : options_(std::move(options)) {
     options_.settings["migrate"].clear();
   }
 
@@ -67,7 +66,7 @@ class ParallelTrial {
     }
     const Ending end = options_.interrupted() ? Ending{TrialEnd::interrupted, "", "", ""} : ending();
     if (!obstacle.empty() && !options_.interrupted()) {
-      TrialAnswer answer = run_serially(with_time_left(options_, start_), obstacle, say_);
+      TrialAnswer answer = run_serially(with_time_left(options_, start_), obstacle);
       if (first_failure(answer) == nullptr) answer.doubts.merge(doubts_);
       return answer;
     }
@@ -177,8 +176,8 @@ class ParallelTrial {
   void set_aside_unconfirmed(const Ending& end) {
     for (const Runs& runs : unconfirmed_failures()) {
       if (end.end != TrialEnd::tried)
-        say_("a copy failed, but the trial ended before that was confirmed: " +
-             row_of(options_, merged_.history, *runs.front())->name + ".");
+        options_.say("note: a copy failed, but the trial ended before that was confirmed: " +
+                     row_of(options_, merged_.history, *runs.front())->name + ".");
       for (const Run* const run : runs) {
         merged_.missing.push_back({{merged_.stage_of_run.at(run->index), *run},
                                    "failed in a copy, and was not confirmed",
@@ -196,7 +195,6 @@ class ParallelTrial {
   }
 
   TrialOptions options_;
-  Say say_;
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::vector<ShardResult> shards_;  // the copies, then the reruns
   MergedTrial merged_;
@@ -205,16 +203,19 @@ class ParallelTrial {
 
 }  // namespace
 
-TrialAnswer run_parallel_trial(const TrialOptions& options, const Say& say) {
+TrialAnswer run_parallel_trial(const TrialOptions& options) {
   if (options.copies == 1 || !options.fault.empty() || !live_key_error(options).empty())
     return run_trial(options);
   if (const std::string obstacle = obstacle_to_copies(options); !obstacle.empty())
-    return run_serially(options, obstacle, say);
+    return run_serially(options, obstacle);
   try {
-    const PreparedDatabase database(options);
-    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
-    const TrialAnswer answer = ParallelTrial(database.options(), say).run();
-    return database.has_lost_server() ? database.failed_answer() : answer;
+    const auto run = [&](const TrialOptions& given) {
+      const PreparedDatabase database(given);
+      if (database.ending().end != TrialEnd::tried) return database.failed_answer();
+      const TrialAnswer answer = ParallelTrial(database.options()).run();
+      return database.has_lost_server() ? database.failed_answer() : answer;
+    };
+    return has_temporary_server(options) ? with_old_files(options, run) : run(options);
   } catch (const std::exception& error) {
     return answer_of(options, {},
                      {TrialEnd::harness_fault, std::string("internal error: ") + error.what(), "", ""});

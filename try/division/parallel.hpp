@@ -9,8 +9,7 @@
 
 namespace ackboard::trial {
 
-// Like run_trial(), with TrialOptions::copies. `say` receives a sentence if the copies' work cannot be used.
-TrialAnswer run_parallel_trial(const TrialOptions& options,
-                               const std::function<void(const std::string&)>& say);
+// Like run_trial(), with TrialOptions::copies.
+TrialAnswer run_parallel_trial(const TrialOptions& options);
 
 }  // namespace ackboard::trial

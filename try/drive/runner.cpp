@@ -15,9 +15,11 @@
 #include "try/live/erased_tables.hpp"
 #include "try/live/ready_sign.hpp"
 #include "try/locations/locator.hpp"
+#include "try/process/files/old_files.hpp"
 #include "try/process/memory_watch.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/secrets/secrets.hpp"
+#include "try/services/inherited/redirection.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
@@ -30,6 +32,7 @@ namespace {
 // Facts that change how a trial runs. A trial that discovers one of them begins again.
 struct Foreknowledge {
   std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
+  std::set<std::string> privileged_commands;
   bool has_late_rows = false;
   bool may_have_slow_relay = true;
   bool may_lack_tables = true;
@@ -50,7 +53,10 @@ class Runner {
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
     supervisor_.scripts = {
         [this](const std::string& script) { return script_command(script, options_, guard_.folder()); },
-        {control.begin(), control.end()}};
+        {control.begin(), control.end()},
+        options.command_environment};
+    supervisor_.redirect = std::bind_front(redirected_variables, std::cref(options));
+    supervisor_.command_watch.privileged = known_.privileged_commands;
     injector_.set_source(*source_);
     const Events events = events_of(options);
     const bool has_queue = source_of(options).has_queue;
@@ -109,6 +115,7 @@ class Runner {
   [[nodiscard]] Foreknowledge knowledge() const {
     Foreknowledge known = known_;
     known.privileged_program = history_.traits.privileged_program;
+    known.privileged_commands = supervisor_.command_watch.privileged;
     known.may_have_slow_relay = waiter_.may_have_slow_relay;
     known.may_lack_tables = supervisor_.may_lack_tables;
     return known;
@@ -161,6 +168,7 @@ class Runner {
   Task<> watch_interrupts() {
     while (!options_.interrupted() && !is_over_limit_) {
       co_await loop_.sleep(Timeouts::kPoll);
+      if (options_.old_files != nullptr) options_.old_files->poll();
       if (supervisor_.current() && waiter_.is_over_budget(Timeouts::kBudgetGrace))
         abort(TrialEnd::budget_ended);
     }
@@ -179,6 +187,8 @@ class Runner {
 
   Task<> run_all() {
     co_await source_->start();
+    if (loop_.is_ok())
+      supervisor_.scripts.variables = live_script_environment(options_, source_->broker_address(), loop_);
     try {
       if (loop_.is_ok()) co_await run_baseline();
       if (needs_faults() && late_rows_.needs_pacing()) {
@@ -485,13 +495,19 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
   }
 }
 
+TrialAnswer run_attempts(TrialOptions options, History* record) {
+  for (;;) {
+    if (std::optional<TrialAnswer> answer = run_with_servers(options, record)) return std::move(*answer);
+  }
+}
+
 }  // namespace
 
 TrialAnswer run_trial(const TrialOptions& given, History* record) {
   try {
-    for (TrialOptions options = given;;) {
-      if (std::optional<TrialAnswer> answer = run_with_servers(options, record)) return std::move(*answer);
-    }
+    const auto run = [&](const TrialOptions& options) { return run_attempts(options, record); };
+    const bool may_skip = given.setting("real-time").empty() && obstacle_to_skipping(given).empty();
+    return may_skip || has_temporary_server(given) ? with_old_files(given, run) : run(given);
   } catch (const std::exception& error) {
     TrialAnswer answer;
     answer.end = TrialEnd::harness_fault;

@@ -5,6 +5,7 @@
 #include "io/text/unit_text.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/process/clock/sleepers.hpp"
+#include "try/process/files/old_files.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -112,6 +113,8 @@ bool Skipper::is_on() {
     use_real_time("your consumer connects to " + traits.unix_server);
   } else if (traits.is_watch_refused || !traits.privileged_program.empty() || !options.watches_sqlite) {
     use_real_time("Ackboard cannot see which servers your consumer uses");
+  } else if (options.old_files == nullptr || !options.old_files->watches_all()) {
+    use_real_time("Ackboard cannot protect your files");
   } else if (clock_->is_full()) {
     use_real_time("the trial has too many timers");
   }
@@ -170,6 +173,13 @@ Task<> Skipper::wake_all(Sleepers& sleepers) {
   }
 }
 
+void Skipper::advance(Run& run, Elapsed step) {
+  options.old_files->before_skip();
+  clock_->advance(step);
+  run.skipped += step;
+  last_step_at_ = loop.now();
+}
+
 Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   if (!is_on() || is_skipping_ || is_held(run)) co_return co_await loop.sleep(pause);
   // A purge may now remove what the commands have counted for earlier runs.
@@ -181,9 +191,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
   }
   if (is_between_scheduled_runs()) {  // no timer of the consumer exists, so one step is enough
     Sleepers servers(*clock_, {});
-    clock_->advance(most);
-    run.skipped += most;
-    last_step_at_ = loop.now();
+    advance(run, most);
     co_return co_await wake_all(servers);
   }
   const std::pair event(run.index, run.progress());
@@ -216,9 +224,7 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
       co_await loop.changed(Timeouts::kExitPoll);
       continue;
     }
-    clock_->advance(step);
-    run.skipped += step;
-    last_step_at_ = loop.now();
+    advance(run, step);
     // What a server has to say must arrive before the client's own timeout.
     if (on_step) on_step();
     if (sleepers.wake(Sleepers::Side::servers, trial_now()) || on_step) {

@@ -64,6 +64,7 @@ class Skipper : private TrialContext {
   [[nodiscard]] bool is_between_scheduled_runs() const;
   [[nodiscard]] bool is_held(const Run& run) const;
   Task<bool> until_still(Sleepers& sleepers, const std::function<bool()>& must_stop);
+  void advance(Run& run, Elapsed step);
   Task<> wake_all(Sleepers& sleepers);
 
   Supervisor& supervisor_;

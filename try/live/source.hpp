@@ -17,6 +17,9 @@ class Source {
   // Runs once before the first run, and once after the last.
   virtual Task<> start() { co_return; }
   virtual Task<> finish() { co_return; }
+  // The address of the broker that start() has started, in the form of --broker. It is empty without a
+  // broker.
+  [[nodiscard]] virtual std::string broker_address() const { return ""; }
   // A store behind a port that the source attaches itself.
   virtual Service* service() { return nullptr; }
   // Sets the ports and variables of a consumer that is about to start.

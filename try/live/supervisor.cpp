@@ -82,6 +82,7 @@ ConsumerPointer Supervisor::start(Run& run) {
   }
   for (const auto& [name, value] : spring_variables(spring_documents_, spring, options))
     variables[name] = value;
+  variables.merge(redirect(spring.own));
   before_launch(*consumer);
   apply_prefixes(*consumer);
   Launch command = program_;
@@ -215,9 +216,9 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
     co_return rows;
   }
   const FilePointer output = temporary_file(), errors = temporary_file();
-  const Launch command{scripts.command(script), options.command_environment, fileno(output.get()),
+  const Launch command{scripts.command(script), scripts.variables, fileno(output.get()),
                        fileno(errors.get())};
-  const Launched launched = launch(command, guard_);
+  const Launched launched = command_watch.start(option, command, guard_);
   const Elapsed end = loop.now() + limit;
   int status = -1;
   const auto printed = [&] { return static_cast<std::uint64_t>(size_of(output) + size_of(errors)); };

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "try/core/compare/effects.hpp"
+#include "try/live/command_watch.hpp"
 #include "try/live/recorder.hpp"
 #include "try/live/store_watch.hpp"
 #include "try/process/consumer.hpp"
@@ -17,7 +18,8 @@ using FilePointer = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
 // How the scripts of options run, which depends on the database.
 struct ScriptSettings {
   std::function<std::vector<std::string>(const std::string&)> command;
-  Variables control_variables;  // of --start, --signal and --kill
+  Variables control_variables;                                 // of --start, --signal and --kill
+  std::vector<std::pair<std::string, std::string>> variables;  // of the other commands
 };
 
 class Supervisor : private TrialContext {
@@ -74,6 +76,10 @@ class Supervisor : private TrialContext {
 
   // May add preloads to a consumer that is about to start.
   std::function<void(Consumer&)> before_launch = [](Consumer&) {};
+  // Takes the variables of a consumer's proxies, and returns new values for the inherited ones that mean
+  // them.
+  std::function<Variables(const Variables&)> redirect = [](const Variables&) { return Variables(); };
+  CommandWatch command_watch{*this};
   bool may_lack_tables = true;      // no start has followed a failed --setup yet
   StoreWatch stores{*this};         // read together with the effects and the totals
   bool has_exited_cleanly = false;  // the last process that ended by itself had status 0

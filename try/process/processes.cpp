@@ -126,8 +126,16 @@ void keep_connections_to_ourselves() {
 
 }  // namespace
 
+std::string unusable_folder_error() {
+  std::error_code error;
+  if (std::filesystem::current_path(error).empty()) return "the working directory no longer exists";
+  if (access(std::filesystem::temp_directory_path(error).c_str(), W_OK | X_OK) == 0) return "";
+  return "Ackboard cannot write to the temporary folder. Set TMPDIR to a folder that exists and is writable";
+}
+
 ProcessGuard::ProcessGuard() {
-  folder_ = (std::filesystem::temp_directory_path() / "ackboard-try-XXXXXX").string();
+  folder_ =
+      std::filesystem::absolute(std::filesystem::temp_directory_path() / "ackboard-try-XXXXXX").string();
   if (mkdtemp(folder_.data()) == nullptr) throw std::runtime_error("cannot create the folder " + folder_);
   process_ = start_heir(pipe_, -1, [this](int pipe) { guard_until_closed(pipe, folder_.c_str()); });
 }

@@ -16,6 +16,9 @@
 
 namespace ackboard::trial {
 
+// Why no trial can run with this working directory or TMPDIR, or an empty string.
+std::string unusable_folder_error();
+
 class ProcessGuard {
  public:
   ProcessGuard();

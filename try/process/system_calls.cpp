@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <climits>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 
@@ -81,29 +82,33 @@ struct DescriptorMessage {
 
 // A call that changes a file, with the positions of its arguments, or -1.
 struct FileCall {
-  int number, folder, path, flags = -1;
+  using Change = SystemCall::Change;
+  int number;
+  Change change;
+  int folder, path, flags = -1;
   int source_folder = -1, source = -1;
 };
 constexpr std::array kFileCalls{
 #ifdef __x86_64__
-    FileCall{SYS_open, -1, 0, 1},
-    FileCall{SYS_creat, -1, 0},
-    FileCall{SYS_mkdir, -1, 0},
-    FileCall{SYS_unlink, -1, 0},
-    FileCall{SYS_rmdir, -1, 0},
-    FileCall{SYS_rename, -1, 1, -1, -1, 0},
-    FileCall{SYS_link, -1, 1, -1, -1, 0},
-    FileCall{SYS_symlink, -1, 1},
+    FileCall{SYS_open, FileCall::Change::write, -1, 0, 1},
+    FileCall{SYS_creat, FileCall::Change::rewrite, -1, 0},
+    FileCall{SYS_mkdir, FileCall::Change::make_folder, -1, 0},
+    FileCall{SYS_unlink, FileCall::Change::remove, -1, 0},
+    FileCall{SYS_rmdir, FileCall::Change::remove, -1, 0},
+    FileCall{SYS_rename, FileCall::Change::rename, -1, 1, -1, -1, 0},
+    FileCall{SYS_link, FileCall::Change::link, -1, 1, -1, -1, 0},
+    FileCall{SYS_symlink, FileCall::Change::link, -1, 1},
 #endif
-    FileCall{SYS_openat, 0, 1, 2},
-    FileCall{SYS_mkdirat, 0, 1},
-    FileCall{SYS_unlinkat, 0, 1},
-    FileCall{SYS_renameat, 2, 3, -1, 0, 1},
-    FileCall{SYS_renameat2, 2, 3, -1, 0, 1},
-    FileCall{SYS_linkat, 2, 3, -1, 0, 1},
-    FileCall{SYS_symlinkat, 1, 2},
-    FileCall{SYS_truncate, -1, 0},
-    FileCall{SYS_flock, 0, -1}};
+    FileCall{SYS_openat, FileCall::Change::write, 0, 1, 2},
+    FileCall{SYS_mkdirat, FileCall::Change::make_folder, 0, 1},
+    FileCall{SYS_unlinkat, FileCall::Change::remove, 0, 1},
+    FileCall{SYS_renameat, FileCall::Change::rename, 2, 3, -1, 0, 1},
+    FileCall{SYS_renameat2, FileCall::Change::rename, 2, 3, -1, 0, 1},
+    FileCall{SYS_linkat, FileCall::Change::link, 2, 3, -1, 0, 1},
+    FileCall{SYS_symlinkat, FileCall::Change::link, 1, 2},
+    FileCall{SYS_truncate, FileCall::Change::resize, -1, 0},
+    FileCall{SYS_ftruncate, FileCall::Change::resize, 0, -1},
+    FileCall{SYS_flock, FileCall::Change::none, 0, -1}};
 
 constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
                         kIfAnyBit = BPF_JMP | BPF_JSET | BPF_K, kReturn = BPF_RET | BPF_K;
@@ -131,25 +136,26 @@ struct CallFilter {
 
 // Runs between fork and exec.
 // Nobody listens yet when the launcher calls execve(), so the filter knows that call by its environment.
-void install_filter(int channel, bool watches_all, bool watches_sleeps, bool watches_changes) {
+void install_filter(int channel, WatchedCalls calls) {
   const auto own_environment = static_cast<std::uint32_t>(reinterpret_cast<std::uintptr_t>(environ));
   // A jump gives the instructions to skip if the values are equal, and if they are not.
   CallFilter filter;
   filter.add({{kLoad, 0, 0, offsetof(seccomp_data, arch)},
               {kIfEqual, 1, 0, kArchitecture},
               {kReturn, 0, 0, SECCOMP_RET_ALLOW}});
-  if (watches_changes) {
-    filter.watch(SYS_bind, -1);
-    for (const FileCall& call : kFileCalls) filter.watch(call.number, call.flags);
+  if (calls.claims) filter.watch(SYS_bind, -1);
+  if (calls.connections) filter.watch(SYS_connect, -1);
+  for (const int sleep : {SYS_nanosleep, SYS_clock_nanosleep}) {
+    if (calls.sleeps) filter.watch(sleep, -1);
+  }
+  for (const FileCall& call : kFileCalls) {
+    if (call.number == SYS_flock ? calls.claims : calls.files) filter.watch(call.number, call.flags);
   }
   filter.add({{kLoad, 0, 0, offsetof(seccomp_data, nr)},
-              {kIfEqual, 10, 0, watches_sleeps ? std::uint32_t{SYS_nanosleep} : ~0U},
-              {kIfEqual, 9, 0, watches_sleeps ? std::uint32_t{SYS_clock_nanosleep} : ~0U},
-              {kIfEqual, 8, 0, watches_all ? std::uint32_t{SYS_connect} : ~0U},
-              {kIfEqual, 0, 2, watches_all ? std::uint32_t{SYS_execve} : ~0U},
+              {kIfEqual, 0, 2, calls.programs ? std::uint32_t{SYS_execve} : ~0U},
               {kLoad, 0, 0, kArguments + 2 * kArgumentSize},
               {kIfEqual, 4, 5, own_environment},
-              {kIfEqual, 0, 3, SYS_fcntl},
+              {kIfEqual, 0, 3, calls.locks ? std::uint32_t{SYS_fcntl} : ~0U},
               {kLoad, 0, 0, kArguments + kArgumentSize},
               {kIfEqual, 2, 0, F_SETLK},
               {kIfEqual, 1, 0, F_OFD_SETLK},
@@ -192,20 +198,36 @@ std::string absolute_path(pid_t thread, int folder, const std::string& path) {
   return path.empty() || gone ? start : start + "/" + path;
 }
 
+void read_open_flags(SystemCall& call, std::uint64_t flags) {
+  using Change = SystemCall::Change;
+  call.creates = (flags & O_CREAT) != 0;
+  call.is_exclusive = call.creates && (flags & O_EXCL) != 0;
+  call.change = (flags & O_TRUNC) != 0    ? Change::rewrite
+                : (flags & O_APPEND) != 0 ? Change::append
+                                          : Change::write;
+  call.only_writes = (flags & O_ACCMODE) == O_WRONLY;
+}
+
 void read_file_call(SystemCall& call, const FileCall& form, const seccomp_data& data) {
+  using Change = SystemCall::Change;
+  using Kind = SystemCall::Kind;
   const auto path_at = [&](int folder, int path) {
-    return absolute_path(call.thread, folder < 0 ? AT_FDCWD : static_cast<int>(data.args[folder]),
-                         path < 0 ? "" : path_in_memory(call.thread, data.args[path]));
+    const std::string given = path < 0 ? "" : path_in_memory(call.thread, data.args[path]);
+    if (path >= 0 && given.empty()) return std::string();
+    return absolute_path(call.thread, folder < 0 ? AT_FDCWD : static_cast<int>(data.args[folder]), given);
   };
   call.file = path_at(form.folder, form.path);
+  if (!call.file.starts_with('/')) {
+    if (!std::ifstream("/proc/" + std::to_string(call.thread) + "/mem")) call.kind = Kind::hidden;
+    return;
+  }
   if (form.source >= 0) call.source = path_at(form.source_folder, form.source);
-  call.creates = form.flags >= 0 || form.number == SYS_mkdirat;
-#ifdef SYS_mkdir
-  call.creates = call.creates || form.number == SYS_mkdir;
-#endif
-  call.appends =
-      form.flags >= 0 && (data.args[form.flags] & (O_ACCMODE | O_APPEND | O_TRUNC)) == (O_WRONLY | O_APPEND);
-  if (call.file.starts_with('/')) call.kind = SystemCall::Kind::change_file;
+  call.kind = form.number == SYS_ftruncate ? Kind::resize_open_file : Kind::change_file;
+  call.change = form.change;
+  call.creates = form.change != Change::remove && form.change != Change::resize;
+  call.is_exclusive = form.change == Change::make_folder || form.change == Change::link ||
+                      (form.number == SYS_renameat2 && (data.args[4] & RENAME_NOREPLACE) != 0);
+  if (form.flags >= 0) read_open_flags(call, data.args[form.flags]);
 }
 
 void read_socket_call(SystemCall& call, const seccomp_data& data) {
@@ -267,12 +289,10 @@ bool gains_privileges(const std::string& program, pid_t process) {
          (changes_group || getxattr(path.c_str(), "security.capability", nullptr, 0) > 0);
 }
 
-std::function<void()> SystemCallWatch::prepare(bool watches_all, bool watches_sleeps, bool watches_changes) {
+std::function<void()> SystemCallWatch::prepare(WatchedCalls calls) {
   if (!has_recent_kernel() || socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
     return {};
-  return [channel = channel_[1], watches_all, watches_sleeps, watches_changes] {
-    install_filter(channel, watches_all, watches_sleeps, watches_changes);
-  };
+  return [channel = channel_[1], calls] { install_filter(channel, calls); };
 }
 
 bool SystemCallWatch::start() {
@@ -302,22 +322,19 @@ Task<std::optional<SystemCall>> SystemCallWatch::next() {
   }
 }
 
-void SystemCallWatch::resume(const SystemCall& call, int error) {
+bool SystemCallWatch::resume(const SystemCall& call, int error) {
   seccomp_notif_resp response{call.id, 0, -error,
                               error == 0 ? std::uint32_t{SECCOMP_USER_NOTIF_FLAG_CONTINUE} : 0U};
-  ioctl(listener_.native_handle(), SECCOMP_IOCTL_NOTIF_SEND, &response);
+  return ioctl(listener_.native_handle(), SECCOMP_IOCTL_NOTIF_SEND, &response) == 0;
 }
 
 #else
 
 bool gains_privileges(const std::string& /*program*/, pid_t /*process*/) { return false; }
-std::function<void()> SystemCallWatch::prepare(bool /*watches_all*/, bool /*watches_sleeps*/,
-                                               bool /*watches_changes*/) {
-  return {};
-}
+std::function<void()> SystemCallWatch::prepare(WatchedCalls /*calls*/) { return {}; }
 bool SystemCallWatch::start() { return false; }
 Task<std::optional<SystemCall>> SystemCallWatch::next() { co_return std::nullopt; }
-void SystemCallWatch::resume(const SystemCall& /*call*/, int /*error*/) {}
+bool SystemCallWatch::resume(const SystemCall& /*call*/, int /*error*/) { return false; }
 
 #endif
 

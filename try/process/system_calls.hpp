@@ -20,7 +20,21 @@ struct SystemCall {
     sleep,
     bind,
     unix_socket,
-    change_file
+    change_file,
+    resize_open_file,
+    hidden  // the system does not let Ackboard read the arguments
+  };
+  // What the call does to `file`. The last three open it, and `rewrite` empties it first.
+  enum class Change : std::uint8_t {
+    none,
+    make_folder,
+    link,
+    remove,
+    rename,
+    resize,
+    append,
+    write,
+    rewrite
   };
   std::uint64_t id = 0;
   Kind kind = Kind::other;
@@ -32,14 +46,27 @@ struct SystemCall {
   std::optional<Elapsed> duration{};  // of a sleep, unless it lasts until a fixed time
   std::string file{};  // the absolute path of a changed file or a Unix socket; "@name" for an abstract socket
   std::string source{};  // the old path of a file that is renamed or linked
-  bool creates = false;  // the call is open() or mkdir(), which leave an existing folder as it is
-  bool appends = false;  // the file is opened only to append to it
+  Change change = Change::none;
+  bool creates = false;       // a missing file does not fail the call
+  bool only_writes = false;   // the opened file cannot be read
+  bool is_exclusive = false;  // an existing file fails the call
 
+  [[nodiscard]] bool opens() const { return change >= Change::append; }
   // A path that opens the locked file, and the file's own path.
   [[nodiscard]] std::string handle() const;
   [[nodiscard]] std::string path() const;
   [[nodiscard]] pid_t process() const;
 };
+
+struct WatchedCalls {
+  bool locks = false;  // of a part of a file, as SQLite takes them
+  bool sleeps = false, connections = false, programs = false;
+  bool files = false;   // the calls that write, create or remove one
+  bool claims = false;  // bind() and flock()
+};
+
+// Unless this variable is 0, some releases of Node open files without a system call.
+inline constexpr const char* kNodeRingVariable = "UV_USE_IO_URING";
 
 // Whether the program would run with other privileges than the process that executes it.
 bool gains_privileges(const std::string& program, pid_t process);
@@ -52,15 +79,15 @@ class SystemCallWatch {
   SystemCallWatch& operator=(const SystemCallWatch&) = delete;
 
   // Returns the function that a new process must call before exec. It is empty if the system lacks the
-  // feature. Locks are always watched, and `watches_all` adds connect() and execve().
-  // `watches_changes` adds bind() and the calls that write, create, remove or lock a file.
-  std::function<void()> prepare(bool watches_all, bool watches_sleeps, bool watches_changes);
+  // feature.
+  std::function<void()> prepare(WatchedCalls calls);
   // Call this after the launch. Returns false if the process is not watched.
   bool start();
   // Returns nothing when the last watched process has ended. The caller waits until resume().
   Task<std::optional<SystemCall>> next();
-  // With an error, the call is not executed and fails with that errno.
-  void resume(const SystemCall& call, int error = 0);
+  // With an error, the call is not executed and fails with that errno. Returns false if the thread no longer
+  // waits.
+  bool resume(const SystemCall& call, int error = 0);
 
  private:
   std::array<int, 2> channel_{-1, -1};  // carries the listener from the new process

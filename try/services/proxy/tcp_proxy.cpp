@@ -20,6 +20,7 @@
 #include "try/services/mongodb/proxied_mongo.hpp"
 #include "try/services/notifications.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
+#include "try/services/proxy/redis_login.hpp"
 #include "try/services/proxy/redis_snapshot.hpp"
 #include "try/services/proxy/redis_tables.hpp"
 #include "try/services/proxy/resp.hpp"
@@ -584,8 +585,10 @@ class AnyProxy : public Service, private ServiceContext {
       link->is_mongo = link->is_mongo || (is_first && is_mongo_request(buffer));
       if (link->is_mongo) add_mongo(link->target);
       while (const std::size_t size = link->message_size(buffer)) {
-        const std::string bytes = buffer.substr(0, size);
+        std::string bytes = buffer.substr(0, size);
         buffer.erase(0, size);
+        if (link->is_redis && options.started_servers.contains(link->target.name))
+          bytes = with_default_login(std::move(bytes));
         const bool is_forwarded = co_await forward_request(link, bytes);
         if (!is_forwarded) co_return;
       }

@@ -112,6 +112,12 @@ const DatabaseKind* database_kind_of(const DatabaseAddress& address) {
   return nullptr;
 }
 
+const DatabaseKind& known_kind_of(const DatabaseAddress& address) {
+  const DatabaseKind* const kind = database_kind_of(address);
+  if (kind == nullptr) throw std::logic_error("a database's address was used before it was checked");
+  return *kind;
+}
+
 DatabaseAddress database_of(const TrialOptions& options) {
   const std::string given = options.setting("database");
   DatabaseAddress address(given == kTemporaryDatabase
@@ -147,13 +153,13 @@ bool is_test_database(std::string name) {
 
 std::string bypassing_parameter(const DatabaseAddress& address) {
   for (const auto& [name, value] : address.parameters) {
-    if (std::ranges::count(database_kind_of(address)->bypassing_parameters, name) > 0) return name;
+    if (std::ranges::count(known_kind_of(address).bypassing_parameters, name) > 0) return name;
   }
   return "";
 }
 
 Url login_url(const DatabaseAddress& address, const TrialOptions& options) {
-  const DatabaseKind& kind = *database_kind_of(address);
+  const DatabaseKind& kind = known_kind_of(address);
   Variables given = given_variables(options);
   const auto or_variable = [&](const std::string& value, const char* name) {
     return value.empty() ? given[name] : value;

@@ -32,6 +32,8 @@ struct DatabaseKind {
 
 // Returns nullptr if no product has the address's scheme.
 const DatabaseKind* database_kind_of(const DatabaseAddress& address);
+// For an address that has been checked. Any other is an internal error.
+const DatabaseKind& known_kind_of(const DatabaseAddress& address);
 std::span<const DatabaseKind* const> database_kinds();
 
 // The address of --database, with a port if it has a kind. A temporary server has a stand-in until it starts.

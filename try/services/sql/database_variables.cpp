@@ -41,17 +41,9 @@ bool is_location_part(const std::string& part) {
          is_among(part, kNameParts);
 }
 
-// Reads a URL, also JDBC's, or libpq's "host=... dbname=...", whose keywords become parameters. The result
-// has no kind unless the value names a database.
+// The result has no kind unless the value names a database.
 DatabaseAddress database_in(const std::string& value) {
-  DatabaseAddress address(value);
-  if (boost::contains(" " + value, " dbname=") && value.find('=') < value.find(' ')) {
-    std::istringstream words(boost::erase_all_copy(value, "'"));
-    for (std::string word; words >> word;)
-      address.parameters[word.substr(0, word.find('='))] = word.substr(word.find('=') + 1);
-    address.scheme = "postgres";
-    address.name = address.parameters["dbname"];
-  }
+  DatabaseAddress address = address_with_keywords(value);
   if (address.name.empty() && !address.scheme.starts_with("mongodb")) address.scheme.clear();
   return address;
 }
@@ -69,7 +61,7 @@ std::string location_of(DatabaseAddress address, const DatabaseKind& kind) {
 bool keeps_test_database(const InheritedVariable& variable, const DatabaseAddress& trial) {
   const std::string name = database_in(variable.value).name;
   return name != trial.name && is_test_database(name) &&
-         std::ranges::count(database_kind_of(trial)->variables, variable.name) == 0;
+         std::ranges::count(known_kind_of(trial).variables, variable.name) == 0;
 }
 
 // The locations of the trial's database and of those that it replaces in the standard variables. An
@@ -77,7 +69,7 @@ bool keeps_test_database(const InheritedVariable& variable, const DatabaseAddres
 // another mode counts only if it is `file`.
 std::set<std::string> replaced_locations(const DatabaseAddress& trial, const std::string& file,
                                          const TrialOptions& options) {
-  const DatabaseKind& kind = *database_kind_of(trial);
+  const DatabaseKind& kind = known_kind_of(trial);
   std::vector<InheritedVariable> variables = env_file_variables(options, given_variables(options));
   for (const auto& [name, value] : given_variables({})) variables.push_back({name, value});
   std::set<std::string> locations{location_of(trial, kind)};
@@ -101,7 +93,7 @@ std::set<std::string> replaced_locations(const DatabaseAddress& trial, const std
 // Whether an inherited URL means the database that the trial replaces, and not a second one.
 bool must_redirect(const InheritedVariable& variable, const DatabaseAddress& trial,
                    const TrialOptions& options) {
-  const DatabaseKind& kind = *database_kind_of(trial);
+  const DatabaseKind& kind = known_kind_of(trial);
   const DatabaseAddress found = database_in(variable.value);
   if (database_kind_of(found) != &kind) return false;
   if (is_location_part(part_named_by(variable.name, kind))) return !keeps_test_database(variable, trial);
@@ -126,7 +118,7 @@ std::vector<InheritedVariable> replaceable_variables(const TrialOptions& options
 }
 
 bool is_behind_proxy(const DatabaseAddress& address, const TrialOptions& options) {
-  const DatabaseKind& kind = *database_kind_of(address);
+  const DatabaseKind& kind = known_kind_of(address);
   return std::ranges::any_of(options.pairs("proxy"), [&](const auto& proxy) {
     DatabaseAddress server(boost::contains(proxy.second, "://") ? proxy.second : "://" + proxy.second);
     if (server.name.empty()) server.name = address.name;
@@ -167,6 +159,18 @@ bool names_database(const InheritedVariable& variable, const DatabaseKind& kind)
 
 }  // namespace
 
+DatabaseAddress address_with_keywords(const std::string& value) {
+  DatabaseAddress address(value);
+  if (boost::contains(" " + value, " dbname=") && value.find('=') < value.find(' ')) {
+    std::istringstream words(boost::erase_all_copy(value, "'"));
+    for (std::string word; words >> word;)
+      address.parameters[word.substr(0, word.find('='))] = word.substr(word.find('=') + 1);
+    address.scheme = "postgres";
+    address.name = address.parameters["dbname"];
+  }
+  return address;
+}
+
 std::string address_like(const std::string& value, const DatabaseAddress& address) {
   const DatabaseAddress model = database_in(value);
   DatabaseAddress result = address;
@@ -180,7 +184,7 @@ std::string address_like(const std::string& value, const DatabaseAddress& addres
 }
 
 Variables database_variables(const DatabaseAddress& address, const TrialOptions& options) {
-  const DatabaseKind& kind = *database_kind_of(address);
+  const DatabaseKind& kind = known_kind_of(address);
   Variables variables;
   const auto set = [&](std::string_view name, const std::string& value) {
     if (!value.empty()) variables[std::string(name)] = value;

@@ -12,6 +12,9 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
 // A warning for each inherited URL that stays although it names no test database.
 std::vector<std::string> other_database_warnings(const TrialOptions& options);
 
+// Reads a URL, also JDBC's, or libpq's "host=... dbname=...", whose keywords become parameters.
+DatabaseAddress address_with_keywords(const std::string& value);
+
 // The address in the form of `value`, which may be a URL with a driver's scheme.
 std::string address_like(const std::string& value, const DatabaseAddress& address);
 

@@ -78,8 +78,8 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
     refuse_other_databases();  // the command may have written files
     return;
   }
-  // These describe the login of another server, which only a dump may need. The temporary one has neither TLS
-  // nor passwords.
+  // These describe the login of another server, which only a dump may need. The temporary one has
+  // neither a trusted certificate nor passwords.
   for (const char* const name : {"PGSSLMODE", "PGREQUIRESSL", "PGSSLNEGOTIATION", "PGGSSENCMODE",
                                  "PGCHANNELBINDING", "PGREQUIREAUTH"}) {
     if (options_.setting("migrate").find("pg_dump") == std::string::npos) unsetenv(name);
@@ -107,6 +107,7 @@ void PreparedDatabase::start_proxied_servers() {
   for (const auto& [name, address] : proxies) {
     const bool starts = address == kTemporary && ending_.end == TrialEnd::tried;
     if (starts) ending_ = proxied_servers_.emplace_back(name, options_.interrupted).ending();
+    if (starts) options_.started_servers.insert(name);
     options_.add_pair("proxy", name + "=" + (starts ? proxied_servers_.back().address() : address));
   }
 }
@@ -116,6 +117,7 @@ void PreparedDatabase::start_server(std::uint16_t port) {
   server_->start(port);
   ending_ = server_->ending();
   options_.settings["database"] = server_->url();
+  options_.started_servers.emplace("--database");
   if (ending_.end == TrialEnd::tried) use_database();
 }
 
@@ -128,14 +130,10 @@ void PreparedDatabase::use_database() {
     if (!guards.is_ok()) return;
     options_.settings["database"] = database_of(options_).text_as_given();
     // No value turns these off, so no child may inherit them.
-    for (const std::string_view name : database_kind_of(database)->bypassing_variables)
+    for (const std::string_view name : known_kind_of(database).bypassing_variables)
       unsetenv(std::string(name).c_str());
   }
-  // A parallel trial prepares its options again, and then cannot tell that their URL is a temporary server's.
-  const bool is_temporary = server_ || !proxied_servers_.empty();
-  if (!is_temporary && !options_.command_environment.empty()) return;
-  options_.command_environment = script_environment(
-      options_, database, is_temporary ? ScriptVariables::all_of_env : ScriptVariables::stores_only);
+  options_.command_environment = script_environment(options_, database, script_scope(options_));
 }
 
 void PreparedDatabase::refuse_other_databases() {

@@ -9,7 +9,6 @@
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/migration_files.hpp"
 #include "try/services/sql/sql_file.hpp"
-#include "try/services/temporary_server.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
@@ -30,8 +29,7 @@ SqlDialect dialect_of(const TrialOptions& options) {
 
 SqlFiles planned_files(const std::string& option, const std::string& list, const TrialOptions& options) {
   if (!is_list_of_sql_files(list)) return {};
-  const bool gets_all = option == "migrate" || has_temporary_server(options);
-  const auto scope = gets_all ? ScriptVariables::all_of_env : ScriptVariables::stores_only;
+  const auto scope = option == "migrate" ? ScriptVariables::all_of_env : script_scope(options);
   return sql_files_of(list, script_environment(options, database_of(options), scope));
 }
 

@@ -9,7 +9,9 @@
 #include "io/files/whole_file.hpp"
 #include "try/core/net/address.hpp"
 #include "try/services/aws/aws_variables.hpp"
+#include "try/services/inherited/redirection.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
+#include "try/services/proxy/redis_login.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/script_command.hpp"
 #include "try/services/sql/sql_text.hpp"
@@ -19,7 +21,7 @@
 namespace ackboard::trial {
 namespace {
 
-// Only the consumer can use these. A command that gets all of --env gets port 0.
+// Only the consumer can use these, except the port of a broker. A command that gets all of --env gets port 0.
 constexpr std::array kConsumerPorts{"{port}", "{queue_port}", "{smtp_port}", "{smtps_port}"};
 
 // "HOST" for DB_HOST and PGHOST, and "DB" for SHOP_DB_NAME.
@@ -85,6 +87,7 @@ bool is_only_for_consumer(const std::string& name, const std::string& value) {
 // rights than the consumer's.
 bool locates_store(const std::string& name, const std::string& value, const Variables& exported,
                    const TrialOptions& options) {
+  if (boost::contains(value, "{queue_port}") && !broker_variables(options).empty()) return true;
   if (is_only_for_consumer(name, value) || is_only_for_container(name, value, options)) return false;
   const auto old = exported.find(name);
   if (is_login_variable(name)) return old == exported.end();
@@ -118,7 +121,7 @@ std::string on_server_of(const DatabaseAddress& database, const std::string& url
 // it would lead to another server. `own` has the variables that Ackboard sets for the database.
 void correct_database_addresses(Variables& given, const Variables& own, const DatabaseAddress& database,
                                 const TrialOptions& options) {
-  const int usual = database_kind_of(database)->default_port;
+  const int usual = known_kind_of(database).default_port;
   const std::set<std::string> ports = fixed_ports_of("database", usual, options);
   for (auto& [name, value] : given) {
     if (ports.empty() || boost::contains(value, "{database")) continue;
@@ -165,6 +168,11 @@ std::vector<std::pair<std::string, std::string>> script_environment(const TrialO
     add_proxy_variables(name, proxied_url(address), variables, placeholders);
     correct_proxied_addresses(given, name, proxied_url(address), options);
   }
+  for (const auto& [name, address] : broker_variables(options)) {
+    variables.emplace(name, address);
+    placeholders["{queue_port}"] = std::to_string(proxied_url(address).port.value_or(0));
+  }
+  variables.merge(redirected_variables(options, variables));
   if (const std::string emulator = options.setting("emulator"); !emulator.empty())
     add_aws_variables(variables, placeholders["{emulator}"] = emulator, options);
   if (const DatabaseKind* const kind = database_kind_of(database)) {
@@ -180,6 +188,35 @@ std::vector<std::pair<std::string, std::string>> script_environment(const TrialO
   }
   given.merge(variables);
   return {given.begin(), given.end()};
+}
+
+ScriptVariables script_scope(const TrialOptions& options) {
+  return has_temporary_server(options) || !options.started_servers.empty() ? ScriptVariables::all_of_env
+                                                                           : ScriptVariables::stores_only;
+}
+
+std::vector<std::pair<std::string, std::string>> live_script_environment(TrialOptions options,
+                                                                         const std::string& own_broker,
+                                                                         Loop& loop) {
+  const ScriptVariables scope = script_scope(options);
+  const auto proxies = options.pairs("proxy");
+  const std::string direct = std::exchange(options.settings["proxy"], "");
+  for (auto [name, address] : proxies) {
+    if (options.started_servers.contains(name)) {
+      const auto port = static_cast<std::uint16_t>(proxied_url(address).port.value());
+      boost::replace_last(address, std::to_string(port), std::to_string(open_login_relay(loop, port)));
+    }
+    options.add_pair("proxy", name.append("=").append(address));
+  }
+  if (options.setting("broker").empty() && !own_broker.empty()) {
+    options.settings["broker"] = own_broker;
+    options.started_servers.emplace("--broker");
+  } else if (options.setting("proxy") == direct) {
+    return options.command_environment;
+  }
+  return script_environment(
+      options, options.setting("database").empty() ? DatabaseAddress("") : checked_database(options, loop),
+      scope);
 }
 
 std::vector<std::string> kept_variable_warnings(const TrialOptions& options) {

@@ -9,11 +9,19 @@ namespace ackboard::trial {
 
 // Whether a command also gets the entries of --env that locate no store.
 enum class ScriptVariables : std::uint8_t { stores_only, all_of_env };
+ScriptVariables script_scope(const TrialOptions& options);  // of all commands but --migrate
 
 // The addresses lead to the real servers, because no proxy or mock listens for a command.
 std::vector<std::pair<std::string, std::string>> script_environment(const TrialOptions& options,
                                                                     const DatabaseAddress& database,
                                                                     ScriptVariables scope);
+
+class Loop;
+// Like TrialOptions::command_environment, with the addresses that exist only while `loop` runs. `own_broker`
+// counts without --broker.
+std::vector<std::pair<std::string, std::string>> live_script_environment(TrialOptions options,
+                                                                         const std::string& own_broker,
+                                                                         Loop& loop);
 
 // A warning for each exported variable that a command keeps, although --env gives the consumer another value.
 std::vector<std::string> kept_variable_warnings(const TrialOptions& options);

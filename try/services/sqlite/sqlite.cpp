@@ -7,9 +7,9 @@
 
 #include "try/live/service.hpp"
 #include "try/live/transcript.hpp"
-#include "try/process/process_state.hpp"
-#include "try/process/shared_access.hpp"
+#include "try/process/files/old_files.hpp"
 #include "try/process/system_calls.hpp"
+#include "try/services/access_watch.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/sqlite/busy_lock.hpp"
 #include "try/services/sqlite/sqlite_snapshot.hpp"
@@ -37,7 +37,12 @@ constexpr std::array kSqlitePoints{
 constexpr std::int64_t kReservedByte = 0x40000001, kSharedBytes = 0x40000002, kLogWriterByte = 120,
                        kLastLogReaderByte = 127;
 
-constexpr const char* kUnwatchedCopy = "Ackboard cannot watch which files and servers your consumer uses";
+void go_without_watch(const ServiceContext& context, const std::string& reason) {
+  if (context.options.copy)
+    context.loop.refuse("Ackboard cannot watch which files and servers your consumer uses");
+  if (context.options.old_files != nullptr)
+    context.options.old_files->warn_unprotected("your consumer", reason);
+}
 
 // The header of a database, or of its log's index, counts the commits that changed something. The result is
 // empty if the header cannot be read.
@@ -80,21 +85,22 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   void attach(const ConsumerPointer& consumer) override {
     const auto watch = std::make_shared<SystemCallWatch>(loop.io());
-    const bool is_copy = options.copy.has_value();
-    const bool watches_all = consumer->run->is_baseline() || is_copy;
-    consumer->can_be_locked_out = consumer->run->locks_sqlite();
-    consumer->before_exec = watch->prepare(watches_all, consumer->can_be_locked_out, watches_all);
-    // Otherwise some releases of Node open files without a system call.
-    if (watches_all) consumer->variables["UV_USE_IO_URING"] = "0";
-    if (is_copy && !consumer->before_exec) loop.refuse(kUnwatchedCopy);
-    if (!consumer->before_exec) return;
+    WatchedCalls calls = access_.calls_to_watch(*consumer);
+    calls.locks = true;
+    calls.sleeps = consumer->can_be_locked_out = consumer->run->locks_sqlite();
+    consumer->before_exec = watch->prepare(calls);
+    if (calls.files) consumer->variables[kNodeRingVariable] = "0";
+    if (!consumer->before_exec) {
+      traits.is_watch_refused = SharedClock::current() != nullptr;
+      return go_without_watch(*this, "Ackboard can watch them only on Linux 5.8 or later");
+    }
     statements_.attach(*consumer);
     loop.spawn(serve(watch, consumer));
   }
 
   void inspect(const Consumer& consumer) override {
     traits.watches_files = has_watched_ && !consumer.is_external();
-    for (const std::string& file : writable_files(consumer.group)) note_state_in(file);
+    access_.note_open_files(consumer);
   }
 
   Task<> read_store(Snapshot& snapshot) override {
@@ -111,7 +117,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     co_await loop.sleep(Millis(0));  // the process starts after attach()
     const bool is_started = watch->start();
     if (consumer->run->is_baseline()) traits.is_watch_refused = !is_started;
-    if (!is_started && options.copy) loop.refuse(kUnwatchedCopy);
+    if (!is_started && consumer->group > 0) go_without_watch(*this, "this system refuses a seccomp listener");
     if (!is_started && has_watched_)
       loop.fail(TrialEnd::harness_fault, "cannot watch the file locks of a new process of your consumer");
     if (!is_started) co_return;
@@ -124,11 +130,12 @@ class SqliteWatcher : public Service, private ServiceContext {
       traits.watches_sqlite = true;
       if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread))
         give_up(call->program);
-      const std::string server =
-          call->kind == SystemCall::Kind::connect ? unproxied(call->server, *consumer) : "";
-      if (!server.empty() && consumer->run->is_baseline()) note_other_server(server);
-      if (consumer->run->is_baseline()) note_file_call(*call, *consumer->run);
-      if (options.copy && leaves_copy(*call, server, *consumer)) {
+      if (call->kind == SystemCall::Kind::hidden) {
+        if (watch->resume(*call))
+          go_without_watch(*this, "this system hides the calls of " + process_name(call->thread));
+        continue;
+      }
+      if (!access_.permits(*call, *consumer)) {
         watch->resume(*call, EACCES);
         continue;
       }
@@ -154,53 +161,6 @@ class SqliteWatcher : public Service, private ServiceContext {
       if (job == nullptr) watch->resume(*call);
       if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer, change));
     }
-  }
-
-  void note_other_server(const std::string& server) {
-    traits.other_servers.insert(server);
-    transcribe(*this, {"network", "connect to " + server, "Ackboard cannot see these requests",
-                       TranscriptLine::Mark::error,
-                       "For an HTTPS API, add --provider stripe or --mock HOST. For a test server, add "
-                       "--database or --proxy."});
-  }
-
-  // A start and the first payment may fill caches. A socket stays connected.
-  void note_file_call(const SystemCall& call, const Run& run) {
-    const bool is_for_payment = run.last_delivered >= std::min(run.job_count, 2U);
-    if (call.kind == SystemCall::Kind::unix_socket && reaches_other_server(call))
-      traits.unix_server = call.file;
-    if (call.kind == SystemCall::Kind::unix_socket ||
-        (call.kind == SystemCall::Kind::change_file && is_for_payment))
-      note_state_in(call.file);
-  }
-
-  // A socket that a process of the consumer binds does not exist yet, and is its own from then on.
-  bool reaches_other_server(const SystemCall& call) {
-    std::error_code failed;
-    if (!std::filesystem::is_socket(call.file, failed)) own_sockets_.insert(call.file);
-    return !own_sockets_.contains(call.file) && !is_stateless(call.file) &&
-           !is_stateless(std::filesystem::weakly_canonical(call.file, failed));
-  }
-
-  void note_state_in(const std::string& file) {
-    std::error_code failed;
-    const std::string path = std::filesystem::weakly_canonical(file, failed);
-    const auto is_its_database = [&](const std::string& each) {
-      return path == each || path == each + "-journal" || path == each + "-wal" || path == each + "-shm";
-    };
-    if (!is_stateless(file) && !is_stateless(path) &&
-        std::ranges::none_of(traits.sqlite_files, is_its_database))
-      traits.has_unwatched_state = true;
-  }
-
-  // Ends a copy of --parallel before it touches what other copies can reach.
-  bool leaves_copy(const SystemCall& call, const std::string& unproxied_server, const Consumer& consumer) {
-    const std::string access =
-        !unproxied_server.empty() && ports.network() == nullptr
-            ? "connects to " + unproxied_server + " without a proxy, so its copies would share that server"
-            : shared_access_of(call, options, consumer.port);
-    if (!access.empty() && !consumer.is_dead) loop.refuse("your consumer " + access);
-    return !access.empty();
   }
 
   // A race freezes and thaws a queue worker. The kernel then repeats its paused call, which must stay paused.
@@ -359,18 +319,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     return sees_fetch && job->attempts == 1 && job->seen.empty() ? nullptr : job;
   }
 
-  // The same watch shows which servers need --proxy. Returns "HOST:PORT" for those.
-  std::string unproxied(const tcp::endpoint& server, const Consumer& consumer) {
-    constexpr std::array<std::uint16_t, 3> kResolverPorts{0, 9, 53};  // name lookups connect to these
-    if (std::ranges::count(kResolverPorts, server.port()) > 0) return "";
-    if (consumer.is_dead || server.port() == consumer.port || ports.is_open_for(consumer, server.port()))
-      return "";
-    // Some libraries wake their event loop through a connection to a listening socket of their own.
-    if (server.address().is_loopback() && has_connection(server.port(), 0, consumer.group)) return "";
-    const std::string host = server.address().is_loopback() ? "127.0.0.1" : server.address().to_string();
-    return host + ":" + std::to_string(server.port());
-  }
-
+  AccessWatch access_{*this};
   SqliteReader reader_{folder};
   StatementLog statements_{*this};
   std::map<std::string, std::pair<std::size_t, Snapshot>> last_commits_;  // by path, the run and the contents
@@ -380,7 +329,6 @@ class SqliteWatcher : public Service, private ServiceContext {
   std::map<pid_t, SystemCall> paused_;  // by thread
   pid_t yielding_ = 0;                  // the thread that waits during a race
   std::optional<BusyLock> busy_;
-  std::set<std::string> own_sockets_;
   bool has_watched_ = false;  // this system has allowed the watch before
 };
 
@@ -399,7 +347,9 @@ std::unique_ptr<Service> make_sqlite(const ServiceContext& context) {
   std::string& privileged = context.traits.privileged_program;
   if (!command.empty() && gains_privileges(path_of_program(command.front()), getpid()))
     privileged = std::filesystem::path(command.front()).filename();
-  if (context.options.copy && !privileged.empty()) context.loop.refuse(kUnwatchedCopy);
+  if (!privileged.empty()) go_without_watch(context, privileged + " needs privileges");
+  if (!context.options.setting("start").empty())
+    go_without_watch(context, "Ackboard cannot watch a consumer of --start");
   return context.options.watches_sqlite && privileged.empty() ? std::make_unique<SqliteWatcher>(context)
                                                               : nullptr;
 }

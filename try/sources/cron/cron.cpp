@@ -283,7 +283,7 @@ class CronSource : public Source, private SourceContext {
     }
     if (run.skipped > Elapsed(0) && (!traits.sqlite_files.empty() || traits.has_unwatched_state))
       traits.notes.emplace(
-          "Ackboard skipped time between runs, so the files that your job wrote may have dates in the "
+          "Ackboard skipped time between runs, so new files that your job wrote may have dates in the "
           "future.");
     given_up_ = unfinished_work(history, run, wait.skips());
     record_losses(run, wait, run.hits == hits);

@@ -67,6 +67,7 @@ class KafkaSource : public Source, private SourceContext {
   }
 
   Task<> start() override { return broker_.open(); }
+  [[nodiscard]] std::string broker_address() const override { return "kafka://" + broker_.address(); }
 
   void attach(const ConsumerPointer& consumer) override {
     const std::string port = std::to_string(

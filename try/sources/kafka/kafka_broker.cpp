@@ -68,8 +68,10 @@ Broker::~Broker() {
   mock_guard_->forget(mock_);
 }
 
-std::string Broker::title() const {
-  return "the Kafka broker at " + url_.host + ":" + std::to_string(url_.port.value_or(kDefaultPort));
+std::string Broker::title() const { return "the Kafka broker at " + address(); }
+
+std::string Broker::address() const {
+  return url_.host + ":" + std::to_string(url_.port.value_or(kDefaultPort));
 }
 
 Task<> Broker::start_mock() {

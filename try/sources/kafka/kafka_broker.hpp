@@ -24,6 +24,7 @@ class Broker : private TrialContext {
   Task<Fields> metadata(Fields request);
   // Sends a Produce, Fetch or ListOffsets for one partition, and returns that partition's result.
   Task<Fields> call_partition(ApiKey key, PartitionName name, Fields partition);
+  [[nodiscard]] std::string address() const;  // HOST:PORT
 
   std::int64_t node = 0;
 

@@ -68,6 +68,10 @@ class RabbitMqSource : public Source, private SourceContext {
   }
   void reset() override { proxy_.start_purge(); }
 
+  [[nodiscard]] std::string broker_address() const override {
+    return url_through(queue_.broker, queue_.broker.port);
+  }
+
   void attach(const ConsumerPointer& consumer) override {
     const std::uint16_t port =
         ports.listen("queue", consumer, [this](const auto& each) { return proxy_.serve(each); });

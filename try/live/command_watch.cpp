@@ -1,0 +1,34 @@
+#include "try/live/command_watch.hpp"
+
+#include "try/process/files/old_files.hpp"
+
+namespace ackboard::trial {
+
+Launched CommandWatch::start(const std::string& option, Launch command, const ProcessGuard& guard) {
+  if (options.old_files == nullptr || privileged.contains(option)) return launch(command, guard);
+  const auto watch = std::make_shared<SystemCallWatch>(loop.io());
+  command.before_exec = watch->prepare({.programs = true, .files = true});
+  command.environment.emplace_back(kNodeRingVariable, "0");
+  const Launched launched = launch(command, guard);
+  if (watch->start()) loop.spawn(serve(watch, option));
+  return launched;
+}
+
+Task<> CommandWatch::serve(std::shared_ptr<SystemCallWatch> watch, std::string option) {
+  for (;;) {
+    const std::optional<SystemCall> call = co_await watch->next();
+    if (!call) co_return;
+    if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread) &&
+        loop.is_ok()) {
+      privileged.insert(option);
+      options.old_files->warn_unprotected("the --" + option + " command",
+                                          call->program + " needs privileges");
+      loop.fail(TrialEnd::interrupted);
+    }
+    const std::string error = options.old_files->before(*call);
+    if (!error.empty()) loop.refuse(error);
+    watch->resume(*call, error.empty() && !privileged.contains(option) ? 0 : EACCES);
+  }
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,26 @@
+// Protects older files from the commands of options. They run the application's code on the trial's clock,
+// and may write to a database before the consumer opens it.
+#pragma once
+
+#include "try/live/recorder.hpp"
+#include "try/process/processes.hpp"
+
+namespace ackboard::trial {
+
+class SystemCallWatch;
+
+class CommandWatch : private TrialContext {
+ public:
+  explicit CommandWatch(const TrialContext& context) : TrialContext(context) {}
+
+  Launched start(const std::string& option, Launch command, const ProcessGuard& guard);
+
+  // The options whose command needs a program such as sudo, which cannot work under the watch. The trial
+  // begins again when it finds one.
+  std::set<std::string> privileged;
+
+ private:
+  Task<> serve(std::shared_ptr<SystemCallWatch> watch, std::string option);
+};
+
+}  // namespace ackboard::trial
