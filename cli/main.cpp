@@ -18,8 +18,9 @@ namespace {
 // The guard of a trial ends its processes when this one exits.
 [[maybe_unused]] void report_crash(int /*signal*/) {
   constexpr std::string_view kText =
-      "\nackboard: internal error: Ackboard crashed. This is a bug in Ackboard, and says nothing about your "
-      "code or files. Please report it with your command.\n";
+      "\nackboard: internal error: Ackboard crashed. This is a bug in Ackboard, and not in your code. "
+      "Please report it with your command.\nIf a trial had copied files of yours, the next one in this "
+      "folder names the copies.\n";
   std::ignore = write(STDERR_FILENO, kText.data(), kText.size());
   _exit(static_cast<int>(ackboard::ExitStatus::internal_fault));
 }

@@ -95,6 +95,15 @@ TEST_CASE("a trial on one database of the developer's Redis stays in that databa
   CHECK_FALSE(shell.denies(6379));
 }
 
+TEST_CASE("variables share a database of the trial's Redis only if they shared one before") {
+  Shell shell;
+  shell.options.add_pair("proxy", "redis=127.0.0.1:7000");
+  for (const char* const name : {"REDIS_URL", "SESSIONS"}) Shell::set(name, "redis://localhost/1");
+  Shell::set("JOBS", "redis://localhost/0");
+  CHECK(shell.given()["SESSIONS"] == shell.given()["REDIS_URL"]);
+  CHECK(shell.given()["JOBS"] == shell.given()["REDIS_URL"] + "/1");
+}
+
 TEST_CASE("two Redis servers keep their own variables") {
   Shell shell;
   shell.options.add_pair("proxy", "redis=127.0.0.1:7000");
@@ -129,6 +138,7 @@ TEST_CASE("a replaced database server is denied unless something still names it"
   Shell shell;
   shell.options.settings["database"] = "temporary";
   Shell::set("DATABASE_URL", "postgres://localhost/shop");
+  Shell::set("CELERY_RESULT_BACKEND", "db+postgresql://localhost/shop");
   Shell::set("FORWARD_DB_PORT", "5432");
   REQUIRE(shell.denies(5432));
   SECTION("a kept variable") { Shell::set("AUDIT_URL", "postgres://127.0.0.1:5432/audit"); }
@@ -200,7 +210,7 @@ TEST_CASE("no environment breaks the checks before a trial, and none of it keeps
     CHECK(answer.status == 2);
     CHECK(answer.error.find("after --") != std::string::npos);
 
-    Shell::set("REDIS_URL", "redis://localhost:7003/0", any_of(dice, {"", ".env"}));
+    Shell::set("REDIS_URL", "redis://localhost:7003/0", "");
     Shell::set("JOBS", "redis://127.0.0.1:7003/1", any_of(dice, {"", ".env"}));
     CHECK(shell.given()["JOBS"] == "redis://127.0.0.1:1/1");
     CHECK(shell.denies(7003));

@@ -160,6 +160,18 @@ Path('new').touch(); Path('scratch').touch(); os.remove('scratch')""")
         self.assertEqual(renewals(files["billing.db"]["other_version"]), {"mine": 0})
         self.assertIn(str(self.copies()[0]), output)
 
+    def test_what_another_process_saves_during_the_trial_survives_a_cleanup(self):
+        self.start(*JOB, *SKIPS, *RUN,
+                   LATER="open('README.md', 'r+').close(); pause(); os.remove('README.md'); shutil.rmtree('uploads')")
+        self.until_paused()
+        files = [self.folder / "README.md", self.folder / "uploads/new.png"]
+        for file in files:
+            file.write_text("mine")
+        self.resume()
+        self.finish(0)
+        self.assertEqual([file.read_text() for file in files], ["mine", "mine"])
+        self.assertEqual(Path(self.older_files()["README.md"]["other_version"]).read_text(), "# Shop\n")
+
     def test_an_open_database_is_not_replaced(self):
         self.add_billing("delete")
         with open(self.folder / "billing.db"):

@@ -27,7 +27,8 @@ Task<> CommandWatch::serve(std::shared_ptr<SystemCallWatch> watch, std::string o
     }
     const std::string error = options.old_files->before(*call);
     if (!error.empty()) loop.refuse(error);
-    watch->resume(*call, error.empty() && !privileged.contains(option) ? 0 : EACCES);
+    if (!watch->resume(*call, error.empty() && !privileged.contains(option) ? 0 : EACCES))
+      options.old_files->withdraw(*call);
   }
 }
 

@@ -134,8 +134,8 @@ std::string unusable_folder_error() {
 }
 
 ProcessGuard::ProcessGuard() {
-  folder_ =
-      std::filesystem::absolute(std::filesystem::temp_directory_path() / "ackboard-try-XXXXXX").string();
+  folder_ = std::filesystem::absolute(std::filesystem::temp_directory_path() / kTrialFolderPrefix).string() +
+            "XXXXXX";
   if (mkdtemp(folder_.data()) == nullptr) throw std::runtime_error("cannot create the folder " + folder_);
   process_ = start_heir(pipe_, -1, [this](int pipe) { guard_until_closed(pipe, folder_.c_str()); });
 }

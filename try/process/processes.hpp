@@ -16,6 +16,8 @@
 
 namespace ackboard::trial {
 
+inline constexpr const char* kTrialFolderPrefix = "ackboard-try-";  // of ProcessGuard::folder()
+
 // Why no trial can run with this working directory or TMPDIR, or an empty string.
 std::string unusable_folder_error();
 

@@ -33,7 +33,7 @@ std::string shared_path(const std::string& file, const SystemCall& call, const T
   if (failed) path = file;
   const bool is_log = call.change == SystemCall::Change::append && call.only_writes && path.ends_with(".log");
   // Programs create folders that exist already, and nameless files in them.
-  const bool keeps_folder = call.opens() || call.change == SystemCall::Change::make_folder;
+  const bool keeps_folder = call.opens() || call.change == SystemCall::Change::create;
   const bool is_harmless =
       is_log || is_stateless(path) || (keeps_folder && std::filesystem::is_directory(path, failed));
   const bool is_own = (path + "/").starts_with(options.copy->folder + "/") ||

@@ -92,7 +92,7 @@ constexpr std::array kFileCalls{
 #ifdef __x86_64__
     FileCall{SYS_open, FileCall::Change::write, -1, 0, 1},
     FileCall{SYS_creat, FileCall::Change::rewrite, -1, 0},
-    FileCall{SYS_mkdir, FileCall::Change::make_folder, -1, 0},
+    FileCall{SYS_mkdir, FileCall::Change::create, -1, 0},
     FileCall{SYS_unlink, FileCall::Change::remove, -1, 0},
     FileCall{SYS_rmdir, FileCall::Change::remove, -1, 0},
     FileCall{SYS_rename, FileCall::Change::rename, -1, 1, -1, -1, 0},
@@ -100,7 +100,7 @@ constexpr std::array kFileCalls{
     FileCall{SYS_symlink, FileCall::Change::link, -1, 1},
 #endif
     FileCall{SYS_openat, FileCall::Change::write, 0, 1, 2},
-    FileCall{SYS_mkdirat, FileCall::Change::make_folder, 0, 1},
+    FileCall{SYS_mkdirat, FileCall::Change::create, 0, 1},
     FileCall{SYS_unlinkat, FileCall::Change::remove, 0, 1},
     FileCall{SYS_renameat, FileCall::Change::rename, 2, 3, -1, 0, 1},
     FileCall{SYS_renameat2, FileCall::Change::rename, 2, 3, -1, 0, 1},
@@ -205,6 +205,7 @@ void read_open_flags(SystemCall& call, std::uint64_t flags) {
   call.change = (flags & O_TRUNC) != 0    ? Change::rewrite
                 : (flags & O_APPEND) != 0 ? Change::append
                                           : Change::write;
+  if ((flags & (O_ACCMODE | O_TRUNC)) == O_RDONLY) call.change = Change::create;
   call.only_writes = (flags & O_ACCMODE) == O_WRONLY;
 }
 
@@ -225,7 +226,7 @@ void read_file_call(SystemCall& call, const FileCall& form, const seccomp_data& 
   call.kind = form.number == SYS_ftruncate ? Kind::resize_open_file : Kind::change_file;
   call.change = form.change;
   call.creates = form.change != Change::remove && form.change != Change::resize;
-  call.is_exclusive = form.change == Change::make_folder || form.change == Change::link ||
+  call.is_exclusive = form.change == Change::create || form.change == Change::link ||
                       (form.number == SYS_renameat2 && (data.args[4] & RENAME_NOREPLACE) != 0);
   if (form.flags >= 0) read_open_flags(call, data.args[form.flags]);
 }

@@ -25,17 +25,7 @@ struct SystemCall {
     hidden  // the system does not let Ackboard read the arguments
   };
   // What the call does to `file`. The last three open it, and `rewrite` empties it first.
-  enum class Change : std::uint8_t {
-    none,
-    make_folder,
-    link,
-    remove,
-    rename,
-    resize,
-    append,
-    write,
-    rewrite
-  };
+  enum class Change : std::uint8_t { none, create, link, remove, rename, resize, append, write, rewrite };
   std::uint64_t id = 0;
   Kind kind = Kind::other;
   pid_t thread = 0;

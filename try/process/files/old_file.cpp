@@ -13,6 +13,7 @@ namespace ackboard::trial {
 namespace {
 
 constexpr std::array<std::string_view, 3> kJournalEndings{"-wal", "-journal", "-shm"};
+constexpr const char* kHasOtherWriter = "another process may have written there";
 
 // SQLite itself deletes a journal, but only after it has moved the contents into the database.
 bool has_lost_journal(const OldFile& file, const CopyFolder& originals) {
@@ -38,26 +39,24 @@ std::string obstacle_to_restoring(const OldFile& file, const OldFile::Restoratio
   if (is_database ? std::ranges::any_of(file.parts(), is_open_anywhere) : is_open_for_writing(file.path))
     return "open in another process";
   if (!exists && !file.is_removed) return "deleted by another process";
-  if (exists &&
-      (restoration.others.have_changed(file.path) || restoration.others.have_changed(file.path + "-wal")))
-    return "another process may have written there";
+  if (exists && file.is_changed_by(restoration.others)) return kHasOtherWriter;
   return has_sqlite_header(database_of_journal(file.path)) ? "the journal of another database" : "";
 }
 
 // All copying comes first, so that a full disk changes nothing. A journal never lies beside the wrong
 // database.
-void replace_with_original(const OldFile& file, const OldFile::Restoration& restoration) {
+void replace_with_copy(const OldFile& file, const CopyFolder& copies, CopyFolder& trial_versions) {
   namespace fs = std::filesystem;
-  const bool is_database = file.is_database() || has_sqlite_header(restoration.originals.copy_of(file.path));
+  const bool is_database = file.is_database() || has_sqlite_header(copies.copy_of(file.path));
   const std::vector<std::string> parts = is_database ? file.parts() : std::vector{file.path};
   std::vector<std::pair<std::string, std::string>> staged;
   try {
     for (const std::string& part : parts) {
-      if (entry_status(part)) restoration.trial_versions.add(part);
-      if (!entry_status(restoration.originals.copy_of(part))) continue;
+      if (entry_status(part)) trial_versions.add(part);
+      if (!entry_status(copies.copy_of(part))) continue;
       const std::string name = ".ackboard-" + std::to_string(getpid()) + "-" + std::to_string(staged.size());
       staged.emplace_back(fs::path(part).parent_path() / name, part);
-      copy_entry(restoration.originals.copy_of(part), staged.back().first);
+      copy_entry(copies.copy_of(part), staged.back().first);
     }
     for (std::size_t journal = 1; journal < parts.size(); ++journal) fs::remove(parts[journal]);
     for (const auto& [copy, part] : staged) fs::rename(copy, part);
@@ -101,6 +100,10 @@ std::vector<std::string> OldFile::parts() const {
 
 bool OldFile::is_database() const { return has_journal || has_sqlite_header(path); }
 
+bool OldFile::is_changed_by(const OtherWriters& others) const {
+  return others.have_changed(path) || others.have_changed(path + "-wal");
+}
+
 bool OldFile::is_overwritten(const CopyFolder& originals) const {
   const FileDifference difference = file_difference(originals.copy_of(path), path);
   if (!is_database())
@@ -122,8 +125,14 @@ std::optional<FileOutcome> OldFile::put_back(const Restoration& restoration) con
   if (!outcome.obstacle.empty()) return outcome;
   try {
     const bool exists = entry_status(path).has_value();
-    replace_with_original(*this, restoration);
-    outcome.copy = exists ? restoration.trial_versions.copy_of(path) : "";
+    replace_with_copy(*this, has_edit ? restoration.edits : restoration.originals,
+                      restoration.trial_versions);
+    for (const std::string& part : parts()) restoration.edits.remove(part);
+    if (has_edit) {
+      outcome.obstacle = kHasOtherWriter;
+    } else {
+      outcome.copy = exists ? restoration.trial_versions.copy_of(path) : "";
+    }
   } catch (const std::filesystem::filesystem_error& error) {
     outcome.obstacle = error.code().message();
   }

@@ -14,6 +14,7 @@ namespace ackboard::trial {
 struct OldFile {
   struct Restoration {
     const CopyFolder& originals;
+    const CopyFolder& edits;
     CopyFolder& trial_versions;
     const OtherWriters& others;
     bool has_skipped;
@@ -25,10 +26,12 @@ struct OldFile {
   bool is_rewritten = false;  // the trial has truncated, removed or replaced it
   bool is_output = false;     // the trial overwrote it before any skip, so a skip is not the reason
   bool has_journal = false;
+  bool has_edit = false;  // another process changed it before the trial removed it, so it has a second copy
 
   // The paths that are copied together: the file, and the journals that SQLite would give it.
   [[nodiscard]] std::vector<std::string> parts() const;
   [[nodiscard]] bool is_database() const;
+  [[nodiscard]] bool is_changed_by(const OtherWriters& others) const;
   [[nodiscard]] bool is_overwritten(const CopyFolder& originals) const;
   // Returns nothing if there is nothing to tell the user.
   [[nodiscard]] std::optional<FileOutcome> put_back(const Restoration& restoration) const;

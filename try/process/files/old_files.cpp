@@ -2,8 +2,11 @@
 
 #include <unistd.h>
 
+#include <csignal>
+
 #include "try/core/limits.hpp"
 #include "try/process/files/file_copy.hpp"
+#include "try/process/processes.hpp"
 #include "try/process/shared_access.hpp"
 
 namespace ackboard::trial {
@@ -23,6 +26,25 @@ std::string changed_path(std::string path, bool follows_link) {
 
 bool is_write_denied(const std::string& path) { return access(path.c_str(), W_OK) != 0 && errno != ENOENT; }
 
+// Neither a second Ctrl-C nor the time limit of the first may end Ackboard between a database and its
+// journal.
+class IgnoredInterrupts {
+ public:
+  IgnoredInterrupts() {
+    struct sigaction ignore {};
+    ignore.sa_handler = SIG_IGN;
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGALRM}) sigaction(signal, &ignore, &before_[signal]);
+  }
+  ~IgnoredInterrupts() {
+    for (const auto& [signal, action] : before_) sigaction(signal, &action, nullptr);
+  }
+  IgnoredInterrupts(const IgnoredInterrupts&) = delete;
+  IgnoredInterrupts& operator=(const IgnoredInterrupts&) = delete;
+
+ private:
+  std::map<int, struct sigaction> before_;
+};
+
 }  // namespace
 
 OldFiles::OldFiles(std::function<void(const std::string&)> say) : say_(std::move(say)) {
@@ -39,6 +61,7 @@ void OldFiles::warn_unprotected(const std::string& changer, const std::string& r
 
 std::string OldFiles::before(const SystemCall& call) {
   using Change = SystemCall::Change;
+  if (!first_call_) first_call_ = std::chrono::system_clock::now();
   if (call.change == Change::none) return "";
   const std::string path = changed_path(call.file, call.opens() || call.change == Change::resize);
   const std::string stop = "Ackboard stopped the trial before it changed " +
@@ -58,6 +81,11 @@ std::string OldFiles::before(const SystemCall& call) {
   return "";
 }
 
+void OldFiles::withdraw(const SystemCall& call) {
+  if (call.id == last_writer_.first && !last_writer_.second.empty())
+    others_.withdraw_writer(last_writer_.second);
+}
+
 void OldFiles::before_change(const SystemCall& call, const std::string& path) {
   using Change = SystemCall::Change;
   if (call.change == Change::rename) return before_rename(call, path);
@@ -66,12 +94,16 @@ void OldFiles::before_change(const SystemCall& call, const std::string& path) {
   const bool is_known = files_.contains(path);
   if (!status && !call.creates) return;
   if (!status) new_paths_.insert(path);
-  if (status && (call.is_exclusive || !S_ISREG(status->st_mode) || is_write_denied(path))) return;
+  if (status && (call.is_exclusive || call.change == Change::create || !S_ISREG(status->st_mode) ||
+                 is_write_denied(path)))
+    return;
   OldFile* const file = call.change == Change::append && !is_known ? nullptr : protect(path);
   if (file == nullptr) return;
   // A file that is first seen at ftruncate() was opened for appending.
-  if (call.opens() || (call.kind == SystemCall::Kind::resize_open_file && !is_known && file->path == path))
+  if (call.opens() || (call.kind == SystemCall::Kind::resize_open_file && !is_known && file->path == path)) {
     others_.expect_writer(path);
+    last_writer_ = {call.id, path};
+  }
   if (call.change == Change::resize && call.kind == SystemCall::Kind::change_file)
     others_.expect_resize(path);
   if (file->path != path) return;
@@ -97,6 +129,10 @@ void OldFiles::before_removal(const std::string& path, bool takes_contents) {
   if (!status || is_write_denied(std::filesystem::path(path).parent_path())) return;
   OldFile* const file = protect(path);
   if (file == nullptr || file->path != path) return;
+  if (!S_ISDIR(status->st_mode) && !file->has_edit && file->is_changed_by(others_)) {
+    copy_parts(*file, edits_);
+    file->has_edit = true;
+  }
   file->is_removed = file->is_rewritten = true;
   if (!takes_contents || !S_ISDIR(status->st_mode)) return;
   for (const auto& entry : std::filesystem::directory_iterator(path)) before_removal(entry.path(), true);
@@ -123,24 +159,33 @@ OldFile* OldFiles::save(const std::string& path) {
   if (!S_ISREG(status->st_mode) && !S_ISLNK(status->st_mode) && !S_ISDIR(status->st_mode)) return nullptr;
   const OldFile file{path, status->st_mode};
   check_limit("the number of older files that it must copy", files_.size() + 1, limits::kCopiedFiles);
-  std::uint64_t total = copied_bytes_;
-  for (const std::string& part : file.parts()) {
-    if (const auto each = entry_status(part)) total += static_cast<std::uint64_t>(each->st_size);
-  }
-  check_limit("the size of the older files that it must copy", total, limits::kCopiedBytes);
   for (const std::string& part : file.parts()) {
     if (entry_status(part) || has_sqlite_header(path)) others_.watch(part);
-    if (entry_status(part)) originals_.add(part);
   }
-  copied_bytes_ = total;
+  copy_parts(file, originals_);
   return &files_.emplace(path, file).first->second;
 }
 
+void OldFiles::copy_parts(const OldFile& file, CopyFolder& folder) {
+  std::uint64_t total = copied_bytes_;
+  for (const std::string& part : file.parts()) {
+    if (const auto status = entry_status(part)) total += static_cast<std::uint64_t>(status->st_size);
+  }
+  check_limit("the size of the older files that it must copy", total, limits::kCopiedBytes);
+  for (const std::string& part : file.parts()) {
+    if (part == file.path || entry_status(part)) folder.add(part);
+  }
+  copied_bytes_ = total;
+}
+
+// Ackboard and --migrate are not watched, so their files are known by place and time. A file that another
+// process has created since then is protected like an older one.
 bool OldFiles::is_new(const std::string& path) const {
   for (std::filesystem::path each = path; each.has_relative_path(); each = each.parent_path()) {
     if (new_paths_.contains(each)) return true;
   }
-  return is_created_after(path, start_);
+  return path.find(kTrialFolderPrefix) != std::string::npos ||
+         (is_created_after(path, start_) && !is_created_after(path, first_call_.value()));
 }
 
 void OldFiles::before_skip() {
@@ -151,15 +196,20 @@ void OldFiles::before_skip() {
 }
 
 std::vector<FileOutcome> OldFiles::put_back() {
+  if (files_.empty()) return {};
+  const IgnoredInterrupts ignored;
   others_.update();
   CopyFolder trial_versions(CopyFolder::Contents::trial_versions);
   std::vector<FileOutcome> outcomes;
   for (const auto& [path, file] : std::exchange(files_, {})) {
     const std::optional<FileOutcome> outcome =
-        file.put_back({originals_, trial_versions, others_, has_skipped_});
+        file.put_back({originals_, edits_, trial_versions, others_, has_skipped_});
     if (outcome) outcomes.push_back(*outcome);
     if (outcome && !outcome->obstacle.empty()) continue;
-    for (const std::string& part : file.parts()) originals_.remove(part);
+    for (const std::string& part : file.parts()) {
+      originals_.remove(part);
+      edits_.remove(part);
+    }
   }
   for (const std::string& line : file_outcome_lines(outcomes, originals_, trial_versions)) say_(line);
   return outcomes;

@@ -16,6 +16,8 @@ class OldFiles {
 
   // Call this while the call is paused. Returns why it must not be executed, or an empty string.
   [[nodiscard]] std::string before(const SystemCall& call);
+  // Call this if the call was not executed after all, because its thread no longer waited.
+  void withdraw(const SystemCall& call);
   void before_skip();
   // Call this several times a second.
   void poll() { others_.update(); }
@@ -32,11 +34,14 @@ class OldFiles {
   // Returns null for a file that needs no protection. A journal gets the record of its database.
   OldFile* protect(const std::string& path);
   OldFile* save(const std::string& path);
+  void copy_parts(const OldFile& file, CopyFolder& folder);
   [[nodiscard]] bool is_new(const std::string& path) const;
 
   std::function<void(const std::string&)> say_;
   std::chrono::system_clock::time_point start_ = std::chrono::system_clock::now();
-  CopyFolder originals_{CopyFolder::Contents::originals};
+  std::optional<std::chrono::system_clock::time_point> first_call_;
+  std::pair<std::uint64_t, std::string> last_writer_;  // the ID of its call, and the path
+  CopyFolder originals_{CopyFolder::Contents::originals}, edits_{CopyFolder::Contents::originals};
   OtherWriters others_;
   std::map<std::string, OldFile> files_;  // by path, so a folder precedes its contents
   std::set<std::string> new_paths_;       // the trial has created them, or renamed something to them

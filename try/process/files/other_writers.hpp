@@ -21,6 +21,9 @@ class OtherWriters {
   void watch(const std::string& path);
   // The trial is about to open the file for writing, to resize it by its name, or to rename a file onto it.
   void expect_writer(const std::string& path) { ++files_.at(path).own_writers; }
+  void withdraw_writer(const std::string& path) {
+    files_.at(path).own_writers -= files_.at(path).own_writers > 0 ? 1 : 0;
+  }
   void expect_resize(const std::string& path) { ++files_.at(path).own_resizes; }
   void expect_rename(const std::string& path) { ++files_.at(path).own_renames; }
   // Reads the events so far. The kernel keeps only some thousands.

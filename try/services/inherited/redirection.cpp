@@ -32,6 +32,11 @@ std::vector<TrialServer> redirecting_servers(const TrialOptions& options) {
   return servers;
 }
 
+std::string redis_number_of(const NamedServer& server) {
+  const std::string number = DatabaseAddress(server.variable.value).name;
+  return number.empty() || server.location.port == 0 ? "0" : number;
+}
+
 // Decides which of the trial's servers an inherited address means.
 class Redirection {
  public:
@@ -64,6 +69,12 @@ class Redirection {
   [[nodiscard]] const TrialServer* first_of(ServerProduct product) const {
     const auto found = std::ranges::find(servers_, product, &TrialServer::product);
     return found == servers_.end() ? nullptr : &*found;
+  }
+
+  [[nodiscard]] std::string main_number_of(const TrialServer& server) const {
+    const auto main = std::ranges::find_if(
+        named_, [&](const NamedServer& each) { return each.variable.name == server.variable; });
+    return main == named_.end() ? "0" : redis_number_of(*main);
   }
 
  private:
@@ -104,15 +115,16 @@ std::string host_and_port_of(const Url& url) {
   return url.host + (url.port ? ":" + std::to_string(*url.port) : "");
 }
 
-// A queue and a cache keep their separate databases of Redis, unless the trial may use only one.
-std::string url_on_server(const NamedServer& old, const Url& server) {
-  const DatabaseAddress given(old.variable.value);
+// A queue and a cache stay in separate databases of Redis, unless the trial may use only one. REDIS_URL gets
+// database 0, so that changes places with `main_number`.
+std::string url_on_server(const NamedServer& old, const Url& server, const std::string& main_number) {
   if (old.product == ServerProduct::kafka)
-    return (given.scheme == "kafka" ? "kafka://" : "") + host_and_port_of(server);
-  const bool keeps_number = old.product == ServerProduct::redis && server.rest.size() <= 1 &&
-                            !given.name.empty() && old.location.port != 0;
-  return server.scheme + "://" + server.credentials + host_and_port_of(server) +
-         (keeps_number ? "/" + given.name : server.rest);
+    return (old.variable.value.starts_with("kafka:") ? "kafka://" : "") + host_and_port_of(server);
+  const std::string start = server.scheme + "://" + server.credentials + host_and_port_of(server),
+                    number = redis_number_of(old);
+  if (old.product != ServerProduct::redis || server.rest.size() > 1 || number == main_number)
+    return start + server.rest;
+  return start + "/" + (number == "0" ? main_number : number);
 }
 
 void add_parts_of_server(const NamedServer& old, const Url& server,
@@ -154,8 +166,9 @@ Variables redirected_variables(const TrialOptions& options, const Variables& own
     if (each.form == NamedServer::Form::parts) {
       add_parts_of_server(each, url, inherited_variables(options), variables);
     } else {
-      variables[each.variable.name] =
-          each.form == NamedServer::Form::url ? url_on_server(each, url) : host_and_port_of(url);
+      variables[each.variable.name] = each.form == NamedServer::Form::url
+                                          ? url_on_server(each, url, redirection.main_number_of(*server))
+                                          : host_and_port_of(url);
     }
   }
   return variables;

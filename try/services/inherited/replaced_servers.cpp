@@ -5,6 +5,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/services/inherited/redirection.hpp"
 #include "try/services/sql/database_kind.hpp"
+#include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -21,6 +22,13 @@ bool is_socket_of(const std::string& socket, const ServerLocation& location) {
   return location.host == "localhost" &&
          (name == ".s.PGSQL." + std::to_string(location.port) ||
           (location.port == kMysqlPort && (name == "mysql.sock" || name == "mysqld.sock")));
+}
+
+bool has_shell_command(const TrialOptions& options) {
+  return std::ranges::any_of(std::array{"migrate", "setup", "enqueue"}, [&](const char* option) {
+    const std::string script = options.setting(option);
+    return !script.empty() && !is_plain_sql(script) && !is_list_of_sql_files(script);
+  });
 }
 
 }  // namespace
@@ -89,9 +97,11 @@ std::string ReplacedServers::error_for(const SystemCall& call) {
   return "Ackboard denied your consumer's connection to " + address + ", your own " +
          std::string(product_title(server->product)) + " server from " +
          listed({titles.begin(), titles.end()}) +
-         ". The trial replaces that address in the environment, but your consumer took it from a file or an "
-         "argument. Let the environment come first. If the trial may write to that server, pass its address "
-         "with --env";
+         ". The trial's address is in the environment: make your consumer read it there, and let no file "
+         "override it. "
+         "If the trial may write to your server, pass that address with --env" +
+         (has_shell_command(options_) ? ". Commands such as --migrate are not denied, and may have reached it"
+                                      : "");
 }
 
 }  // namespace ackboard::trial

@@ -105,8 +105,9 @@ std::span<const DatabaseKind* const> database_kinds() { return kDatabases; }
 
 const DatabaseKind* database_kind_of(const DatabaseAddress& address) {
   for (const DatabaseKind* const kind : kDatabases) {
-    if (std::ranges::any_of(kind->schemes,
-                            [&](std::string_view each) { return address.scheme.starts_with(each); }))
+    if (std::ranges::any_of(kind->schemes, [&](std::string_view each) {
+          return boost::contains("+" + address.scheme, "+" + std::string(each));
+        }))
       return kind;
   }
   return nullptr;

@@ -9,7 +9,7 @@
 namespace ackboard::trial {
 
 struct DatabaseKind {
-  std::span<const std::string_view> schemes;  // a driver may follow, as in "postgresql+psycopg"
+  std::span<const std::string_view> schemes;  // also as in "db+postgresql+psycopg"
   int default_port;
   // A client would follow these past the proxy.
   std::span<const std::string_view> bypassing_parameters, bypassing_variables;

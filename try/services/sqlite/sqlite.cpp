@@ -158,7 +158,8 @@ class SqliteWatcher : public Service, private ServiceContext {
         writes->erase({call->process(), call->path()});
         watch->resume(*call, EAGAIN);
       }
-      if (job == nullptr) watch->resume(*call);
+      if (job == nullptr && !watch->resume(*call) && options.old_files != nullptr)
+        options.old_files->withdraw(*call);
       if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer, change));
     }
   }
