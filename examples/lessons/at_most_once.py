@@ -14,6 +14,7 @@ def handle(payment: Payment) -> None:
     # here on loses the payment.
     if is_new:
         post("/v1/charges", params_of(payment))
+    # 2 threads share this one table.
 
 
 create_tables()

@@ -11,14 +11,14 @@ from shop import serve_events
 
 def handle(event: dict[str, Any]) -> None:
     with connect() as db:
+        # A debit still needs level 2's transaction.
         db.execute(
             "INSERT INTO subscriptions AS s VALUES"
             " (%(id)s, %(plan)s, %(version)s)"
             " ON CONFLICT (id) DO UPDATE"
             " SET plan = excluded.plan,"
             "     version = excluded.version"
-            " WHERE s.version < excluded.version",
-            event)
+            " WHERE s.version < %(version)s", event)
 
 
 create_tables("subscriptions (id text PRIMARY KEY, plan text, version bigint)")

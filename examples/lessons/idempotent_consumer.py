@@ -16,7 +16,7 @@ def handle(payment: Payment) -> None:
                     "INSERT INTO ledger"
                     " VALUES (%s, %s)",
                     [payment.id, payment.amount])
-        # The ack follows the commit.
+        # Visibility timeout: 5 s. Keep dead letters.
 
 
 create_tables("ledger (payment_id text, amount bigint)")

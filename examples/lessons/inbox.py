@@ -15,8 +15,7 @@ def handle(payment: Payment) -> None:
                 [payment.id])
             if new.rowcount:  # 0 rows: a duplicate
                 debit(db, payment)
-            # No SELECT first: the primary key makes a
-            # racing INSERT wait, and then add no row.
+        # A racing INSERT waits, so run 3 threads.
 
 
 create_tables()

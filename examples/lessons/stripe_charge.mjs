@@ -22,4 +22,6 @@ serve(async (payment) => {
     timeout: 2000, // ms
     maxNetworkRetries: 1,
   });
+  // Pause 2 s between requests, and let the
+  // queue deliver up to 10 times.
 });
