@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <ostream>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
@@ -61,12 +62,41 @@ ReadAnswerInput read_answer_file(const std::string& file, const std::string& lev
 
 }  // namespace
 
-std::optional<AnswerInput> read_answer_input(const std::string& board, const std::string& level,
-                                             Format format, Console& console) {
+std::vector<NamedAnswer> read_code_list(const std::string& text, const std::string& level) {
+  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+  const std::string separators = " \t\r,;\"";
+  std::vector<NamedAnswer> answers;
+  std::istringstream lines(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
+  std::size_t number = 1;
+  for (std::string line; std::getline(lines, line); ++number) {
+    line.erase(0, line.find_first_not_of(separators));
+    if (line.empty() || line.front() == '#') continue;
+    std::size_t start = line.find(kCodeStart);
+    const bool has_code = start != std::string::npos;
+    std::string name = has_code ? line.substr(0, line.find_last_of(separators, start) + 1) : "";
+    name.erase(name.find_last_not_of(separators + ':') + 1);
+    if (name.empty()) name = "line " + std::to_string(number);
+    if (!has_code)
+      answers.push_back({name, {.error = argument_error("there is no code in " + in_quotes(trimmed(line)))}});
+    while (start != std::string::npos) {
+      const std::size_t end = line.find_first_of(separators + "&.>)", start);
+      answers.push_back({name, read_answer_code(line.substr(start, end - start), level)});
+      start = line.find(kCodeStart, end);
+    }
+  }
+  return answers;
+}
+
+ReadAnswerInput read_file_or_code(const std::string& board, const std::string& level, Console& console) {
   std::error_code error;
   const bool is_file = board == "-" || std::filesystem::exists(board, error) ||
                        (error == std::errc::permission_denied && !looks_like_code(trimmed(board)));
-  ReadAnswerInput read = is_file ? read_answer_file(board, level, console) : read_answer_code(board, level);
+  return is_file ? read_answer_file(board, level, console) : read_answer_code(board, level);
+}
+
+std::optional<AnswerInput> read_answer_input(const std::string& board, const std::string& level,
+                                             Format format, Console& console) {
+  ReadAnswerInput read = read_file_or_code(board, level, console);
   if (!read.input) report_error(read.error, format, console);
   return std::move(read.input);
 }

@@ -23,4 +23,16 @@ std::optional<Level> read_level_file(const std::string& file, Format format, Con
 std::optional<AnswerInput> read_answer_input(const std::string& board, const std::string& level,
                                              Format format, Console& console);
 
+// Like read_answer_input(), but it returns an error instead of reporting it.
+ReadAnswerInput read_file_or_code(const std::string& board, const std::string& level, Console& console);
+
+struct NamedAnswer {
+  std::string name;
+  ReadAnswerInput read;
+};
+
+// Each line has a code or a link with one, and optionally a name before it. Empty lines and lines that begin
+// with # are skipped. No line is ever taken for the name of a file.
+std::vector<NamedAnswer> read_code_list(const std::string& text, const std::string& level);
+
 }  // namespace ackboard

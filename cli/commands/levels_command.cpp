@@ -21,6 +21,7 @@
 #include "levels/level/level.hpp"
 #include "levels/level/retired.hpp"
 #include "report/level/answer.hpp"
+#include "report/level/grade_list.hpp"
 #include "report/level/level_output.hpp"
 
 namespace ackboard {
@@ -94,14 +95,15 @@ CommandAction declare_levels_show(CLI::App& app) {
 struct LevelsCheckArguments {
   std::string file;
   std::string level;
-  std::string board;  // a scenario file or a code
+  std::vector<std::string> boards;  // scenario files or codes
+  std::string codes;                // a file that lists codes
   std::uint32_t threads = 1;
   Format format = Format::text;
 };
 
 ExitStatus check_board(const LevelsCheckArguments& arguments, Console& console) {
   const std::optional<AnswerInput> input =
-      read_answer_input(arguments.board, arguments.level, arguments.format, console);
+      read_answer_input(arguments.boards.front(), arguments.level, arguments.format, console);
   if (!input) return ExitStatus::bad_input;
   const InterruptWatch watch;
   const Context context = command_context(arguments.threads);
@@ -116,6 +118,55 @@ ExitStatus check_board(const LevelsCheckArguments& arguments, Console& console) 
     console.out << answer_text(result, console.out_style);
   }
   return status_of(result);
+}
+
+// Returns no boards after it has reported an error.
+std::vector<NamedAnswer> boards_to_grade(const LevelsCheckArguments& arguments, Console& console) {
+  if (!arguments.level.empty() && chosen_levels(arguments.level, arguments.format, console).empty())
+    return {};
+  std::vector<NamedAnswer> answers;
+  if (!arguments.codes.empty()) {
+    const Input list = read_input(arguments.codes, console);
+    answers = read_code_list(list.text.value_or(""), arguments.level);
+    if (answers.empty()) {
+      const Problem problem = list.text ? Problem{{}, "", "The list has no codes.", ""} : unreadable(list);
+      report_error({{problem}, arguments.codes, list.name}, arguments.format, console);
+      return {};
+    }
+  }
+  for (const std::string& board : arguments.boards) {
+    answers.push_back({looks_like_code(trimmed(board)) ? "code " + std::to_string(answers.size() + 1) : board,
+                       read_file_or_code(board, arguments.level, console)});
+  }
+  return answers;
+}
+
+// A board that cannot be read gets a row too, so that one typo does not hold up a class.
+ExitStatus check_boards(const LevelsCheckArguments& arguments, Console& console) {
+  const std::vector<NamedAnswer> answers = boards_to_grade(arguments, console);
+  if (answers.empty()) return ExitStatus::bad_input;
+  const InterruptWatch watch;
+  const Context context = command_context(arguments.threads);
+  ExitStatus status = ExitStatus::all_met;
+  std::vector<GradeRow> rows;
+  for (const auto& [name, read] : answers) {
+    if (read.input) {
+      AnswerResult result = start_grading(read.input->level, read.input->answer, context);
+      search_with_progress(result.search, context, console,
+                           [&result](const Context& shown) { finish_grading(result, shown); });
+      if (result.is_interrupted) break;
+      rows.push_back(grade_row(name, result));
+    } else {
+      rows.push_back({name, ExitStatus::bad_input, read.error.problems.front().message});
+    }
+    status = worse(status, rows.back().status);
+  }
+  if (arguments.format == Format::json) {
+    write_json(console.out, grade_list_json(rows));
+  } else {
+    console.out << grade_list_text(rows, console.out_style);
+  }
+  return rows.size() < answers.size() ? ExitStatus::interrupted : status;
 }
 
 // The levels to prove: that of a file, the one that was asked for, or all that are built in.
@@ -168,10 +219,15 @@ CommandAction declare_levels_check(CLI::App& app) {
           ->check(not_empty("it names no file"))
           ->type_name("");
   add_level(app, arguments->level, "The level to validate, or to grade --board against")->excludes(file);
-  app.add_option("--board", arguments->board,
-                 "Grade this board: a scenario file, - for standard input, or a code")
+  app.add_option("--board", arguments->boards,
+                 "Grade this board: a scenario file, - for standard input, or a code (repeatable)")
+      ->allow_extra_args(false)
       ->check(not_empty("it names no board"))
       ->type_name("FILE|CODE")
+      ->excludes(file);
+  app.add_option("--codes", arguments->codes, "Grade a list that has a name and a code or link on each line")
+      ->check(not_empty("it names no file"))
+      ->type_name("FILE")
       ->excludes(file);
   app.add_option("--threads", arguments->threads, "Number of threads for the fault search (default: 1)")
       ->check(CLI::Range(1, 256).description(""))
@@ -179,14 +235,17 @@ CommandAction declare_levels_check(CLI::App& app) {
   add_format(app, arguments->format, {Format::text, Format::json});
   app.footer(
       "With --board, the exit status is 0 if the board meets the goals (at least one star), 1 if it\n"
-      "does not, and 3 if it avoids a fault of the level. Without --board, it is 0 if every check of\n"
-      "the levels passes and 1 otherwise. See ackboard --help for other statuses.\n\n"
+      "does not, and 3 if it avoids a fault of the level. Of several boards, the worst counts.\n"
+      "Without a board, it is 0 if every check of the levels passes and 1 otherwise.\n"
+      "See ackboard --help for other statuses.\n\n"
       "Examples:\n"
       "  ackboard levels check\n"
       "  ackboard levels check levels/data/two-hands.json\n"
-      "  ackboard levels check --level 3 --board mine.json");
+      "  ackboard levels check --level 3 --board mine.json\n"
+      "  ackboard levels check --codes class.txt");
   return [arguments](Console& console) {
-    return arguments->board.empty() ? check_levels(*arguments, console) : check_board(*arguments, console);
+    if (arguments->boards.size() > 1 || !arguments->codes.empty()) return check_boards(*arguments, console);
+    return arguments->boards.empty() ? check_levels(*arguments, console) : check_board(*arguments, console);
   };
 }
 

@@ -12,6 +12,7 @@
 #include "report/level/level_output.hpp"
 #include "report/text/comparison.hpp"
 #include "report/text/result_text.hpp"
+#include "verdict/run/run_words.hpp"
 #include "verdict/search/search_words.hpp"
 
 namespace ackboard {
@@ -120,6 +121,18 @@ std::string next_level_line(const Level& level) {
 }
 
 }  // namespace
+
+std::string missing_star_words(const AnswerResult& result) {
+  const Stars& stars = result.judgement.stars;
+  const auto violated = [](const BrokenGoal& broken) {
+    return broken.goal ? violation_text(*broken.goal, broken.value) : "The run never finishes";
+  };
+  if (!stars[Star::goals])
+    return result.missed.empty() ? goals_words(result) : violated(result.missed.front());
+  if (stars[Star::faults]) return stars[Star::par] ? "" : par_words(result);
+  const std::vector<BrokenGoal>& broken = result.faults()->broken;
+  return broken.empty() ? faults_words(result) : "With one more fault: " + violated(broken.front());
+}
 
 std::string answer_text(const AnswerResult& result, const Style& style) {
   const Level& level = *result.level;

@@ -306,4 +306,27 @@ TEST_CASE("no line of levels is wider than its terminal") {
   }
 }
 
+TEST_CASE("a list of codes gets a row for each, also if one is damaged") {
+  const auto code_of = [](const std::string& board) {
+    const std::string line = levels({"code", "--level", "1", "-"}, board).out;
+    return line.substr(0, line.find('\n'));
+  };
+  const std::string solved = code_of(solution_of(0)), unsolved = code_of(board_of("1"));
+  const Answer two = levels({"check", "--level", "1", "--board", solved, "--board", unsolved});
+  CHECK(two.status == 1);
+  CHECK(contains(two.out, "code 1  delivered-twice  3\n"));
+  CHECK(contains(two.out, "code 2  delivered-twice  0      Duplicates is 1"));
+
+  const std::string list = "# Monday\r\nAna Lee," + solved + "\r\n\r\nBen: https://example.org/play.html#" +
+                           unsolved + "\nCleo " + solved.substr(0, 30) + "\nDan\n";
+  const Answer all = levels({"check", "--codes", "-", "--format", "json"}, list);
+  CHECK(all.status == 2);
+  std::vector<std::pair<std::string, int>> rows;
+  const nlohmann::json report = nlohmann::json::parse(all.out);
+  for (const auto& row : report.at("boards")) rows.emplace_back(row.at("name"), row.at("status"));
+  CHECK(rows == decltype(rows){{"Ana Lee", 0}, {"Ben", 1}, {"Cleo", 2}, {"line 6", 2}});
+  CHECK(levels({"check", "--codes", "-"}, solved).status == 0);
+  CHECK(levels({"check", "--codes", "-"}, "\n").status == 2);
+}
+
 }  // namespace ackboard::testing::cli_levels_test
