@@ -2,6 +2,7 @@
 ackboard_library(player_logic SOURCES logic/*.cpp LINK ackboard_levels Boost::program_options Boost::locale)
 target_include_directories(ackboard_player_logic SYSTEM PRIVATE "${STB_INCLUDE_DIR}")
 ackboard_library(player_views SOURCES views/*.cpp LINK ackboard_player_logic PkgConfig::IMGUI)
+ackboard_embed(ackboard_player_logic mini_board_files ../scenarios/mini-board.json)
 
 # gettext checks and compiles the translations.
 file(GLOB catalogs CONFIGURE_DEPENDS texts/*.po)

@@ -5,6 +5,7 @@
 
 #include "explain/story/chronicle.hpp"
 #include "explain/story/story.hpp"
+#include "explain/time/overrun.hpp"
 #include "sim/simulation.hpp"
 
 namespace ackboard {
@@ -83,7 +84,9 @@ Cause cause_of_violation(const Board& board, const SearchOptions& options, const
     }
     if (!stories.empty()) return cause_of(stories.front());
   }
-  return tell_cause(board, trace, broken.goal ? broken.goal->measure->told_by : ToldBy::held, run.is_cut);
+  if (!broken.goal) return tell_cause(board, trace, ToldBy::held, run.is_cut);
+  return tell_violation({&board, options.seed, broken.found.faults, options.stop}, trace, *broken.goal,
+                        run.is_cut);
 }
 
 }  // namespace
@@ -100,8 +103,12 @@ void find_cause(const Board& board, const SearchOptions& options, BrokenGoal& br
   broken.explanation = sequence_of(chronicle, cause, events_of_faults(chronicle, broken.found.faults));
 }
 
-Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed) {
+Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed,
+                      std::uint32_t most_traced_jobs, const std::function<bool()>& stop) {
+  if (board.jobs > most_traced_jobs)
+    return sequence_without_steps(tell_overrun({&board, seed, {}, stop}, goal).value_or(Cause{}));
   SearchOptions options;
+  options.stop = stop;
   options.seed = seed;
   BrokenGoal broken;
   broken.goal = goal;

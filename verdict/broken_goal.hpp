@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -27,7 +28,9 @@ struct BrokenGoal {
 // Replays the schedule of `broken`, and fills in its value and its causes.
 void find_cause(const Board& board, const SearchOptions& options, BrokenGoal& broken);
 
-// Why the run with this seed violates the goal. Empty if no job explains it.
-Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed);
+// Why the run with this seed violates the goal. Empty if nothing explains it. A board with more than
+// `most_traced_jobs` gets only the causes that need no trace: those of times and costs.
+Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed,
+                      std::uint32_t most_traced_jobs = UINT32_MAX, const std::function<bool()>& stop = {});
 
 }  // namespace ackboard

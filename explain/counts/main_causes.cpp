@@ -5,11 +5,14 @@
 #include <string>
 #include <utility>
 
+#include "explain/counts/blamed_step.hpp"
 #include "explain/counts/run_summary.hpp"
 #include "explain/diagram/prose.hpp"
 #include "explain/playback/pauses.hpp"
+#include "explain/story/deciders.hpp"
 #include "explain/story/draft.hpp"
 #include "explain/story/outcome.hpp"
+#include "explain/time/overrun.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -22,13 +25,21 @@ class CauseChooser {
         most_(most),
         board_(with_marked_names(recording.board())),
         chronicle_(board_, recording.trace(), recording.report().outcome.ending == Ending::event_limit),
-        stories_(tell_stories(board_, recording.trace())) {}
+        stories_(tell_stories(board_, recording.trace())) {
+    // The dead letter of a poison message comes last, and is damage only if a goal counts it.
+    const auto poisoned = std::stable_partition(stories_.begin(), stories_.end(), [this](const Story& story) {
+      return story.kind != StoryKind::dead_lettered || !is_poisoned(board_, story.job);
+    });
+    if (!violates(recording.report(), {"dead_lettered"})) stories_.erase(poisoned, stories_.end());
+  }
 
   std::vector<MainCause> choose() && {
     // A debrief's headline names a stale value first.
-    if (violates(recording_.report(), {"stale"})) add_cause_of(*find_measure_kind("stale"));
     for (const GoalResult& goal : recording_.report().goals) {
-      if (!goal.met) add_cause_of(*goal.goal.measure);
+      if (!goal.met && goal.goal.measure->told_by == ToldBy::stale) add_cause_of(goal.goal);
+    }
+    for (const GoalResult& goal : recording_.report().goals) {
+      if (!goal.met) add_cause_of(goal.goal);
     }
     for (const Story& story : stories_) {
       if (kinds_.contains(story.kind)) add(story);
@@ -40,11 +51,14 @@ class CauseChooser {
   using Harm = std::pair<StoryKind, std::string>;
 
   // Adds the first story that the measure counts, or else the cause that decided it.
-  void add_cause_of(const MeasureKind& measure) {
+  void add_cause_of(const Goal& goal) {
+    const MeasureKind& measure = *goal.measure;
     for (const Story& story : stories_) {
       if (story.kind == kind_of_story(measure)) return add(story);
     }
-    const Cause cause = tell_cause(board_, recording_.trace(), measure.told_by, chronicle_.goes_on());
+    RunRecipe recipe = recording_.recipe();
+    recipe.board = &board_;
+    const Cause cause = tell_violation(recipe, recording_.trace(), goal, chronicle_.goes_on());
     for (const Story& story : stories_) {
       if (story.sentence == cause.sentence) return add(story);
     }
@@ -107,7 +121,8 @@ class CauseChooser {
         row.text = say("paused for {1}", {rounded_text(pause->amount)});
     }
     chosen_.push_back({in_prose(std::move(sequence), recording_.board()), cause.decided, others,
-                       has_outlived_rollback(cause.harm.job)});
+                       has_outlived_rollback(cause.harm.job),
+                       blamed_step(Chronicle(recording_.board(), recording_.trace()), cause)});
   }
 
   // The reader of a debrief has not seen the list of outcomes. Empty unless effects exclude each other.

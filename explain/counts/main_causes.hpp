@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "explain/diagram/sequence.hpp"
@@ -16,6 +17,7 @@ struct MainCause {
   // The number of other jobs with the same harm, whatever caused it. Only the first cause of a harm has it.
   std::uint64_t others = 0;
   bool outlived_rollback = false;  // a call of the job took effect, although its transaction was rolled back
+  std::optional<StepSource> blamed{};
 };
 
 // Returns the cause of each violated goal, and then other causes of the same kinds of damage, up to `most`.

@@ -57,6 +57,10 @@ RunSummary summary_of(const Recording& recording) {
     if (entry.what == What::received &&
         board.parts[index(entry.part)].first_replica == index(worker_of(board)))
       ++deliveries[index(entry.job)];
+    if (entry.what == What::applied_again && summary.duplicated == kNoJob) {
+      summary.duplicated = entry.job;
+      summary.duplicated_effect = board.effects_of(entry.job)[entry.detail].name;
+    }
     if (entry.what == What::undone_again && summary.refunded_twice == kNoJob)
       summary.refunded_twice = entry.job;
     if (entry.what == What::undone && summary.wrongly_refunded == kNoJob &&

@@ -29,7 +29,9 @@ struct RunSummary {
   std::vector<JobId> repeated{};       // delivered more than once to the first worker, by any message
   JobId wrongly_refunded = kNoJob;     // the first job that was refunded and keeps another effect
   JobId refunded_twice = kNoJob;       // the first job with an undo that had nothing to cancel
-  std::string stale{};  // the effect whose newer value was overwritten, if that violates a goal
+  std::string stale{};        // the effect whose newer value was overwritten, if that violates a goal
+  JobId duplicated = kNoJob;  // the first job with any duplicate effect
+  std::string duplicated_effect{};
   Hazard hazard = Hazard::none;
   // The first charged job with a wrong outcome to which another worker gave a status, such as "canceled".
   struct Contradiction {

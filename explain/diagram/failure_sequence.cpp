@@ -4,15 +4,26 @@
 #include "explain/diagram/prose.hpp"
 #include "explain/diagram/sequence.hpp"
 #include "explain/story/chronicle.hpp"
+#include "explain/time/overrun.hpp"
 
 namespace ackboard {
 namespace {
 
 constexpr std::uint32_t kMostJobsInDiagram = 20'000;  // the trace of more takes gigabytes
 
-Cause cause_to_draw(const Chronicle& chronicle, const MeasureKind* measure, const std::string& told) {
+// A measure without a goal gets one without bounds.
+Goal goal_on(const std::vector<Goal>& goals, const MeasureKind* measure) {
+  const auto found = std::find_if(goals.begin(), goals.end(),
+                                  [measure](const Goal& each) { return each.measure == measure; });
+  Goal goal = found != goals.end() ? *found : Goal{};
+  goal.measure = measure != nullptr ? measure : find_measure_kind("settled");
+  return goal;
+}
+
+Cause cause_to_draw(const RunRecipe& recipe, const Chronicle& chronicle, const Goal& goal,
+                    const std::string& told) {
   constexpr std::size_t kMostOfOneJob = 16;
-  if (const auto kind = measure != nullptr ? kind_of_story(*measure) : std::nullopt) {
+  if (const auto kind = kind_of_story(*goal.measure)) {
     const std::vector<Story> stories =
         tell_first_stories(chronicle.board(), chronicle.trace(), *kind, kMostOfOneJob);
     auto story = std::find_if(stories.begin(), stories.end(),
@@ -20,15 +31,15 @@ Cause cause_to_draw(const Chronicle& chronicle, const MeasureKind* measure, cons
     if (story == stories.end()) story = stories.begin();
     if (story != stories.end()) return cause_of(*story);
   }
-  return tell_cause(chronicle.board(), chronicle.trace(),
-                    measure != nullptr ? measure->told_by : ToldBy::held, chronicle.goes_on());
+  return tell_violation(recipe, chronicle.trace(), goal, chronicle.goes_on());
 }
 
 // The sentences take the names of the parts from `named`.
-Sequence replayed_sequence(const Board& board, const Board& named, std::uint64_t seed,
-                           const MeasureKind* measure, const std::vector<Injection>& faults,
-                           const std::string& told) {
-  if (board.jobs > kMostJobsInDiagram) return {};
+Sequence replayed_sequence(const Board& board, const Board& named, std::uint64_t seed, const Goal& goal,
+                           const std::vector<Injection>& faults, const std::string& told) {
+  const RunRecipe recipe{&named, seed, faults};
+  if (board.jobs > kMostJobsInDiagram)
+    return sequence_without_steps(tell_overrun(recipe, goal).value_or(Cause{}));
   Simulation simulation(board);
   simulation.reset(shown_run_options(board, seed, Keep::trace));
   simulation.inject(faults);
@@ -36,7 +47,7 @@ Sequence replayed_sequence(const Board& board, const Board& named, std::uint64_t
   }
   const bool goes_on = simulation.finish().ending == Ending::event_limit;
   const Chronicle chronicle(named, simulation.trace(), goes_on);
-  Cause cause = cause_to_draw(chronicle, measure, told);
+  Cause cause = cause_to_draw(recipe, chronicle, goal, told);
   if (cause.sentence.empty()) return {};
   if (told.starts_with(cause.sentence)) cause.sentence = told;
   return sequence_of(chronicle, cause, events_of_faults(chronicle, faults));
@@ -47,12 +58,16 @@ Sequence replayed_sequence(const Board& board, const Board& named, std::uint64_t
 Sequence failure_sequence(const Recording& recording, const MeasureKind* measure) {
   const Chronicle chronicle(recording.board(), recording.trace(),
                             recording.report().outcome.ending == Ending::event_limit);
-  return sequence_of(chronicle, cause_to_draw(chronicle, measure, {}));
+  std::vector<Goal> goals;
+  goals.reserve(recording.report().goals.size());
+  for (const GoalResult& each : recording.report().goals) goals.push_back(each.goal);
+  return sequence_of(chronicle, cause_to_draw(recording.recipe(), chronicle, goal_on(goals, measure), {}));
 }
 
 Sequence failure_sequence(const Variant& variant, std::uint64_t seed, const MeasureKind* measure,
                           const std::vector<Injection>& faults, const std::string& told) {
-  Sequence sequence = replayed_sequence(variant.board, variant.board, seed, measure, faults, told);
+  Sequence sequence =
+      replayed_sequence(variant.board, variant.board, seed, goal_on(variant.goals, measure), faults, told);
   locate_steps(sequence, variant.document);
   return sequence;
 }
@@ -60,7 +75,9 @@ Sequence failure_sequence(const Variant& variant, std::uint64_t seed, const Meas
 Sequence prose_sequence(const Variant& variant, std::uint64_t seed, const MeasureKind* measure,
                         const std::vector<Injection>& faults) {
   const Board& board = variant.board;
-  return in_prose(replayed_sequence(board, with_marked_names(board), seed, measure, faults, {}), board);
+  return in_prose(
+      replayed_sequence(board, with_marked_names(board), seed, goal_on(variant.goals, measure), faults, {}),
+      board);
 }
 
 }  // namespace ackboard

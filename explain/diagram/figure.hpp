@@ -20,10 +20,11 @@ struct FigurePoint {
 };
 
 struct FigureShape {
-  enum class Kind : std::uint8_t { line, dashed_line, box, text, bold_text };
+  enum class Kind : std::uint8_t { line, dashed_line, box, solid, text, bold_text, left_text };
   Kind kind{};
   Tone tone{};
-  std::vector<FigurePoint> points;  // a line's corners, a box's two opposite corners, or a text's center
+  // A line's corners, two opposite corners of a box or solid, a text's center, or a left_text's left end.
+  std::vector<FigurePoint> points;
   std::string text{};
 };
 
@@ -51,8 +52,10 @@ struct Figure {
   void add_icon(std::string_view kind, Tone tone, FigurePoint center);
 };
 
-// Both figures are wider than `width` if their parts need more room.
+// The figures are wider than `width` if their parts need more room.
 Figure sequence_figure(const Sequence& sequence, int width);
+// Precondition: the chart has bars.
+Figure time_figure(const TimeChart& chart, int width);
 // Draws the parts and links, and marks the parts that the failures damage.
 Figure board_figure(const Board& board, std::span<const Sequence> failures, int width);
 

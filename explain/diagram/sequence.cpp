@@ -7,6 +7,7 @@
 #include "explain/diagram/headline.hpp"
 #include "explain/diagram/prose.hpp"
 #include "explain/film/board_film.hpp"
+#include "explain/story/draft.hpp"
 #include "explain/story/outcome.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
@@ -17,13 +18,8 @@ namespace {
 // "30 s" instead of "29.9 s" or "30.0 s". A short pause keeps its tenths.
 std::string pause_text(Duration pause) {
   using Tenths = std::chrono::duration<Duration::rep, std::deci>;
-  std::string text =
-      rounded_text(pause < std::chrono::seconds(10) ? std::chrono::round<Tenths>(pause)
-                                                    : std::chrono::round<std::chrono::seconds>(pause));
-  const std::size_t point = text.find('.'), unit = text.find(' ');
-  if (point == std::string::npos) return text;
-  const std::size_t last = text.find_last_not_of('0', unit - 1), end = last == point ? point : last + 1;
-  return text.erase(end, unit - end);
+  return short_time(pause < std::chrono::seconds(10) ? std::chrono::round<Tenths>(pause)
+                                                     : std::chrono::round<std::chrono::seconds>(pause));
 }
 
 StepSource source_of(const JobTracks& tracks, EntryId id, const Actor& actor) {
@@ -196,8 +192,17 @@ bool Sequence::has_damage_at(std::string_view drafted) const {
   });
 }
 
+Sequence sequence_without_steps(const Cause& cause) {
+  Sequence sequence{.cause = cause.sentence, .headline = cause.headline, .chart = cause.chart};
+  sequence = reworded(std::move(sequence), [](const std::string& text) { return printable(text); });
+  sequence.cause = cause.sentence;
+  return sequence;
+}
+
 Sequence sequence_of(const Chronicle& chronicle, const Cause& cause, std::span<const EntryId> injected,
                      JobId job) {
+  Sequence overrun = sequence_without_steps(cause);
+  if (!overrun.headline.empty() && cause.decided == kNoEntry) return overrun;
   for (const JobId candidate : {cause.harm.job, chronicle[cause.decided].job}) {
     if (job == kNoJob) job = candidate;
   }
@@ -205,7 +210,13 @@ Sequence sequence_of(const Chronicle& chronicle, const Cause& cause, std::span<c
   const KeyEvents events = key_events_of(tracks, cause, injected, job);
   Sequence sequence = SequenceBuilder(tracks, events, job, cause.harm).build();
   sequence.cause = cause.sentence;
-  if (!cause.sentence.empty()) sequence.headline = printable(headline_of(tracks, cause, events, job));
+  if (!overrun.headline.empty()) {
+    sequence.headline = std::move(overrun.headline);
+    sequence.chart = std::move(overrun.chart);
+    for (SequenceRow& row : sequence.rows) row.is_late = row.mark == RowMark::damage;
+  } else if (!cause.sentence.empty()) {
+    sequence.headline = printable(headline_of(tracks, cause, events, job));
+  }
   return sequence;
 }
 
@@ -219,8 +230,9 @@ bool tells_the_same(const Sequence& one, const Sequence& other) {
     return left.text == right.text;
   };
   return one.headline == other.headline ||
-         (!one.steps.empty() && std::equal(one.steps.begin(), one.steps.end(), other.steps.begin(),
-                                           other.steps.end(), has_same_text));
+         (!one.steps.empty() && one.chart.bars.empty() == other.chart.bars.empty() &&
+          std::equal(one.steps.begin(), one.steps.end(), other.steps.begin(), other.steps.end(),
+                     has_same_text));
 }
 
 void add_distinct(std::vector<Sequence>& sequences, Sequence sequence) {
@@ -244,6 +256,9 @@ void locate_steps(Sequence& sequence, const Node& document) {
 Sequence reworded(Sequence sequence, const std::function<std::string(std::string)>& reword) {
   for (SequenceRow& row : sequence.rows) row.text = reword(std::move(row.text));
   for (SequenceStep& step : sequence.steps) step.text = reword(std::move(step.text));
+  for (TimeChart::Bar& bar : sequence.chart.bars) bar.label = reword(std::move(bar.label));
+  for (std::string& note : sequence.chart.notes) note = reword(std::move(note));
+  sequence.chart.title = reword(std::move(sequence.chart.title));
   sequence.headline = reword(std::move(sequence.headline));
   sequence.cause = reword(std::move(sequence.cause));
   return sequence;
@@ -255,6 +270,7 @@ Sequence with_noun(Sequence sequence, std::string_view noun) {
 
 std::string marked_text(const SequenceRow& row) {
   if (row.mark == RowMark::none) return row.text;
+  if (row.is_late) return say("Too late: {1}", {row.text});
   return row.mark == RowMark::fault ? say("Fault: {1}", {row.text}) : say("Damage: {1}", {row.text});
 }
 

@@ -38,6 +38,7 @@ struct SequenceRow {
   RowMark mark = RowMark::none;
   bool is_lost = false;
   std::size_t step = 0;  // an index into Sequence::steps
+  bool is_late = false;  // the only damage is the time of this event
 
   [[nodiscard]] bool is_arrow() const { return kind != Kind::note; }
 };
@@ -62,6 +63,7 @@ struct Sequence {
   std::string cause{};              // the full story
   std::string headline{};           // empty exactly if `cause` is
   std::vector<SequenceStep> steps{};
+  TimeChart chart{};
 
   [[nodiscard]] bool has_damage_at(std::string_view drafted) const;
 };
@@ -72,11 +74,14 @@ Sequence sequence_of(const Chronicle& chronicle, const Cause& cause, std::span<c
                      JobId job = kNoJob);
 Sequence sequence_of(const Recording& recording, const Cause& cause, JobId job = kNoJob);
 
+// The headline and the chart of a result of tell_overrun(), without steps.
+Sequence sequence_without_steps(const Cause& cause);
+
 // Explains a violated goal of this measure. Null stands for a run that never finishes.
 Sequence failure_sequence(const Recording& recording, const MeasureKind* measure);
 
 // Replays the variant with a search's faults first. Of several causes, it shows the one with which `told`
-// begins. The result is empty if the board is too large to trace.
+// begins. On a board that is too large to trace, it explains only times and costs.
 Sequence failure_sequence(const Variant& variant, std::uint64_t seed, const MeasureKind* measure,
                           const std::vector<Injection>& faults, const std::string& told = {});
 
@@ -95,7 +100,7 @@ Sequence reworded(Sequence sequence, const std::function<std::string(std::string
 // Replaces "job" with the noun in all texts.
 Sequence with_noun(Sequence sequence, std::string_view noun);
 
-// The row's text, which begins with "Fault:" or "Damage:" if the row is marked.
+// The row's text, which begins with "Fault:", "Damage:" or "Too late:" if the row is marked.
 std::string marked_text(const SequenceRow& row);
 
 // "1. worker charged job 4", for each step.

@@ -11,6 +11,7 @@
 #include "explain/story/claims.hpp"
 #include "explain/story/story.hpp"
 #include "explain/story/totals.hpp"
+#include "explain/time/overrun.hpp"
 #include "sim/totals.hpp"
 
 namespace ackboard {
@@ -298,7 +299,8 @@ Trouble first_trouble(const Recording& recording) {
   const bool goes_on = recording.report().outcome.ending == Ending::event_limit;
   for (const GoalResult& goal : goals) {
     if (goal.met) continue;
-    const Cause cause = tell_cause(recording.board(), recording.trace(), goal.goal.measure->told_by, goes_on);
+    const Cause cause = tell_violation(recording.recipe(), recording.trace(), goal.goal, goes_on);
+    if (!cause.chart.bars.empty()) return {cause.harm.job, cause.sentence};
     const ToldBy by = goal.goal.measure->told_by;
     if ((by == ToldBy::stale || by == ToldBy::wrong_total || by == ToldBy::below_minimum ||
          by == ToldBy::wrong_outcome) &&

@@ -7,7 +7,7 @@ RunOptions shown_run_options(const Board& board, std::uint64_t seed, Keep keep) 
 }
 
 Recording::Recording(const Variant& variant, std::uint64_t seed, const Observer& observer)
-    : simulation_(variant.board) {
+    : simulation_(variant.board), seed_(seed) {
   simulation_.reset(shown_run_options(variant.board, seed, Keep::trace));
   if (observer) observer(simulation_);
   RequestLog requests(simulation_);
@@ -18,6 +18,12 @@ Recording::Recording(const Variant& variant, std::uint64_t seed, const Observer&
   }
   requests_ = requests.take();
   report_ = report_of(simulation_, variant.goals);
+}
+
+RunRecipe Recording::recipe() const {
+  return {.board = &board(),
+          .seed = seed_,
+          .event_limit = shown_run_options(board(), seed_, Keep::tally).event_limit};
 }
 
 }  // namespace ackboard

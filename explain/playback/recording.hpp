@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "explain/playback/request_log.hpp"
+#include "explain/time/replay.hpp"
 #include "io/scenario/scenario.hpp"
 #include "sim/entry.hpp"
 #include "sim/report.hpp"
@@ -40,6 +41,8 @@ class Recording {
   Recording& operator=(const Recording&) = delete;
 
   [[nodiscard]] const Board& board() const { return simulation_.board(); }
+  // For simulating this run again.
+  [[nodiscard]] RunRecipe recipe() const;
   [[nodiscard]] const RunReport& report() const { return report_; }
   [[nodiscard]] std::span<const Entry> trace() const { return simulation_.trace(); }
   [[nodiscard]] const Entry& entry(EntryId id) const { return trace()[index(id) - 1]; }
@@ -52,6 +55,7 @@ class Recording {
 
  private:
   Simulation simulation_;
+  std::uint64_t seed_;
   std::vector<RequestCrossing> requests_;
   RunReport report_;
   Time end_ = kStart;

@@ -16,6 +16,7 @@ bool has_arrived(What what) {
 
 Deciders::Deciders(const Chronicle& chronicle) : chronicle_(chronicle) {
   for (std::uint32_t job = 0; job < chronicle.board().jobs; ++job) read(JobId{job});
+  if (!never_applied) never_applied = poisoned_;
 }
 
 std::optional<JobId> Deciders::last_ended() const {
@@ -60,7 +61,9 @@ void Deciders::read(JobId job) {
     if (standing.is_undone() && !undone) undone = job;
     if (standing.is_declined() && !declined) declined = job;
     if (standing.is_withdrawn()) withdrawn.push_back(job);
-    if (!standing.is_withdrawn() && !never_applied) never_applied = job;
+    std::optional<JobId>& first =
+        dead_letter != kNoEntry && is_poisoned(chronicle_.board(), job) ? poisoned_ : never_applied;
+    if (!standing.is_withdrawn() && !first) first = job;
     have_all_ended_ = have_all_ended_ && dead_letter != kNoEntry && stored == gone;
     last_dead_letter_ = std::max(last_dead_letter_, dead_letter);
     return;
@@ -87,6 +90,16 @@ void Deciders::read_applied(JobId job, EntryId published, EntryId applied) {
     before_ = applied;
     job_before_ = job;
   }
+}
+
+bool is_poisoned(const Board& board, JobId job) {
+  return std::any_of(board.faults.begin(), board.faults.end(), [job](const Fault& fault) {
+    const Selector& select = fault.select;
+    const bool is_of_job =
+        select.job == job_number(job) || (select.every && job_number(job) % *select.every == 0);
+    return (fault.kind->is_crash || fault.question == Question::answering) && is_of_job &&
+           select.delivery == Selector::kAny && !select.to && !select.nth && !select.probability;
+  });
 }
 
 EntryId peak_of(const Chronicle& chronicle) {

@@ -33,10 +33,15 @@ class Deciders {
   EntryId last_ = kNoEntry, before_ = kNoEntry, last_gone_ = kNoEntry;
   EntryId last_dead_letter_ = kNoEntry;  // of the jobs that were never applied
   bool have_all_ended_ = true;
+  std::optional<JobId> poisoned_;  // and dead-lettered; it is `never_applied` only if no other job is
   JobId job_before_ = kNoJob;
   Duration latency_{};
   std::uint32_t most_deliveries_ = 0;
 };
+
+// Whether a fault of the board hits every delivery of this job, as with a poison message. Its dead letter is
+// the best that a design can do.
+bool is_poisoned(const Board& board, JobId job);
 
 // The entry with which brokers held the most messages; kNoEntry: none was stored.
 EntryId peak_of(const Chronicle& chronicle);

@@ -357,6 +357,14 @@ std::string cardinal_words(std::int64_t number) {
                                       : std::to_string(number);
 }
 
+std::string short_time(Duration time) {
+  std::string text = rounded_text(time);
+  const std::size_t point = text.find('.'), unit = text.find(' ');
+  if (point == std::string::npos) return text;
+  const std::size_t last = text.find_last_not_of('0', unit - 1), end = last == point ? point : last + 1;
+  return text.erase(end, unit - end);
+}
+
 std::string times_text(std::size_t times) {
   if (times <= 2) return times == 2 ? say("twice") : say("once");
   return say("{1} times", {rounded_text(Quantity::count, static_cast<std::int64_t>(times))});

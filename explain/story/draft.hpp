@@ -134,6 +134,9 @@ std::string in_series(const std::vector<std::string>& items);
 // "three", "11". Precondition: at least 1.
 std::string cardinal_words(std::int64_t number);
 
+// Three digits without trailing zeros: "2.5 s".
+std::string short_time(Duration time);
+
 // "once", "twice", "3 times", "25,037 times". Precondition: at least 1.
 std::string times_text(std::size_t times);
 

@@ -196,6 +196,12 @@ std::string why_not_stopped(const Chronicle& chronicle, const JobTrack& track, E
                              has_same_message_id(chronicle, track, first, repeat).value_or(is_forgotten));
   if ((record != nullptr || has_same_key) && came_with_new_id(chronicle, track, again))
     return say("it came with a new business id");
+  if (is_forgotten && has_same_key && is_call && record != nullptr) {
+    if (record->key == KeyOf::message_id && has_same_message_id(chronicle, track, first, repeat) == false)
+      return say("{1} had forgotten its key by then, and `record` uses the message ID", {asked.name});
+    if (record->key == KeyOf::delivery_tag)
+      return say("{1} had forgotten its key by then, and `record` uses the delivery tag", {asked.name});
+  }
   if (is_forgotten && has_same_key)
     return say("{1} had forgotten its key by then", {is_call ? asked.name : say("the deduplication table")});
   if (is_call) return why_not_recognized(part, chronicle[again].detail, asked);

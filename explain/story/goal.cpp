@@ -77,6 +77,13 @@ PartId broker_of_users(const Board& board, JobId job) {
   return board.links[index(users->links.front())].server;
 }
 
+// Whether the broker still holds a message whose last handler ended without an acknowledgment.
+bool is_left_unsettled(const MessageTrack& message) {
+  if (message.gone != kNoEntry || message.deliveries.empty()) return false;
+  const DeliveryTrack& last = message.deliveries.back();
+  return last.has(What::attempt_ended) && !last.has(What::acknowledged) && !last.has(What::marked);
+}
+
 class GoalStory {
  public:
   GoalStory(const Chronicle& chronicle, JobId job)
@@ -90,7 +97,7 @@ class GoalStory {
   Cause tell_applied(const char* how) {
     const EntryId applied = track_.completed;
     draft_.say(how, {job(), done_words(chronicle_, applied), at_time(applied)});
-    return tell_road_to(applied);
+    return cause(applied);
   }
 
   Cause tell_overtaken(JobId overtaker) {
@@ -200,7 +207,7 @@ class GoalStory {
         track_.messages.begin(), track_.messages.end(),
         [&](const MessageTrack& left, const MessageTrack& right) { return rank(left) < rank(right); });
     draft_.say("{1} ended last, as a dead letter {2}", {job(), at_time(last.gone)});
-    return tell_road_of(last, last.gone, Road::kAllDeliveries, last.gone);
+    return cause(last.gone);
   }
 
   Cause tell_drained() {
@@ -208,11 +215,7 @@ class GoalStory {
         track_.messages.begin(), track_.messages.end(),
         [](const MessageTrack& left, const MessageTrack& right) { return left.gone < right.gone; });
     draft_.say("{1} left the broker last, {2}", {job(), at_time(last.gone)});
-    const Entry& gone = chronicle_[last.gone];
-    const bool is_settled = gone.what == What::settled;
-    // Which was acknowledged is not always the one that it settled.
-    const std::uint32_t number = is_settled ? chronicle_[gone.cause].delivery : Road::kAllDeliveries;
-    return tell_road_of(last, last.gone, number, last.gone);
+    return cause(last.gone);
   }
 
  private:
@@ -221,10 +224,7 @@ class GoalStory {
   // The handler was done with what is still held, and no step of it acknowledged that.
   [[nodiscard]] bool ended_unacknowledged() const {
     return std::any_of(track_.messages.begin(), track_.messages.end(), [](const MessageTrack& message) {
-      if (message.gone != kNoEntry || message.deliveries.empty()) return false;
-      const DeliveryTrack& last = message.deliveries.back();
-      return last.has(What::attempt_ended) && !last.has(What::acknowledged) && !last.has(What::marked) &&
-             !last.has(What::failed);
+      return is_left_unsettled(message) && !message.deliveries.back().has(What::failed);
     });
   }
   [[nodiscard]] Cause cause(EntryId decided) const {
@@ -232,21 +232,17 @@ class GoalStory {
             draft_.harm(StoryHarm::Kind::other, track_.job)};
   }
 
-  Cause tell_road_to(EntryId applied) {
-    const MessageTrack& message = track_.message(chronicle_[applied].message);
-    const std::uint32_t number = chronicle_[applied].delivery;
-    return tell_road_of(message, applied, number, message.deliveries[number - 1][What::attempt_started]);
-  }
-
-  // What came before `end`, and before that delivery, of one message alone: other copies had no part in it.
-  // What others met with matters only until `started`.
-  Cause tell_road_of(const MessageTrack& message, EntryId end, std::uint32_t number, EntryId started) {
+  // Tells what happened to the message that applied this effect. Other copies had no part in it.
+  Cause tell_road_to(EntryId end) {
+    const MessageTrack& message = track_.message(chronicle_[end].message);
+    const std::uint32_t number = chronicle_[end].delivery;
+    const EntryId started = message.deliveries[number - 1][What::attempt_started];
     road_.end_at(end);
     road_.add_comebacks(message, number);
     if (!road_.has_comebacks()) road_.add_losses(message.publish > 0, started);
     road_.say_publishes(message.publish);
     road_.say_meanwhile(Road::kAtTheEnd);
-    if (number <= message.deliveries.size()) say_waits(message.deliveries[number - 1], end);
+    say_waits(message.deliveries[number - 1], end);
     return cause(end);
   }
 
@@ -279,6 +275,7 @@ class GoalStory {
       if (decided == kNoEntry && chronicle_[message.gone].what != What::settled)
         say_blocking_claim(draft_, chronicle_, message);
     }
+    if (!waits_for_others_) say_full_prefetch();
     if (!waits_for_others_) say_end_of_run();
     return cause(decided);
   }
@@ -291,6 +288,34 @@ class GoalStory {
     const auto held = std::find_if(track_.messages.begin(), track_.messages.end(),
                                    [](const MessageTrack& message) { return message.gone == kNoEntry; });
     return held == track_.messages.end() ? kNoPart : chronicle_[track_.publishes[held->publish].stored].part;
+  }
+
+  // Messages that a handler has finished without settling them can fill the prefetch of all consumers.
+  void say_full_prefetch() {
+    const Board& board = chronicle_.board();
+    if (track_.messages.empty() || !track_.messages.back().deliveries.empty()) return;
+    const QueueId queue = track_.messages.back().queue;
+    std::int64_t places = 0;
+    for (const LinkId id : board.queues[index(queue)].consumers) {
+      const Link& link = board.links[index(id)];
+      if (link.is_read) return;
+      places += link.prefetch;
+    }
+    EntryId first = kNoEntry;
+    for (std::uint32_t job = 0; job < board.jobs && places > 0; ++job) {
+      const JobTrack other = chronicle_.track(JobId{job});
+      for (const MessageTrack& message : other.messages) {
+        if (message.queue != queue || !is_left_unsettled(message) ||
+            message.deliveries.back().given_back() != kNoEntry)
+          continue;
+        --places;
+        if (first == kNoEntry) first = message.deliveries.back()[What::sent];
+      }
+    }
+    if (places > 0 || first == kNoEntry) return;
+    draft_.mention(first).clause().say(
+        "{1} was never acknowledged, so {2} sent nothing more",
+        {job_words(chronicle_[first].job), broker_words(board, chronicle_[first].part)});
   }
 
   // Nothing befell it: there was not the time.

@@ -8,6 +8,7 @@
 #include "explain/story/parts.hpp"
 #include "explain/story/road.hpp"
 #include "explain/story/webhook.hpp"
+#include "explain/time/overrun.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "sim/step_kind.hpp"
@@ -113,7 +114,7 @@ std::optional<StoryKind> kind_of_story(const MeasureKind& measure) {
   }
 }
 
-std::vector<ExplainedMiss> tell_missed_goals(const Board& board, std::span<const Entry> trace,
+std::vector<ExplainedMiss> tell_missed_goals(const RunRecipe& recipe, std::span<const Entry> trace,
                                              const std::vector<GoalResult>& goals,
                                              const std::vector<Story>& stories, bool goes_on) {
   std::vector<ExplainedMiss> missed;
@@ -123,7 +124,7 @@ std::vector<ExplainedMiss> tell_missed_goals(const Board& board, std::span<const
     const bool is_told = kind && std::any_of(stories.begin(), stories.end(),
                                              [&](const Story& story) { return story.kind == *kind; });
     if (result.met || is_told) continue;
-    Cause source = tell_cause(board, trace, measure.told_by, goes_on);
+    Cause source = tell_violation(recipe, trace, result.goal, goes_on);
     std::string cause = source.sentence;
     const bool is_story = std::any_of(stories.begin(), stories.end(),
                                       [&](const Story& story) { return story.sentence == cause; });

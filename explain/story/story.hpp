@@ -20,6 +20,7 @@
 #include <string_view>
 #include <vector>
 
+#include "explain/time/time_chart.hpp"
 #include "sim/board.hpp"
 #include "sim/entry.hpp"
 #include "sim/measure_kind.hpp"
@@ -28,6 +29,7 @@
 namespace ackboard {
 
 class Chronicle;
+struct RunRecipe;
 
 enum class StoryKind : std::uint8_t { duplicate, lost_write, dead_lettered };
 std::string_view name_of(StoryKind kind);  // duplicate, lost_write, dead_lettered
@@ -78,14 +80,14 @@ struct Cause {
   std::vector<EntryId> entries;  // in the order of time
   EntryId decided = kNoEntry;    // with which the measure came out so; kNoEntry: no moment is told
   StoryHarm harm{};
+  std::string headline{};  // empty if it follows from `harm`
+  TimeChart chart{};
 };
 
 Cause cause_of(const Story& story);
 
-// Why a measure other than those came out as it did: the job that decided it, such as the one applied last
-// for the completion time, and what befell it. Empty: there is none.
-//
-// "Job 10 was charged last, at 2.508 s: payments crashed at 0.501 s before step `effect`."
+// Why a measure other than those came out as it did: the job that decided it, and what happened to it.
+// Empty if no job did. For a violated goal, call tell_violation(), which also explains times and costs.
 // `goes_on`: the trace is the beginning of a run that never settles.
 Cause tell_cause(const Board& board, std::span<const Entry> trace, ToldBy told_by, bool goes_on = false);
 
@@ -104,13 +106,13 @@ std::vector<Moment> tell_job(const Board& board, std::span<const Entry> trace, J
 // Why goals were missed, where no story tells it: one goal, or several that were missed for the same cause.
 struct ExplainedMiss {
   std::vector<GoalResult> goals;
-  std::string cause;  // "Job 10 was charged last, at 12.3 s: ..."; empty: nothing tells it
+  std::string cause;  // empty if nothing explains it
   Cause source{};     // of that sentence
 };
 
 // In the order of the goals. `stories`: those of this run; a goal that one of them is about is left out.
 // `goes_on`: the trace is the beginning of a run that never settles.
-std::vector<ExplainedMiss> tell_missed_goals(const Board& board, std::span<const Entry> trace,
+std::vector<ExplainedMiss> tell_missed_goals(const RunRecipe& recipe, std::span<const Entry> trace,
                                              const std::vector<GoalResult>& goals,
                                              const std::vector<Story>& stories, bool goes_on = false);
 

@@ -11,6 +11,7 @@
 #include "io/document/spot.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/text/say.hpp"
+#include "io/values/value_parts.hpp"
 #include "sim/parts/broker.hpp"
 
 namespace ackboard {
@@ -132,15 +133,16 @@ std::size_t place_for_work(const std::vector<Node>& steps) {
 }
 
 // Returns the worker's handler with a step that uses its new link to `to`.
-Node handler_using(const Node& scenario, const std::string& worker, const std::string& to, bool calls) {
-  Node handler = handler_in(scenario, worker);
+Node handler_using(const Node& scenario, const Node& before, const std::string& worker, const std::string& to,
+                   bool calls) {
+  Node handler = before;
   const std::vector<Node> steps = handler_steps(handler);
   const std::vector<std::string> others =
       calls ? called_by(scenario, worker, to) : std::vector<std::string>();
   for (std::size_t at = 0; at < steps.size(); ++at) {
     if (!is_step_of(steps[at], calls ? StepRole::calls : StepRole::publishes)) continue;
     const std::string named = text_at(steps[at], "to");
-    if (named == to || (named.empty() && others.empty())) return handler_in(scenario, worker);
+    if (named == to || (named.empty() && others.empty())) return before;
     if (named.empty())
       handler = with_step_member(handler, at, "to", document_text(string_node(others.front())));
   }
@@ -157,10 +159,6 @@ Node handler_using(const Node& scenario, const std::string& worker, const std::s
 }
 
 }  // namespace
-
-const PartKind* kind_of_part(const Node& scenario, std::string_view part) {
-  return find_part_kind(text_at(node_at(node_at(scenario, "board"), part), kKindMember));
-}
 
 bool is_called(const Node& scenario, std::string_view part) {
   const PartKind* kind = kind_of_part(scenario, part);
@@ -214,11 +212,20 @@ Node with_part_steps(Node scenario, const std::string& part, std::string_view li
     Node written = empty_node(Node::Kind::array);
     written.items = handler_steps(steps);
     steps = written.items.empty() ? Node{} : std::move(written);
+  } else if (steps.kind == Node::Kind::array) {
+    move_faults_to_preset_calls(scenario);
+    std::vector<Problem> problems;
+    const std::optional<Handler> read = read_handler(Spot{steps, {}, problems});
+    Node preset = read && problems.empty() ? written_handler(scenario, part, read->steps) : Node{};
+    if (preset.kind == Node::Kind::string) steps = std::move(preset);
   }
   return with_part_value(std::move(scenario), part, list, std::move(steps));
 }
 
 Node with_link(Node scenario, const std::string& from, const std::string& to) {
+  // The new link could change what a preset means.
+  const Node before = handler_in(scenario, from);
+  move_faults_to_preset_calls(scenario);
   Node link = empty_node(Node::Kind::object);
   set_member(link, "from", string_node(from));
   set_member(link, "to", string_node(to));
@@ -228,7 +235,7 @@ Node with_link(Node scenario, const std::string& from, const std::string& to) {
   const bool calls = is_called(scenario, to);
   const bool publishes = kind_of_part(scenario, to)->role == Role::broker;
   if (kind_of_part(scenario, from)->role != Role::consumer || (!calls && !publishes)) return scenario;
-  Node handler = handler_using(scenario, from, to, calls);
+  Node handler = handler_using(scenario, before, from, to, calls);
   // A compensating call keeps its destination when the worker gets a second one.
   const std::vector<std::string> others = called_by(scenario, from, to);
   for (Node& step : items_at(object_at(object_at(scenario, "board"), from), kGivingUpList)) {

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "io/document/document.hpp"
+#include "io/scenario/preset_calls.hpp"
 #include "sim/part_kind.hpp"
 
 namespace ackboard {
@@ -14,8 +15,6 @@ namespace ackboard {
 // A scenario with the usual goals and no parts.
 extern const std::string_view kEmptyBoard;
 
-// Returns nullptr if the board has no such part.
-const PartKind* kind_of_part(const Node& scenario, std::string_view part);
 // True if a handler calls the part, so that it does not run a handler itself.
 bool is_called(const Node& scenario, std::string_view part);
 

@@ -20,8 +20,8 @@ struct BoardRun {
         books(playback),
         stories(tell_stories(playback.board(), playback.trace())),
         marks(marks_of(playback, stories)),
-        missed(tell_missed_goals(playback.board(), playback.trace(), playback.report().goals, stories,
-                                 playback.report().outcome.ending == Ending::event_limit)) {}
+        missed(tell_missed_goals(playback.recording().recipe(), playback.trace(), playback.report().goals,
+                                 stories, playback.report().outcome.ending == Ending::event_limit)) {}
 
   Playback playback;
   JudgedRun judged;

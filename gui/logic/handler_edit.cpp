@@ -51,13 +51,7 @@ bool needs_its_name(const Node& step, std::string_view member) {
          member == "lock" || member == "from" || member == "becomes";
 }
 
-bool says_the_same(const Node& one, const Node& other) {
-  return one.members.size() == other.members.size() && step_words(one) == step_words(other);
-}
-
 }  // namespace
-
-Node usual_handler() { return string_node("every_delivery_runs_the_effect"); }
 
 std::vector<Node> handler_steps(const Node& handler) {
   if (handler.kind == Node::Kind::array) return {handler.items.begin(), handler.items.end()};
@@ -99,12 +93,6 @@ std::string without_json_signs(std::string text) {
 }
 
 Node handler_of(std::vector<Node> steps) {
-  for (const HandlerPreset& preset : handler_presets()) {
-    if (preset.calls_if_linked) continue;  // its name could mean other steps
-    const std::vector<Node> usual = steps_of(preset);
-    if (std::equal(steps.begin(), steps.end(), usual.begin(), usual.end(), says_the_same))
-      return string_node(preset.name);
-  }
   Node handler = empty_node(Node::Kind::array);
   handler.items = std::move(steps);
   return handler;
@@ -143,18 +131,6 @@ Node with_step_key(const Node& handler, std::size_t step, std::string_view key) 
   const std::vector<Node> steps = handler_steps(handler);
   const bool is_usual = step < steps.size() && key == usual_key(steps[step]);
   return with_step_member(handler, step, kKeyMember, is_usual ? "" : key);
-}
-
-Node as_it_runs(const Node& handler, bool can_call) {
-  for (const HandlerPreset& preset : handler_presets()) {
-    if (preset.name != handler.text || !preset.calls_if_linked || !can_call) continue;
-    std::vector<Node> steps = steps_of(preset);
-    for (Node& step : steps) {
-      if (step.text == "effect") step = string_node("call");
-    }
-    return handler_of(std::move(steps));
-  }
-  return handler;
 }
 
 }  // namespace ackboard

@@ -1,7 +1,7 @@
 // The handler of a part as a list of steps that a person adds, removes, moves and gives a key.
 //
-// All of them take the value of the member "handler" (the name of a preset or a list) and give a new one. A
-// list that is a preset's is written as its name.
+// All of them take the value of the member "handler" (the name of a preset or a list) and return a list.
+// A preset's steps depend on its board, so get the value from handler_in().
 #pragma once
 
 #include <cstddef>
@@ -13,8 +13,6 @@
 
 namespace ackboard {
 
-// That of a part that states none.
-Node usual_handler();
 // The steps, a preset written out.
 std::vector<Node> handler_steps(const Node& handler);
 // The name of a step: "effect", also of {"step": "effect", "takes": "1 ms"}.
@@ -34,7 +32,5 @@ Node with_step_moved(const Node& handler, std::size_t from, std::size_t to);
 Node with_step_key(const Node& handler, std::size_t step, std::string_view key);
 // Sets a member of a step to the value that `text` spells. An empty text removes the member.
 Node with_step_member(const Node& handler, std::size_t step, std::string_view name, std::string_view text);
-// Writes out a preset whose effect becomes a call if the worker has a part to call.
-Node as_it_runs(const Node& handler, bool can_call);
 
 }  // namespace ackboard

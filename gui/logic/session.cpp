@@ -7,7 +7,6 @@
 #include "gui/logic/document_edit.hpp"
 #include "gui/logic/sketch.hpp"
 #include "gui/logic/stale_faults.hpp"
-#include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/variant_edit.hpp"
 #include "io/document/document.hpp"
@@ -45,14 +44,11 @@ void label_by_switches(Variant& variant, const Node& original_file) {
   const std::vector<std::string> names = variant_names(original_file);
   if (std::find(names.begin(), names.end(), variant.name) == names.end()) return;
   const Node original = seen_by(original_file, variant.name);
-  const std::string consumer = first_consumer(variant.document);
-  if (consumer != first_consumer(original)) return;
   std::string label;
   for (const Switch which : kSwitches) {
-    const std::optional<bool> now = is_on(handler_in(variant.document, consumer), which),
-                              before = is_on(handler_in(original, consumer), which);
-    if (now && before && now != before)
-      label.append(label.empty() ? "" : ", ") += position_words(which, *now);
+    const SwitchState now = switch_state(variant.document, which), before = switch_state(original, which);
+    if (now != SwitchState::absent && before != SwitchState::absent && now != before)
+      label.append(label.empty() ? "" : ", ") += position_words(which, now);
   }
   if (!label.empty()) variant.label = say("{1} (changed)", {label});
 }
@@ -86,6 +82,7 @@ std::vector<Problem> Session::open(std::string_view text, std::filesystem::path 
   in_hand_ = 0;
   compares_ = variants_.size() > 1;
   both_ways_.reset();
+  panels_.clear();
   cursor_ = Cursor();
   scenario_.reset();
   runs_.clear();
@@ -190,23 +187,20 @@ void Session::set_compares(bool compares, std::optional<Switch> both_ways) {
   run();
 }
 
-std::optional<bool> Session::is_on(Switch which) const {
-  if (consumer_.empty()) return std::nullopt;
-  return ackboard::is_on(handler_in(seen_, consumer_), which);
-}
-
-void Session::flip(Switch which) {
-  const std::optional<bool> on = is_on(which);
-  if (!on || !has_switch_) return;
-  set_value({"board", consumer_, "handler"}, switched(handler_in(seen_, consumer_), which, !*on),
-            position_words(which, !*on));
+void Session::flip(Switch which, std::string_view worker) {
+  if (state_of(which) == SwitchState::absent || !has_switch_) return;
+  const bool is_built_in = file_.empty() && edits_->is_saved();
+  const Node pressed = panels_[variant()].press(scenario(), which, worker);
+  change(with_scenario(edits_->document(), variant(), pressed),
+         position_words(which, switch_state(pressed, which, worker)));
+  if (is_built_in) edits_->mark_saved();  // trying a switch is no work that needs saving
 }
 
 std::optional<Switch> Session::both_ways() const {
   if (!compares_ || !has_switch_) return std::nullopt;
   const std::optional<Switch> which =
       both_ways_ || !variants_.empty() ? both_ways_ : std::optional(Switch::id_check);
-  return which && is_on(*which) ? which : std::nullopt;
+  return which && state_of(*which) != SwitchState::absent ? which : std::nullopt;
 }
 
 void Session::document_changed() {
@@ -215,6 +209,7 @@ void Session::document_changed() {
   in_hand_ = std::min(in_hand_, variants_.empty() ? 0 : variants_.size() - 1);
   seen_ = seen_by(edits_->document(), variant());
   consumer_ = first_consumer(seen_);
+  for (const Switch which : kSwitches) switches_[index(which)] = switch_state(seen_, which);
   ReadResult read = read_scenario_or_level(document_text(edits_->document()), {});
   problems_ = std::move(read.problems);
   if (read.scenario) problems_ = problems_of_size(*read.scenario);
@@ -238,13 +233,13 @@ std::optional<Variant> Session::other_variant(const Scenario& scenario) const {
 
 // The board in hand with that switch the other way.
 std::optional<Variant> Session::twin(Switch which) const {
-  const bool on = is_on(which).value_or(false);
-  const Node document = with_value(edits_->document(), variant(), {"board", consumer_, "handler"},
-                                   switched(handler_in(seen_, consumer_), which, !on));
+  SwitchPanel panel = panels_.contains(variant()) ? panels_.at(variant()) : SwitchPanel();
+  const Node pressed = panel.press(scenario(), which);
+  const Node document = with_scenario(edits_->document(), variant(), pressed);
   ReadResult read = read_scenario_or_level(document_text(document), {});
   if (!read.scenario) return std::nullopt;
   Variant variant = std::move(read.scenario->variants[in_hand_]);
-  variant.label = position_words(which, !on);
+  variant.label = position_words(which, switch_state(pressed, which));
   return variant;
 }
 
@@ -254,7 +249,7 @@ void Session::run() {
   Variant first = scenario_->variants[std::min(in_hand_, scenario_->variants.size() - 1)];
   std::optional<Variant> second = compares_ ? other_variant(*scenario_) : std::nullopt;
   if (const std::optional<Switch> which = both_ways(); second && which) {
-    first.label = position_words(*which, is_on(*which).value_or(false));
+    first.label = position_words(*which, state_of(*which));
   } else {
     label_by_switches(first, edits_->first());
     if (second) label_by_switches(*second, edits_->first());

@@ -7,6 +7,7 @@
 
 #include <array>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -78,11 +79,11 @@ class Session {
   // The switch that stands the other way on the other board.
   [[nodiscard]] std::optional<Switch> both_ways() const;
 
-  // Nothing: there is no consumer, or its handler has no such thing.
-  [[nodiscard]] std::optional<bool> is_on(Switch which) const;
-  void flip(Switch which);
+  [[nodiscard]] SwitchState state_of(Switch which) const { return switches_[index(which)]; }
+  // An empty `worker` means all workers. A second flip restores what the first one changed.
+  void flip(Switch which, std::string_view worker = {});
   void set_has_switch(bool has_switch) { has_switch_ = has_switch; }
-  // The consumer that the switches and the list of steps are about; the first of the board.
+  // The consumer that the list of steps is about; the first of the board.
   [[nodiscard]] std::string consumer() const { return consumer_; }
 
   // The boards that are shown.
@@ -119,6 +120,8 @@ class Session {
   bool compares_ = false;
   std::optional<Switch> both_ways_;  // as it was asked for
   bool has_switch_ = true;
+  std::array<SwitchState, kSwitches.size()> switches_{};
+  std::map<std::string, SwitchPanel> panels_;  // by variant
   Node seen_;
   std::string consumer_;
   std::vector<Problem> problems_;

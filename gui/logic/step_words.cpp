@@ -5,8 +5,11 @@
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/document/node_edit.hpp"
+#include "io/document/patch.hpp"
+#include "io/scenario/preset_calls.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/usual_terms.hpp"
+#include "io/values/value_parts.hpp"
 #include "sim/part_kind.hpp"
 
 namespace ackboard {
@@ -83,7 +86,8 @@ StepLine undo_line(const Node& step) {
 
 StepLine record_line(const Node& step, const StepKind& kind) {
   const std::string key = step_key(step);
-  const std::string title = key == "business_id" ? "" : std::string(kind.name) + " + " + key_words(key);
+  const bool is_plain = key == "business_id" && kind.role == StepRole::looks_up;
+  const std::string title = is_plain ? "" : std::string(kind.name) + " + " + key_words(key);
   if (kind.role == StepRole::looks_up)
     return line_with(later("dedup lookup"), say("look for the ID; if it is there, skip to ack"), title);
   return line_with(later("unique constraint"), say("insert the ID; if it is there, skip to ack"), title);
@@ -146,16 +150,6 @@ StepLine line_of(const Node& step, const StepKind& kind, const QueueKind* queue)
   return cache_line(step, kind);
 }
 
-// Precondition: the document has a board.
-bool can_call(const Node& document, std::string_view part) {
-  const Node* links = document.find("links");
-  return links != nullptr && std::any_of(links->items.begin(), links->items.end(), [&](const Node& link) {
-           const Node* other = document.find("board")->find(member_text(link, "to"));
-           const PartKind* kind = other != nullptr ? find_part_kind(member_text(*other, "kind")) : nullptr;
-           return member_text(link, "from") == part && kind != nullptr && kind->can_be_called;
-         });
-}
-
 }  // namespace
 
 std::string with_words(std::string_view name) { return say(name_as_words(name)); }
@@ -187,10 +181,10 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
 }
 
 Node handler_in(const Node& document, std::string_view part) {
-  const Node* board = document.find("board");
-  const Node* found = board != nullptr ? board->find(part) : nullptr;
-  const Node* handler = found != nullptr ? found->find("handler") : nullptr;
-  return handler != nullptr ? as_it_runs(*handler, can_call(document, part)) : usual_handler();
+  const Node& stated = node_at(node_at(node_at(document, "board"), part), kHandlerList);
+  if (stated.kind == Node::Kind::array) return stated;
+  const std::optional<Handler> preset = running_handler(document, part);
+  return preset ? value_from_text(handler_text({{}, preset->steps})) : stated;
 }
 
 std::vector<StepLine> lines_in(const Node& document, std::string_view part, const QueueKind* queue) {

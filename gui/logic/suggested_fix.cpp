@@ -38,7 +38,7 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
   const SearchOptions options = search_options_of(session.seed(), {.most_faults = most_faults}, {});
   const std::optional<BriefRepair> best =
       best_change(for_own_faults ? *variant : variant_to_search(*variant, false), options, budget);
-  if (!best) return std::nullopt;
+  if (!best || best->standing == BriefRepair::Standing::unchecked) return std::nullopt;
   const Repair* const found = &best->repair;
   SuggestedFix fix{session.scenario(), {}, {}};
   for (const char* section : {"board", "links"})
@@ -53,8 +53,6 @@ std::optional<SuggestedFix> suggest_fix(const Session& session, bool for_own_fau
           say("{1} This fix sets its “{2}” to {3}. Check that the real system can do that.",
               {change.reason, term_words(setting.name), setting.value}));
   }
-  if (best->standing == BriefRepair::Standing::unchecked)
-    fix.changes.push_back(say("Unchecked: the search has not confirmed this change."));
   if (!found->reliance.empty())
     fix.changes.push_back(say("This fix only works while faults are as short as the search assumes."));
   for (const PartCode& each : repair_code(variant->board, found->design.variant.board))

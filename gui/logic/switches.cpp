@@ -1,86 +1,30 @@
 #include "gui/logic/switches.hpp"
 
-#include <algorithm>
-#include <utility>
-#include <vector>
-
-#include "gui/logic/handler_edit.hpp"
-#include "gui/logic/texts.hpp"
-#include "sim/step_kind.hpp"
+#include "io/text/layout.hpp"
+#include "io/text/say.hpp"
 
 namespace ackboard {
-namespace {
 
-constexpr std::array kWords{
-    SwitchWords{
-        later("ID check"), later("each payment is remembered"), later("every delivery runs the effect"),
-        later("Switch it (I). On: begin and record first, commit before the ack. Off: without these.")},
-    SwitchWords{
-        later("Idempotency key"), later("a repeated call charges nothing"),
-        later("a repeated call charges again"),
-        later("Switch it (U). On: the call passes the payment's id as its idempotency key. Off: no key.")},
-};
-
-constexpr std::string_view kPaymentId = "business_id";
-
-bool has_role(const Node& step, StepRole role) {
-  const StepKind* kind = find_step_kind(step_name(step));
-  return kind != nullptr && kind->role == role;
+std::string_view switch_meaning(Switch which, SwitchState state) {
+  const bool is_check = which == Switch::id_check;
+  if (state == SwitchState::not_atomic) return later("a duplicate or loss is possible");
+  if (state == SwitchState::partial)
+    return is_check ? later("only some workers check") : later("a call lacks a stable key");
+  if (state == SwitchState::on)
+    return is_check ? later("each payment is remembered") : later("a repeated call charges nothing");
+  return is_check ? later("every delivery runs the effect") : later("a repeated call charges again");
 }
 
-bool remembers(const Node& step) {
-  return has_role(step, StepRole::records) || has_role(step, StepRole::looks_up);
+std::string_view switch_tooltip(Switch which) {
+  return which == Switch::id_check
+             ? later("Switch it (I). The check is atomic if the ID and the writes commit in one transaction.")
+             : later(
+                   "Switch it (U). On: the call passes the payment's id as its idempotency key. Off: no "
+                   "key.");
 }
 
-// Without the check no transaction is needed: what is outside of one commits by itself.
-Node with_id_check(const Node& handler, bool on) {
-  std::vector<Node> steps;
-  std::vector<Node> acknowledgments;
-  for (Node& step : handler_steps(handler)) {
-    if (remembers(step) || has_role(step, StepRole::opens) || has_role(step, StepRole::closes)) continue;
-    (has_role(step, StepRole::acknowledges) ? acknowledgments : steps).push_back(std::move(step));
-  }
-  if (on) {
-    steps.insert(steps.begin(), {string_node("begin"), string_node("record")});
-    steps.push_back(string_node("commit"));
-  }
-  steps.insert(steps.end(), acknowledgments.begin(), acknowledgments.end());
-  return handler_of(std::move(steps));
-}
-
-Node with_call_key(Node handler, bool on) {
-  const std::vector<Node> steps = handler_steps(handler);
-  for (std::size_t at = 0; at < steps.size(); ++at) {
-    if (has_role(steps[at], StepRole::calls)) handler = with_step_key(handler, at, on ? kPaymentId : "none");
-  }
-  return handler;
-}
-
-}  // namespace
-
-const SwitchWords& words_of(Switch which) { return kWords[static_cast<std::size_t>(which)]; }
-
-std::string position_words(Switch which, bool on) {
-  return on ? say("{1} on", {say(words_of(which).name)}) : say("{1} off", {say(words_of(which).name)});
-}
-
-std::optional<bool> is_on(const Node& handler, Switch which) {
-  const std::vector<Node> steps = handler_steps(handler);
-  if (which == Switch::id_check) {
-    // A handler with a claim deduplicates in a way of its own, which the switch would misdescribe.
-    const auto claims = [](const Node& step) { return has_role(step, StepRole::custom); };
-    if (std::any_of(steps.begin(), steps.end(), claims)) return std::nullopt;
-    return std::any_of(steps.begin(), steps.end(), remembers);
-  }
-  std::optional<bool> all;
-  for (const Node& step : steps) {
-    if (has_role(step, StepRole::calls)) all = all.value_or(true) && step_key(step) == kPaymentId;
-  }
-  return all;
-}
-
-Node switched(const Node& handler, Switch which, bool on) {
-  return which == Switch::id_check ? with_id_check(handler, on) : with_call_key(handler, on);
+std::string no_switch_words(const Node& document, Switch which) {
+  return say("{1}: {2}", {say(switch_title(which)), joined(why_no_switch(document, which), " ")});
 }
 
 }  // namespace ackboard

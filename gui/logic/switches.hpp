@@ -1,30 +1,18 @@
-// The switches of a handler: one thing about it that is on or off, and what differs between the two is the
-// lesson.
+// What the player says about the switches of io/switches.
 #pragma once
 
-#include <array>
-#include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 
-#include "io/document/document.hpp"
-#include "io/switches/switch_request.hpp"
+#include "io/switches/switches.hpp"
 
 namespace ackboard {
 
-struct SwitchWords {
-  std::string_view name;
-  std::string_view on, off;  // what that means
-  std::string_view hint;
-};
-const SwitchWords& words_of(Switch which);
-// "ID check on".
-std::string position_words(Switch which, bool on);
+// Both texts are untranslated. Precondition: the board has the switch.
+std::string_view switch_meaning(Switch which, SwitchState state);
+std::string_view switch_tooltip(Switch which);
 
-// All of them take the value of the member "handler", as those of handler_edit.hpp do. Nothing: the handler
-// has no such thing.
-std::optional<bool> is_on(const Node& handler, Switch which);
-Node switched(const Node& handler, Switch which, bool on);
+// Why the board does not have the switch.
+std::string no_switch_words(const Node& document, Switch which);
 
 }  // namespace ackboard

@@ -100,7 +100,7 @@ Telling tell_protection(const BoardRun& run, const Protection& protection) {
 std::vector<Telling> tell_failures(const BoardRun& run) {
   constexpr std::size_t kMostCauses = 2;  // a phone has no room for more
   std::vector<Telling> told;
-  for (const auto& [sequence, decided, others, outlived_rollback] :
+  for (const auto& [sequence, decided, others, outlived_rollback, blamed] :
        main_causes(run.playback.recording(), kMostCauses)) {
     Sequence diagram =
         with_customer_names(in_card_words(sequence, run.playback.board()), run.playback.board());
@@ -108,7 +108,7 @@ std::vector<Telling> tell_failures(const BoardRun& run) {
     if (others > 0)
       sentence += " " + say_count(others, "{1} other customer had this kind of problem.",
                                   "{1} other customers had this kind of problem.");
-    told.push_back({std::move(sentence), decided, std::move(diagram), outlived_rollback});
+    told.push_back({std::move(sentence), decided, std::move(diagram), outlived_rollback, blamed});
   }
   return told;
 }
@@ -118,6 +118,24 @@ std::string repeats_words(const Board& board, const std::vector<JobId>& repeated
   if (repeated.size() == 1)
     return capitalized(say("{1} was delivered again, and did no harm.", {payment_name(board, repeated[0])}));
   return say("{1} payments were delivered again, and did no harm.", {repeated.size()});
+}
+
+// The headline of a run that charged nobody twice and lost no payment.
+std::string violation_words(const GoalResult& goal, const Board& board, const RunSummary& summary,
+                            std::uint64_t dead_letters) {
+  const MeasureKind& measure = *goal.goal.measure;
+  if (measure.unit == Unit::money) return say("Too expensive.");
+  if (measure.unit == Unit::duration && goal.value) return say("Too slow.");
+  if (measure.told_by == ToldBy::repeated) return say("Too much is repeated.");
+  if (measure.told_by == ToldBy::duplicate && counts_harm(measure) && summary.duplicated != kNoJob) {
+    const std::string& effect = summary.duplicated_effect;
+    return say(effect == "ledger" || effect == "booking" ? later("{1} was booked twice.")
+                                                         : later("{1} got the {2} twice."),
+               {customer_name(summary.duplicated), with_words(effect)});
+  }
+  if (dead_letters > 0 && measure.told_by != ToldBy::duplicate) return dead_letter_words(board, dead_letters);
+  return summary.paid == board.jobs ? say("Everybody paid once, but a goal is violated.")
+                                    : say("Nobody paid twice, but a goal is violated.");
 }
 
 }  // namespace
@@ -224,11 +242,8 @@ Saying tell_outcome(const BoardRun& run, const RunSummary& summary) {
     return {free_words(summary.unpaid), say("The shop has not got that money.")};
   const auto dead = static_cast<std::uint64_t>(value_of(report, "dead_lettered").value_or(0));
   for (const GoalResult& goal : report.goals) {
-    if (goal.met) continue;
-    return {dead > 0 && goal.goal.measure->told_by != ToldBy::duplicate ? dead_letter_words(board, dead)
-            : summary.paid == board.jobs ? say("Everybody paid once, but a goal is violated.")
-                                         : say("Nobody paid twice, but a goal is violated."),
-            capitalized(goal_words(goal, board)) + "."};
+    if (!goal.met)
+      return {violation_words(goal, board, summary, dead), capitalized(goal_words(goal, board)) + "."};
   }
   const std::string repeats = repeats_words(board, summary.repeated);
   if (summary.paid < board.jobs)

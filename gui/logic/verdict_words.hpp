@@ -35,6 +35,7 @@ struct Telling {
   EntryId moment = kNoEntry;
   Sequence diagram{};              // of a failure
   bool outlived_rollback = false;  // see MainCause
+  std::optional<StepSource> blamed{};
 };
 // If a goal is missed, these are headlines of `ackboard explain`.
 std::vector<Telling> tell_why(const BoardRun& run);

@@ -71,8 +71,9 @@ void change_step(Player& player, int by) {
                                     say("a step less"));
   const std::size_t to = by < 0 ? *step - 1 : *step + 1;
   if (to >= handler_steps(handler).size()) return;
-  if (player.focuses_compensation) {
-    player.ui.focus_wanted = "compensation step " + std::to_string(to + 1);
+  if (player.levels.level() == nullptr) {
+    player.ui.focus_wanted =
+        (player.focuses_compensation ? "compensation step " : "step ") + std::to_string(to + 1);
     return player.session.change_variant(
         with_part_steps(player.session.scenario(), part, list, with_step_moved(handler, *step, to)),
         say("move a step"));
@@ -144,6 +145,8 @@ const std::array kStageCommands{
                [](Player& p) { p.stage.tempo = p.stage.tempo == Tempo::fast ? Tempo::normal : Tempo::slow; }},
     KeyCommand{"Level", "Delete", later("the chosen step out"), plain(Key::remove), kNoKey,
                [](Player& p) { change_chosen_step(p, 0); }},
+    KeyCommand{"", "", "", plain('I'), kNoKey, [](Player& p) { p.flip(Switch::id_check); }},
+    KeyCommand{"", "", "", plain('U'), kNoKey, [](Player& p) { p.flip(Switch::call_key); }},
     KeyCommand{"", "", "", control(Key::up), kNoKey, [](Player& p) { change_chosen_step(p, -1); }},
     KeyCommand{"", "", "", control(Key::down), kNoKey, [](Player& p) { change_chosen_step(p, 1); }},
 };
@@ -190,9 +193,9 @@ const std::array kCommands{
     KeyCommand{"Boards", "E", later("free play: edit the board, or watch it run"), plain('E'), kNoKey,
                toggle_editor},
     KeyCommand{"Boards", "I", later("switch the ID check"), plain('I'), kNoKey,
-               [](Player& p) { p.session.flip(Switch::id_check); }},
+               [](Player& p) { p.flip(Switch::id_check); }},
     KeyCommand{"Boards", "U", later("switch the idempotency key"), plain('U'), kNoKey,
-               [](Player& p) { p.session.flip(Switch::call_key); }},
+               [](Player& p) { p.flip(Switch::call_key); }},
     KeyCommand{"Boards", "C", later("compare two boards on one clock"), plain('C'), kNoKey,
                [](Player& p) { p.compare(!p.session.compares()); }},
     KeyCommand{"Boards", "V", later("select the next variant"), plain('V'), kNoKey,

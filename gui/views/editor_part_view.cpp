@@ -87,16 +87,14 @@ void draw_part_links(Player& player, const std::string& part) {
 
 void draw_part_handler(Player& player, const std::string& part) {
   for (const Switch which : kSwitches) {
-    const Node handler = handler_in(player.session.seen(), part);
-    const std::optional<bool> state = is_on(handler, which);
-    if (!state) continue;
-    bool on = *state;
+    const SwitchState state = switch_state(player.session.seen(), which, part);
+    if (state == SwitchState::absent) continue;
+    bool on = is_on(state);
     const char* label =
         which == Switch::id_check ? later("Deduplicate in a transaction") : later("Send idempotency keys");
-    if (ImGui::Checkbox(say(label).c_str(), &on))
-      player.session.change_variant(
-          with_part_value(player.session.scenario(), part, "handler", switched(handler, which, on)),
-          position_words(which, on));
+    const bool is_plain = state == SwitchState::on || state == SwitchState::off;
+    const std::string words = (is_plain ? say(label) : position_words(which, state)) + "###" + label;
+    if (ImGui::Checkbox(words.c_str(), &on)) player.session.flip(which, part);
     player.ui.note(label);
   }
   draw_handler(player);

@@ -36,7 +36,7 @@ bool draw_fix_offer(Player& player, bool for_own_faults) {
     if (draw_fix(player, *advice.fix)) return true;
   } else {
     wrapped(ui.theme.text, ui.fonts.small,
-            "No fix was found. Save the board and run `ackboard fix`, which searches longer.");
+            "No fix was confirmed. Save the board and run `ackboard fix`, which searches longer.");
   }
   ImGui::Dummy({0, ui.px(6)});
   return false;

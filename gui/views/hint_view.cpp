@@ -1,8 +1,10 @@
 // Help on a level, from a question to the answer; and the best boards so far, one for each star.
 #include <array>
 #include <string>
+#include <utility>
 
 #include "gui/logic/texts.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stars.hpp"
@@ -64,7 +66,6 @@ void draw_command_to_copy(Player& player, const std::string& purpose, const std:
 void draw_hint(Player& player) {
   const Level* level = player.levels.level();
   if (level == nullptr) return;
-  begin_flat_child("hints");
   for (std::size_t at = 0; at < player.levels.hints(); ++at) {
     wrapped(player.ui.theme.text, player.ui.fonts.body,
             std::to_string(at + 1) + ".  " + say(level->lesson.hints[at]));
@@ -77,9 +78,11 @@ void draw_hint(Player& player) {
   } else {
     draw_solution(player);
   }
-  ImGui::Dummy({0, player.ui.px(10)});
+  // A new hint scrolls into view, once the window has grown for it.
+  float& overflow = *ImGui::GetStateStorage()->GetFloatRef(ImGui::GetID("overflow"));
+  if (std::exchange(overflow, ImGui::GetScrollMaxY()) != ImGui::GetScrollMaxY()) ImGui::SetScrollHereY(1);
   draw_best_boards(player, *level);
-  ImGui::EndChild();
+  scroll_by_dragging();
 }
 
 // The end of the path leads to real code.

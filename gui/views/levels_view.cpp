@@ -24,11 +24,14 @@ class LevelMap {
     draw_label(ui_.fonts.bold, {left_, y_}, ui_.theme.text, say("The path"), width_);
     if (is_wide_) draw_label(ui_.fonts.bold, {trips_, y_}, ui_.theme.faint, say("Side trips"), width_);
     y_ += ui_.px(22);
+    const float x = left_ + ui_.px(20);
+    if (card("mini board", {left_, y_}, {width_, height_}, false)) player_.open_mini_board();
+    draw_stop_words("⇄", say("ID check on and off"), say("Watch one lost acknowledgment"));
+    list_.AddLine({x, y_ - gap_}, {x, y_}, ui_.theme.accent, ui_.px(4));
     for (const std::size_t place : path_levels()) {
       const float top = y_;
       draw_stop(place);
       draw_side_trips(place + 1, top);
-      const float x = left_ + ui_.px(20);
       list_.AddLine({x, top + height_}, {x, y_}, ui_.theme.accent, ui_.px(4));
     }
     if (card("real code", {left_, y_}, {width_, height_}, false)) player_.overlay = Overlay::ending;
@@ -120,7 +123,7 @@ class LevelMap {
   float right_ = left_ + ImGui::GetContentRegionAvail().x;
   bool is_wide_ = right_ - left_ >= ui_.px(640);
   float width_ = is_wide_ ? ui_.px(280) : right_ - left_, height_ = ui_.px(40),
-        gap_ = ui_.px(6);                                                // of a stop
+        gap_ = ui_.px(is_wide_ ? 3 : 6);                                 // of a stop
   float trips_ = left_ + (is_wide_ ? width_ + ui_.px(24) : ui_.px(44));  // where the side trips begin
 };
 

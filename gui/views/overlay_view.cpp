@@ -46,6 +46,17 @@ Look look_of(Overlay overlay) {
   return {"", {0, 0}, nullptr};
 }
 
+// A hint is as high as its text, and leaves the handler visible.
+void place_hint(const Player& player, ImVec2 room) {
+  const Ui& ui = player.ui;
+  const ImVec2 end(room.x - ui.px(8), room.y - ui.px(8));
+  const float width = std::min(end.x - player.beside_handler.x - ui.px(8), ui.px(560));
+  ImGui::SetNextWindowPos(end, ImGuiCond_Always, {1, 1});
+  ImGui::SetNextWindowSize({width, 0});
+  ImGui::SetNextWindowSizeConstraints({width, 0},
+                                      {width, std::max(end.y - player.beside_handler.y, ui.px(220))});
+}
+
 }  // namespace
 
 void draw_overlay(Player& player, ImVec2 room) {
@@ -54,8 +65,9 @@ void draw_overlay(Player& player, ImVec2 room) {
     return;
   }
   const Ui& ui = player.ui;
+  const bool is_beside_handler = player.overlay == Overlay::hint && player.is_on_stage();
   // A click beside it closes it.
-  ImGui::PushStyleColor(ImGuiCol_WindowBg, ui.theme.shade);
+  ImGui::PushStyleColor(ImGuiCol_WindowBg, is_beside_handler ? ImU32{0} : ui.theme.shade);
   begin_pane("Shade", {0, 0}, room, kPaneFlags | ImGuiWindowFlags_NoNav);
   if (ImGui::IsWindowHovered() && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
     player.overlay = Overlay::none;
@@ -67,12 +79,19 @@ void draw_overlay(Player& player, ImVec2 room) {
                     std::min(ui.px(look.size.y), room.y - ui.px(24)));
   ImGui::SetNextWindowPos({room.x / 2, room.y / 2}, ImGuiCond_Always, {0.5F, 0.5F});
   ImGui::SetNextWindowSize(size);
+  if (is_beside_handler) place_hint(player, room);
   if (player.shown_overlay != player.overlay) ImGui::SetNextWindowFocus();
   player.shown_overlay = player.overlay;
   ImGui::PushStyleVar(ImGuiStyleVar_WindowRounding, ui.px(10));
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(ui.px(20), ui.px(16)));
   ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, ui.theme.border_width);
-  ImGui::Begin(look.title, nullptr, kPaneFlags);
+  ImGui::PushStyleColor(ImGuiCol_Border,
+                        is_beside_handler ? ui.theme.accent : ImGui::GetColorU32(ImGuiCol_Border));
+  ImGui::Begin(look.title, nullptr, kPaneFlags | (is_beside_handler ? ImGuiWindowFlags_NoScrollbar : 0));
+  ImGui::PopStyleColor();
+  player.ui.note("overlay", ImGui::GetWindowPos(),
+                 {ImGui::GetWindowPos().x + ImGui::GetWindowWidth(),
+                  ImGui::GetWindowPos().y + ImGui::GetWindowHeight()});
   ImGui::PopStyleVar(3);
   text(ui.theme.text, ui.fonts.title, look.title);
   const float side = ImGui::GetFrameHeight();

@@ -176,6 +176,13 @@ void Player::compare(bool both, std::optional<Switch> both_ways) {
   boards_wanted = both;
 }
 
+void Player::flip(Switch which) {
+  if (is_on_stage() || !levels.has_switch(session.consumer()))
+    return tell(say("A level has no switch. “ID check on and off” is the first stop on the map (M)."));
+  if (session.state_of(which) == SwitchState::absent) return tell(no_switch_words(session.seen(), which));
+  session.flip(which);
+}
+
 bool Player::go_to_break() {
   on_stage = editor.is_open = false;
   const std::optional<Goal> broken = session.go_to_break();

@@ -81,6 +81,8 @@ class Player {
   // Where that would drop edits of a file that were not saved, a person is asked first.
   void open(const std::string& what);
   void open_level(std::size_t place);
+  // Opens the mini board, with its ID check off and on.
+  void open_mini_board();
   void open_file(const std::filesystem::path& file);
   // Opens a link or a bare code: a whole scenario, a solution to a level, or a level.
   void open_code(std::string_view text);
@@ -119,6 +121,8 @@ class Player {
   void play_or_pause();
   // `both_ways`: the same board with this switch on and off, instead of two variants.
   void compare(bool both, std::optional<Switch> both_ways = std::nullopt);
+  // Flips the switch, or says why it does not apply.
+  void flip(Switch which);
   // Pauses at the event that breaks the first goal. False, and says so, if none does.
   bool go_to_break();
   // Says it for a few seconds, at the bottom.
@@ -162,6 +166,7 @@ class Player {
   bool on_stage = false;
   Act shown_act = Act::build;                // in the last frame
   std::optional<std::size_t> selected_step;  // of the worker on the stage
+  ImVec2 beside_handler{};  // the top left corner of the area that a hint may cover on the stage
   // A step that is dragged on the stage: one of the worker's, by its place, or a new one.
   struct DraggedStep {
     std::optional<std::size_t> from;

@@ -10,6 +10,7 @@
 #include "gui/views/editor_view.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
+#include "io/files/embedded.hpp"
 #include "io/files/whole_file.hpp"
 #include "levels/level/level.hpp"
 
@@ -137,6 +138,16 @@ void Player::open_text(std::string_view text, const std::filesystem::path& file)
   opened();
   on_stage = false;
   overlay = Overlay::none;
+}
+
+void Player::open_mini_board() {
+  leave_for([this] {
+    open_text(mini_board_files().front().text, {});
+    drawer = Drawer::none;
+    page = Page::boards;
+    compare(true, Switch::id_check);
+    play_or_pause();
+  });
 }
 
 void Player::opened() {

@@ -18,6 +18,7 @@ ImU32 colour_of_tone(const Theme& theme, Tone tone) {
 }
 
 void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float scale, ImU32 colour) {
+  constexpr float kSize = 14;  // ImGui's sizes are line heights
   ImDrawList& list = *ImGui::GetWindowDrawList();
   Signs signs(ui, list);
   const auto place = [&](FigurePoint point) {
@@ -34,11 +35,24 @@ void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float sc
     case FigureShape::Kind::box:
       list.AddRectFilled(first, last, ui.theme.panel);
       return signs.panel(first, last, faded(colour, 0.14F), colour, 5);
+    case FigureShape::Kind::solid:
+      return list.AddRectFilled(first, last, colour);
+    case FigureShape::Kind::left_text:
+      return signs.beside(first, kSize * scale / ui.scale, colour, shape.text);
     default:
-      constexpr float kSize = 14;  // ImGui's sizes are line heights
       signs.centred(first, kSize * scale / ui.scale, colour, shape.text,
                     shape.kind == FigureShape::Kind::bold_text);
   }
+}
+
+void draw_time_chart(Ui& ui, const TimeChart& chart, float width, float zoom) {
+  if (chart.bars.empty() || width < 1) return;
+  const Figure figure = time_figure(chart, static_cast<int>(width / ui.scale / zoom));
+  const float scale = width / static_cast<float>(figure.width);
+  for (const FigureShape& shape : figure.shapes)
+    paint_shape(ui, shape, ImGui::GetCursorScreenPos(), scale, colour_of_tone(ui.theme, shape.tone));
+  ImGui::Dummy({width, scale * static_cast<float>(figure.height)});
+  ui.note("time chart");
 }
 
 }  // namespace
@@ -48,11 +62,12 @@ void draw_explanation(Ui& ui, const Sequence& sequence) {
   for (const std::string& step : numbered_steps(sequence)) wrapped(ui.theme.text, ui.fonts.body, step);
 }
 
-EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable) {
+EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable, float zoom) {
   const float width = ImGui::GetContentRegionAvail().x;
+  draw_time_chart(ui, sequence.chart, width, zoom);
   if (sequence.rows.empty() || width < 1) return kNoEntry;
-  const Figure figure = sequence_figure(sequence, static_cast<int>(width / ui.scale));
-  const float scale = std::min(ui.scale, width / static_cast<float>(figure.width));
+  const Figure figure = sequence_figure(sequence, static_cast<int>(width / ui.scale / zoom));
+  const float scale = std::min(ui.scale * zoom, width / static_cast<float>(figure.width));
   const ImVec2 origin = ImGui::GetCursorScreenPos();
   for (const FigureShape& shape : figure.shapes)
     paint_shape(ui, shape, origin, scale, colour_of_tone(ui.theme, shape.tone));

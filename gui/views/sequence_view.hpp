@@ -14,9 +14,9 @@ class Player;
 // Draws the headline and the numbered steps.
 void draw_explanation(Ui& ui, const Sequence& sequence);
 
-// Draws the diagram across the current window. If its rows are clickable, it returns the event of the row
-// that was clicked, and otherwise kNoEntry.
-EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable);
+// Draws the time chart and the diagram across the current window. If its rows are clickable, it returns the
+// event of the row that was clicked, and otherwise kNoEntry.
+EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable, float zoom = 1);
 // A click on a row pauses that board's run at the row's event.
 void draw_sequence(Player& player, std::size_t board, const Sequence& sequence);
 

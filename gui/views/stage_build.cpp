@@ -6,6 +6,7 @@
 #include "gui/logic/knobs.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/stage_drawing.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_parts.hpp"
@@ -137,8 +138,28 @@ class BuildPainter {
     if (touched.held && ImGui::IsMouseDragging(ImGuiMouseButton_Left, d_.px(6)) && !d_.player.dragged_step)
       d_.player.dragged_step = Player::DraggedStep{{}, node};
     if (!touched.pressed || d_.player.dragged_step) return;
-    const std::size_t place = place_of_click();
-    change(with_step(handler_, place, node), "with " + line.name, place);
+    const std::size_t place = step_replaced_by(node).value_or(place_of_click());
+    change(with_card(node, place), "with " + line.name, place);
+  }
+
+  // A card replaces the step of its kind that has the same effect. A handler may have several transactions.
+  [[nodiscard]] std::optional<std::size_t> step_replaced_by(const Node& card) const {
+    for (std::size_t at = 0; at < steps_.size(); ++at) {
+      const auto has_same = [&](const char* member) {
+        return node_at(steps_[at], member).text == node_at(card, member).text;
+      };
+      const bool may_repeat = lines_[at].role == StepRole::opens || lines_[at].role == StepRole::closes;
+      if (!may_repeat && lines_[at].name == step_name(card) && has_same("name") && has_same("undoes") &&
+          has_same("becomes"))
+        return at;
+    }
+    return std::nullopt;
+  }
+
+  [[nodiscard]] Node with_card(const Node& card, std::size_t before) const {
+    const std::optional<std::size_t> old = step_replaced_by(card);
+    if (!old) return with_step(handler_, before, card);
+    return with_step(without_step(handler_, *old), before > *old ? before - 1 : before, card);
   }
 
   // A click adds a step after the chosen one, or else last, but never after the acknowledgment.
@@ -310,7 +331,7 @@ class BuildPainter {
       if (dragged.from) change(without_step(handler_, *dragged.from), "without a step", std::nullopt);
       return;
     }
-    if (!dragged.from) return change(with_step(handler_, place, dragged.step), "with " + name, std::nullopt);
+    if (!dragged.from) return change(with_card(dragged.step, place), "with " + name, std::nullopt);
     const std::size_t to = place > *dragged.from ? place - 1 : place;
     if (to != *dragged.from)
       change(with_step_moved(handler_, *dragged.from, to), "move a step", std::nullopt);

@@ -63,7 +63,7 @@ Box draw_concept(const StageDrawing& drawing, Box room) {
   const bool has_pages = is_stacked && drawing.player.levels.level()->lesson.at_work;
   const float most = room.height() * (is_stacked ? 0.46F : 1);
   // Nothing is left out: text that does not fit is drawn smaller.
-  float zoom = 1.05F, height = 0;
+  float zoom = (is_stacked ? 1 : kProjectorZoom) + 0.05F, height = 0;
   do {
     zoom -= 0.05F;
     height = draw_concept_page(drawing, room, kOffScreen, zoom, false);

@@ -28,6 +28,9 @@ struct StageDrawing {
 // Text is measured by drawing it at this height, far below any window.
 inline constexpr float kOffScreen = 40000;
 
+// On a wide screen, a result enlarges its text by up to this factor.
+inline constexpr float kProjectorZoom = 1.4F;
+
 // An area that can be pressed, by pointer, finger or keyboard; it shows when it has the focus.
 struct Touched {
   bool pressed = false, hovered = false, held = false;

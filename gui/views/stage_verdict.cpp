@@ -4,6 +4,8 @@
 #include <cmath>
 #include <utility>
 
+#include "explain/diagram/figure.hpp"
+#include "gui/logic/handler_edit.hpp"
 #include "gui/logic/search_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/verdict_words.hpp"
@@ -42,6 +44,16 @@ std::optional<std::size_t> shown_diagram(const StageDrawing& drawing) {
   return 0;
 }
 
+// Enlarges a diagram for a projector, unless it would then have to scroll.
+float zoom_that_fits(const StageDrawing& drawing, const Sequence& diagram) {
+  constexpr float kZoom = 1.2F;
+  if (drawing.layout.is_stacked || !diagram.chart.bars.empty()) return 1;
+  const ImVec2 room = ImGui::GetContentRegionAvail();
+  const Figure figure =
+      sequence_figure(diagram, static_cast<int>(ImGui::GetWindowWidth() / drawing.px(kZoom)));
+  return drawing.px(kZoom) * static_cast<float>(figure.height) < room.y ? kZoom : 1;
+}
+
 // A diagram that replaces the result also has its headline, and a way back.
 void draw_diagram_panel(const StageDrawing& drawing, Box box, std::size_t cause, bool replaces_result) {
   const Sequence& diagram = drawing.stage.why()[cause].diagram;
@@ -55,10 +67,44 @@ void draw_diagram_panel(const StageDrawing& drawing, Box box, std::size_t cause,
       button(drawing.ui, "← Result", ButtonLook::plain, nullptr, "close diagram", {0, drawing.px(36)}))
     drawing.stage.chosen_diagram.reset();
   if (replaces_result) wrapped(drawing.theme.text, drawing.ui.fonts.bold, diagram.headline);
-  const EntryId clicked = draw_sequence(drawing.ui, diagram, true);
+  const EntryId clicked = draw_sequence(drawing.ui, diagram, true, zoom_that_fits(drawing, diagram));
   scroll_by_dragging();
   ImGui::EndChild();
   if (clicked != kNoEntry) drawing.stage.watch(drawing.stage.film().beat_of(clicked).from);
+}
+
+// Draws the handler that ran as cards at the top of the box, and marks the step that this cause blames.
+// Returns the height at which the box goes on.
+float draw_handler_cards(const StageDrawing& drawing, Box box, std::size_t cause) {
+  const Variant& variant = drawing.stage.run().playback.variant();
+  const std::string& worker = drawing.player.session.consumer();
+  const std::vector<Telling>& why = drawing.stage.why();
+  const std::optional<StepSource> blamed = cause < why.size() ? why[cause].blamed : std::nullopt;
+  const Theme& theme = drawing.theme;
+  Signs signs = drawing.signs;
+  const float size = drawing.layout.is_stacked ? 14 : shows_lesson(drawing) ? 16 : 20;
+  const float height = drawing.px(size * 1.7F), gap = drawing.px(5);
+  ImVec2 at = box.from;
+  for (const std::string_view list : {kHandlerList, kGivingUpList}) {
+    const std::vector<Node> steps = handler_steps(steps_in(variant.document, worker, list));
+    for (std::size_t place = 0; place < steps.size(); ++place) {
+      const bool is_blamed =
+          blamed && blamed->part == worker && blamed->list == list && blamed->position == place;
+      const std::string title = step_line(steps[place]).title;
+      const std::string words =
+          (is_blamed ? "✗ " : "") +
+          (list == kHandlerList ? title : say("{1}: {2}", {say("after an error"), title}));
+      const float width = signs.size_of(size, words, true).x + drawing.px(size);
+      if (at.x > box.from.x && at.x + width > box.to.x) at = {box.from.x, at.y + height + gap};
+      const Box card{at, {at.x + width, at.y + height}};
+      signs.panel(card.from, card.to, is_blamed ? faded(theme.bad, 0.14F) : theme.card,
+                  is_blamed ? theme.bad : theme.border, 6, is_blamed ? 2 : 1);
+      signs.centred(card.middle(), size, is_blamed ? theme.bad : theme.text, words, true);
+      drawing.ui.note((is_blamed ? "blamed card " : "card ") + title, card.from, card.to);
+      at.x += width + gap;
+    }
+  }
+  return at.x > box.from.x ? at.y + height + drawing.px(8) : at.y;
 }
 
 class VerdictPainter {
@@ -72,17 +118,16 @@ class VerdictPainter {
         box_(box),
         left_(box.from.x + drawing.px(drawing.layout.is_stacked ? 50 : 76)) {}
 
-  // Where room is short, the squares take fewer rows, then the asides go, then the goals that
-  // a failed run met, then the steps, which the diagram has too, and only then does the text shrink.
+  // A wide screen starts with text for a projector. Where room is short, the squares take fewer rows and that
+  // text shrinks to its usual size. Then the asides go, then the goals that a failed run met, then the steps,
+  // which the diagram has too, and only then does the text shrink further.
   void draw() {
-    if (!d_.layout.is_stacked)
-      draw_title(d_, box_, shows_stars(d_) ? say("Your stars") : say("What happened"));
     signs_.panel(box_.from, box_.to, theme_.panel, theme_.border);
     while (draw_from(kOffScreen) > box_.height() && zoom_ > 0.5F) {
       if (square_rows_ > 1) {
         --square_rows_;
-      } else if (!std::exchange(has_extras_, false) && !std::exchange(has_met_goals_, false) &&
-                 !std::exchange(has_steps_, false)) {
+      } else if (zoom_ > 1 || (!std::exchange(has_extras_, false) && !std::exchange(has_met_goals_, false) &&
+                               !std::exchange(has_steps_, false))) {
         zoom_ -= 0.04F;
       }
     }
@@ -337,7 +382,7 @@ class VerdictPainter {
   std::uint64_t tried_ = levels_.search().judged(), all_ = levels_.search().all();
   bool is_past_single_faults_ = levels_.search().stage() > 1;
   Box box_;
-  float left_ = 0, y_ = 0, zoom_ = 1;
+  float left_ = 0, y_ = 0, zoom_ = d_.layout.is_stacked ? 1 : kProjectorZoom;
   std::size_t square_rows_ = 4;
   bool has_extras_ = true, has_met_goals_ = true, has_steps_ = true;
 };
@@ -357,6 +402,11 @@ void draw_verdict(const StageDrawing& drawing) {
     customers.from.y = draw_concept(drawing, customers).to.y + drawing.px(32);
   }
   const std::optional<std::size_t> cause = shown_diagram(drawing);
+  if (!layout.is_stacked)
+    draw_title(drawing, stars, shows_stars(drawing) ? say("Your stars") : say("What happened"));
+  // On a phone, the lesson needs the room.
+  if (!layout.is_stacked || !shows_lesson(drawing))
+    stars.from.y = draw_handler_cards(drawing, stars, cause.value_or(0));
   if (cause && !has_room_for_diagram(drawing))
     return draw_diagram_panel(drawing, {stars.from, customers.to}, *cause, true);
   if (cause) stars.to.x = std::round(stars.from.x + stars.width() * 0.5F);

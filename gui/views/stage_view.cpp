@@ -270,7 +270,7 @@ Saying verdict_saying(const StageDrawing& drawing) {
     if (!run.playback.report().met)
       return {outcome.headline,
               outcome.sentence + " " +
-                  say("The fault caused no duplicate or loss, so look at the settings too.")};
+                  say("The fault caused no duplicate or loss, but the board has too little margin.")};
     return {say("The fault you made did no harm."), say("Run it again without, to win stars.")};
   }
   if (run.playback.report().met && !levels.stars()[Star::goals] && !levels.not_judged().empty())
@@ -309,6 +309,8 @@ void draw_stage(Player& player, ImVec2 room) {
   layout = lay_out_stage(ui, room, player.stage.act(), draw_voice(drawing),
                          palette_height(player, layout.palette.width()),
                          relay_of(board) != kNoPart || !board.schedulers.empty());
+  player.beside_handler =
+      layout.is_stacked ? ImVec2(0, layout.worker.to.y) : ImVec2(layout.worker.to.x, layout.titles);
   switch (player.stage.act()) {
     case Act::arrival:
     case Act::run:

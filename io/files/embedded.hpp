@@ -16,6 +16,7 @@ std::span<const EmbeddedFile> design_files();
 std::span<const EmbeddedFile> template_key_files();  // io/import/template_keys.json
 // cli/starter.json alone: a scenario with comments, to begin with.
 std::span<const EmbeddedFile> starter_files();
+std::span<const EmbeddedFile> mini_board_files();  // scenarios/mini-board.json
 // levels/data/census.json alone.
 std::span<const EmbeddedFile> census_files();
 // gui/texts: what the player says in other languages than English, by their codes, as GNU gettext compiles

@@ -92,6 +92,7 @@ std::vector<CardPhrase> card_phrases(const Sequence& sequence, const Board& boar
   }
   add(later("and has no effect"), later("and is not charged"));
   add(later("the consumer's buffer"), later("the prefetch buffer"));
+  phrases.push_back({"jobs", "payments"});  // a language without a plural would also match "job 4"
   add(later("its key"), later("its ID"));
   add(later("the key"), later("the ID"));
   add(later("the broker"), later("the queue"));

@@ -5,6 +5,7 @@
 
 #include "io/document/patch.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/scenario/preset_calls.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/values/value_parts.hpp"
@@ -122,7 +123,10 @@ Node document_with(const Level& level, const Changes& changes) {
       remove_path(document, rule);
     } else {
       // The path leads to a parameter of a part that is there, so nothing can be wrong with it.
-      (void)set_path(document, rule.path, value_node(*rule.spec, presentable(*rule.spec, change.value)));
+      Node value = rule.spec->type == ParamType::handler
+                       ? written_handler(document, rule.part, std::get<Handler>(change.value).steps)
+                       : value_node(*rule.spec, change.value);
+      (void)set_path(document, rule.path, std::move(value));
     }
   }
   return document;

@@ -30,6 +30,37 @@ std::string counterexample_words(const Level& level, const Variant& searched, co
              {fault_kinds_words(kind), headline});
 }
 
+// The fault that declines the first call of a run for good, if that leaves its job partially applied.
+std::vector<Injection> harmful_decline(const Board& board, std::uint64_t seed) {
+  const RunOptions options{.seed = seed, .event_limit = 100'000, .has_long_faults = true};
+  Simulation simulation(board);
+  std::vector<FaultPoint> points;
+  simulation.reset(options);
+  simulation.watch(&points, only(Question::answering));
+  simulation.step(UINT64_MAX);
+  const auto call = std::find_if(points.begin(), points.end(), [&board](const FaultPoint& point) {
+    return board.parts[point.place].role == Role::called && !point.after;
+  });
+  if (call == points.end()) return {};
+  std::vector<Injection> decline{{*call, 0s, kForGood}};
+  simulation.reset(options);
+  simulation.inject(decline);
+  simulation.step(UINT64_MAX);
+  if (simulation.finish().half_done == 0) decline.clear();
+  return decline;
+}
+
+// No design completes a declined payment, so a search does not blame one. But a design can avoid half of it.
+std::string decline_words(const Level& level, const Variant& searched) {
+  const std::vector<Injection> decline = harmful_decline(searched.board, level.seed);
+  if (decline.empty() || !harmful_decline(variant_to_search(level.solution, false).board, level.seed).empty())
+    return {};
+  const Sequence failure = prose_sequence(searched, level.seed, find_measure_kind("half_done"), decline);
+  return say(
+      "Your board fails if a card is declined, which the stars leave out. {1} Charge before you commit.",
+      {in_card_words(failure, searched.board).headline});
+}
+
 }  // namespace
 
 std::optional<FlawSearch> flaw_search(const Level& level, const Variant& answer) {
@@ -55,7 +86,8 @@ std::string flaw_words(const Level& level, const Variant& searched, const Search
       best.second.append(" ") +=
           say("Even the best answer has a limit; see level {1}.", {find_level(limit->see).value_or(0) + 1});
   }
-  return best.second;
+  const std::string declined = best.first < 3 ? decline_words(level, searched) : "";
+  return declined.empty() ? best.second : declined;
 }
 
 std::string debrief_limit(const Level& level, const std::string& flaw) {

@@ -17,16 +17,17 @@ std::string svg_number(const std::string& name, int value) {
 std::string shape_svg(const FigureShape& shape) {
   // These are in the order of Tone and of FigureShape::Kind.
   static constexpr const char* kTones[] = {"ink", "soft", "rule", "paper", "icon", "fault", "damage"};
-  static constexpr const char* kStyles[] = {"", " dashed", "", "", " strong"};
+  static constexpr const char* kStyles[] = {"", " dashed", "", " solid", "", " strong", " left"};
   const std::string classes = std::string(" class=\"") + kTones[static_cast<std::size_t>(shape.tone)] +
                               kStyles[static_cast<std::size_t>(shape.kind)] + "\"";
   const FigurePoint first = shape.points.front(), last = shape.points.back();
   const std::string place = svg_number("x", first.x) + svg_number("y", first.y);
   if (shape.kind >= FigureShape::Kind::text)
     return "<text" + classes + place + ">" + html_text(shape.text) + "</text>";
-  if (shape.kind == FigureShape::Kind::box)
+  if (shape.kind >= FigureShape::Kind::box)
     return "<rect" + classes + place + svg_number("width", last.x - first.x) +
-           svg_number("height", last.y - first.y) + " rx=\"5\"/>";
+           svg_number("height", last.y - first.y) +
+           (shape.kind == FigureShape::Kind::box ? " rx=\"5\"/>" : "/>");
   std::string path;
   for (const FigurePoint point : shape.points)
     path += " " + std::to_string(point.x) + " " + std::to_string(point.y);
@@ -66,12 +67,21 @@ std::string both_layouts_html(const Figure& wide, const Figure& narrow, const st
          figure_svg(wide, "roomy") + figure_svg(narrow, "narrow") + "</div>";
 }
 
+std::string time_chart_html(const TimeChart& chart) {
+  if (chart.bars.empty()) return {};
+  std::string description = chart.title + ".";
+  for (const TimeChart::Bar& bar : chart.bars) description += " " + bar.label + ".";
+  return "<div class=\"time\">" +
+         both_layouts_html(time_figure(chart, kWideFigure), time_figure(chart, kNarrowFigure), description) +
+         "</div>";
+}
+
 }  // namespace
 
 std::string sequence_html(const Sequence& sequence) {
   if (sequence.cause.empty()) return {};
-  std::string html =
-      "<figure class=\"diagram failure\"><figcaption>" + sentence_html(sequence.headline) + "</figcaption>";
+  std::string html = "<figure class=\"diagram failure\"><figcaption>" + sentence_html(sequence.headline) +
+                     "</figcaption>" + time_chart_html(sequence.chart);
   if (!sequence.rows.empty()) {
     std::string description = "Sequence diagram.";
     for (const SequenceRow& row : sequence.rows) {

@@ -49,6 +49,7 @@ std::string hint_paragraph(std::string_view text, const Style& style) {
 std::string cause_text(const Sequence& sequence, const Style& style) {
   if (sequence.headline.empty()) return {};
   std::string text = paragraph("Cause: ", sequence.headline, style.columns);
+  for (const std::string& note : sequence.chart.notes) text += paragraph("       ", note, style.columns);
   std::size_t number = 0;
   for (const SequenceStep& step : sequence.steps)
     text += paragraph("  " + std::to_string(++number) + ". ", step.text, style.columns);

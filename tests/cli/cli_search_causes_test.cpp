@@ -142,7 +142,15 @@ TEST_CASE("explain counts the cases that none of its five causes stands for") {
       {"kind": "fail", "part": "bank", "after_work": true, "job": 7},
       {"kind": "lose", "what": "acknowledgment", "link": "queue->worker", "job": 8}]})");
   CHECK(says(answer.out, "8 duplicates"));
-  CHECK(says(answer.out, "Also: 2 more cases with other events."));  // job 8 is like job 1
+  CHECK_FALSE(says(answer.out, "Also:"));  // each lacks the same idempotency key
+
+  std::string handler = "board.payments.handler=[";
+  for (const char name : std::string("abcdefg"))
+    handler.append(R"({"step": "effect", "name": ")").append(1, name) += "\"}, ";
+  CHECK(says(
+      ackboard_says({"explain", mini_board(), "--variant", "every-delivery", "--set", handler + "\"ack\"]"})
+          .out,
+      "Also: 2 more cases with other events."));
 }
 
 }  // namespace ackboard::cli_search_causes_test

@@ -200,12 +200,8 @@ TEST_CASE("the job that decided a goal is told, with what befell it") {
              "Job 1 was delivered twice: its acknowledgment was lost with its connection at 0.151 s."));
   CHECK(says(report_on(R"("queue_peak": "< 10")"),
              "Job 10 was stored at 0.001 s when the broker held the most."));
-  CHECK(says(
-      report_on(R"("completion_time": "< 2 s")"),
-      "Job 10 was charged last, at 2.508 s: the broker crashed at 0.001 s right after a publish of job 1 "
-      "had arrived, its publish was lost with the producer's connection at 0.001 s, and the producer "
-      "published "
-      "it again at 1.007 s."));
+  CHECK(says(report_on(R"("completion_time": "< 2 s")"),
+             "Completion time is 1.50 s without the injected fault."));
 }
 
 TEST_CASE("where the file's faults hit too, the story is one that the further fault brought about") {
@@ -220,7 +216,7 @@ TEST_CASE("where the file's faults hit too, the story is one that the further fa
              "0.0005 s before "
              "its confirm had come, the producer published it again at 1.0065 s, and each time payments "
              "crashed after step `record` and before step `effect` (4.1805 s, 5.1875 s and 6.1945 s)."));
-  CHECK(says(aside.out, "Job 5 left the broker last, at 7.654 s: "));
+  CHECK(says(aside.out, "Job 5 ended after 7.65 s: "));
 }
 
 TEST_CASE("a variant without goals is left out and named, where others have some") {

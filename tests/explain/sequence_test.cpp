@@ -165,6 +165,7 @@ TEST_CASE("every failing run of a scenario, template or level has a short explan
       const Recording recording(variant, scenario.seed);
       for (const GoalResult& goal : recording.report().goals) {
         if (goal.met) continue;
+        if (goal.goal.measure->unit == Unit::money) continue;  // no event explains a price
         const Sequence sequence = failure_sequence(recording, goal.goal.measure);
         if (sequence.cause.empty() && !kind_of_story(*goal.goal.measure)) continue;  // such as a cost
         check_shipped(sequence, variant);

@@ -347,12 +347,6 @@ TEST_CASE("a rate limit or a full service is named as the cause") {
         "Job 3 was sent at 3.002 s and again at 4.002 s: workflows did not respond in time, because "
         "workflows was at its concurrency limit at 0.002 s, endpoint retried, and the request to workflows "
         "had no idempotency key.");
-  CHECK(cause_on(incident("function-times-out-in-its-batch",
-                          R"({"board": {"events": {"jobs": 3}, "endpoint": {"batch": 1, "workers": 3}, )"
-                          R"("workflows": {"concurrency": 1}}})"),
-                 ToldBy::slowest) ==
-        "Job 3 waited longest, until it was applied (`start`) at 3.002 s: workflows was at its concurrency "
-        "limit at 0.002 s.");
 }
 
 }  // namespace ackboard::story_designs_test

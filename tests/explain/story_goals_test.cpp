@@ -3,6 +3,7 @@
 
 #include "explain/story/draft.hpp"
 #include "explain/story/story.hpp"
+#include "explain/time/overrun.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/told.hpp"
 
@@ -85,28 +86,27 @@ TEST_CASE("large ordinals have a separator of thousands, and the article that pe
   CHECK(nth_time(110) == "a 110th time");
 }
 
-TEST_CASE("a confirm that is lost does not delay the message that it was for") {
-  CHECK(cause_of("latency_max", R"({"board": {"users": {"jobs": 1, "confirm_timeout": "50 ms"}},
-      "faults": [{"kind": "lose", "what": "confirm", "job": 1}]})",
-                 kLeaseBoard) == "Job 1 waited longest, until it was charged at 0.151 s.");
-}
-
-TEST_CASE("a loss whose repeat comes after the attempt had begun did not delay it") {
-  const auto cause = [](const std::string& lease) {
-    return cause_of("latency_max",
-                    R"({"board": {"users": {"jobs": 3}, "broker": {"lease": ")" + lease +
-                        R"("}}, "faults": [)" + lose_acknowledgment(1) + "]}",
-                    kLeaseBoard);
+TEST_CASE("a fault or an expired lease is blamed for a latency only if it delayed the job") {
+  const auto cause = [](const std::string& patch, Duration limit) {
+    const Board board = patched(kLeaseBoard, patch);
+    Goal goal;
+    goal.measure = find_measure_kind("latency_max");
+    goal.most = limit.count();
+    return tell_overrun({&board}, goal).value().sentence;
   };
-  CHECK(cause("30 s") == "Job 3 waited longest, until it was charged at 0.453 s.");
-  CHECK(cause("200 ms") ==
-        "Job 3 waited longest, until it was charged at 0.604 s: the acknowledgment of job 1 was "
-        "lost at 0.151 s.");
-}
-
-TEST_CASE("a lease that ended before its own attempt was charged did not delay that") {
-  CHECK(cause_of("latency_max", R"({"board": {"broker": {"lease": "100 ms"}}})", kLeaseBoard) ==
-        "Job 1 waited longest, until it was charged at 0.151 s.");
+  const std::string undelayed = cause(R"({"board": {"users": {"jobs": 1}}})", 100ms);
+  CHECK(cause(R"({"board": {"users": {"jobs": 1, "confirm_timeout": "50 ms"}},
+      "faults": [{"kind": "lose", "what": "confirm", "job": 1}]})",
+              100ms) == undelayed);
+  CHECK(cause(R"({"board": {"broker": {"lease": "100 ms"}}})", 100ms) == undelayed);
+  const auto blames_lost_ack = [&](const std::string& lease) {
+    return cause(R"({"board": {"users": {"jobs": 3}, "broker": {"lease": ")" + lease + R"("}}, "faults": [)" +
+                     lose_acknowledgment(1) + "]}",
+                 450ms)
+               .find("without the fault") != std::string::npos;
+  };
+  CHECK_FALSE(blames_lost_ack("30 s"));
+  CHECK(blames_lost_ack("200 ms"));
 }
 
 TEST_CASE("no job is told to decide how many rows a record has, or what a board costs") {

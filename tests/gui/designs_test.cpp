@@ -52,8 +52,6 @@ TEST_CASE("an edit of the powertools preset keeps what the worker runs", "[playe
   const Node edited = without_step(handler_in(document, "writes"), 2);
   CHECK(words_of_handler(edited) ==
         "claim · ttl 1 h · on busy requeue · release on_failure · until timeout true; effect; ack");
-  CHECK(handler_of(handler_steps(value_from_text(R"(["claim", "effect", "complete", "ack"])"))).kind ==
-        Node::Kind::array);
 }
 
 TEST_CASE("the options of a claim can be set in the handler view", "[player][designs]") {

@@ -189,8 +189,8 @@ TEST_CASE("the start of every level has the counts and causes of ackboard explai
                                  : level.name == "the-wrong-refund"
                                      ? "Ben was refunded"
                                      : expected_headline(explained, level.untouched.board);
-    CHECK(
-        (expected.empty() ? headline.ends_with("but a goal is violated.") : headline.starts_with(expected)));
+    CHECK((expected.empty() ? headline.starts_with("Too ") || headline.ends_with("but a goal is violated.")
+                            : headline.starts_with(expected)));
     check_marks(stage.scene(), explained);
     const std::vector<std::string> causes = causes_of(explained, level.untouched.board);
     CHECK_FALSE(stage.why().empty());

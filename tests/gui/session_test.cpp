@@ -1,7 +1,10 @@
 // Editing: every change runs at once, what cannot run is told and kept, and undo has no end.
+#include "gui/logic/board_edit.hpp"
 #include "gui/logic/document_edit.hpp"
 #include "gui/logic/handler_edit.hpp"
+#include "gui/logic/step_words.hpp"
 #include "io/document/document.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "tests/gui/open_board.hpp"
 #include "tests/support/catch.hpp"
@@ -66,9 +69,9 @@ TEST_CASE("a fault by hand is met by both boards, and by one alone where the oth
 TEST_CASE("the switch goes on and off, and the other way on the other board", "[player][session]") {
   Session session;
   REQUIRE(session.open(kCalmBoard, "calm.json").empty());
-  CHECK(session.is_on(Switch::id_check) == false);
+  CHECK(session.state_of(Switch::id_check) == SwitchState::off);
   session.flip(Switch::id_check);
-  CHECK(session.is_on(Switch::id_check) == true);
+  CHECK(session.state_of(Switch::id_check) == SwitchState::on);
   session.set_compares(true);
   REQUIRE(session.boards() == 2);
   CHECK(session.board(0).playback.variant().label == "ID check on");
@@ -82,8 +85,8 @@ TEST_CASE("a handler in the making is kept and told, and the last board stays un
   Session session;
   open(session, "mini-board");
   const std::uint64_t before = session.board(0).playback.report().fingerprint;
-  session.set_value({"board", "payments", "handler"}, with_step(usual_handler(), 0, string_node("begin")),
-                    "with begin");
+  session.set_value({"board", "payments", "handler"},
+                    with_step(handler_in(session.seen(), "payments"), 0, string_node("begin")), "with begin");
   CHECK_FALSE(session.problems().empty());
   CHECK_FALSE(session.variant_now());
   CHECK(session.board(0).playback.report().fingerprint == before);
@@ -112,14 +115,32 @@ TEST_CASE("a thousand changes are undone one by one, and done again", "[player][
 }
 
 TEST_CASE("a list of steps that is a preset's is written as its name", "[player][session]") {
-  Node handler = usual_handler();
-  handler = with_step(handler, 0, string_node("record"));
-  CHECK(handler.kind == Node::Kind::string);
-  CHECK(handler.text == "record_first");
-  handler = with_step_moved(handler, 0, 1);
-  CHECK(handler.kind == Node::Kind::array);
-  CHECK(step_name(handler.items[1]) == "record");
-  CHECK(without_step(handler, 1).text == "every_delivery_runs_the_effect");
+  const auto written = [](const std::string& links, const std::string& steps) {
+    const Node scenario =
+        value_from_text(R"({"board": {"worker": {"kind": "worker"}, "bank": {"kind": "payment_provider"}},
+        "links": [)" + links +
+                        "]}");
+    const Node edited = with_part_steps(scenario, "worker", "handler", value_from_text(steps));
+    return text_at(node_at(node_at(edited, "board"), "worker"), "handler");
+  };
+  const std::string to_bank = R"({"from": "worker", "to": "bank"})";
+  CHECK(written("", R"(["record", "effect", "ack"])") == "record_first");
+  CHECK(written("", R"(["effect", "record", "ack"])").empty());
+  CHECK(written(to_bank, R"(["record", "effect", "ack"])").empty());
+  CHECK(written(to_bank, R"(["record", "call", "ack"])") == "record_first");
+}
+
+TEST_CASE("two presses restore a check that is not atomic, which is shown as such", "[player][session]") {
+  Session session;
+  REQUIRE(session.open(scenario_text("../tests/data/check-then-record"), "tickets.json").empty());
+  session.flip(Switch::call_key);
+  const std::string before = document_text(session.seen());
+  session.flip(Switch::id_check);
+  session.set_compares(true);
+  CHECK(session.board(1).playback.variant().label == "ID check on (not atomic)");
+  session.flip(Switch::id_check);
+  CHECK(document_text(session.seen()) == before);
+  CHECK(session.state_of(Switch::id_check) == SwitchState::not_atomic);
 }
 
 TEST_CASE("a file that is no scenario leaves what is open as it is", "[player][session]") {
@@ -143,10 +164,6 @@ TEST_CASE("a preset that is edited step by step keeps the key of its call") {
   const std::vector<Node> steps = handler_steps(string_node("provider_key"));
   REQUIRE(steps.size() == 6);
   CHECK(step_words(steps[2]) == "call · business_id");
-  CHECK(handler_of(steps).text == "provider_key");
-  std::vector<Node> without = steps;
-  without[2] = string_node("call");
-  CHECK(handler_of(without).kind == Node::Kind::array);
 }
 
 TEST_CASE("a handler gets no note that is about the file's or another variant's", "[player][session]") {

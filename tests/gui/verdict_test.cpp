@@ -180,7 +180,7 @@ TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
   const Telling race = tell_why(BoardRun(level_named("two-hands").untouched, 1)).at(0);
   CHECK(race.sentence == race.diagram.headline + " 6 other customers had this kind of problem.");
   CHECK(contains(why(level_named("the-out-tray").untouched), "its effect `parcel` is lost"));
-  CHECK(contains(why(level_named("twelve-dollars").untouched), "its lease expired"));
+  CHECK(contains(why(level_named("twelve-dollars").untouched), "for its lease to expire"));
   CHECK(contains(why(level_named("the-older-event-wins").untouched), "the older event 2 overwrote it"));
   CHECK(contains(why(level_named("the-function-times-out").untouched), "reached its timeout of 3 s"));
 }
@@ -210,7 +210,7 @@ TEST_CASE("payments that a poison message takes along are explained too", "[play
   const Level& level = level_named("poison");
   const auto answer = std::find_if(level.answers.begin(), level.answers.end(),
                                    [](const Variant& each) { return each.name == "tries-and-queue"; });
-  CHECK(why(*answer).starts_with("Cleo’s payment was dead-lettered"));
+  CHECK(why(*answer).starts_with("Dan’s payment was dead-lettered"));
   CHECK(contains(why(*answer), "on Cleo’s payment, with this one in its buffer"));
 }
 

@@ -40,9 +40,9 @@ TEST_CASE("a check after the record of its transaction loses every payment") {
 
 TEST_CASE("the payments that a poison message takes along have their own cause") {
   const auto causes = causes_on("3", {{"board.queue.tries", "3"}, {"board.queue.dead_letter_queue", "true"}});
-  REQUIRE(causes.size() == 2);
-  CHECK(causes[0].others == 2);
-  CHECK(contains(causes[1].sequence.headline, "prefetched it but crashed on job 3"));
+  REQUIRE(causes.size() == 1);  // the level asks for the dead letter of job 3 itself
+  CHECK(causes[0].others == 1);
+  CHECK(contains(causes[0].sequence.headline, "prefetched it but crashed on job 3"));
   CHECK(causes_on("3").at(0).others == 5);
 }
 
@@ -76,9 +76,9 @@ TEST_CASE("the job that ended last explains a late completion, even beside a dea
                                      {"board.queue.dead_letter_queue", "true"},
                                      {"board.worker.prefetch", "1"},
                                      {"goals.completion_time", "< 7 s"}});
-  CHECK(early.at(0).sequence.headline.starts_with("Job 8 was charged last"));
+  CHECK(early.at(0).sequence.headline.starts_with("Job 8 waited"));
   const auto late = causes_on("23", {{"board.queue.dead_letter_queue", "true"}});
-  CHECK(late.at(1).sequence.headline.starts_with("Job 23 ended last"));
+  CHECK(late.at(1).sequence.headline.starts_with("Job 23 waited"));
 }
 
 }  // namespace ackboard::learner_mistakes_test

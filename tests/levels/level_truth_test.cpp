@@ -3,11 +3,15 @@
 #include <algorithm>
 #include <cstddef>
 #include <filesystem>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
 
+#include "io/counterexample/counterexample.hpp"
+#include "io/document/patch.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/text/layout.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/coverage_words.hpp"
 #include "levels/level/grading.hpp"
@@ -163,6 +167,89 @@ TEST_CASE("each card with handler code is an excerpt of a runnable example", "[t
     const auto warns = [](const std::string& text) { return text.find("# Lacks ") != std::string::npos; };
     CHECK(warns(example) == std::any_of(card->snippet.begin(), card->snippet.end(), warns));
   }
+}
+
+TEST_CASE("the changes that a card shows win two stars on its level", "[truth][slow][large]") {
+  // For each parameter, the words with which the card makes the solution's change.
+  const std::map<std::string_view, std::map<std::string_view, std::string_view>> shown{
+      {"delivered-twice", {{"handler", "INSERT INTO processed"}}},
+      {"charged-once", {{"handler", "with db.transaction():"}}},
+      {"poison",
+       {{"tries", "limit\": 1"}, {"dead_letter_queue", "x-dead-letter"}, {"prefetch", "prefetch_count=1"}}},
+      {"two-hands", {{"handler", "with db.transaction():"}, {"workers", "3 threads"}}},
+      {"the-handler-throws",
+       {{"on_failure", "autoretry_for"},
+        {"requeue_after", "retry_backoff=1"},
+        {"prefetch", "multiplier = 3"}}},
+      {"the-note-said-done", {{"handler", "one transaction"}, {"prefetch", "multiplier = 3"}}},
+      {"the-wrong-fix", {{"record_kept_for", "7 days"}, {"confirm_timeout", "timeout of 1 s"}}},
+      {"somebody-elses-books", {{"handler", "Idempotency-Key"}}},
+      {"which-number", {{"handler", "not is_recorded"}}},
+      {"the-lost-answer",
+       {{"handler", "idempotencyKey"}, {"retry_pause", "Pause 2 s"}, {"tries", "10 times"}}},
+      {"two-notebooks", {{"handler", "if is_new:"}, {"workers", "2 threads"}, {"replicas", "one table"}}},
+      {"half-done", {{"handler", "DO UPDATE"}}},
+      {"the-out-tray", {{"handler", "INTO outbox"}}},
+      {"set-aside-but-charged",
+       {{"record_kept_for", "30 days"}, {"tries", "5 attempts"}, {"requeue_after", "2 s apart"}}},
+      {"the-queue-that-forgets", {{"handler", "one transaction"}}},
+      {"slow-hands", {{"handler", "idempotency key"}, {"lease", "Timeout=8"}}},
+      {"the-waiting-room", {{"replicas", "2 replicas"}, {"prefetch", "messages 2"}}},
+      {"a-batch-comes-back",
+       {{"handler", "one transaction"},
+        {"batch", "BatchSize: 5"},
+        {"lists_failures", "ReportBatchItemFailures"}}},
+      {"a-job-of-four-hours",
+       {{"handler", "timeout 1 min"}, {"replicas", "1 replica"}, {"tries", "10 deliveries"}}},
+      {"still-alive", {{"renew_every", "every 5 s"}, {"lease", "timeout 10"}}},
+      {"the-pile-that-moved", {{"handler", "handle_once"}, {"ack_every", "consumer.commit"}}},
+      {"twelve-dollars",
+       {{"workers", "concurrency=10"}, {"replicas", "replicas: 2"}, {"lease", "timeout is 5 s"}}},
+      {"opening-day",
+       {{"handler", "with db.transaction():"},
+        {"lease", "timeout: 5 s"},
+        {"dead_letter_queue", "dead letters"}}},
+      {"the-redis-guard", {{"handler", "raise Busy"}, {"outlives_crash", "appendonly yes"}}},
+      {"the-older-event-wins", {{"handler", "transaction"}}},
+      {"the-function-times-out",
+       {{"handler", "idempotency key"},
+        {"timeout", "Timeout: 5"},
+        {"replicas", "Concurrency 2"},
+        {"batch", "BatchSize: 5"},
+        {"lease", "Timeout: 10"}}},
+      {"nobody-retries", {{"handler", "then returns 200"}, {"redrive_every", "Every minute"}}},
+      {"the-lost-update", {{"handler", "FOR UPDATE"}}},
+      {"the-wrong-refund", {{"handler", "place_order"}, {"on_giving_up", "/v1/refunds"}}},
+      {"the-eager-sweeper", {{"handler", "# idempotent"}, {"older_than", "GRACE"}}},
+      {"paid-or-canceled", {{"handler", "AND status = 'new'"}}},
+  };
+  for (const LevelFile& file : level_files()) {
+    INFO(file.name);
+    const Level level = level_named(file.name);
+    const std::string code = joined(level.lesson.at_work.value().snippet, "\n");
+    Changes changes = changes_between(level, level.solution.board);
+    std::erase_if(changes, [&](const Change& change) {
+      const auto words = shown.at(file.name).find(level.lesson.may_change[change.rule].spec->name);
+      return words == shown.at(file.name).end() || code.find(words->second) == std::string::npos;
+    });
+    std::vector<Problem> problems;
+    CHECK(judge(level, variant_with(level, changes, problems).value(), {}).stars[Star::faults]);
+  }
+}
+
+TEST_CASE("booking before the charge keeps its stars, and the debrief names the declined card", "[truth]") {
+  const Level level = level_named("half-done");
+  Node file = variant_file(level.solution, level.name, level.summary, level.seed);
+  REQUIRE_FALSE(
+      set_text(file, "board.worker.handler", R"([{"step": "effect", "name": "booking", "does": "set"},
+      {"step": "call", "key": "business_id"}, "ack"])"));
+  AnswerResult graded = start_grading(level, read_answer(level, file), {});
+  finish_grading(graded, {});
+  add_debrief_limit(graded, {});
+  CHECK(graded.judgement.stars.count() == kStars);
+  INFO(graded.limit);
+  CHECK(graded.limit.starts_with("Your board fails if a card is declined"));
+  CHECK(graded.limit.find("has `booking` but is not charged") != std::string::npos);
 }
 
 TEST_CASE("a star names the faults that it covers and those that it leaves out", "[truth]") {

@@ -25,8 +25,7 @@ Check check_of_goal(const Variant& variant, const VariantResult& result, std::si
     check.value += is_fine(verdict_of(result)) ? ", fails as expected" : ", fails";
   if (goal.met || result.may_fail()) return check;
   check.conclusion = Conclusion::fail;
-  if (variant.board.jobs <= kMostToldJobs)
-    check.explanation = explain_goal(variant.board, goal.goal, *check.seed);
+  check.explanation = explain_goal(variant.board, goal.goal, *check.seed, kMostToldJobs);
   check.cause = check.explanation.cause;
   if (result.fix) check.fix = joined(fix_sentences(*result.fix), " ");
   return check;

@@ -1,7 +1,8 @@
 #include "verdict/run/explanation.hpp"
 
-#include <set>
+#include <map>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "explain/story/outcome.hpp"
@@ -21,24 +22,43 @@ void add_wrong_outcome(Explanation& explanation, JobId job) {
   explanation.missed.push_back({{}, cause.sentence, cause});
 }
 
-// One story stands for all that have its pattern, and for the others of its job and kind.
+struct StoryGroup {
+  const Story* first = nullptr;
+  std::size_t size = 0;
+};
+
+// Duplicates are alike if the same effect was let through for the same reason, whichever fault led to it.
+// Other stories are alike if their events are. A job's further stories about one effect join its first.
+std::vector<StoryGroup> alike_stories(const Chronicle& chronicle, const std::vector<Story>& stories) {
+  std::vector<StoryGroup> groups;
+  std::map<std::pair<std::string_view, std::string_view>, std::size_t> by_cause;
+  std::map<std::tuple<JobId, StoryKind, std::string_view>, std::size_t> by_job;
+  for (const Story& story : stories) {
+    std::string_view effect, cause = story.pattern;
+    if (story.kind == StoryKind::duplicate) {
+      effect = chronicle.board().effects_of(story.job)[chronicle[story.entry].detail].name;
+      if (!story.harm.reason.empty()) cause = story.harm.reason;
+    }
+    const auto [own, is_first] = by_job.try_emplace({story.job, story.kind, effect});
+    if (is_first) own->second = by_cause.try_emplace({effect, cause}, groups.size()).first->second;
+    if (own->second == groups.size()) groups.push_back({&story});
+    ++groups[own->second].size;
+  }
+  return groups;
+}
+
 void add_summaries(Explanation& explanation) {
   constexpr std::size_t kMostStories = 5;
   if (explanation.stories.empty() && explanation.missed.empty()) return;
   const Chronicle chronicle(explanation.variant.board, explanation.trace,
                             explanation.tally.ending == Ending::event_limit);
-  std::set<std::string_view> patterns;
-  std::set<std::pair<JobId, StoryKind>> jobs;
-  for (const Story& story : explanation.stories) {
-    if (patterns.contains(story.pattern)) continue;
-    const bool is_new = !jobs.contains({story.job, story.kind});
-    if (is_new && jobs.size() == kMostStories) {
-      ++explanation.unsummarized;
-      continue;
+  std::size_t shown = 0;
+  for (const StoryGroup& group : alike_stories(chronicle, explanation.stories)) {
+    if (++shown > kMostStories) {
+      explanation.unsummarized += group.size;
+    } else {
+      add_distinct(explanation.summaries, sequence_of(chronicle, cause_of(*group.first)));
     }
-    patterns.insert(story.pattern);
-    jobs.emplace(story.job, story.kind);
-    if (is_new) add_distinct(explanation.summaries, sequence_of(chronicle, cause_of(story)));
   }
   for (const ExplainedMiss& missed : explanation.missed) {
     if (!missed.cause.empty()) add_distinct(explanation.summaries, sequence_of(chronicle, missed.source));
@@ -69,7 +89,12 @@ void explain_variant(const Variant& variant, std::uint64_t seed, const ExplainSe
   if (context.is_interrupted()) return;
   if (!settings.job) {
     const std::vector<GoalResult> goals = report_of(simulation, variant.goals).goals;
-    explanation.missed = tell_missed_goals(variant.board, explanation.trace, goals, explanation.stories,
+    const RunRecipe recipe{&variant.board,
+                           seed,
+                           {},
+                           [&context] { return context.is_interrupted(); },
+                           traced_event_limit(variant.board)};
+    explanation.missed = tell_missed_goals(recipe, explanation.trace, goals, explanation.stories,
                                            tally.ending == Ending::event_limit);
     for (const GoalResult& result : goals) {
       if (!result.met) explanation.violated.push_back(result);

@@ -154,16 +154,18 @@ bool is_explained(const std::vector<Problem>& notes, const std::string& path) {
 
 void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& entry,
                      const Context& context) {
-  if (variant.board.jobs > kMostExplainedJobs) return;
+  const auto stop = [&context] { return context.is_interrupted(); };
   std::optional<std::uint64_t> first_seed;
   for (std::size_t at = 0; at < entry.report.goals.size() && !context.is_interrupted(); ++at) {
     if (entry.report.goals[at].met) continue;
     const std::uint64_t worst = entry.spreads.empty() ? seed : entry.spreads[at].worst_seed;
     if (!first_seed) first_seed = worst;
-    add_distinct(entry.causes, explain_goal(variant.board, entry.report.goals[at].goal, worst));
+    add_distinct(entry.causes,
+                 explain_goal(variant.board, entry.report.goals[at].goal, worst, kMostExplainedJobs, stop));
     if (entry.hint.empty()) entry.hint = outcomes_hint(entry.report.goals[at].goal, variant.board);
   }
-  if (first_seed) entry.fix = fix_for_run(variant, *first_seed, context);
+  if (first_seed && variant.board.jobs <= kMostExplainedJobs)
+    entry.fix = fix_for_run(variant, *first_seed, context);
 }
 
 // A fault of which the file alone shows why it hits nothing gets no second note.

@@ -1,0 +1,318 @@
+#include "explain/time/critical_path.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "explain/diagram/job_tracks.hpp"
+#include "explain/diagram/sequence.hpp"
+#include "explain/story/claims.hpp"
+#include "sim/job_end.hpp"
+
+namespace ackboard {
+namespace {
+
+// Whether one of the job's effects was first applied, or last undone, at that time.
+bool changes_at(const Simulation& run, JobId job, Time time) {
+  const State& state = run.state();
+  for (std::size_t effect = 0; effect < run.board().most_effects; ++effect) {
+    const std::size_t at = run.effect_place(job, effect);
+    if (state.effects[at].effects > 0 && state.effects[at].first == time) return true;
+    if (!state.undos.empty() && state.undos[at].last == time) return true;
+  }
+  return false;
+}
+
+JobId job_ending_at(const Simulation& run, Time time) {
+  for (std::uint32_t job = run.board().jobs; job-- > 0;) {
+    if (changes_at(run, JobId{job}, time)) return JobId{job};
+  }
+  for (const MessageRow& message : run.state().messages) {
+    if (message.state == MessageState::dead_lettered && message.since == time) return message.job;
+  }
+  return kNoJob;
+}
+
+JobId job_with_latency(const Simulation& run, const Tally& tally, Duration latency) {
+  auto next = tally.latencies.begin();
+  for (std::uint32_t job = 0; job < tally.jobs && next != tally.latencies.end(); ++job) {
+    const bool is_applied = tally.applied == tally.jobs || end_of(run, JobId{job}).is_applied;
+    if (is_applied && *next++ == latency) return JobId{job};
+  }
+  return kNoJob;
+}
+
+struct NumberedEntry : Entry {
+  EntryId id = kNoEntry;
+};
+
+// What one pass keeps of the trace.
+struct LateJobLog {
+  std::vector<NumberedEntry> entries;  // of the job, up to the end of its span
+  Time due = kNever;
+  std::map<std::size_t, NumberedEntry> hits;  // by blamed fault: its first on this job, or else its last
+};
+
+LateJobLog log_of(const RunRecipe& recipe, const LateJob& late, const std::vector<std::size_t>& blamed) {
+  LateJobLog log;
+  RunPass pass(recipe, Keep::trace);
+  const Simulation& run = pass.simulation();
+  std::vector<std::uint32_t> hits(recipe.board->faults.size());
+  while (pass.step() && run.now() <= late.to) {
+    if (log.due == kNever && run.state().submissions[index(late.job)].state != SubmissionState::not_due)
+      log.due = run.now();
+    for (const Entry& entry : pass.entries()) {
+      if (entry.job == late.job) log.entries.push_back({entry, pass.id_of(entry)});
+      if (blamed.empty() || !is_fault_event(entry.what) || entry.at == late.to) continue;
+      for (const std::size_t fault : blamed) {
+        if (run.hits_of(fault) == hits[fault]) continue;
+        hits[fault] = run.hits_of(fault);
+        if (log.hits[fault].job != late.job) log.hits[fault] = {entry, pass.id_of(entry)};
+      }
+    }
+  }
+  return log;
+}
+
+// Reads the events of one message. It follows the broker until that sends the delivery of `end`, and then
+// follows that delivery.
+class MessageWalk {
+ public:
+  MessageWalk(PartId broker, const Entry& end)
+      : broker_(broker),
+        end_(end),
+        decisive_(end.part == broker && end.what != What::settled ? 0 : end.delivery) {}
+
+  void read(const NumberedEntry& entry) {
+    const bool is_of_broker = entry.part == broker_ && entry.what != What::delivery_lost;
+    if (is_of_broker ? out_ != 0 && out_ == decisive_ : entry.delivery != out_) return;
+    is_of_broker ? read_at_broker(entry) : read_at_consumer(entry);
+    if (is_any_event(entry.what, {What::lease_ended, What::send_failed, What::dead_lettered, What::redriven,
+                                  What::waiting_for_key, What::waiting_for_row, What::throttled, What::queued,
+                                  claim_events().busy}))
+      events_.push_back(entry.id);
+  }
+
+  // Appends the legs in reverse order.
+  void add_to(CriticalPath& path) const {
+    path.legs.insert(path.legs.end(), legs_.rbegin(), legs_.rend());
+    path.events.insert(path.events.end(), events_.begin(), events_.end());
+    if (sent_ != kNoEntry) path.events.push_back(sent_);
+  }
+
+ private:
+  using In = PathLeg::In;
+
+  // Replaces any legs since that time: if a timer ran out, nothing that happened meanwhile mattered.
+  void begin_leg(Time from, In in, TimeUse use = {}) {
+    while (!legs_.empty() && legs_.back().from >= from) legs_.pop_back();
+    legs_.push_back({from, in, use, end_.message, out_});
+  }
+
+  void read_at_broker(const NumberedEntry& entry) {
+    const What what = entry.what;
+    if (what == What::sent || what == What::renewed) timer_start_ = entry.at;
+    if (what == What::sent) {
+      out_ = entry.delivery;
+      sent_ = entry.id;
+      return begin_leg(entry.at, In::known_use, {Spent::network});
+    }
+    if (what == What::lease_ended && entry.detail == 0)
+      begin_leg(timer_start_, In::known_use, {Spent::lease, broker_});
+    if (what == What::send_failed) {
+      if (SendFailure{entry.detail} == SendFailure::timeout)
+        begin_leg(timer_start_, In::known_use, {Spent::response_timeout, broker_});
+      begin_leg(entry.at, In::unsettled);
+    } else if (what == What::dead_lettered) {
+      begin_leg(entry.at, In::known_use, {Spent::redrive, broker_});
+    } else if (is_any_event(
+                   what, {What::stored, What::returned, What::lease_ended, What::redriven, What::reopened})) {
+      begin_leg(entry.at, In::queue);
+    } else {
+      return;
+    }
+    out_ = 0;
+  }
+
+  void read_at_consumer(const Entry& entry) {
+    const What what = entry.what;
+    if (what == What::received) begin_leg(entry.at, In::buffer, {Spent::worker, entry.part});
+    if (what == What::attempt_started) begin_leg(entry.at, In::handler, {Spent::handler, entry.part});
+    if (what == What::queued && out_ == decisive_ && entry.part == end_.part) is_queued_ = true;
+    if (what == claim_events().busy) read_busy_claim(entry);
+    if (!is_any_event(what,
+                      {What::attempt_ended, What::attempt_stopped, What::discarded, What::delivery_lost}))
+      return;
+    // A request can outlive its handler, and still apply the effect.
+    out_ == decisive_&& end_.part != broker_
+        ? begin_leg(entry.at, In::known_use, {is_queued_ ? Spent::concurrency : Spent::dependency, end_.part})
+        : begin_leg(entry.at, In::unsettled);
+  }
+
+  // Between two deliveries that met the same claim, a faster retry would have met it too.
+  void read_busy_claim(const Entry& entry) {
+    const Entry before = std::exchange(last_busy_, entry);
+    if (before.delivery == 0 || before.delivery == entry.delivery || before.kept_by != entry.kept_by) return;
+    const PathLeg current = legs_.back();
+    begin_leg(before.at, In::known_use, {Spent::claim, entry.part});
+    begin_leg(entry.at, current.in, current.use);
+  }
+
+  PartId broker_;
+  const Entry& end_;
+  std::uint32_t decisive_;  // 0 if the broker itself ends the message
+  std::uint32_t out_ = 0;   // the delivery that the broker waits for
+  EntryId sent_ = kNoEntry;
+  Time timer_start_{};
+  Entry last_busy_;
+  bool is_queued_ = false;
+  std::vector<PathLeg> legs_;
+  std::vector<EntryId> events_;
+};
+
+// Walks back from the job's last event, one message at a time.
+class PathFinder {
+ public:
+  PathFinder(const Board& board, const LateJob& late, LateJobLog log)
+      : board_(board), late_(late), log_(std::move(log)) {
+    for (const NumberedEntry& entry : log_.entries) by_message_[entry.message].push_back(&entry);
+  }
+
+  CriticalPath find() && {
+    const NumberedEntry* end = last_event();
+    if (end == nullptr) return {};
+    path_.end = end->id;
+    while (end != nullptr) {
+      add_message(*end);
+      end = add_origin(*by_message_[end->message].front());
+    }
+    std::reverse(path_.legs.begin(), path_.legs.end());
+    for (const auto& [fault, hit] : log_.hits) {
+      if (hit.job == late_.job || fault == log_.hits.begin()->first) path_.events.push_back(hit.id);
+    }
+    path_.events.push_back(path_.end);
+    std::sort(path_.events.begin(), path_.events.end());
+    path_.events.erase(std::unique(path_.events.begin(), path_.events.end()), path_.events.end());
+    return std::move(path_);
+  }
+
+ private:
+  using In = PathLeg::In;
+
+  template <class Test>
+  [[nodiscard]] const NumberedEntry* last_that(Test test) const {
+    const auto found = std::find_if(log_.entries.rbegin(), log_.entries.rend(), test);
+    return found == log_.entries.rend() ? nullptr : &*found;
+  }
+
+  [[nodiscard]] const NumberedEntry* last_event() const {
+    const auto last = [this](bool (*is_wanted)(What)) {
+      return last_that([&](const Entry& each) {
+        return each.at == late_.to && each.message != kNoMessage && is_wanted(each.what);
+      });
+    };
+    if (late_.ends_at_broker) return last(removes_message);
+    const NumberedEntry* found = last([](What what) { return what == What::applied; });
+    if (found == nullptr)
+      found = last([](What what) { return is_write_event(what) || what == What::declined; });
+    return found != nullptr ? found : last(removes_message);
+  }
+
+  // Null if the cause is not an event of this job.
+  [[nodiscard]] const NumberedEntry* own_cause(const Entry& entry) const {
+    const auto found = std::lower_bound(log_.entries.begin(), log_.entries.end(), entry.cause,
+                                        [](const NumberedEntry& each, EntryId id) { return each.id < id; });
+    return found != log_.entries.end() && found->id == entry.cause ? &*found : nullptr;
+  }
+
+  void add_message(const NumberedEntry& end) {
+    const std::vector<const NumberedEntry*>& entries = by_message_[end.message];
+    MessageWalk walk(entries.front()->part, end);
+    for (const NumberedEntry* entry : entries) {
+      if (entry->id <= end.id) walk.read(*entry);
+    }
+    walk.add_to(path_);
+  }
+
+  // Adds the time before a message was stored. Returns the event of the earlier message that led to it.
+  const NumberedEntry* add_origin(const NumberedEntry& stored) {
+    const NumberedEntry* published = &stored;
+    while (published != nullptr && published->what != What::published) published = own_cause(*published);
+    if (published == nullptr) return add_arrival();
+    path_.legs.push_back({published->at, In::known_use, {Spent::network}});
+    path_.events.push_back(published->id);
+    const Role role = board_.parts[index(published->part)].role;
+    if (role == Role::publisher) return add_arrival();
+    const NumberedEntry* source = published;
+    while (source != nullptr && source->message == kNoMessage) source = own_cause(*source);
+    if (source == nullptr) {
+      source = last_that([&](const NumberedEntry& each) {
+        const bool fits = role == Role::relay       ? each.what == What::put_in_outbox
+                          : role == Role::scheduler ? each.what == What::stored
+                                                    : each.part == published->part;
+        return fits && each.id < published->id && each.message != kNoMessage;
+      });
+    }
+    if (role == Role::relay || role == Role::scheduler) {
+      path_.legs.push_back({(source != nullptr ? *source : log_.entries.front()).at,
+                            In::known_use,
+                            {role == Role::relay ? Spent::relay : Spent::scan, published->part}});
+    }
+    return source != nullptr ? source : add_arrival();
+  }
+
+  const NumberedEntry* add_arrival() {
+    const PartId producer{board_.users_of(late_.job).first_replica};
+    const Time due = std::clamp(log_.due, late_.from, std::max(late_.from, path_.legs.back().from));
+    path_.legs.push_back({due, In::producer, {Spent::republish, producer}});
+    path_.legs.push_back({late_.from, In::known_use, {Spent::arrival, producer}});
+    return nullptr;
+  }
+
+  const Board& board_;
+  const LateJob& late_;
+  LateJobLog log_;
+  std::map<MessageId, std::vector<const NumberedEntry*>> by_message_;
+  CriticalPath path_;  // its legs are in reverse order until the walk ends
+};
+
+}  // namespace
+
+std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind& measure) {
+  LateJob late{.ends_at_broker = measure.told_by == ToldBy::drained};
+  RunPass pass(recipe, late.ends_at_broker ? Keep::trace : Keep::tally);
+  while (pass.step()) {
+    for (const Entry& entry : pass.entries()) {
+      if (removes_message(entry.what)) late.job = entry.job;
+    }
+  }
+  const Tally& tally = pass.finish();
+  const Simulation& run = pass.simulation();
+  std::optional<std::int64_t> value = measure.value(tally, *recipe.board);
+  if (!value && measure.name == "completion_time" && tally.ending == Ending::drained && tally.applied > 0) {
+    value = (tally.last_applied_at - kStart).count();
+    late.unfinished = tally.jobs - tally.applied;
+  }
+  if (!value) return std::nullopt;
+  Duration span{*value};
+  if (measure.told_by == ToldBy::slowest) {
+    late.job = job_with_latency(run, tally, span);
+    if (late.job != kNoJob) late.from = run.state().jobs[index(late.job)].first_published;
+  } else if (measure.unit == Unit::rate) {
+    late.from = tally.first_published;
+    span = tally.last_applied_at - late.from;
+  }
+  late.to = late.from + span;
+  if (measure.told_by == ToldBy::last_applied) late.job = job_ending_at(run, late.to);
+  late.value = *value;
+  late.last_activity = std::max(late.to, tally.last_applied_at);
+  late.events = tally.counters.events;
+  return late.job == kNoJob ? std::nullopt : std::optional(late);
+}
+
+CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late,
+                              const std::vector<std::size_t>& blamed) {
+  return PathFinder(*recipe.board, late, log_of(recipe, late, blamed)).find();
+}
+
+}  // namespace ackboard

@@ -1,0 +1,47 @@
+// The job that decided a time measure, and the chain of its messages and deliveries that ended last.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "explain/time/replay.hpp"
+#include "explain/time/time_use.hpp"
+
+namespace ackboard {
+
+struct LateJob {
+  JobId job = kNoJob;
+  Time from{}, to{};            // the span that the measure counts
+  bool ends_at_broker = false;  // the span ends when its message is removed, and not with an effect
+  std::int64_t value = 0;       // of the measure
+  Time last_activity{};         // of all jobs
+  std::uint64_t events = 0;     // of the run
+  // Jobs that leave the completion time without a value. The last applied job then stands in for it.
+  std::uint64_t unfinished = 0;
+};
+
+// Returns nothing if no job ends the span.
+std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind& measure);
+
+struct PathLeg {
+  // In all places but the first, the state of the run tells what the time is spent on.
+  enum class In : std::uint8_t { known_use, queue, buffer, handler, unsettled, producer };
+  Time from{};  // a leg lasts until the next one
+  In in{};
+  TimeUse use{};
+  MessageId message = kNoMessage;
+  std::uint32_t delivery = 0;
+};
+
+struct CriticalPath {
+  std::vector<PathLeg> legs;    // in the order of time; empty if no event of the job ends its span
+  std::vector<EntryId> events;  // that a diagram may show
+  EntryId end = kNoEntry;
+};
+
+// The path's events include those of the board's faults with these indices.
+CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late,
+                              const std::vector<std::size_t>& blamed);
+
+}  // namespace ackboard
