@@ -168,7 +168,8 @@ ExitStatus Gate::finish() {
   add_interrupted_files();
   const ExitStatus without_baseline = report_.status;
   if (baseline_) {
-    compare_with(*baseline_, report_, arguments_.read.variants.empty());
+    compare_with(*baseline_, report_,
+                 arguments_.read.variants.empty() && arguments_.read.switches.is_empty());
     if (arguments_.fails_on_regression) report_.status = status_since_baseline(report_);
   }
   if (arguments_.is_text()) {

@@ -257,7 +257,11 @@ ExitStatus dispatch(const Arguments& arguments, Console& console) {
   app.set_version_flag("--version", kEngine, "Print the version and exit");
   app.set_help_flag("--help,-h", "Print this help and exit");
   std::vector<std::pair<CLI::App*, CommandAction>> actions;
+  // Declaring every option takes longer than a small run, and an argument must not be taken for a second
+  // command.
+  const bool is_named = !arguments.empty() && is_command(arguments.front());
   for (const Command* command : commands()) {
+    if (is_named && command->name != arguments.front()) continue;
     CLI::App* subcommand = app.add_subcommand(command->name, command->summary);
     actions.emplace_back(subcommand, command->declare(*subcommand));
   }

@@ -6,6 +6,7 @@
 
 #include "cli/commands/command.hpp"
 #include "cli/gate.hpp"
+#include "io/scenario/scenario_notes.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/run_text.hpp"
@@ -72,8 +73,12 @@ void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gat
   findings.status = status;
   if (arguments.is_text()) print_run(gate, arguments, file, result);
   gate.add(std::move(findings));
-  if (gate.is_in_lines()) return;
   console.out.flush();  // so that on a terminal both streams come in order
+  if (gate.is_in_lines()) {
+    console.error << notes_text(file.name, notes_on_uncalled_parts(file.scenario->notes),
+                                console.error_style);
+    return;
+  }
   if (!arguments.quiet)
     console.error << notes_text(file.name, run_notes(*file.scenario, result), console.error_style);
   // The player reads the file as it is.

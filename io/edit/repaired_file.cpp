@@ -112,6 +112,10 @@ std::string repaired_file(const std::string& text, const Variant& repaired, std:
   if (seed != scenario.seed) object_at(after, "seed") = value_from_text(std::to_string(seed));
   Node& patch = scenario.states_variants ? *after.find("variants")->find(repaired.name) : after;
   name_preset_calls(patch, before, filed.document);
+  Node stated = merge_patch(before, patch);
+  standardize_words(stated);
+  record_difference(patch, scenario.states_variants ? &before : nullptr, stated,
+                    with_times_at_preset_calls(stated));
   record_difference(patch, scenario.states_variants ? &before : nullptr, filed.document, wanted);
   if (filed.expect_miss && passes_run) set_member(patch, "expect", {});
   if (scenario.states_variants) change_in_place(before, after, repaired.name);

@@ -14,6 +14,8 @@
 namespace ackboard {
 namespace {
 
+constexpr std::string_view kHandlingTime = "handling_time";
+
 std::vector<std::string> callable_parts(const Node& document, std::string_view worker) {
   std::vector<std::string> parts;
   for (const Node& link : node_at(document, "links").items) {
@@ -43,20 +45,26 @@ bool is_called_on_giving_up(const Node& worker, const std::string& part) {
   });
 }
 
-// The parts to which a preset's work could go. A link that `on_giving_up` uses, as for a refund, is explained
-// already. A provider is preferred to a service.
+bool has_several_callers(const Node& document, const std::string& part) {
+  const SharedList<Node>& links = node_at(document, "links").items;
+  return std::count_if(links.begin(), links.end(),
+                       [&part](const Node& link) { return text_at(link, "to") == part; }) > 1;
+}
+
+// The parts to which a preset's work could go; a provider is preferred to a service. A link can be there only
+// for `on_giving_up`, to alert a service or to refund what another worker has charged.
 std::vector<std::string> preset_callees(const Node& document, std::string_view worker,
                                         const Handler& handler) {
   if (handler.preset.empty() || std::none_of(handler.steps.begin(), handler.steps.end(), is_local_write))
     return {};
   std::vector<std::string> parts = callable_parts(document, worker);
-  std::erase_if(parts, [&](const std::string& part) {
-    return !calls_any_linked_part(handler) &&
-           is_called_on_giving_up(node_at(node_at(document, "board"), worker), part);
-  });
   const auto is_service = [&](const std::string& part) {
     return !kind_of_part(document, part)->can_be_called;
   };
+  std::erase_if(parts, [&](const std::string& part) {
+    return !calls_any_linked_part(handler) && (is_service(part) || has_several_callers(document, part)) &&
+           is_called_on_giving_up(node_at(node_at(document, "board"), worker), part);
+  });
   if (!std::all_of(parts.begin(), parts.end(), is_service)) std::erase_if(parts, is_service);
   return parts;
 }
@@ -91,6 +99,15 @@ std::vector<std::string> callees_of_worker(const Node& document, const Member& w
       callable_parts(document, worker.name).empty())
     return {};
   return preset_callees(document, worker.name, stated_handler(document, worker.name).value_or(Handler{}));
+}
+
+// The part that a preset calls, if the worker states how long the preset's `effect` takes. Otherwise empty.
+std::string timed_callee(const Node& document, const Member& worker) {
+  if (worker.value.find(kHandlingTime) == nullptr) return {};
+  const std::vector<std::string> callees = callees_of_worker(document, worker);
+  if (callees.size() != 1 || calls_any_linked_part(stated_handler(document, worker.name).value_or(Handler{})))
+    return {};
+  return callees.front();
 }
 
 }  // namespace
@@ -150,7 +167,21 @@ Node faults_at_preset_calls(const Node& document, Node faults) {
   return faults;
 }
 
+Node with_times_at_preset_calls(const Node& document) {
+  Node moved = document;
+  for (const Member& worker : node_at(document, "board").members) {
+    const std::string callee = timed_callee(document, worker);
+    if (callee.empty() || has_several_callers(document, callee)) continue;
+    Node& board = object_at(moved, "board");
+    if (node_at(board, callee).find(kHandlingTime) != nullptr) continue;
+    set_member(object_at(board, callee), kHandlingTime, node_at(worker.value, kHandlingTime));
+    set_member(object_at(board, worker.name), kHandlingTime, {});
+  }
+  return moved;
+}
+
 void move_faults_to_preset_calls(Node& document) {
+  document = with_times_at_preset_calls(document);
   const Node& faults = node_at(document, "faults");
   const auto names_effect_step = [](const Node& fault) {
     return std::any_of(fault.members.begin(), fault.members.end(),
@@ -163,6 +194,10 @@ void move_faults_to_preset_calls(Node& document) {
 std::vector<std::string> doubts_about_presets(const Node& document) {
   std::vector<std::string> doubts;
   for (const Member& worker : node_at(document, "board").members) {
+    if (const std::string callee = timed_callee(document, worker); !callee.empty())
+      doubts.push_back("the preset of " + in_quotes(worker.name) + " calls " + in_quotes(callee) +
+                       R"(, so no step takes the worker's "handling_time"; state it only on )" +
+                       in_quotes(callee) + ", or list the handler's steps");
     std::vector<std::string> callees = callees_of_worker(document, worker);
     if (callees.size() < 2) continue;
     for (std::string& callee : callees) callee = in_quotes(callee);

@@ -31,10 +31,13 @@ const Member* step_of_fault(const Node& document, const Node& fault, std::string
 
 // Returns the list of faults with `call` wherever one names the `effect` of a preset that calls.
 Node faults_at_preset_calls(const Node& document, Node faults);
-// Applies faults_at_preset_calls() to the document, so that its faults survive an edit of the preset's steps.
+// Moves the `handling_time` of a worker whose preset calls to the called part, unless that part has its own
+// time or another caller.
+Node with_times_at_preset_calls(const Node& document);
+// Applies both, so that what the document says about a preset's `effect` survives an edit of the steps.
 void move_faults_to_preset_calls(Node& document);
 
-// One reason for an inconclusive result for each preset that calls nothing, because it has several choices.
+// Why a pass would be inconclusive: a preset has several parts to call, or its time could not be moved.
 std::vector<std::string> doubts_about_presets(const Node& document);
 
 }  // namespace ackboard

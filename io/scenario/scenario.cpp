@@ -178,6 +178,14 @@ class ScenarioReader {
     return chosen.empty() || std::find(chosen.begin(), chosen.end(), patch.name) != chosen.end();
   }
 
+  // A base board need not be complete if its variants are.
+  void add_problems_of_base(std::vector<Problem> problems) {
+    for (Problem& problem : problems)
+      problem.message =
+          with_remark(std::move(problem.message), "in the base board; --variant switches a variant instead");
+    problems_.add(std::move(problems));
+  }
+
   std::vector<Variant> with_switches(std::vector<Variant> chosen) {
     if (options_.switches.is_empty()) return chosen;
     std::vector<Variant> all;
@@ -216,12 +224,18 @@ class ScenarioReader {
       std::optional<Variant> variant = read_variant(patch, Spot{document, {}, problems}, &lists_);
       origins.settle(problems, patch.changes, settings);
       name_settings(problems, options_.set);
+      const bool are_others_valid = wrong == 0;
       wrong += problems.size();
-      problems_.add_of_variant(patch.name, std::move(problems));
+      if (!switches_base_board() || !states_variants() || !is_chosen(patch, patches)) {
+        problems_.add_of_variant(patch.name, std::move(problems));
+      } else if (are_others_valid) {
+        add_problems_of_base(std::move(problems));
+      }
       if (!variant) continue;
       variant->document = std::move(document);
       if (!settings.empty() && states_variants()) {
         std::vector<Problem> none;
+        variant->label_in_file = variant->label;
         variant->label =
             label_after_settings(*variant, changed(base, patch.changes, {}, none), patch.changes);
       }

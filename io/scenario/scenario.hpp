@@ -24,7 +24,7 @@ namespace ackboard {
 struct Spot;
 
 inline constexpr std::string_view kLevelMember = "level";
-// How the summary of a scenario from `ackboard import` begins.
+// How the first comment of a scenario from `ackboard import` begins.
 inline constexpr const char* kSignOfImport = "Imported from ";
 
 // What a variant says of itself.
@@ -34,6 +34,7 @@ struct VariantHead {
   bool expect_miss = false;  // it is there to fail: "expect": "miss"
   std::vector<const MeasureKind*>
       expected_misses{};           // of {"miss": ["duplicates"]}: these at least; empty: any
+  std::string label_in_file{};     // set if --set may have changed `label`; test names keep this one
   std::string switch_arguments{};  // " --id-check on" selects it again; empty for a variant of the file
   bool is_for_comparison = false;  // it has a `both` switch off, so its result does not decide the status
 

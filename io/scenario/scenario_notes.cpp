@@ -17,6 +17,9 @@
 namespace ackboard {
 namespace {
 
+constexpr const char* kNeverCalled =
+    R"(is never called, so the result says nothing about it; add a "call" step to the handler)";
+
 // What a variant sets and --set sets anew: --set is stronger, and a variant may lose by it what it is there
 // for.
 
@@ -235,17 +238,16 @@ void NoteCollector::add(const Variant& variant) {
 // No goal counts a call that is missing from the handler, so another variant that makes it is no excuse.
 void NoteCollector::add_called_part(const Variant& variant, const Part& part, const Member& stated) {
   const Board& board = variant.board;
-  const bool is_called = std::any_of(part.links.begin(), part.links.end(), [&board](LinkId link) {
-    const std::vector<BoardStep>& steps = board.parts[index(board.links[index(link)].client)].steps;
+  const bool is_called = std::any_of(part.links.begin(), part.links.end(), [&](LinkId link) {
+    const Part& worker = board.parts[index(board.links[index(link)].client)];
+    // A refund in `on_giving_up` does not stand for the charge.
+    const std::span<const BoardStep> steps =
+        part.kind->can_be_called ? worker.handler() : std::span(worker.steps);
     return std::any_of(steps.begin(), steps.end(), [link](const BoardStep& step) {
       return step.link == link && asks_service(step.role);
     });
   });
-  const std::string
-      path = "board." + stated.name,
-      why = is_called
-                ? ""
-                : R"(is never called, so the result says nothing about it; add a "call" step to the handler)";
+  const std::string path = "board." + stated.name, why = is_called ? "" : kNeverCalled;
   add_value(stated.value, path, why);
   if (!is_called)
     notes_.push_back({stated.value.place, path, why + " (in variant " + in_quotes(variant.name) + ")", {}});
@@ -342,6 +344,11 @@ std::vector<Problem> NoteCollector::take() {
   std::stable_sort(notes_.begin(), notes_.end(),
                    [](const Problem& left, const Problem& right) { return left.place < right.place; });
   return std::move(notes_);
+}
+
+std::vector<Problem> notes_on_uncalled_parts(std::vector<Problem> notes) {
+  std::erase_if(notes, [](const Problem& note) { return !note.message.starts_with(kNeverCalled); });
+  return notes;
 }
 
 std::vector<Problem> notes_for_search(const Scenario& scenario) {

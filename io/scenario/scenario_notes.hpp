@@ -46,6 +46,9 @@ class NoteCollector {
   std::vector<Problem> notes_;
 };
 
+// The notes on providers and services that no step calls. They limit what a pass means.
+std::vector<Problem> notes_on_uncalled_parts(std::vector<Problem> notes);
+
 // The notes that stay true when a search replaces the file's faults with its own.
 std::vector<Problem> notes_for_search(const Scenario& scenario);
 

@@ -101,6 +101,18 @@ HandlerStep take_step(std::vector<HandlerStep>& steps, std::string_view name) {
   return step;
 }
 
+// The record joins the first transaction, whose commit stays where it is. That transaction begins before the
+// calls that lead up to it, so that a duplicate skips them too.
+std::vector<HandlerStep> with_record_in_transaction(std::vector<HandlerStep> steps) {
+  take_step(steps, "check");  // it would find the key that its own transaction has just recorded
+  const auto begin = std::find_if(steps.begin(), steps.end(), with_role(StepRole::opens));
+  auto first = begin;
+  while (first != steps.begin() && asks_service((first - 1)->kind->role)) --first;
+  std::rotate(first, begin, begin + 1);
+  steps.insert(first + 1, {find_step_kind("record"), std::nullopt});
+  return steps;
+}
+
 }  // namespace
 
 std::string_view other_deduplication(const WorkerSteps& worker) {
@@ -120,25 +132,22 @@ SwitchState id_check_state(const WorkerSteps& worker) {
 }
 
 std::vector<HandlerStep> with_id_check(const WorkerSteps& worker) {
-  std::vector<HandlerStep> steps = worker.steps, opening;
-  HandlerStep closing = take_step(steps, "record");
+  std::vector<HandlerStep> steps = worker.steps;
+  if (std::any_of(steps.begin(), steps.end(), with_role(StepRole::opens)))
+    return with_record_in_transaction(steps);
   const std::string cache = linked_store(worker, &PartKind::keeps_records);
-  if (cache.empty() || !linked_store(worker, &PartKind::is_transactional).empty()) {
-    opening = {take_step(steps, "begin"), closing};
-    closing = take_step(steps, "commit");
-    take_step(steps, "check");  // it would find the key that its own transaction has just recorded
-  } else {                      // a cache has no transactions
-    opening = {take_step(steps, "check")};
-    opening.front().to = closing.to = cache;
-    closing.key = opening.front().key;
-    closing.is_shared = opening.front().is_shared;
-  }
+  const bool has_transactions = cache.empty() || !linked_store(worker, &PartKind::is_transactional).empty();
+  HandlerStep opening = take_step(steps, has_transactions ? "begin" : "check");
+  HandlerStep closing = take_step(steps, has_transactions ? "commit" : "record");
+  if (!has_transactions) opening.to = closing.to = cache;
+  closing.key = opening.key;
+  closing.is_shared = opening.is_shared;
   const auto is_work = [](const HandlerStep& step) {
     return step.kind->role != StepRole::acknowledges && step.kind->role != StepRole::custom;
   };
   steps.insert(std::find_if(steps.rbegin(), steps.rend(), is_work).base(), closing);
-  steps.insert(std::find_if(steps.begin(), steps.end(), is_work), opening.begin(), opening.end());
-  return steps;
+  steps.insert(std::find_if(steps.begin(), steps.end(), is_work), opening);
+  return has_transactions ? with_record_in_transaction(steps) : steps;
 }
 
 std::vector<HandlerStep> without_id_check(const WorkerSteps& worker) {

@@ -79,6 +79,7 @@ SwitchedVariants switched_variants(const Variant& original, bool is_named, const
   SwitchedVariants result{{original}, {}, {}};
   Variant& start = result.variants.front();
   start.name = start.label = is_named ? original.name : "";  // the file's label may name the other position
+  start.label_in_file.clear();
   start.switch_arguments = is_named ? variant_words(original.name) : "";
   for (const Switch which : kSwitches) {
     const SwitchChoice choice = request.choices.at(static_cast<std::size_t>(which));
@@ -89,9 +90,12 @@ SwitchedVariants switched_variants(const Variant& original, bool is_named, const
   for (Variant& variant : result.variants) {
     const bool is_changed = !is_same_value(variant.document, original.document);
     if (is_changed) read_switched_board(variant, result.problems);
-    if (is_changed || variant.is_for_comparison) forget_expectations(variant);
+    if (is_changed || result.variants.size() > 1) forget_expectations(variant);
   }
-  if (request.keeps_original) result.variants.insert(result.variants.begin(), original);
+  if (request.keeps_original) {
+    Variant& kept = *result.variants.insert(result.variants.begin(), original);
+    kept.name = kept.label = is_named ? original.name : "as-written";
+  }
   return result;
 }
 

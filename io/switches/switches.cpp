@@ -94,6 +94,10 @@ Node reverted(Node now, const Node& before, const Node& after) {
     if (!is_same_value(old, member.value))
       set_member(now, member.name, reverted(node_at(now, member.name), old, member.value));
   }
+  for (const Member& member : before.members) {
+    if (after.find(member.name) == nullptr && now.find(member.name) == nullptr)
+      set_member(now, member.name, member.value);
+  }
   for (std::size_t at = 0; at < std::min({now.items.size(), before.items.size(), after.items.size()}); ++at) {
     if (is_same_value(now.items[at], after.items[at])) now.items.own()[at] = before.items[at];
   }

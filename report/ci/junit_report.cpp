@@ -88,7 +88,8 @@ std::string junit_report(const Findings& report) {
   std::string suites;
   for (const FileFindings& file : report.files) {
     for (const Subject& variant : file.subjects) {
-      const std::string& title = variant.title;
+      const bool is_relabeled = variant.variant != nullptr && !variant.variant->label_in_file.empty();
+      const std::string& title = is_relabeled ? variant.variant->label_in_file : variant.title;
       // Of two cases with one name some readers show the first alone.
       const auto namesakes =
           std::count_if(report.files.begin(), report.files.end(),

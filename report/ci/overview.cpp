@@ -33,22 +33,31 @@ Ink overview_ink(const VariantHead& variant, Verdict verdict) {
                                                                                              : Ink::red;
 }
 
+// Without a goal on the measure itself, this returns one on a single effect, and a violated one if there is
+// any.
 const GoalResult* judged_goal(const std::vector<GoalResult>& goals, const MeasureKind& measure) {
+  const GoalResult* of_effect = nullptr;
   for (const GoalResult& result : goals) {
-    if (result.goal.measure == &measure && !(result.goal.is_implied && result.goal.is_any())) return &result;
+    const MeasureKind& own = *result.goal.measure;
+    if (result.goal.is_implied && result.goal.is_any()) continue;
+    if (&own == &measure) return &result;
+    if (!own.effect.empty() && own.name.starts_with(measure.name) && (of_effect == nullptr || of_effect->met))
+      of_effect = &result;
   }
-  return nullptr;
+  return of_effect;
 }
 
-ComparisonCell cell_of_goal(const GoalResult& result, Ink of_failure) {
-  return {measure_text(result.goal, result.value), result.met ? "pass" : "fail", goal_phrase(result.goal),
+ComparisonCell cell_of_goal(const GoalResult& result, const MeasureKind& measure, Ink of_failure) {
+  return {measure_text(result.goal, result.value), result.met ? "pass" : "fail",
+          result.goal.measure == &measure ? goal_phrase(result.goal) : "per effect",
           result.met ? Ink::green : of_failure};
 }
 
 ComparisonCell cell_of_search(const Subject& variant, const MeasureKind& measure) {
   const GoalResult* result = judged_goal(variant.goals, measure);
   ComparisonCell cell{"-", {}, {}};
-  if (result != nullptr) cell = cell_of_goal(*result, overview_ink(*variant.variant, variant.verdict));
+  if (result != nullptr)
+    cell = cell_of_goal(*result, measure, overview_ink(*variant.variant, variant.verdict));
   if (result != nullptr && result->met) {
     // A search may end at its first counterexample, so only a pass shows that the other goals are met.
     cell.value = variant.verdict == Verdict::meets ? "met" : "-";
@@ -66,9 +75,11 @@ OverviewRow overview_row(const FileFindings& file, const VariantHead& variant, V
                          const std::vector<GoalResult>& goals) {
   std::vector<std::string> others;
   for (const GoalResult& result : goals) {
-    if (result.met ||
-        std::count(overview_measures().begin(), overview_measures().end(), result.goal.measure) > 0)
-      continue;
+    if (result.met) continue;
+    if (std::count(overview_measures().begin(), overview_measures().end(), result.goal.measure) > 0) {
+      others.clear();
+      break;
+    }
     others.push_back(judged_goal_text(result));
   }
   return {&file, variant.name,        overview_verdict(verdict), overview_ink(variant, verdict),
@@ -79,10 +90,10 @@ OverviewRow row_of_run(const FileFindings& file, const VariantResult& variant) {
   OverviewRow row = overview_row(file, variant, verdict_of(variant), variant.report.goals);
   for (const MeasureKind* measure : overview_measures()) {
     const GoalResult* result = judged_goal(variant.report.goals, *measure);
-    row.cells.push_back(
-        result != nullptr
-            ? cell_of_goal(*result, row.ink)
-            : ComparisonCell{measure_text(*measure, value_of(variant.report, measure->name)), {}, {}});
+    ComparisonCell& cell = row.cells.emplace_back();
+    if (result != nullptr) cell = cell_of_goal(*result, *measure, row.ink);
+    if (result == nullptr || (result->goal.measure != measure && result->met))
+      cell.value = measure_text(*measure, value_of(variant.report, measure->name));
   }
   return row;
 }

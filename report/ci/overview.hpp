@@ -19,7 +19,7 @@ struct OverviewRow {
   std::string verdict;
   Ink ink = Ink::plain;                 // red if the row keeps its file from passing
   std::vector<ComparisonCell> cells{};  // one for each of overview_measures(), with its own goal
-  std::string other_violations{};       // the violated goals that have no cell
+  std::string other_violations{};       // the violated goals, if no cell shows one
 };
 
 // After a search, a cell has the value in its counterexample, or says that the goal was met.

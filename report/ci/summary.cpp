@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "io/scenario/scenario_notes.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
@@ -169,6 +170,8 @@ std::vector<std::string> report_limits(const Findings& report) {
   std::vector<std::string> skipped;
   for (const FileFindings& file : report.files) {
     if (file.is_skipped) skipped.push_back(file.name);
+    for (const Problem& note : notes_on_uncalled_parts(file.notes))
+      limits.push_back("In " + file.name + ", " + note.path + " " + note.message + ".");
     for (const Subject& variant : file.subjects) {
       if (variant.run != nullptr && !variant.run->simplification.empty())
         simplifications.insert(variant.run->simplification);

@@ -76,7 +76,7 @@ TEST_CASE("a command line that asks for nothing gets the help, as an error") {
   const Answer answer = ackboard_says({});
   CHECK(answer.status == 2);
   CHECK(answer.out.empty());
-  CHECK(contains(answer.error, "Exit status:"));
+  CHECK(contains(answer.error, "Subcommands:"));
 }
 
 TEST_CASE("who asks for JSON gets JSON, even for bad usage") {

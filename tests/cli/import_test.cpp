@@ -91,6 +91,15 @@ Answer check(const std::string& scenario, const std::string& infrastructure, con
 
 }  // namespace
 
+TEST_CASE("a repair of an imported scenario reminds of its template") {
+  const Imported imported(sam(""));
+  const std::string comment = imported.files.substr(0, imported.files.find("\n{") + 1);
+  const Answer answer = ackboard_says(
+      {"fix", "-", "--variant=every-delivery", "--faults=1", "--out", imported.folder.file("fixed.json")},
+      comment + file_text(mini_board()));
+  CHECK_THAT(answer.out, Contains("change its template too"));
+}
+
 TEST_CASE("an import lists Managed Instances and durable functions as not modeled") {
   CHECK_THAT(Imported(sam("", "CapacityProviderConfig: {Arn: p}")).files, Contains("CapacityProviderConfig"));
   CHECK_THAT(Imported(sam("", "DurableConfig: {ExecutionTimeout: 900}")).files, Contains("DurableConfig"));

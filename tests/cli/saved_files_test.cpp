@@ -140,7 +140,7 @@ TEST_CASE("the same mistake in an output file has the same status in every comma
                                                        {"search", "--out="},
                                                        {"fix", "--out="},
                                                        {"page", "--single="}};
-  for (const auto& [file, status] : {std::pair{"notes", 2}, {".", 2}, {"missing/out.json", 4}}) {
+  for (const auto& [file, status] : {std::pair{"notes", 2}, {".", 2}, {"notes/out.json", 4}}) {
     for (std::vector<std::string> command : commands) {
       command.back() += folder.file(file);
       command.insert(command.begin() + 1, mini_board());

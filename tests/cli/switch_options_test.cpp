@@ -76,7 +76,7 @@ TEST_CASE("a switch that does not apply is an error with its reason", "[switches
 
 TEST_CASE("compare and a divided search take the switches", "[switches]") {
   CHECK(says(ackboard_says({"compare", mini_board(), "--id-check=both"}).out, "Only in id-check-off: Job 4"));
-  CHECK(says(ackboard_says({"compare", mini_board(), "--id-check=on"}).out, "Only in default: Job 4"));
+  CHECK(says(ackboard_says({"compare", mini_board(), "--id-check=on"}).out, "Only in as-written: Job 4"));
   const TemporaryFolder folder;
   std::ofstream(folder.file("shard"))
       << ackboard_says({"search", mini_board(), "--id-check=off", "--faults=1", "--shard=1/1"}).out;
@@ -90,6 +90,9 @@ TEST_CASE("a label says when --set has changed what it describes", "[switches]")
   CHECK(label("board.payments.handler=id_check", 0) == "ID check on (changed)");
   CHECK(label("board.payments.handler=id_check", 1) == "ID check on");
   CHECK(label("board.payments.prefetch=1", 0) == "ID check off");
+  CHECK(contains(
+      ackboard_says({"run", mini_board(), "--set=board.payments.handler=id_check", "--report=junit=-"}).out,
+      "classname=\"mini-board: ID check off\""));
 }
 
 TEST_CASE("a fault at a preset's effect hits its call, also after a switch or a repair", "[switches]") {
@@ -98,14 +101,43 @@ TEST_CASE("a fault at a preset's effect hits its call, also after a switch or a 
   std::string text = file_text(bank_board());
   std::ofstream(file) << text.replace(text.find(old), old.size(), R"("after": "effect")");
   CHECK(values_of(file_result({"run", file}), "duplicates") == std::vector{1});
-  CHECK(values_of(file_result({"run", file, "--idempotency-key=on"}), "provider_calls") == std::vector{3});
+  CHECK(file_result({"run", file, "--idempotency-key=on"})["variants"][0]["faults"][0]["hits"] == 1);
   REQUIRE(ackboard_says({"fix", file, "--faults=1", "--out", folder.file("fixed.json")}).status == 0);
   CHECK(ackboard_says({"run", folder.file("fixed.json")}).status == 0);
+}
+
+TEST_CASE("a worker's handling time goes to its preset's call, or makes a pass inconclusive", "[switches]") {
+  const TemporaryFolder folder;
+  const std::string file = folder.file("bank.json"), fixed = folder.file("fixed.json");
+  std::string text = file_text(bank_board());
+  std::ofstream(file) << text.insert(text.find("\"handler\""), R"("handling_time": "3 s", )");
+  const std::string deadline = "--set=goals.completion_time=< 5 s", key = "--idempotency-key=on";
+  CHECK(file_result({"run", bank_board(), key, deadline})["status"] == 0);
+  CHECK(file_result({"run", file, key, deadline})["status"] == 1);
+  CHECK(file_result({"run", file, key, "--set=board.bank.handling_time=1 ms"})["status"] == 3);
+  REQUIRE(ackboard_says({"fix", file, "--faults=1", "--out", fixed}).status == 0);
+  CHECK(file_result({"run", fixed, deadline})["status"] == 1);
+}
+
+TEST_CASE("switches excuse no failure, and remove no variant of a baseline", "[switches]") {
+  CHECK(file_result({"run", bank_board(), R"(--set=variants={"bad": {"expect": "fail"}})", "--variant=bad",
+                     "--id-check=both"})["status"] == 1);
+  const TemporaryFolder folder;
+  const std::string baseline = folder.file("main.json");
+  ackboard_says({"run", mini_board(), "--report", "json=" + baseline});
+  CHECK(
+      ackboard_says({"run", mini_board(), "--id-check=both", "--baseline", baseline, "--fail-on=regression"})
+          .status == 0);
 }
 
 TEST_CASE("check and run note a provider that no step calls", "[switches]") {
   std::string text = file_text(bank_board());
   text.replace(text.find("\"id_check\""), 10, R"(["begin", "record", "effect", "commit", "ack"])");
+  const TemporaryFolder folder;
+  std::ofstream(folder.file("a.json")) << text;
+  const Answer of_folder = ackboard_says({"run", folder.path().string(), "--report", "markdown=-"});
+  CHECK(says(of_folder.out, "is never called"));
+  CHECK(says(of_folder.error, "is never called"));
   for (const char* command : {"check", "run"}) {
     CHECK(says(ackboard_says({command, "-"}, text).error, "is never called"));
     CHECK_FALSE(says(ackboard_says({command, bank_board()}).error, "is never called"));

@@ -54,7 +54,10 @@ TEST_CASE("a preset calls the provider or service that no other step explains", 
   CHECK(steps_of(shop(R"("ack_first")", {"service"})) == "ack call");
   CHECK(steps_of(shop(R"("ack_first")", {"service", "payment_provider"})) == "ack call>payment_provider");
   CHECK(steps_of(shop(R"(["effect", "ack"])")) == "effect ack");
-  CHECK(steps_of(shop(R"("ack_first", "on_giving_up": [{"step": "call", "undoes": "charge"}])")) ==
+  const std::string compensating = R"("ack_first", "on_giving_up": ["call"])";
+  CHECK(steps_of(shop(compensating)) == "ack call");
+  CHECK(steps_of(shop(compensating, {"service"})) == "ack effect");
+  CHECK(steps_of(with(shop(compensating), "links.0", R"({"from": "other", "to": "payment_provider"})")) ==
         "ack effect");
   const Node two =
       with(shop(R"("ack_first")", {"service", "payment_provider"}), "board.service.kind", "payment_provider");
@@ -71,6 +74,8 @@ TEST_CASE("the ID check goes around the work, and leaves a transaction that the 
   CHECK(after(shop(R"(["call", "ack", "effect"])"), true) == "begin record call ack effect commit");
   CHECK(after(shop(R"(["effect", "ack"])", {"cache"}), true) == "check>cache effect record>cache ack");
   CHECK(after(shop(R"("check_then_act")"), true) == "check call record ack");
+  CHECK(after(shop(R"(["call", "begin", "effect", "commit", "ack", "call"])"), true) ==
+        "begin record call effect commit ack call");
   CHECK(after(shop(R"("provider_key")"), false) == "call ack");
   CHECK(after(shop(R"("outbox")", {"database"}), false) == "begin effect publish commit ack");
 }

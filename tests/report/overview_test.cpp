@@ -42,6 +42,13 @@ TEST_CASE("a row names a violated goal that has no column", "[overview]") {
       "12 USD/mo on Deliveries 13 (goal: exactly 10)"));
 }
 
+TEST_CASE("a column shows the goals on single effects", "[overview]") {
+  const std::string out =
+      ackboard_says({"run", mini_board(), mini_board(), R"(--set=goals={"duplicates of charge": 0})"}).out;
+  CHECK(says(out, "goal: per effect"));
+  CHECK(says(out, "1 fail 1.66 s"));
+}
+
 TEST_CASE("the page of a folder links to each failure, and its folder is created", "[overview]") {
   const MixedFolder folder;
   for (const std::string command : {"run", "search"}) {

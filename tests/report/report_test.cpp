@@ -153,7 +153,7 @@ TEST_CASE("a report replaces only a report, and one that cannot be written leave
   const std::string before = file_text(report);
   CHECK(ackboard_says({"run", board, "--seed", "2", "--report", "json=" + report}).status == 0);
   CHECK(file_text(report) != before);
-  CHECK(ackboard_says({"run", board, "--report", "json=" + folder.file("none/report.json")}).status == 4);
+  CHECK(ackboard_says({"run", board, "--report", "json=" + report + "/below/a-file.json"}).status == 4);
   // No room for all of it: the shell allows the program files of 1,024 bytes.
   const std::string now = file_text(report);
   const Answer full =
@@ -204,7 +204,7 @@ TEST_CASE("the page of a report is that of the first file which is not as it sho
   CHECK(contains(page_of({mini_board()}), "<h1>1 card was charged twice after"));
   CHECK(contains(page_of({mini_board()}), "<h2>PASS: 1 variant passes, 1 fails as expected</h2>"));
   // What could not be run is not passed over for what went well.
-  CHECK(contains(page_of({mini_board(), broken}), "broken.json could not be run</h1>"));
+  CHECK(contains(page_of({mini_board(), broken}), "broken.json could not be run</h3>"));
 }
 
 TEST_CASE("a report that goes to standard output stands there alone") {

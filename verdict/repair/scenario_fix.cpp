@@ -118,7 +118,7 @@ ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings,
                          const Context& context) {
   const Scenario& scenario = file.scenario.value();
   ScenarioFix fix{file.file, scenario.name, search_options_of(scenario.seed, settings, context)};
-  fix.is_imported = scenario.summary.starts_with(kSignOfImport);
+  fix.is_imported = file.text.find(std::string("// ") + kSignOfImport) != std::string::npos;
   std::atomic<std::uint64_t> schedules{0};
   const ScreenOptions options = screen_options(scenario.seed, settings, context, schedules);
   const auto passes = [](const VariantFix& each) { return each.report.outcome == RepairOutcome::passes; };
