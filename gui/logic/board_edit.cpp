@@ -213,7 +213,7 @@ Node with_part_steps(Node scenario, const std::string& part, std::string_view li
     written.items = handler_steps(steps);
     steps = written.items.empty() ? Node{} : std::move(written);
   } else if (steps.kind == Node::Kind::array) {
-    move_faults_to_preset_calls(scenario);
+    move_settings_to_preset_calls(scenario);
     std::vector<Problem> problems;
     const std::optional<Handler> read = read_handler(Spot{steps, {}, problems});
     Node preset = read && problems.empty() ? written_handler(scenario, part, read->steps) : Node{};
@@ -225,7 +225,7 @@ Node with_part_steps(Node scenario, const std::string& part, std::string_view li
 Node with_link(Node scenario, const std::string& from, const std::string& to) {
   // The new link could change what a preset means.
   const Node before = handler_in(scenario, from);
-  move_faults_to_preset_calls(scenario);
+  move_settings_to_preset_calls(scenario);
   Node link = empty_node(Node::Kind::object);
   set_member(link, "from", string_node(from));
   set_member(link, "to", string_node(to));

@@ -180,7 +180,7 @@ Node with_times_at_preset_calls(const Node& document) {
   return moved;
 }
 
-void move_faults_to_preset_calls(Node& document) {
+void move_settings_to_preset_calls(Node& document) {
   document = with_times_at_preset_calls(document);
   const Node& faults = node_at(document, "faults");
   const auto names_effect_step = [](const Node& fault) {

@@ -35,7 +35,7 @@ Node faults_at_preset_calls(const Node& document, Node faults);
 // time or another caller.
 Node with_times_at_preset_calls(const Node& document);
 // Applies both, so that what the document says about a preset's `effect` survives an edit of the steps.
-void move_faults_to_preset_calls(Node& document);
+void move_settings_to_preset_calls(Node& document);
 
 // Why a pass would be inconclusive: a preset has several parts to call, or its time could not be moved.
 std::vector<std::string> doubts_about_presets(const Node& document);

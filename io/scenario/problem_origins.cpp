@@ -305,7 +305,7 @@ Node changed(const Node& base, const Node& patch, std::span<const Setting> setti
   }
   add_more_faults(document);
   if (!settings.empty()) standardize_words(document);
-  move_faults_to_preset_calls(document);
+  move_settings_to_preset_calls(document);
   return document;
 }
 

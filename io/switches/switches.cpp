@@ -153,7 +153,7 @@ std::string position_words(Switch which, SwitchState state) {
 
 Node switched(Node document, Switch which, bool on, std::string_view worker) {
   if (!must_move(switch_state(document, which, worker), on)) return document;
-  move_faults_to_preset_calls(document);
+  move_settings_to_preset_calls(document);
   Node result = document;
   for (const WorkerSteps& each : switched_workers(document, worker)) {
     if (!must_move(state_of_worker(each, which), on)) continue;
