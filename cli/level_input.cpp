@@ -1,5 +1,7 @@
 #include "cli/level_input.hpp"
 
+#include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <ostream>
 #include <sstream>
@@ -60,29 +62,46 @@ ReadAnswerInput read_answer_file(const std::string& file, const std::string& lev
   return answer;
 }
 
+// Removes each code from the line, with the link that it is part of.
+std::vector<std::string> take_codes(std::string& line) {
+  constexpr std::string_view kAroundLink = " \t\r,;|`\"<>()";
+  const auto is_in_code = [](unsigned char each) {
+    return std::isalnum(each) != 0 || each == '_' || each == '-';
+  };
+  std::vector<std::string> codes;
+  for (std::size_t start = line.find(kCodeStart); start != std::string::npos; start = line.find(kCodeStart)) {
+    const auto first = line.begin() + static_cast<std::ptrdiff_t>(start);
+    codes.emplace_back(first, std::find_if_not(first, line.end(), is_in_code));
+    const std::size_t link = line.find("http", line.find_last_of(kAroundLink, start) + 1);
+    link < start ? line.erase(link, line.find_first_of(kAroundLink, start) - link)
+                 : line.erase(start, codes.back().size());
+  }
+  return codes;
+}
+
+// Such as "name,code".
+bool is_header_of_list(std::string_view line) {
+  const auto has = [line](std::string_view word) { return line.find(word) != std::string_view::npos; };
+  return line.find_first_of(",;|\t") != std::string_view::npos &&
+         (has("code") || has("Code") || has("link") || has("Link"));
+}
+
 }  // namespace
 
 std::vector<NamedAnswer> read_code_list(const std::string& text, const std::string& level) {
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-  const std::string separators = " \t\r,;\"";
+  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF", kAroundName = " \t\r,;:.|`\"<>()-";
   std::vector<NamedAnswer> answers;
   std::istringstream lines(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
   std::size_t number = 1;
   for (std::string line; std::getline(lines, line); ++number) {
-    line.erase(0, line.find_first_not_of(separators));
-    if (line.empty() || line.front() == '#') continue;
-    std::size_t start = line.find(kCodeStart);
-    const bool has_code = start != std::string::npos;
-    std::string name = has_code ? line.substr(0, line.find_last_of(separators, start) + 1) : "";
-    name.erase(name.find_last_not_of(separators + ':') + 1);
-    if (name.empty()) name = "line " + std::to_string(number);
-    if (!has_code)
-      answers.push_back({name, {.error = argument_error("there is no code in " + in_quotes(trimmed(line)))}});
-    while (start != std::string::npos) {
-      const std::size_t end = line.find_first_of(separators + "&.>)", start);
-      answers.push_back({name, read_answer_code(line.substr(start, end - start), level)});
-      start = line.find(kCodeStart, end);
-    }
+    if (trimmed(line).starts_with('#')) continue;
+    const std::vector<std::string> codes = take_codes(line);
+    line.erase(line.find_last_not_of(kAroundName) + 1).erase(0, line.find_first_not_of(kAroundName));
+    const std::string place = "line " + std::to_string(number);
+    for (const std::string& code : codes)
+      answers.push_back({line.empty() ? place : line, read_answer_code(code, level)});
+    if (codes.empty() && !line.empty() && !(answers.empty() && is_header_of_list(line)))
+      answers.push_back({place, {.error = argument_error("there is no code in " + in_quotes(line))}});
   }
   return answers;
 }

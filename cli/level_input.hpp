@@ -31,7 +31,7 @@ struct NamedAnswer {
   ReadAnswerInput read;
 };
 
-// Each line has a code or a link with one, and optionally a name before it. Empty lines and lines that begin
+// Each line has a code or a link with one, and optionally a name. A header, empty lines and lines that begin
 // with # are skipped. No line is ever taken for the name of a file.
 std::vector<NamedAnswer> read_code_list(const std::string& text, const std::string& level);
 

@@ -325,7 +325,10 @@ TEST_CASE("a list of codes gets a row for each, also if one is damaged") {
   const nlohmann::json report = nlohmann::json::parse(all.out);
   for (const auto& row : report.at("boards")) rows.emplace_back(row.at("name"), row.at("status"));
   CHECK(rows == decltype(rows){{"Ana Lee", 0}, {"Ben", 1}, {"Cleo", 2}, {"line 6", 2}});
-  CHECK(levels({"check", "--codes", "-"}, solved).status == 0);
+  const Answer pasted =
+      levels({"check", "--codes", "-"}, "name,code\nAna:" + solved + "\n`" + solved + "`|Ben\n" + solved);
+  CHECK(pasted.status == 0);
+  for (const char* name : {"\nAna ", "\nBen ", "\nline 4 "}) CHECK(contains(pasted.out, name));
   CHECK(levels({"check", "--codes", "-"}, "\n").status == 2);
 }
 
