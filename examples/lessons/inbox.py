@@ -15,7 +15,7 @@ def handle(payment: Payment) -> None:
                 [payment.id])
             if new.rowcount:  # 0 rows: a duplicate
                 debit(db, payment)
-        # A racing INSERT waits, so run 3 threads.
+        # No SELECT first. Run 3 threads: one waits.
 
 
 create_tables()

@@ -63,6 +63,13 @@ bool has_excerpt(const std::string& file, const std::vector<std::string>& lines)
   return false;
 }
 
+// "..." separates the phrases.
+bool has_in_order(std::string_view code, std::string_view phrases) {
+  const std::size_t gap = phrases.find("..."), at = code.find(phrases.substr(0, gap));
+  return at != std::string_view::npos &&
+         (gap == std::string_view::npos || has_in_order(code.substr(at + gap), phrases.substr(gap + 3)));
+}
+
 }  // namespace
 
 TEST_CASE("the search passes the best answer of each level, or its debrief says what breaks it",
@@ -172,11 +179,12 @@ TEST_CASE("each card with handler code is an excerpt of a runnable example", "[t
 TEST_CASE("the changes that a card shows win two stars on its level", "[truth][slow][large]") {
   // For each parameter, the words with which the card makes the solution's change.
   const std::map<std::string_view, std::map<std::string_view, std::string_view>> shown{
-      {"delivered-twice", {{"handler", "INSERT INTO processed"}}},
-      {"charged-once", {{"handler", "with db.transaction():"}}},
+      {"delivered-twice", {{"handler", "INTO processed...if new...debit("}}},
+      {"charged-once", {{"handler", "transaction()...INTO processed...if new...debit("}}},
       {"poison",
        {{"tries", "limit\": 1"}, {"dead_letter_queue", "x-dead-letter"}, {"prefetch", "prefetch_count=1"}}},
-      {"two-hands", {{"handler", "with db.transaction():"}, {"workers", "3 threads"}}},
+      {"two-hands",
+       {{"handler", "transaction()...INTO processed...if new...debit("}, {"workers", "3 threads"}}},
       {"the-handler-throws",
        {{"on_failure", "autoretry_for"},
         {"requeue_after", "retry_backoff=1"},
@@ -184,12 +192,13 @@ TEST_CASE("the changes that a card shows win two stars on its level", "[truth][s
       {"the-note-said-done", {{"handler", "one transaction"}, {"prefetch", "multiplier = 3"}}},
       {"the-wrong-fix", {{"record_kept_for", "7 days"}, {"confirm_timeout", "timeout of 1 s"}}},
       {"somebody-elses-books", {{"handler", "Idempotency-Key"}}},
-      {"which-number", {{"handler", "not is_recorded"}}},
+      {"which-number", {{"handler", "not is_recorded(...{payment.id}...Idempotency-Key...record(db"}}},
       {"the-lost-answer",
        {{"handler", "idempotencyKey"}, {"retry_pause", "Pause 2 s"}, {"tries", "10 times"}}},
-      {"two-notebooks", {{"handler", "if is_new:"}, {"workers", "2 threads"}, {"replicas", "one table"}}},
-      {"half-done", {{"handler", "DO UPDATE"}}},
-      {"the-out-tray", {{"handler", "INTO outbox"}}},
+      {"two-notebooks",
+       {{"handler", "record(...if is_new...post("}, {"workers", "2 threads"}, {"replicas", "one table"}}},
+      {"half-done", {{"handler", "charge(...bookings...DO UPDATE"}}},
+      {"the-out-tray", {{"handler", "transaction()...if record(...debit(...INTO outbox"}}},
       {"set-aside-but-charged",
        {{"record_kept_for", "30 days"}, {"tries", "5 attempts"}, {"requeue_after", "2 s apart"}}},
       {"the-queue-that-forgets", {{"handler", "one transaction"}}},
@@ -206,11 +215,12 @@ TEST_CASE("the changes that a card shows win two stars on its level", "[truth][s
       {"twelve-dollars",
        {{"workers", "concurrency=10"}, {"replicas", "replicas: 2"}, {"lease", "timeout is 5 s"}}},
       {"opening-day",
-       {{"handler", "with db.transaction():"},
+       {{"handler", "transaction()...if record(...charge(...book("},
         {"lease", "timeout: 5 s"},
         {"dead_letter_queue", "dead letters"}}},
-      {"the-redis-guard", {{"handler", "raise Busy"}, {"outlives_crash", "appendonly yes"}}},
-      {"the-older-event-wins", {{"handler", "transaction"}}},
+      {"the-redis-guard",
+       {{"handler", "nx=True...raise Busy...charge(...r.set("}, {"outlives_crash", "appendonly yes"}}},
+      {"the-older-event-wins", {{"handler", "transaction...WHERE s.version <"}}},
       {"the-function-times-out",
        {{"handler", "idempotency key"},
         {"timeout", "Timeout: 5"},
@@ -218,10 +228,11 @@ TEST_CASE("the changes that a card shows win two stars on its level", "[truth][s
         {"batch", "BatchSize: 5"},
         {"lease", "Timeout: 10"}}},
       {"nobody-retries", {{"handler", "then returns 200"}, {"redrive_every", "Every minute"}}},
-      {"the-lost-update", {{"handler", "FOR UPDATE"}}},
-      {"the-wrong-refund", {{"handler", "place_order"}, {"on_giving_up", "/v1/refunds"}}},
+      {"the-lost-update",
+       {{"handler", "transaction()...if record(...FOR UPDATE...if balance...write_back("}}},
+      {"the-wrong-refund", {{"handler", "charge(...place_order("}, {"on_giving_up", "/v1/refunds"}}},
       {"the-eager-sweeper", {{"handler", "# idempotent"}, {"older_than", "GRACE"}}},
-      {"paid-or-canceled", {{"handler", "AND status = 'new'"}}},
+      {"paid-or-canceled", {{"handler", "BEGIN...AND status = 'new'...INTO charges...COMMIT"}}},
   };
   for (const LevelFile& file : level_files()) {
     INFO(file.name);
@@ -230,7 +241,7 @@ TEST_CASE("the changes that a card shows win two stars on its level", "[truth][s
     Changes changes = changes_between(level, level.solution.board);
     std::erase_if(changes, [&](const Change& change) {
       const auto words = shown.at(file.name).find(level.lesson.may_change[change.rule].spec->name);
-      return words == shown.at(file.name).end() || code.find(words->second) == std::string::npos;
+      return words == shown.at(file.name).end() || !has_in_order(code, words->second);
     });
     std::vector<Problem> problems;
     CHECK(judge(level, variant_with(level, changes, problems).value(), {}).stars[Star::faults]);
