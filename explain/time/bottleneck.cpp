@@ -48,9 +48,54 @@ BottleneckProbe::BottleneckProbe(const RunPass& pass)
   }
 }
 
+void BottleneckProbe::follow_delivery(const Entry& entry) {
+  switch (entry.what) {
+    case What::delivery_lost:
+    case What::acknowledgment_lost:
+    case What::attempt_stopped:
+    case What::discarded:
+    case What::failed:
+    case What::send_failed:
+      if (const MessageRow& message = state_.messages[index(entry.message)];
+          message.state == MessageState::unsettled && message.deliveries == entry.delivery)
+        abandoned_.insert(entry.message);
+      break;
+    case What::slowed:
+      if (what_of(entry.cause) == What::acknowledged) slow_acks_[entry.message] = entry.part;
+      break;
+    case What::settled:
+    case What::returned:
+    case What::rejected:
+    case What::lease_ended:
+      abandoned_.erase(entry.message);
+      slow_acks_.erase(entry.message);
+      break;
+    default:
+      break;
+  }
+}
+
+std::optional<TimeUse> BottleneckProbe::behind_abandoned(const MessageRow& message, TimeUse limit) const {
+  const bool is_group = limit.on == Spent::message_group;
+  std::int64_t left =
+      is_group ? 1 : board_.params<BrokerParams>(limit.part).unsettled_limit.value_or(0) / 2 + 1;
+  for (const MessageId id : abandoned_) {
+    const MessageRow& other = state_.messages[index(id)];
+    const DeliveryRow& delivery = state_.deliveries[index(other.latest)];
+    if (other.state != MessageState::unsettled || other.queue != message.queue ||
+        (is_group && other.partition != message.partition) || delivery.client_side == ClientSide::running ||
+        --left > 0)
+      continue;
+    const bool has_lease = !delivery.is_delayed && board_.parts[index(limit.part)].queue_kind->is_timed();
+    return has_lease ? TimeUse{Spent::earlier_lease, limit.part} : while_unsettled(other);
+  }
+  return std::nullopt;
+}
+
 void BottleneckProbe::follow() {
   for (const Entry& entry : pass_.entries()) {
     whats_.push_back(entry.what);
+    follow_delivery(entry);
     if (entry.what != What::queued) continue;
     SlotQueue& queue = slots_.at(entry.part);
     queue.waiting.emplace_back(pass_.id_of(entry), queue.next_free);
@@ -166,7 +211,10 @@ TimeUse BottleneckProbe::while_unsettled(const MessageRow& message) const {
 }
 
 std::optional<TimeUse> BottleneckProbe::partition_limit(const BrokerQueue& queue) const {
-  if (queue.consumers.size() <= queue.partitions) return std::nullopt;
+  const auto has_no_work = [this](LinkId link) {
+    return state_.links[index(link)].outstanding == 0 && has_idle_worker(link);
+  };
+  if (std::none_of(queue.consumers.begin(), queue.consumers.end(), has_no_work)) return std::nullopt;
   return TimeUse{Spent::partition, queue.broker};
 }
 
@@ -194,6 +242,7 @@ BottleneckProbe::Weights BottleneckProbe::in_queue(const MessageRow& message) co
         params.unsettled_limit.value_or(INT64_MAX))
       limit = {Spent::unsettled_limit, queue.broker};
   }
+  if (const auto held = limit ? behind_abandoned(message, *limit) : std::nullopt) return {{*held, 1}};
   return behind_workers(queue.consumers, limit);
 }
 
@@ -223,7 +272,12 @@ BottleneckProbe::Weights BottleneckProbe::behind_workers(std::span<const LinkId>
     const Link& link = board_.links[index(id)];
     const Part& consumer = board_.parts[index(link.client)];
     const PartId named{consumer.first_replica};
-    const TimeUse idle = outage_of(id).value_or(limit.value_or(TimeUse{Spent::prefetch, named}));
+    const std::int64_t slow_acks =
+        std::count_if(slow_acks_.begin(), slow_acks_.end(),
+                      [&link](const auto& each) { return each.second == link.client; });
+    const TimeUse idle = outage_of(id).value_or(slow_acks > link.prefetch / 2
+                                                    ? TimeUse{Spent::acknowledgment, named}
+                                                    : limit.value_or(TimeUse{Spent::prefetch, named}));
     const TimeUse busy =
         limit.value_or(TimeUse{link.prefetch < consumer.workers ? Spent::prefetch : Spent::worker, named});
     for (const AttemptRow& worker : workers_of(link.client)) {

@@ -6,6 +6,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -47,11 +48,17 @@ class BottleneckProbe {
   [[nodiscard]] Weights behind_workers(std::span<const LinkId> links, std::optional<TimeUse> limit) const;
   [[nodiscard]] std::optional<TimeUse> partition_limit(const BrokerQueue& queue) const;
 
+  // If deliveries that no handler runs take up the limit, returns what they wait for.
+  [[nodiscard]] std::optional<TimeUse> behind_abandoned(const MessageRow& message, TimeUse limit) const;
+  void follow_delivery(const Entry& entry);
+
   const RunPass& pass_;
   const Board& board_;
   const State& state_;
   std::vector<What> whats_;  // by EntryId
   std::map<PartId, SlotQueue> slots_;
+  std::set<MessageId> abandoned_;          // unsettled, and no acknowledgment will come
+  std::map<MessageId, PartId> slow_acks_;  // with their consumers
 };
 
 }  // namespace ackboard

@@ -8,6 +8,7 @@
 
 #include "explain/story/draft.hpp"
 #include "explain/time/time_account.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/usual_terms.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
@@ -39,12 +40,13 @@ constexpr std::array kUseWords{
     UseWords{Spent::batch, later("{1} for its turn in a batch"),
              later("waited {1} for its turn in a batch of up to {3} while a worker was idle"), "batch"},
     UseWords{Spent::partition, later("{1} in its partition"),
-             later("waited {1} in its partition: a partition count of {3} leaves consumers idle"),
-             "partitions"},
+             later("waited {1} in its partition while another consumer was idle")},
     UseWords{Spent::message_group, later("{1} in its message group"),
              later("waited {1} for earlier messages of its message group while a worker was idle")},
     UseWords{Spent::unsettled_limit, later("{1} at the in-flight limit"),
              later("waited {1} because {2} limits unacknowledged messages to {3}"), "unsettled_limit"},
+    UseWords{Spent::earlier_lease, later("{1} for the <lease>"),
+             later("waited {1} for the <lease> of an earlier message to expire")},
     UseWords{Spent::key_lock, later("{1} behind locked keys"),
              later("waited {1} behind locks: one thread does nothing while another holds the same key")},
     UseWords{Spent::row_lock, later("{1} behind row locks"),
@@ -134,26 +136,75 @@ class OverrunWriter {
                    setting_of(share.use)});
   }
 
+  // The share of a topic that went to the late job's consumer.
+  [[nodiscard]] std::string owner_words() const {
+    const QueueLoad& load = account_.loads[index(main_.queue)];
+    std::int64_t own = 0;
+    for (const PathLeg& leg : account_.path.legs) {
+      if (const auto found = load.first_deliveries.find(leg.use.part); found != load.first_deliveries.end())
+        own = found->second;
+    }
+    return say("its consumer got {1} of {2} jobs",
+               {rounded_text(Quantity::count, std::min(own, load.arrivals)),
+                rounded_text(Quantity::count, load.arrivals)});
+  }
+
+  // Empty unless expired leases caused most redeliveries.
+  [[nodiscard]] std::string expiry_words() const {
+    const QueueLoad& load = account_.loads[index(main_.queue)];
+    if (load.expired_leases * 2 <= load.redeliveries) return {};
+    return say_in(terms_of(board_), "the <lease> expired {1}",
+                  {times_text(static_cast<std::size_t>(load.expired_leases))});
+  }
+
+  // Empty unless one dependency took most of the late job's time in its handler.
+  [[nodiscard]] std::string dependency_words() const {
+    Duration work{};
+    const TimeShare* longest = nullptr;
+    for (const TimeShare& share : account_.shares) {
+      if (share.queue != main_.queue || (share.use.on != Spent::handler && share.use.on != Spent::dependency))
+        continue;
+      work += share.time;
+      if (longest == nullptr || share.time > longest->time) longest = &share;
+    }
+    if (longest == nullptr || longest->use.on != Spent::dependency || longest->time <= work / 2) return {};
+    return say("Its handler spent most of its time in requests to {1}.",
+               {board_.parts[index(longest->use.part)].drafted});
+  }
+
+  [[nodiscard]] std::string label_of(const TimeShare& share) const {
+    const Spent on = share.use.on;
+    std::string label = filled(kUseWords[index(on)].label, share);
+    if (board_.queues.size() == 1 || (on != Spent::worker && on != Spent::handler && on != Spent::prefetch))
+      return label;
+    return label + " (" + board_.parts[index(share.use.part)].drafted + ")";
+  }
+
   // Empty if no handler has finished a job.
   [[nodiscard]] std::string capacity_words() const {
     const Link& link = board_.links[index(board_.parts[index(main_.use.part)].links.front())];
     const QueueLoad& load = account_.loads[index(link.queue)];
-    if (load.handled == 0 || load.work.count() < load.handled) return {};
+    if (load.handled == 0 || load.work == kEndless || load.work.count() < load.handled) return {};
     Duration each = load.work / load.handled;
     // Without a prefetched message, a worker also waits for the broker after each job.
     if (link.prefetch == board_.parts[index(link.client)].workers &&
         account_.time_of({Spent::prefetch, main_.use.part}) > 0ns)
       each += link.round_trip;
-    const Duration arriving = load.last_stored - load.first_stored;
+    if (link.has_positions && load.workers > board_.parts[index(link.client)].workers)
+      return say("{1}, and each takes {2}", {owner_words(), short_time(each)});
+    const Duration arriving = load.last_arrival - load.first_arrival;
     const auto workers = static_cast<std::uint64_t>(load.workers);
-    if (arriving > 0ns && each / load.workers < 900ms && arriving / (load.stored - 1) < each / load.workers) {
+    if (arriving > 0ns && each / load.workers < 900ms &&
+        arriving / (load.arrivals - 1) < each / load.workers) {
       return say_count(workers, "{1} worker finishes {2} jobs a second, and {3} arrive",
                        "{1} workers finish {2} jobs a second, and {3} arrive",
-                       {per_second(load.workers, each), per_second(load.stored - 1, arriving)});
+                       {per_second(load.workers, each), per_second(load.arrivals - 1, arriving)});
     }
+    if (account_.blame && arriving > 0ns && arriving / (load.arrivals - 1) >= each / load.workers)
+      return say("the workers keep up with the traffic, but a fault left a backlog");
     return say_count(workers, "{1} worker needs {2} for each of {3} jobs",
                      "{1} workers share {3} jobs, and each job takes {2}",
-                     {short_time(each), rounded_text(Quantity::count, load.stored)});
+                     {short_time(each), rounded_text(Quantity::count, load.arrivals)});
   }
 
   [[nodiscard]] std::string main_words() const {
@@ -165,7 +216,10 @@ class OverrunWriter {
                       {times_text(main_.legs), exact_text(lease)});
     }
     std::string words = filled(kUseWords[index(on)].cause, main_);
-    std::string figures = on == Spent::worker ? capacity_words() : "";
+    std::string figures = on == Spent::worker         ? capacity_words()
+                          : on == Spent::partition    ? owner_words()
+                          : on == Spent::redeliveries ? expiry_words()
+                                                      : "";
     if ((on == Spent::lease || on == Spent::redelivery_delay) && main_.legs > 1)
       figures = say("that happened {1}", {times_text(main_.legs)});
     if (on == Spent::worker && board_.queues.size() > 1)
@@ -176,7 +230,8 @@ class OverrunWriter {
   [[nodiscard]] std::string headline() const {
     const TimeShare& first = account_.shares.front();
     std::string words = main_words();
-    if (first.time > main_.time) words = say("arrived after {1} and {2}", {short_time(first.time), words});
+    if (first.use.on == Spent::arrival && first.time > main_.time)
+      words = say("arrived after {1} and {2}", {short_time(first.time), words});
     words = job_text(account_.late.job) + " " + words;
     return capitalized(account_.ignores_until ? say("in a longer run, {1}", {words}) : words) + ".";
   }
@@ -188,8 +243,9 @@ class OverrunWriter {
     for (const TimeShare& share : account_.shares) {
       if (share.time > least || &share == &main_) named.push_back(&share);
     }
-    std::stable_sort(named.begin(), named.end(),
-                     [](auto* one, auto* other) { return one->time > other->time; });
+    std::stable_sort(named.begin(), named.end(), [this](auto* one, auto* other) {
+      return std::pair(one == &main_, one->time) > std::pair(other == &main_, other->time);
+    });
     named.resize(std::min(named.size(), TimeChart::kMostBars - 1));
     std::vector<TimeChart::Bar> all;
     Duration rest{};
@@ -197,7 +253,7 @@ class OverrunWriter {
       if (std::find(named.begin(), named.end(), &share) == named.end()) {
         rest += share.time;
       } else {
-        all.push_back({filled(kUseWords[index(share.use.on)].label, share), share.time, &share == &main_});
+        all.push_back({label_of(share), share.time, &share == &main_});
       }
     }
     if (rest > least) all.push_back({say("{1} on other things", {short_time(rest)}), rest});
@@ -235,6 +291,12 @@ class OverrunWriter {
     labels.reserve(chart.bars.size());
     for (const TimeChart::Bar& bar : chart.bars) labels.push_back(bar.label);
     if (labels.size() > 1) chart.notes.push_back(say("{1}: {2}", {chart.title, in_series(labels)}) + ".");
+    if (main_.use.on == Spent::worker) add_once(chart.notes, dependency_words());
+    if (account_.arrives_too_late && account_.main > 0)
+      chart.notes.push_back(say("The arrivals alone take too long for this goal."));
+    if (account_.refused > 0)
+      chart.notes.push_back(say("Publishes that a full queue refused: {1}.",
+                                {rounded_text(Quantity::count, account_.refused)}));
     if (!account_.tied.empty()) chart.notes.push_back(tied_words());
     if (late.unfinished > 0)
       chart.notes.push_back(say("Jobs that were never completed: {1}.",

@@ -29,6 +29,10 @@ std::vector<ParallelLimit> parallel_limits(const Board& board, const BrokerQueue
       {{Spent::unsettled_limit, queue.broker},
        "unsettled_limit",
        broker.unsettled_limit.value_or(INT64_MAX)}};
+  if (board.parts[index(queue.broker)].queue_kind->has_positions && queue.consumers.size() > 1)
+    limits.push_back({{Spent::partition, queue.broker},
+                      "partitions",
+                      std::int64_t{queue.partitions} * board.parts[index(consumer)].workers});
   for (const LinkId link : board.parts[index(consumer)].links) {
     const PartId server = board.links[index(link)].server;
     if (const std::uint32_t slots = board.parts[index(server)].concurrency; slots > 0)
@@ -39,7 +43,8 @@ std::vector<ParallelLimit> parallel_limits(const Board& board, const BrokerQueue
 
 }  // namespace
 
-std::vector<TiedLimit> tied_limits(const Board& board, TimeUse limit, QueueId queue, Duration run) {
+std::vector<TiedLimit> tied_limits(const Board& board, TimeUse limit, QueueId queue, Duration run,
+                                   std::int64_t speed_percent) {
   std::vector<TiedLimit> tied;
   if (limit.on == Spent::lease) {
     const auto& broker = board.params<BrokerParams>(limit.part);
@@ -55,9 +60,10 @@ std::vector<TiedLimit> tied_limits(const Board& board, TimeUse limit, QueueId qu
   // A prefetch that allows each worker a message still leaves it idle for a round trip.
   if (own == limits.end() || (limit.on == Spent::prefetch && own->handlers >= limits.front().handlers))
     return tied;
+  const std::int64_t too_few = std::max(
+      own->handlers, std::min<std::int64_t>((own->handlers * speed_percent - 1) / 100, board.jobs - 1));
   for (const ParallelLimit& other : limits) {
-    if (other.use != limit && other.handlers <= own->handlers)
-      tied.push_back({other.use.part, other.setting});
+    if (other.use != limit && other.handlers <= too_few) tied.push_back({other.use.part, other.setting});
   }
   // Further workers would get no batch.
   const std::int64_t batch = board.params<ConsumerParams>(consumer).batch;

@@ -1,5 +1,4 @@
-// Finds the settings that are as tight as the limit that delayed a job. Relaxing that limit alone would not
-// help.
+// Finds the settings that would keep a run from its goal if only the limit that delayed its job were relaxed.
 #pragma once
 
 #include <string_view>
@@ -15,7 +14,9 @@ struct TiedLimit {
   std::string_view setting;
 };
 
-// `queue` is the one in which the job waited, and `run` the length of the run.
-std::vector<TiedLimit> tied_limits(const Board& board, TimeUse limit, QueueId queue, Duration run);
+// `queue` is the one in which the job waited, and `run` the length of the run. The goal needs `speed_percent`
+// of its speed.
+std::vector<TiedLimit> tied_limits(const Board& board, TimeUse limit, QueueId queue, Duration run,
+                                   std::int64_t speed_percent);
 
 }  // namespace ackboard

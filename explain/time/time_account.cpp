@@ -96,17 +96,26 @@ class TimeMeter {
     }
   }
 
+  void note_arrival(QueueId queue) {
+    QueueLoad& load = account_.loads[index(queue)];
+    if (load.arrivals++ == 0) load.first_arrival = state_.now;
+    load.last_arrival = state_.now;
+  }
+
   void note_load(const Entry& entry) {
+    if (entry.what == What::refused) {
+      ++account_.refused;
+      for (const QueueId queue : board_.parts[index(entry.part)].queues) note_arrival(queue);
+    }
     if (entry.what == What::attempt_started) started_[{entry.message, entry.delivery}] = entry.at;
-    if (entry.what != What::stored && entry.what != What::attempt_ended) return;
+    if (entry.message == kNoMessage) return;
     const MessageRow& message = state_.messages[index(entry.message)];
     QueueLoad& load = account_.loads[index(message.queue)];
-    if (entry.what == What::stored) {
-      if (message.copy > 1) return;
-      if (load.stored++ == 0) load.first_stored = entry.at;
-      load.last_stored = entry.at;
-      return;
-    }
+    if (entry.what == What::stored) return message.copy == 1 ? note_arrival(message.queue) : void();
+    if (entry.what == What::lease_ended && entry.detail == 0) ++load.expired_leases;
+    if (entry.what == What::received)
+      ++(entry.delivery > 1 ? load.redeliveries : load.first_deliveries[entry.part]);
+    if (entry.what != What::attempt_ended) return;
     const auto attempt = started_.extract({entry.message, entry.delivery});
     assert(!attempt.empty());
     load.work = sum_of(load.work, entry.at - attempt.mapped());
@@ -176,20 +185,35 @@ class TimeMeter {
   std::vector<bool> is_handled_;                                 // by job and queue
 };
 
-// An earlier arrival would only lengthen a wait. So the arrival is the cause only if it violates the goal by
-// itself, and little comes after it.
-std::size_t main_share(const TimeAccount& account, const Goal& goal) {
+// How long the job's span may be.
+Duration allowed_span(const Goal& goal, const LateJob& late) {
+  const std::int64_t bound = bound_on_speed(goal).value_or(0);
+  if (goal.measure->unit != Unit::rate) return Duration{bound};
+  __extension__ using Wide = __int128;
+  return Duration{static_cast<std::int64_t>(Wide{(late.to - late.from).count()} * late.value /
+                                            std::max<std::int64_t>(bound, 1))};
+}
+
+bool is_backlog(const TimeShare& share) {
+  return share.use.on >= Spent::worker && share.use.on <= Spent::rate_limit;
+}
+
+// Coming earlier to a backlog would only lengthen the wait in it. So a backlog in a later queue outranks an
+// earlier one, and the arrival is the cause only if it violates the goal and no long wait follows.
+std::size_t main_share(const TimeAccount& account) {
   const std::vector<TimeShare>& shares = account.shares;
-  auto first = shares.begin();
-  if (first->use.on == Spent::arrival && shares.size() > 1) {
-    const Duration span = account.late.to - account.late.from, rest = span - first->time;
-    const bool is_too_late = goal.measure->unit == Unit::rate || overrun_of(goal, first->time.count()) >= 0;
-    if (!is_too_late || rest > span / 10) ++first;
+  const Duration notable = (account.late.to - account.late.from) / 10;
+  std::size_t main = shares.front().use.on == Spent::arrival && shares.size() > 1 ? 1 : 0;
+  for (std::size_t at = main; at < shares.size(); ++at) {
+    if (shares[at].time > shares[main].time) main = at;
   }
-  const auto largest =
-      std::max_element(first, shares.end(),
-                       [](const TimeShare& one, const TimeShare& other) { return one.time < other.time; });
-  return static_cast<std::size_t>(largest - shares.begin());
+  const bool is_long_wait = shares[main].use.on > Spent::dependency && shares[main].time > notable;
+  if (account.arrives_too_late && !is_long_wait && shares.front().time >= shares[main].time) return 0;
+  for (std::size_t at = main; at < shares.size() && is_backlog(shares[main]); ++at) {
+    const Duration to_beat = shares[at].queue == shares[main].queue ? shares[main].time : notable;
+    if (is_backlog(shares[at]) && shares[at].time > to_beat) main = at;
+  }
+  return main;
 }
 
 std::optional<TimeAccount> account_without_until(RunRecipe recipe, const Goal& goal) {
@@ -222,9 +246,14 @@ std::optional<TimeAccount> account_for_time(const RunRecipe& recipe, const Goal&
   if (account.path.legs.empty()) return std::nullopt;
   TimeMeter(recipe, account).measure();
   if (account.shares.empty() || recipe.is_stopped()) return std::nullopt;
-  account.main = main_share(account, goal);
+  const TimeShare& first = account.shares.front();
+  account.arrives_too_late = first.use.on == Spent::arrival && first.time >= allowed_span(goal, *late);
+  account.main = main_share(account);
+  constexpr std::int64_t kMostSpeedPercent = 100'000;
+  const std::int64_t speed_percent = std::min<std::int64_t>(
+      (late->to - late->from) / (allowed_span(goal, *late) / 100 + 1ns), kMostSpeedPercent);
   account.tied = tied_limits(*recipe.board, account.shares[account.main].use,
-                             account.shares[account.main].queue, late->last_activity - kStart);
+                             account.shares[account.main].queue, late->last_activity - kStart, speed_percent);
   return account;
 }
 

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -21,9 +22,10 @@ struct TimeShare {
 
 // The traffic of one queue until the late job ended.
 struct QueueLoad {
-  std::int64_t workers = 0, stored = 0, handled = 0;
-  Duration work{};  // of all finished attempts
-  Time first_stored{}, last_stored{};
+  std::int64_t workers = 0, arrivals = 0, handled = 0, redeliveries = 0, expired_leases = 0;
+  std::map<PartId, std::int64_t> first_deliveries;  // by consumer
+  Duration work{};                                  // of all finished attempts
+  Time first_arrival{}, last_arrival{};
 };
 
 // Faults whose removal removes most of the overrun.
@@ -41,6 +43,8 @@ struct TimeAccount {
   std::optional<FaultBlame> blame{};
   std::vector<QueueLoad> loads{};            // by queue
   std::vector<std::uint64_t> queue_peaks{};  // messages in all brokers, in equal slices of time
+  std::int64_t refused = 0;                  // publishes, by a full broker
+  bool arrives_too_late = false;             // the arrival alone violates the goal
   bool ignores_until = false;                // the run ended too early to give the measure a value
 
   [[nodiscard]] Duration time_of(TimeUse use) const;

@@ -7,7 +7,7 @@
 
 namespace ackboard {
 
-// Each has a row in overrun.cpp.
+// Each has a row in overrun.cpp. Work comes first, and the waits from `worker` to `rate_limit` are backlogs.
 enum class Spent : std::uint8_t {
   arrival,  // the job is not due yet
   network,
@@ -19,9 +19,10 @@ enum class Spent : std::uint8_t {
   prefetch,      // a worker is idle, but its consumer may take no more messages
   buffer,        // a busy consumer has prefetched the message, and another one is idle
   batch,         // the message is behind others in its batch, and a worker is idle
-  partition,     // the partition's consumer is busy, and another one has no partition
+  partition,     // the partition's consumer is busy, and another one is idle
   message_group,
   unsettled_limit,
+  earlier_lease,  // of an abandoned message that holds its group, or a place under that limit
   // In a handler, or in a queue behind such handlers:
   key_lock,
   row_lock,

@@ -99,6 +99,7 @@ std::vector<Settings> ways_to_relax(const Board& board, const TimeAccount& accou
                                                        {Spent::concurrency, "concurrency"},
                                                        {Spent::rate_limit, "rate_limit"},
                                                        {Spent::lease, "lease"},
+                                                       {Spent::earlier_lease, "lease"},
                                                        {Spent::retry_pause, "retry_pause"},
                                                        {Spent::requeue_delay, "requeue_after"},
                                                        {Spent::redelivery_delay, "returns_after"},
@@ -233,8 +234,29 @@ TEST_CASE("a limit that is just as tight is named too", "[time]") {
 TEST_CASE("a backlog that fills the broker is explained without a trace", "[time]") {
   const Board board = first_scenario({{"board.payments.workers", "5"}, {"board.broker.memory", "10 MB"}});
   const Cause cause = tell_overrun({&board}, at_most(20s)).value();
-  CHECK(contains(cause.headline, "5 workers finish 33 jobs a second"));
+  CHECK(contains(cause.headline, "5 workers finish 33 jobs a second, and 200 arrive"));
   CHECK(contains(cause.sentence, "never completed"));
+}
+
+TEST_CASE("a cause looks behind the place where the job waited", "[time]") {
+  const auto [file, words] =
+      GENERATE(table<std::string, std::string>({{"chain", "for a worker of w2"},
+                                                {"abandoned-group", "of an earlier message to expire"},
+                                                {"slow-ack", " from w."},
+                                                {"hot-partition", "its consumer got 100 of 100 jobs"},
+                                                {"two-partitions", "`partitions` of b"},
+                                                {"prefetch-9", "`workers` of w"},
+                                                {"slow-arrivals", "The arrivals alone"},
+                                                {"outage-backlog", "a fault left a backlog"},
+                                                {"short-lease", " expired "},
+                                                {"slow-bank", "most of its time in requests to bank"}}));
+  const Variant variant =
+      variants_of(read_whole_file(ACKBOARD_SOURCE_DIR "/tests/data/slow/" + file + ".json").value()).front();
+  std::string causes;
+  for (const Goal& goal : variant.goals)
+    causes += tell_overrun({&variant.board}, goal).value_or(Cause{}).sentence;
+  INFO(file << ": " << causes);
+  CHECK(contains(causes, words));
 }
 
 TEST_CASE("a missed cost goal lists the prices, the highest first", "[time]") {
@@ -273,6 +295,7 @@ TEST_CASE("relaxing the limit that a cause names shortens the run", "[time][slow
   Dice dice(1);
   std::multiset<Spent> checked;
   std::vector<std::string> exceptions;
+  std::size_t small_gains = 0;  // under a tenth of the share, as when another job is almost as late
   for (Variant variant : bundled_boards()) {
     std::string changes = variant.label;
     for (int round = 0; round < 6; ++round) {
@@ -286,20 +309,23 @@ TEST_CASE("relaxing the limit that a cause names shortens the run", "[time][slow
       INFO(changes);
       const TimeAccount account = account_for_time({&variant.board}, at_most(*before / 2)).value();
       const TimeUse named = account.shares[account.main].use;
+      const Duration wanted = *before - account.shares[account.main].time / 10;
       std::optional<Duration> best;
       for (const Settings& way : ways_to_relax(variant.board, account)) {
-        if (best && *best < *before) break;
+        if (best && *best < wanted) break;
         const std::optional<Variant> relaxed = changed(variant, way);
         if (const auto after = relaxed ? completion_of(relaxed->board) : std::nullopt)
           best = std::min(*after, best.value_or(kEndless));
       }
       if (!best) continue;
       checked.insert(named.on);
+      small_gains += std::size_t{*best >= wanted};
       if (*best >= *before)
         exceptions.push_back(changes + ": " +
                              tell_overrun({&variant.board}, at_most(*before / 2)).value().headline);
     }
   }
+  CHECK(small_gains * 15 <= checked.size());
   INFO(joined(exceptions, "\n"));
   CHECK(exceptions.size() * 50 <= checked.size());
   CHECK(std::set<Spent>(checked.begin(), checked.end()).size() >= 15);
