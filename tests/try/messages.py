@@ -184,6 +184,9 @@ class Records(Messages):
         self.consume((2, "--topics NAME"), "", "lists")
         self.consume(PASS, KILL, "lists", "--topics", "receipts:3")
 
+    def test_a_lookup_by_time_follows_skipped_time(self):
+        self.consume(PASS, KILL, "by-time redis", "--proxy", "redis=temporary", "--wait", "10min")
+
 
 @needs(f"{PYTHON} -c 'import pika' && test -x /usr/lib/rabbitmq/bin/rabbitmq-server")
 class Routes(Messages):

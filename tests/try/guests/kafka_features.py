@@ -28,6 +28,9 @@ def handle(record):
     order = record.value()[2:-4].decode() if "binary" in features else json.loads(record.value())["order_id"]
     if "binary" in features:
         assert record.key() == b"\x00\xff" + order.encode() and record.value().endswith(b"\x10\xe7\x07\x00")
+    if "redis" in features:
+        import redis
+        redis.Redis.from_url(os.environ["REDIS_URL"]).set("paid:" + order, 1)
     if "by-time" in features:
         assert offset_at(time.time() + 60) < 0 <= offset_at(record.timestamp()[1] / 1000) <= record.offset()
     if "publishes" in features:  # librdkafka compresses only what gets smaller

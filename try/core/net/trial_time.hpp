@@ -15,9 +15,11 @@ inline Elapsed skipped_time{0};
 inline Elapsed trial_now() { return std::chrono::steady_clock::now().time_since_epoch() + skipped_time; }
 inline Millis trial_since(Elapsed time) { return std::chrono::duration_cast<Millis>(trial_now() - time); }
 
+inline Millis trial_unix_millis() {
+  return std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch() + skipped_time);
+}
 inline std::time_t trial_unix_time() {
-  const auto now = std::chrono::system_clock::now().time_since_epoch() + skipped_time;
-  return std::chrono::floor<std::chrono::seconds>(now).count();
+  return std::chrono::floor<std::chrono::seconds>(trial_unix_millis()).count();
 }
 
 }  // namespace ackboard::trial

@@ -153,9 +153,7 @@ class KafkaSource : public Source, private SourceContext {
       for (const auto& header : headers.items())
         records.back().headers[header.key()] = plain_text(header.value());
     }
-    return kafka::encode_batch(
-        records,
-        std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch() + skipped_time));
+    return kafka::encode_batch(records, trial_unix_millis());
   }
 
   Task<> produce(Run& run, std::vector<Message> messages) {

@@ -1,5 +1,6 @@
 #include "try/sources/kafka/run_log.hpp"
 
+#include "try/core/net/trial_time.hpp"
 #include "try/sources/kafka/transactions.hpp"
 
 namespace ackboard::trial::kafka {
@@ -50,7 +51,7 @@ Task<Fields> RunLog::append(PartitionName name, std::string batch, std::vector<J
   const Fields result = co_await broker_.call_partition(ApiKey::produce, name, request);
   if (number_at(result, "error") != 0) co_return result;
   std::int64_t offset = number_at(result, "offset");
-  const Millis now = std::chrono::floor<Millis>(std::chrono::system_clock::now().time_since_epoch());
+  const Millis now = trial_unix_millis();
   for (Job* const job : jobs) {
     const std::size_t number = entries.size();
     for (Cursor& cursor : target->cursors)
