@@ -2,6 +2,7 @@
 """Runs the manual's command for each job library: job_workers.py ACKBOARD FOLDER [TEST...]
 
 Each worker has its library's default timers. job_workers/install.sh fills FOLDER; the class Sample needs nothing there.
+RETRIES sets a worker's limit, and with DROPS it swallows the error of a retry.
 """
 import os
 import re
@@ -36,7 +37,9 @@ class Trials(unittest.TestCase):
                                 env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         print(f"==== {self.id()}: {time.monotonic() - began:.0f} s\n{result.stdout}", flush=True)
         self.assertEqual(result.returncode, status)
-        self.assertRegex(" ".join(result.stdout.split()), pattern)
+        text = " ".join(result.stdout.split())
+        self.assertRegex(text, pattern)
+        return text
 
 
 @needs("/usr/bin/python3 -c 'import celery, psycopg, redis' && which redis-server")
@@ -60,6 +63,19 @@ class Library:
     def test_a_worker_without_deduplication_fails(self):
         self.trial(self.library or type(self).__name__, FAIL, "ledger twice", "--fault", self.repeat, BROKEN="1")
 
+    def outage(self, status, pattern, **variables):
+        return self.trial(self.library or type(self).__name__, status, pattern, "--verbose", "--horizon", "15min",
+                          "--fault", "long outage at the query of job 1", **variables)
+
+    def test_an_outage_is_outlasted(self):
+        self.assertNotIn("gave up", self.outage(PASS, "The retries outlasted an outage of 60 s", RETRIES="20"))
+
+    def test_an_outage_parks_the_job(self):
+        self.outage(PASS, "the message was parked in", RETRIES="1")
+
+    def test_an_outage_drops_the_job(self):
+        self.outage(FAIL, "retries run out after 2 failed requests", RETRIES="1", DROPS="1")
+
 
 @needs(f"ls '{INSTALLED}/installed'")
 class Installed(Trials):
@@ -67,7 +83,7 @@ class Installed(Trials):
 
 
 class Celery(Library, Installed):
-    pass
+    test_an_outage_parks_the_job = None  # Celery keeps no failed task, so its worker also needs no DROPS.
 
 
 class Dramatiq(Library, Installed):

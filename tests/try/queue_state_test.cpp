@@ -105,8 +105,63 @@ TEST_CASE_METHOD(Queue, "a library's job is open until each of its queues has fi
   CHECK_FALSE(is_open({job("finished"), job("failed")}));
   const RowChanges later{job("scheduled"),
                          row("rq:scheduled:default", 0, {{"member", "a1"}, {"value", "1800009000"}})};
-  CHECK(state.due_at(kLater, later, 1'800'000'000) == 1'800'009'000);
-  CHECK_FALSE(state.due_at(kLater, later, 1'800'010'000));
+  CHECK(state.due_at(kLater, later, {}, {0, 1'800'000'000}) == 1'800'009'000);
+  CHECK_FALSE(state.due_at(kLater, later, {}, {0, 1'800'010'000}));
+}
+
+TEST_CASE_METHOD(Queue, "a BullMQ job is given up only in the set of failures of its own queue") {
+  has_places({"bull:pay:meta", "bull:pay:id", "bull:pay:events"});
+  const RowChange job = row("bull:pay:*", kLater,
+                            {{"key", "bull:pay:7"},
+                             {"name", "book"},
+                             {"timestamp", "1"},
+                             {"finishedOn", "2"},
+                             {"failedReason", "down"}});
+  recognize_job_place(job, stores);
+  const auto status_with = [&](const char* set, const char* id) {
+    return state.entries_of(kLater, {job, row(set, 0, {{"key", set}, {"member", id}})}).at(0).status;
+  };
+  CHECK(status_with("bull:pay:failed", "7") == QueueEntry::Status::given_up);
+  CHECK(status_with("bull:pay:completed", "7") == QueueEntry::Status::done);
+  CHECK(status_with("bull:pay:failed", "17") == QueueEntry::Status::done);
+  CHECK(status_with("bull:mail:failed", "7") == QueueEntry::Status::done);
+}
+
+TEST_CASE_METHOD(Queue, "a time in a job's row is its due time only on evidence") {
+  constexpr std::int64_t kHour = 3'600, kBegin = 1'800'000'000,
+                         kNow = kBegin + 2 * kHour;  // 08:00 and 10:00 UTC
+  History history = history_with({});
+  history.runs.front().stores.unix_time_s = kBegin;
+  history.traits.deadline_columns = {"frist"};
+  history.traits.aged_columns = {"seit"};
+  state.learn_enqueued(kFirst, {row("jobs", kFirst, {{"offer_expires", "2027-02-15 08:00:00+00"}})});
+  const auto hours_ahead = [&](int zone, const Values& values) {
+    return (state.due_at(kLater, {row("jobs", kLater, values)}, history, {kBegin, kNow, zone * kHour})
+                .value_or(kNow) -
+            kNow) /
+           kHour;
+  };
+  SECTION("of its column") {
+    for (const char* const column : {"run_at", "locked_until", "frist", "seit"})
+      CHECK(hours_ahead(0, {{column, "2027-01-15 17:00:00+00"}}) == 7);
+    for (const char* const column : {"started_at", "ships_on", "offer_expires"})
+      CHECK(hours_ahead(0, {{column, "2027-01-15 17:00:00+00"}}) == 0);
+  }
+  SECTION("of its zone") {
+    CHECK(hours_ahead(9, {{"seit", "2027-01-15 17:00:01.5"}}) == 0);
+    CHECK(hours_ahead(9, {{"run_at", "2027-01-15 17:05:00"}}) == 0);
+    CHECK(hours_ahead(9, {{"run_at", "2027-01-15T17:05:00Z"}}) == 7);
+    CHECK(hours_ahead(9, {{"run_at", "2027-01-15 13:00:00"}}) == 3);
+    CHECK(hours_ahead(9, {{"run_at", "2027-01-15 17:05:00"}, {"created", "2027-01-15 08:00:00"}}) == 7);
+    CHECK(hours_ahead(9, {{"run_at", "2027-01-15 22:00:00"}, {"created", "2027-01-15 17:00:00"}}) == 3);
+    CHECK(hours_ahead(2, {{"run_at", "2027-01-15 11:00:00"}}) == 1);
+    CHECK(hours_ahead(-5, {{"run_at", "2027-01-15 06:00:00"}}) == 1);
+    CHECK(hours_ahead(-5, {{"run_at", "2027-01-15 08:05:00"}}) == 0);
+  }
+  SECTION("that it will come") {
+    for (const char* const never : {"9999-12-31 23:59:59", "2099-01-01", "2147483647", "infinity"})
+      CHECK(hours_ahead(0, {{"run_at", never}}) == 0);
+  }
 }
 
 TEST_CASE_METHOD(

@@ -47,6 +47,7 @@ struct StoreChanges {
   std::vector<RowChange> rows;
   std::int64_t unix_time_s = 0;     // when they were read; 0 if the stores were not read for this run
   std::uint32_t late_payments = 0;  // unfinished ones of earlier runs, whose rows changed during this run
+  std::int64_t utc_offset_s = 0;    // of the consumer's time zone; positive in the east
 };
 
 // Stands for the first delivery among the operations of StoreCatalog::after.

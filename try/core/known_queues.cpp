@@ -25,9 +25,9 @@ const std::vector<KnownQueue>& known_queues() {
       all.push_back({each.at("name").get<std::string>(),
                      each.value("signs", std::vector<KnownQueue::Names>()), names("places"), names("always"),
                      names("jobs"), names("job"), names("queue"), names("due"), names("schedules"),
-                     names("heartbeat"), rows("given_up"), rows("done"), each.at("advice").get<Values>(),
-                     each.value("leases_by_worker", false), each.value("recovers_by_chance", false),
-                     each.value("source", ""), names("parts")});
+                     names("failures"), names("heartbeat"), rows("given_up"), rows("done"),
+                     each.at("advice").get<Values>(), each.value("leases_by_worker", false),
+                     each.value("recovers_by_chance", false), each.value("source", ""), names("parts")});
     }
     return all;
   }();

@@ -12,7 +12,7 @@ struct KnownQueue {
 
   std::string name;
   std::vector<Names> signs;
-  Names places, always, jobs, job, queue, due, schedules, heartbeat;
+  Names places, always, jobs, job, queue, due, schedules, failures, heartbeat;
   std::vector<Values> given_up, done;
   Values advice;
   bool leases_by_worker = false, recovers_by_chance = false;

@@ -6,6 +6,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/net/trial_time.hpp"
+#include "try/live/time_zone.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -67,7 +68,10 @@ Task<bool> QueueWatch::read() {
 
 std::string QueueWatch::due_later(const Job& job) const {
   const std::int64_t now = trial_unix_time();
-  const std::optional<std::int64_t> due = state_.due_at(job.id, rows_, now);
+  const Run& run = history.runs.at(job.run);
+  const RunClock clock{now - (loop.since(run.start) + run.skipped) / std::chrono::seconds(1), now,
+                       consumer_utc_offset(options)};
+  const std::optional<std::int64_t> due = state_.due_at(job.id, rows_, history, clock);
   return due ? "its queue will run it " + recovery_text(std::chrono::seconds(*due - now)) + " after that"
              : "";
 }

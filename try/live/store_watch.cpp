@@ -8,6 +8,7 @@
 #include "try/core/values.hpp"
 #include "try/live/queue_watch.hpp"
 #include "try/live/service.hpp"
+#include "try/live/time_zone.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -124,7 +125,7 @@ Task<> StoreWatch::update() {
   if (run_ == nullptr) co_return;
   last_ = co_await read();
   if (run_ == nullptr) co_return;
-  run_->stores = {{}, trial_unix_time()};
+  run_->stores = {{}, trial_unix_time(), 0, consumer_utc_offset(options)};
   late_.clear();
   skipped_.clear();
   for (RowChange& change : changes_of_run()) {

@@ -5,8 +5,8 @@ const credit = require("./credit.cjs");
 const connection = { url: process.env.REDIS_URL };
 if (process.argv[2]) {
   const queue = new Queue("payments", { connection });
-  const retries = { attempts: 5, backoff: { type: "exponential", delay: 1000 } };
+  const retries = { attempts: Number(process.env.RETRIES ?? 4) + 1, backoff: { type: "exponential", delay: 1000 } };
   queue.add("credit", { id: process.argv[2] }, retries).then(() => queue.close());
 } else {
-  new Worker("payments", (job) => credit(job.data.id), { connection }).on("error", console.error);
+  new Worker("payments", (job) => credit(job.data.id, job.attemptsMade > 0), { connection }).on("error", console.error);
 }

@@ -5,7 +5,9 @@ const credit = require("./credit.cjs");
 const boss = new PgBoss(process.env.DATABASE_URL).on("error", console.error);
 boss.start().then(async () => {
   await boss.createQueue("payments");
-  if (!process.argv[2]) return boss.work("payments", ([job]) => credit(job.data.id));
-  await boss.send("payments", { id: process.argv[2] });
+  const work = ([job]) => credit(job.data.id, job.retryCount > 0);
+  if (!process.argv[2]) return boss.work("payments", { includeMetadata: true }, work);
+  const limit = process.env.RETRIES ? { retryLimit: Number(process.env.RETRIES), retryDelay: 10 } : {};
+  await boss.send("payments", { id: process.argv[2] }, limit);
   return boss.stop({ graceful: false });
 });

@@ -4,14 +4,16 @@ import sys
 
 import procrastinate
 
-from credit import credit
+from credit import attempt
 
 app = procrastinate.App(connector=procrastinate.PsycopgConnector(conninfo=os.environ["DATABASE_URL"]))
+RETRIES = os.environ.get("RETRIES")
+RETRY = procrastinate.RetryStrategy(max_attempts=int(RETRIES), wait=10) if RETRIES else True
 
 
-@app.task(name="pay", retry=True)
-def pay(payment):
-    credit(payment)
+@app.task(name="pay", retry=RETRY, pass_context=True)
+def pay(context, payment):
+    attempt(payment, context.job.attempts > 0)
 
 
 @app.periodic(cron="*/10 * * * *")

@@ -9,13 +9,6 @@
 namespace ackboard::trial {
 namespace {
 
-bool names_deadline(const std::string& name) {
-  return has_word(name,
-                  " until expire expiry expiration deadline next retry run after available visible due "
-                  "schedule scheduled delayed vt ") &&
-         !has_word(name, " last ");
-}
-
 // Whether the row is not yet what a payment leaves without faults, and the relay has not given up on it.
 bool is_unfinished_row(const History& history, const RowChange& row) {
   const auto is_given_up = [&](const auto& column) {
@@ -36,18 +29,17 @@ bool is_unfinished_row(const History& history, const RowChange& row) {
          });
 }
 
-std::string delay_in(const History& history, const RowChange& row, std::int64_t now_s) {
+std::string delay_in(const History& history, const RowChange& row, const RunClock& clock) {
   constexpr double kLongestDelaySeconds = 12 * 3'600;  // a later time is business data, or a retention period
   const bool is_key = info_at(history, row.place).is_key_value;
   if (row.after.contains(kExpiryColumn) && names_lock(row.place.name))
     return "the key " + row.place.name + " has not expired";
   for (const auto& [column, value] : row.after) {
-    const std::optional<double> time = time_in(value, now_s);
-    if (!time) continue;
+    const std::optional<double> ahead = clock.seconds_until(value, row, TimeUse::maybe_deadline);
+    if (!ahead) continue;
     const std::string name = row.place.name + "." + column;
-    const double ahead = *time - static_cast<double>(now_s);
     if (names_deadline(is_key ? name : column)) {
-      if (ahead > 0 && ahead < kLongestDelaySeconds) return name + " is still in the future";
+      if (*ahead > 0 && *ahead < kLongestDelaySeconds) return name + " is still in the future";
     } else if (history.traits.aged_columns.contains(boost::to_lower_copy(column))) {
       return "your consumer selects rows by the age of " + name;
     } else if (!history.traits.sees_commits && names_lock(column)) {  // no SQL shows how it is used
@@ -74,7 +66,8 @@ std::optional<bool> guess_expiry(const History& history, const Job& job, const R
   const std::int64_t now_s = run.stores.unix_time_s;
   if (has_word(row.place.name, " log audit history activity attempt ")) return std::nullopt;
   if (const RowChange* const lock = refused_lock_of(history, run, job);
-      lock != nullptr && lock->place.store != row.place.store && delay_in(history, row, now_s).empty())
+      lock != nullptr && lock->place.store != row.place.store &&
+      delay_in(history, row, clock_of(history, run)).empty())
     return std::nullopt;  // a mere timestamp in another store does not end that lock
   return std::ranges::any_of(row.after, [now_s](const auto& column) {
     const std::string& value = column.second;
@@ -83,8 +76,15 @@ std::optional<bool> guess_expiry(const History& history, const Job& job, const R
   });
 }
 
-std::string guess_delay(const History& history, const RowChange& row, std::int64_t now_s) {
-  return is_unfinished_row(history, row) ? delay_in(history, row, now_s) : "";
+std::string guess_delay(const History& history, const RowChange& row, const RunClock& clock) {
+  return is_unfinished_row(history, row) ? delay_in(history, row, clock) : "";
+}
+
+bool names_deadline(const std::string& name) {
+  return has_word(name,
+                  " until expire expiry expiration deadline next retry run after available visible due "
+                  "schedule scheduled delayed vt ") &&
+         !has_word(name, " last ");
 }
 
 bool names_work_of_relay(const StorePlace& place) { return has_word(place.name, " outbox job task queue "); }

@@ -2,6 +2,7 @@
 // are frozen.
 #pragma once
 
+#include "try/core/compare/run_clock.hpp"
 #include "try/core/guess/change_sum.hpp"
 
 namespace ackboard::trial {
@@ -9,7 +10,8 @@ namespace ackboard::trial {
 // Whether a row of a rejected payment can expire. Returns nothing for a row that cannot block the payment.
 std::optional<bool> guess_expiry(const History& history, const Job& job, const RowChange& row);
 // Why a relay may be right to leave the row for later, or an empty string.
-std::string guess_delay(const History& history, const RowChange& row, std::int64_t now_s);
+std::string guess_delay(const History& history, const RowChange& row, const RunClock& clock);
+bool names_deadline(const std::string& name);
 bool names_work_of_relay(const StorePlace& place);
 // Whether the column counts attempts, or holds the last error.
 bool names_trace_of_retry(const std::string& column, const ColumnSum& sum);

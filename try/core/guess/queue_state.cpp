@@ -1,8 +1,11 @@
 #include "try/core/guess/queue_state.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/predicate.hpp>
+#include <stdexcept>
 
+#include "try/core/guess/lease_words.hpp"
 #include "try/core/guess/names.hpp"
 #include "try/core/values.hpp"
 
@@ -42,12 +45,33 @@ bool fits_one_of(const RowValues& row, const std::vector<Values>& patterns) {
   });
 }
 
-std::optional<QueueEntry> library_entry(const RowChange& row, const LibraryPlace& place) {
+// Whether the row is a member of one of these sets, and has the ID at the end of the job's key.
+bool lists_job(const RowChange& row, const KnownQueue::Names& sets, const RowChange& job) {
+  return row.place.store == job.place.store && row.after.contains("member") &&
+         cell_or_empty(job.after, "key").ends_with(":" + row.after.at("member")) &&
+         std::ranges::any_of(sets,
+                             [&](const std::string& each) { return matches_pattern(each, row.place.name); });
+}
+
+// Each queue numbers its own jobs, so the set must be beside the job.
+bool is_among_failures(const RowChange& job, const KnownQueue& library, const RowChanges& rows) {
+  return !library.failures.empty() && std::ranges::any_of(rows, [&](const RowChange& row) {
+    if (!lists_job(row, library.failures, job)) return false;
+    const std::string set = cell_or_empty(row.after, "key");
+    return set.substr(0, set.rfind(':') + 1) + row.after.at("member") == job.after.at("key");
+  });
+}
+
+std::optional<QueueEntry> library_entry(const RowChange& row, const LibraryPlace& place,
+                                        const RowChanges& rows) {
   const KnownQueue& library = *place.library;
   if (!place.has_jobs || !library.is_job(row.after)) return std::nullopt;
-  QueueEntry entry{row, EntryStatus::pending, &library, row.place.name};
-  if (fits_one_of(row.after, library.done)) entry.status = EntryStatus::done;
-  if (fits_one_of(row.after, library.given_up)) entry.status = EntryStatus::given_up;
+  const bool is_done = fits_one_of(row.after, library.done),
+             is_given_up = fits_one_of(row.after, library.given_up);
+  if (is_done && is_given_up)
+    throw std::logic_error("a completed job of " + library.name + " counts as given up");
+  QueueEntry entry{row, is_done ? EntryStatus::done : EntryStatus::pending, &library, row.place.name};
+  if (is_given_up || is_among_failures(row, library, rows)) entry.status = EntryStatus::given_up;
   for (const std::string& column : library.queue) entry.queue += " " + cell_or_empty(row.after, column);
   return entry;
 }
@@ -298,7 +322,8 @@ QueueEntries QueueState::entries_of(JobId job, const RowChanges& rows) const {
   for (const RowChange& row : rows) {
     if (!is_new_row_of(row, job)) continue;
     if (const std::optional<LibraryPlace> place = library_of(stores_, row.place)) {
-      if (std::optional<QueueEntry> entry = library_entry(row, *place)) entries.push_back(std::move(*entry));
+      if (std::optional<QueueEntry> entry = library_entry(row, *place, rows))
+        entries.push_back(std::move(*entry));
     } else if (const std::optional<EntryStatus> status = inferred_status(row, rows)) {
       entries.push_back({row, *status, nullptr, row.place.name});
     }
@@ -333,28 +358,49 @@ bool QueueState::is_taken(const QueueEntry& entry) const {
   });
 }
 
-std::optional<std::int64_t> QueueState::due_at(JobId job, const RowChanges& rows, std::int64_t now_s) const {
-  std::vector<std::string> times;
+// Returns nothing unless there is a sign that an inferred queue waits for the time in this column.
+std::optional<TimeUse> QueueState::use_as_due_time(const RowChange& row, const std::string& column,
+                                                   const History& history) const {
+  // The first job ran although it had such a time ahead of it.
+  if (const auto home = homes_.find(row.place);
+      home != homes_.end() && home->second.enqueued > 0 && home->second.first.contains(column)) {
+    const RunClock first = clock_of(history, history.fault_free());
+    if (first.seconds_until(home->second.first.at(column), {}, TimeUse::stamp) > kHourSeconds)
+      return std::nullopt;
+  }
+  const std::string in_sql = boost::to_lower_copy(column), name = column.substr(column.rfind('.') + 1);
+  if (history.traits.deadline_columns.contains(in_sql) || names_deadline(name))
+    return TimeUse::maybe_deadline;
+  const auto info = stores_.places.find(row.place);
+  const bool shows_no_sql =
+      (info != stores_.places.end() && info->second.is_key_value) || stores_.is_written_by_request(row.place);
+  if (shows_no_sql || names_lock(name) || history.traits.aged_columns.contains(in_sql)) return TimeUse::stamp;
+  return std::nullopt;
+}
+
+std::optional<std::int64_t> QueueState::due_at(JobId job, const RowChanges& rows, const History& history,
+                                               const RunClock& clock) const {
+  std::int64_t ahead = 0;
+  const auto add = [&](const std::string& value, const RowChange& row, TimeUse use) {
+    ahead = std::max(ahead, static_cast<std::int64_t>(clock.seconds_until(value, row, use).value_or(0)));
+  };
   for (const QueueEntry& entry : entries_of(job, rows)) {
     if (!entry.is_open()) continue;
     if (entry.library == nullptr) {
-      for (const auto& cell : entry.row.after) times.push_back(cell.second);
+      for (const auto& [column, value] : entry.row.after) {
+        if (const std::optional<TimeUse> use = use_as_due_time(entry.row, column, history))
+          add(value, entry.row, *use);
+      }
       continue;
     }
-    for (const std::string& name : entry.library->due) times.push_back(member_in(entry.row.after, name));
+    for (const std::string& name : entry.library->due)
+      add(member_in(entry.row.after, name), entry.row, TimeUse::maybe_deadline);
     for (const RowChange& row : rows) {
-      const auto is_schedule = [&](const std::string& pattern) {
-        return matches_pattern(pattern, row.place.name);
-      };
-      if (std::ranges::any_of(entry.library->schedules, is_schedule) &&
-          cell_or_empty(entry.row.after, "key").ends_with(":" + cell_or_empty(row.after, "member")))
-        times.push_back(cell_or_empty(row.after, "value"));
+      if (lists_job(row, entry.library->schedules, entry.row))
+        add(cell_or_empty(row.after, "value"), row, TimeUse::maybe_deadline);
     }
   }
-  std::int64_t latest = now_s;
-  for (const std::string& text : times)
-    latest = std::max(latest, static_cast<std::int64_t>(time_in(text, now_s).value_or(0)));
-  return latest > now_s ? std::optional(latest) : std::nullopt;
+  return ahead > 0 ? std::optional(clock.now_s + ahead) : std::nullopt;
 }
 
 // Of a row that the consumer changes, only the copies go: the row itself can be the effect, as an order is.

@@ -4,6 +4,7 @@
 
 #include <functional>
 
+#include "try/core/compare/run_clock.hpp"
 #include "try/core/history.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/core/popped_jobs.hpp"
@@ -49,8 +50,8 @@ class QueueState {
   // Whether a job has left this queue without a fault.
   [[nodiscard]] bool is_served(const std::string& queue) const { return served_.contains(queue); }
   // The latest time of a next attempt that the job's open entries show.
-  [[nodiscard]] std::optional<std::int64_t> due_at(JobId job, const RowChanges& rows,
-                                                   std::int64_t now_s) const;
+  [[nodiscard]] std::optional<std::int64_t> due_at(JobId job, const RowChanges& rows, const History& history,
+                                                   const RunClock& clock) const;
 
   // Removes the rows that --enqueue wrote and that show no work of the consumer. `times` says how often it
   // ran for each payment. Rows for which `is_kept` is true stay.
@@ -82,6 +83,8 @@ class QueueState {
   [[nodiscard]] bool holds_jobs(const StorePlace& place) const;
   [[nodiscard]] std::optional<QueueEntry::Status> inferred_status(const RowChange& row,
                                                                   const RowChanges& all) const;
+  [[nodiscard]] std::optional<TimeUse> use_as_due_time(const RowChange& row, const std::string& column,
+                                                       const History& history) const;
   [[nodiscard]] Marks marks_of(const RowChange& row) const;
   void learn_side_places(const RowChange& entry, const RowChanges& rows);
   void learn_cursor(const RowChange& entry, const RowChanges& rows);

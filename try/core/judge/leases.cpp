@@ -31,16 +31,17 @@ bool lacks_final_value(const History& history, const RowChange& row) {
 
 // A lock's value may start with its owner, as in "worker-1:1767225600". A date alone is too coarse for a
 // lease.
-std::optional<double> lease_time_in(const std::string& value, std::int64_t now_s) {
+std::optional<double> lease_seconds_in(const std::string& value, const RowChange& row,
+                                       const RunClock& clock) {
   if (value.find('-') != value.npos && value.find(':') == value.npos) return std::nullopt;
-  const std::optional<double> time = time_in(value, now_s);
-  return time ? time : time_in(value.substr(value.rfind(':') + 1), now_s);
+  return clock.seconds_until(time_in(value, clock.now_s) ? value : value.substr(value.rfind(':') + 1), row,
+                             TimeUse::maybe_deadline);
 }
 
 // Describes the row's lease: a key's lifetime, or a time that the consumer's SQL compares with the clock.
 // Where no SQL is visible, any time in the near future counts. Returns an empty string if the row has no
 // lease.
-std::string lease_in(const History& history, const RowChange& row, std::int64_t now_s,
+std::string lease_in(const History& history, const RowChange& row, const RunClock& clock,
                      bool counts_age = true) {
   const Traits& traits = history.traits;
   const PlaceInfo& info = info_at(history, row.place);
@@ -48,15 +49,14 @@ std::string lease_in(const History& history, const RowChange& row, std::int64_t 
   const bool sees_sql = traits.sees_commits && !info.is_key_value && traits.sqlite_files.empty() &&
                         !history.stores.is_written_by_request(row.place);
   for (const auto& [column, value] : row.after) {
-    const std::optional<double> time = lease_time_in(value, now_s);
-    const double ahead = time.value_or(0) - static_cast<double>(now_s);
-    if (!time) continue;
+    const std::optional<double> ahead = lease_seconds_in(value, row, clock);
+    if (!ahead) continue;
     const std::string name = row.place.name + "." + column, in_sql = boost::to_lower_copy(column);
     const bool is_deadline = traits.deadline_columns.contains(in_sql),
                is_aged = !is_deadline && traits.aged_columns.contains(in_sql);
-    if (ahead >= kLongestLeaseSeconds && (counts_age || !is_deadline)) continue;
+    if (*ahead >= kLongestLeaseSeconds && (counts_age || !is_deadline)) continue;
     // The time of a snapshot is rounded down to a second.
-    if (ahead >= 1 && (is_deadline || is_aged || !sees_sql)) return name + " is still in the future";
+    if (*ahead >= 1 && (is_deadline || is_aged || !sees_sql)) return name + " is still in the future";
     if (is_aged && counts_age) return "your consumer selects rows by the age of " + name;
   }
   return "";
@@ -65,7 +65,7 @@ std::string lease_in(const History& history, const RowChange& row, std::int64_t 
 // Application code may compare the time in an unfinished row, if it asks for a later delivery.
 bool may_start_lease(const History& history, const Job& job, const RowChange& row) {
   const auto is_time = [&](const auto& column) {
-    return lease_time_in(column.second, history.runs.at(job.run).stores.unix_time_s).has_value();
+    return lease_seconds_in(column.second, row, clock_of(history, history.runs.at(job.run))).has_value();
   };
   return job.is_wanted_later && history.traits.deadline_columns.empty() &&
          !info_at(history, row.place).unique.empty() && std::ranges::any_of(row.after, is_time) &&
@@ -148,7 +148,7 @@ std::optional<bool> leaves_expiring_state(const History& history, const Run& run
     if (job == run.jobs.end()) continue;
     const std::optional<bool> is_lease =
         history.has_contract
-            ? !lease_in(history, row, run.stores.unix_time_s).empty() || may_start_lease(history, *job, row)
+            ? !lease_in(history, row, clock_of(history, run)).empty() || may_start_lease(history, *job, row)
             : guess_expiry(history, *job, row);
     if (is_lease.value_or(false)) return true;
     if (is_lease.has_value() && row.owner != 0) expires = false;
@@ -159,11 +159,12 @@ std::optional<bool> leaves_expiring_state(const History& history, const Run& run
 
 std::string relay_delay(const History& history, const Job& job) {
   if (!history.traits.has_relay || !job.is_settled) return "";
-  const StoreChanges& changes = history.runs.at(job.run).stores;
-  for (const RowChange& row : changes.rows) {
+  const Run& run = history.runs.at(job.run);
+  const RunClock clock = clock_of(history, run);
+  for (const RowChange& row : run.stores.rows) {
     if (row.owner != job.id || !is_for_relay(history, job, row)) continue;
-    std::string delay = !history.has_contract             ? guess_delay(history, row, changes.unix_time_s)
-                        : lacks_final_value(history, row) ? lease_in(history, row, changes.unix_time_s)
+    std::string delay = !history.has_contract             ? guess_delay(history, row, clock)
+                        : lacks_final_value(history, row) ? lease_in(history, row, clock)
                                                           : "";
     if (!delay.empty()) return delay;
   }
@@ -179,7 +180,7 @@ std::string work_due_later(const History& history, const Run& run) {
       if ((row.owner != job.id && row.owner != job.account) || row.owner == 0 ||
           !lacks_final_value(history, row))
         continue;
-      if (std::string lease = lease_in(history, row, run.stores.unix_time_s, false); !lease.empty())
+      if (std::string lease = lease_in(history, row, clock_of(history, run), false); !lease.empty())
         return lease;
     }
   }
@@ -192,15 +193,15 @@ std::string why_work_may_return(const History& history, const Run& run) {
   const Job& latest = run.jobs.at(run.last_delivered - 1);
   const bool may_be_locked = !has_own_effect(history, latest) || !missing_effects(history, latest).empty(),
              is_at_horizon = run.horizon > Millis(0);
-  const std::int64_t now_s = run.stores.unix_time_s;
+  const RunClock clock = clock_of(history, run);
   for (const RowChange& row : run.stores.rows) {
     if (row.owner == 0 ? !may_be_locked : !lacks_final_value(history, row)) continue;
     if (row.after.contains(kExpiryColumn)) return "the key " + row.place.name + " has not expired";
     for (const auto& cell : row.after) {
-      const std::optional<double> time = lease_time_in(cell.second, now_s);
-      if (!time || std::ranges::count(row.before, cell) > 0) continue;
+      const std::optional<double> ahead = lease_seconds_in(cell.second, row, clock);
+      if (!ahead || std::ranges::count(row.before, cell) > 0) continue;
       const std::string name = row.place.name + "." + cell.first;
-      if (*time > static_cast<double>(now_s + 1)) return name + " is still in the future";
+      if (*ahead > 1) return name + " is still in the future";
       if (!is_at_horizon) return "a lock may expire by the age of " + name;
     }
   }

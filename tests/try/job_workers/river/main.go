@@ -23,7 +23,7 @@ type worker struct {
 }
 
 func (w *worker) Work(ctx context.Context, job *river.Job[args]) error {
-	return shop.Credit(ctx, w.db, job.Args.Payment)
+	return shop.Attempt(ctx, w.db, job.Args.Payment, job.Attempt > 1)
 }
 
 func main() {
@@ -33,7 +33,7 @@ func main() {
 	case "migrate":
 		shop.Must(shop.Must(rivermigrate.New(driver, nil)).Migrate(ctx, rivermigrate.DirectionUp, nil))
 	case "add":
-		shop.Must(shop.Must(river.NewClient(driver, &river.Config{})).Insert(ctx, args{os.Args[2]}, nil))
+		shop.Must(shop.Must(river.NewClient(driver, &river.Config{MaxAttempts: shop.Retries(24) + 1})).Insert(ctx, args{os.Args[2]}, nil))
 	default:
 		workers := river.NewWorkers()
 		river.AddWorker(workers, &worker{db: db})

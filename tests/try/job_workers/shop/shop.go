@@ -6,6 +6,7 @@ import (
 	"log"
 	"os"
 	"os/signal"
+	"strconv"
 	"syscall"
 
 	"github.com/jackc/pgx/v5"
@@ -24,6 +25,22 @@ func Credit(ctx context.Context, db *pgxpool.Pool, payment string) error {
 		_, err := tx.Exec(ctx, "insert into ledger (payment, amount) values ($1, 999)", payment)
 		return err
 	})
+}
+
+// Attempt is Credit, but with DROPS=1 it swallows the error of a retry.
+func Attempt(ctx context.Context, db *pgxpool.Pool, payment string, isRetry bool) error {
+	if err := Credit(ctx, db, payment); !isRetry || os.Getenv("DROPS") == "" {
+		return err
+	}
+	return nil
+}
+
+// Retries returns $RETRIES, or else the library's default.
+func Retries(usual int) int {
+	if limit, err := strconv.Atoi(os.Getenv("RETRIES")); err == nil {
+		return limit
+	}
+	return usual
 }
 
 // Start returns a context that ends at SIGTERM, and the database.
