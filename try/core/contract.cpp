@@ -4,6 +4,7 @@
 
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
+#include "try/core/time_distance.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -40,6 +41,12 @@ struct ContractReader {
     const PlacePattern place = pattern_of(effect.name);
     if (effect.value.is_number()) {
       contract.effects.push_back({place, value.decimal});
+    } else if (resembles_time_distance(value.text) && !time_distance_in(value.text)) {
+      problems.push_back(
+          {value.place, path,
+           R"(expected a distance in days, such as "{now}+30d", "{now}+0d" or "{old}-14d", found )" +
+               in_quotes(value.text),
+           ""});
     } else if (value.is_number() || value.kind == Node::Kind::string) {
       contract.effects.push_back({place, std::nullopt, value.text});
     } else if (value.kind == Node::Kind::boolean) {

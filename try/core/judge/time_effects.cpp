@@ -8,8 +8,6 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::string_view kFromNow = "{now}", kFromOld = "{old}";
-
 bool is_date_alone(const FactValue& time) { return !time.number && time.text.size() == kDateShape.size(); }
 
 // A time that is rounded to a day is the same for all payments, although it follows the clock.
@@ -29,27 +27,6 @@ std::optional<double> days_in(const FactColumn& column, bool is_from_old_value, 
 }
 
 }  // namespace
-
-std::string TimeDistance::value() const {
-  return std::string(is_from_old_value ? kFromOld : kFromNow) + (days < 0 ? "-" : "+") +
-         number_text(std::abs(days)) + "d";
-}
-
-std::string TimeDistance::phrase() const {
-  const char* const direction =
-      is_from_old_value ? (days < 0 ? "earlier" : "later") : (days < 0 ? "ago" : "ahead");
-  return number_text(std::abs(days)) + (std::abs(days) == 1 ? " day " : " days ") + direction;
-}
-
-std::optional<TimeDistance> time_distance_in(const std::string& value) {
-  if ((!value.starts_with(kFromNow) && !value.starts_with(kFromOld)) || !value.ends_with('d'))
-    return std::nullopt;
-  const std::string number = value.substr(kFromNow.size(), value.size() - kFromNow.size() - 1);
-  const std::optional<double> days =
-      number.starts_with('+') || number.starts_with('-') ? number_in(number) : std::nullopt;
-  if (!days) return std::nullopt;
-  return TimeDistance{value.starts_with(kFromOld), *days};
-}
 
 std::optional<TimeDistance> distance_of(const FactColumn& column, bool is_from_old_value, double payments) {
   const std::optional<double> days = days_in(column, is_from_old_value, payments);
