@@ -6,6 +6,9 @@
 #include <boost/algorithm/string.hpp>
 #include <filesystem>
 
+#include "try/core/time_distance.hpp"
+#include "try/core/url.hpp"
+#include "try/core/values.hpp"
 #include "try/process/environment.hpp"
 
 namespace ackboard::trial {
@@ -35,14 +38,33 @@ bool has_year_near(const std::string& text, int year) {
   });
 }
 
+// The mock replaces a token in a path, and a very long word, with a digest.
+bool has_digest(const std::string& text) {
+  for (std::size_t at = text.find('#', 1); at != text.npos; at = text.find('#', at + 1)) {
+    const std::string_view before = std::string_view(text).substr(0, at);
+    if (has_shape(text.substr(at), "#000000") && (before.ends_with('/') || before == "\"... ")) return true;
+  }
+  return false;
+}
+
+// What a request to this URL has of its owner: the IDs in the path, and the values in the query.
+std::vector<std::string> own_parts_of_url(const std::string& text) {
+  const Url url(text);
+  std::vector<std::string> parts;
+  if (url.scheme.starts_with("http")) boost::split(parts, url.rest, boost::is_any_of("/?&"));
+  std::erase_if(parts,
+                [](const std::string& each) { return each.find_first_of("=0123456789") == each.npos; });
+  for (std::string& part : parts) part = percent_decoded(part.substr(part.find('=') + 1));
+  return parts;
+}
+
 }  // namespace
 
 ValueFilter::ValueFilter(const TrialOptions& options)
     : secrets_(options), year_(static_cast<int>(date_in_days(0).year())) {
-  constexpr std::size_t kShortestSetting = 4;  // a shorter value equals a variable by chance
-  for (const InheritedVariable& each : inherited_variables(options)) {
-    if (each.value.size() >= kShortestSetting && each.value != "true" && each.value != "false")
-      local_values_.emplace(each.value, "the value of " + each.title());
+  for (const InheritedVariable& each : inherited_variables(options)) add_variable(each.title(), each.value);
+  for (const auto& [name, value] : options.environment) {
+    if (secrets_.mask(value, Secrets::Text::rendered) != value) add_variable(name, value);
   }
   for (const auto& each : options.settings) settings_ += each.second + "\n";
   std::array<char, 256> host{};
@@ -50,6 +72,16 @@ ValueFilter::ValueFilter(const TrialOptions& options)
     local_values_[host.data()] = "the host's name";
   std::error_code unknown;
   folder_ = std::filesystem::current_path(unknown).filename();
+}
+
+void ValueFilter::add_variable(const std::string& title, const std::string& value) {
+  const auto add = [&](const std::string& text, const std::string& origin) {
+    constexpr std::size_t kShortestSetting = 4;  // a shorter value equals a variable by chance
+    if (text.size() >= kShortestSetting && text != "true" && text != "false")
+      local_values_.emplace(text, origin + title);
+  };
+  add(value, "the value of ");
+  for (const std::string& part : own_parts_of_url(value)) add(part, "a part of ");
 }
 
 bool ValueFilter::has_secret(const std::string& text) const {
@@ -65,9 +97,15 @@ std::string ValueFilter::objection_to_name(const std::string& name) const {
 std::string ValueFilter::objection_to_value(const std::string& value) const {
   constexpr std::size_t kShortestPart = 8;  // a shorter setting is part of another text by chance
   if (std::string objection = objection_to_name(value); !objection.empty()) return objection;
-  if (!credentials_in(value).empty() || !random_words_in(value).empty()) return "perhaps a secret";
+  if (!credentials_in(value).empty() || !random_words_in(value).empty() || has_digest(value))
+    return "perhaps a secret";
   for (const auto& [local, origin] : local_values_) {
-    if (value == local || (local.size() >= kShortestPart && boost::contains(value, local))) return origin;
+    const bool is_in_path = value.starts_with('/') && std::ranges::any_of(local, boost::is_digit()) &&
+                            boost::contains(value, local);
+    // The text fields of a request have quotes.
+    if (value == local || value == '"' + local + '"' || is_in_path ||
+        (local.size() >= kShortestPart && boost::contains(value, local)))
+      return origin;
   }
   if (!folder_.empty() &&
       (value == folder_ || (value.starts_with('/') && boost::contains(value + "/", "/" + folder_ + "/"))))
@@ -94,6 +132,8 @@ std::string ValueFilter::objection_to(const ContractEffect& effect) const {
   if (objection.empty() && place.selects_value())
     objection = objection_to_value(place.selector.substr(place.column().size() + 1));
   if (!objection.empty() || effect.number) return objection;
+  if (resembles_time_distance(effect.value) && !time_distance_in(effect.value))
+    return "like a distance in time";
   if (effect.value.starts_with(kFromPresent)) return is_given_date(effect.value) ? "a fixed date" : "";
   return objection_to_value(effect.value);
 }

@@ -18,6 +18,7 @@ class ValueFilter {
   [[nodiscard]] std::string objection_to_name(const std::string& name) const;
 
  private:
+  void add_variable(const std::string& title, const std::string& value);
   [[nodiscard]] std::string objection_to_value(const std::string& value) const;
   [[nodiscard]] bool is_given_date(const std::string& value) const;
 
