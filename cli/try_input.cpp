@@ -9,12 +9,16 @@
 #include "cli/file_conflicts.hpp"
 #include "cli/input.hpp"
 #include "cli/settings_check.hpp"
+#include "cli/try_option_files.hpp"
 #include "io/document/try_settings.hpp"
 #include "io/text/nearest.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/kinds.hpp"
+#include "try/model/option_errors.hpp"
+#include "try/model/required.hpp"
 #include "try/model/section.hpp"
 #include "try/model/simulated.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/sources/message/captured.hpp"
 #include "try/sources/unsupported.hpp"
@@ -89,6 +93,46 @@ std::string placeholder_error(const std::string& name, const std::string& value,
   return "";
 }
 
+std::vector<trial::OptionError> errors_in_texts(const trial::TrialOptions& options) {
+  std::vector<trial::OptionError> errors;
+  trial::Contract contract;
+  for (const Problem& problem : trial::read_contract(options.setting("contract"), contract))
+    errors.push_back(
+        {"contract",
+         "--contract, " + place_text(problem.place) + ": " +
+             (problem.path.empty() ? "" : problem.path + ": ") + problem.message +
+             (problem.nearest.empty() ? "" : "; did you mean " + in_quotes(problem.nearest) + "?")});
+  std::set<std::string> effects;
+  for (const trial::EffectCommand& command : trial::effect_commands(options)) {
+    if (command.script.find("{id}") != std::string::npos)
+      errors.push_back(
+          {command.is_state() ? "state" : "effect",
+           "the " + command.title() +
+               " command runs once for all payments, so it cannot use {id}: make it print each payment "
+               "ID and its " +
+               (command.is_state() ? "value" : "count")});
+    if (!effects.insert(command.name).second)
+      errors.push_back({"effect", "two effects have the name " + command.name});
+  }
+  for (const auto& [name, value] : options.environment) {
+    const std::string error = placeholder_error(name, value, options);
+    if (!error.empty()) errors.push_back({"environment", error});
+  }
+  return errors;
+}
+
+std::vector<trial::OptionError> errors_in_values(trial::TrialOptions& options, Console& console) {
+  trial::TrialOptions as_given = options;
+  if (const std::string error = read_option_files(options, as_given, console); !error.empty())
+    return {{"", error}};
+  std::vector<trial::OptionError> errors = trial::option_errors(options);
+  std::ranges::move(errors_in_texts(options), std::back_inserter(errors));
+  const std::string level = options.setting("exercise");
+  if (const std::string error = level.empty() ? "" : exercise_error(level); !error.empty())
+    errors.push_back({"exercise", error});
+  return errors;
+}
+
 std::string output_conflict(const TryArguments& arguments) {
   const bool reviews = !arguments.review_file.empty();
   const std::string &settings = reviews ? arguments.review_file : arguments.settings_file,
@@ -112,11 +156,11 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<s
   if (options.command.empty()) return std::nullopt;
   const std::string path = options.command.front();
   // A source on the command line overrides the one in the file.
-  const trial::TrialOptions given = options;
-  const bool is_said = !selected_sources(given).empty();
+  const bool is_said = !selected_sources(options).empty();
   const bool may_be_scenario = !is_said || is_file || path.ends_with(".json") || path.ends_with(".jsonc");
   if (!may_be_scenario || (!is_file && is_program(path))) return std::nullopt;
   options.command.erase(options.command.begin());
+  const trial::TrialOptions flags = options;
   ScenarioFile file = read_scenario_file(path, {}, console);
   if (!file.scenario && !is_settings_file(file.text)) {
     const ExitStatus status = report_problems(file, file.problems, format, console);
@@ -131,8 +175,11 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<s
   if (problems.empty() && (!is_said || root.find("try") != nullptr))
     problems = trial::read_section(root, options);
   for (const std::string& name : selected_sources(options)) {
-    if (is_said) options.settings[name] = given.setting(name);
+    if (is_said) options.settings[name] = flags.setting(name);
   }
+  if (const std::vector<std::string> missing = trial::settle_required(options, flags); !missing.empty())
+    problems.push_back({root.find("try")->find(trial::kRequired)->place, "try.required",
+                        trial::missing_required_error(missing), ""});
   if (problems.empty() && file.scenario) problems = problems_of_part(file, options.part);
   if (problems.empty() && !is_said && selected_sources(options).size() != 1)
     problems.push_back(
@@ -181,25 +228,7 @@ std::vector<std::string> errors_of(const TryArguments& arguments, const trial::T
       errors.emplace_back(
           "the contract of an exercise is its task, so leave out --review and change the consumer");
   }
-  trial::Contract contract;
-  for (const Problem& problem : trial::read_contract(options.setting("contract"), contract))
-    errors.push_back("--contract, " + place_text(problem.place) + ": " +
-                     (problem.path.empty() ? "" : problem.path + ": ") + problem.message +
-                     (problem.nearest.empty() ? "" : "; did you mean " + in_quotes(problem.nearest) + "?"));
-  std::set<std::string> effects;
-  for (const trial::EffectCommand& command : trial::effect_commands(options)) {
-    if (command.script.find("{id}") != std::string::npos)
-      errors.push_back(
-          "the " + command.title() +
-          " command runs once for all payments, so it cannot use {id}: make it print each payment "
-          "ID and its " +
-          (command.is_state() ? "value" : "count"));
-    if (!effects.insert(command.name).second) errors.push_back("two effects have the name " + command.name);
-  }
-  for (const auto& [name, value] : options.environment) {
-    const std::string error = placeholder_error(name, value, options);
-    if (!error.empty()) errors.push_back(error);
-  }
+  for (trial::OptionError& error : errors_in_texts(options)) errors.push_back(std::move(error.text));
   if (!arguments.board_file.empty()) {
     const std::string why = why_no_board_at(arguments.board_file, board);
     if (!why.empty()) errors.push_back(why);
@@ -207,15 +236,23 @@ std::vector<std::string> errors_of(const TryArguments& arguments, const trial::T
   return errors;
 }
 
-std::vector<Problem> problems_of_settings(std::string_view text) {
+std::vector<Problem> problems_of_settings(std::string_view text, Console& console) {
   const ParsedDocument document = parse_document(text);
   if (!document.root || !document.problems.empty()) return document.problems;
+  const Node* const section = document.root->find("try");
+  if (section == nullptr) return {};
   trial::TrialOptions options;
   std::vector<Problem> problems = trial::read_section(*document.root, options);
   // The command line may still add a source.
   if (selected_sources(options).size() > 1)
-    problems.push_back(
-        {document.root->find("try")->place, "try", "set only one of " + source_choices(true), ""});
+    problems.push_back({section->place, "try", "set only one of " + source_choices(true), ""});
+  if (!problems.empty()) return problems;
+  for (const auto& [option, error] : errors_in_values(options, console)) {
+    const Node* const value = section->find(option);
+    problems.push_back({(value == nullptr ? section : value)->place,
+                        value == nullptr ? "try" : "try." + option, trial::without_secrets(options, error),
+                        ""});
+  }
   return problems;
 }
 

@@ -8,6 +8,7 @@
 #include "report/trial/try_page.hpp"
 #include "report/trial/try_text.hpp"
 #include "report/trial/try_transcript.hpp"
+#include "try/model/required.hpp"
 #include "try/model/section.hpp"
 #include "try/verdict.hpp"
 
@@ -61,8 +62,10 @@ std::string write_shared_board(const std::string& file, const trial::TrialAnswer
   const trial::Secrets secrets(options);
   trial::TrialOptions shared = options;
   for (auto& [name, value] : shared.settings) value = secrets.mask(value, trial::Secrets::Text::option);
+  const bool is_masked = trial::section_of(shared, "") != trial::section_of(options, "");
+  trial::require_unshared(shared, options);
   std::string error = write_board(file, answer, board, shared);
-  if (error.empty() && !board.file && trial::section_of(shared, "") != trial::section_of(options, ""))
+  if (error.empty() && !board.file && is_masked)
     console.error << "note: passwords and tokens are masked in " << printable(file)
                   << ". To repeat the trial, give those options again or use --save.\n";
   return error;

@@ -245,7 +245,7 @@ bool ReviewSaver::report() {
   console_.error << "The file has the settings and the contract. Repeat the trial with: ackboard try "
                  << file_word(name_) << '\n';
   if (!last_.left_out.empty())
-    console_.error << "note: the file keeps no new password or token, so give these again each time: "
+    console_.error << "note: the file keeps no new password or token, so each trial asks for these again: "
                    << printable(listed(last_.left_out)) << '\n';
   return true;
 }

@@ -84,7 +84,8 @@ ExitStatus check_files(const CheckArguments& arguments, Console& console) {
   for (const std::string& path : given.files) {
     ScenarioFile file = read_scenario_file(path, {}, console);
     const bool is_settings = !file.scenario && is_settings_file(file.text);
-    if (is_settings) file.problems = problems_of_settings(file.text);
+    if (is_settings || file.problems.empty()) file.problems = problems_of_settings(file.text, console);
+    if (!file.problems.empty()) file.scenario.reset();
     if (!file.problems.empty()) status = ExitStatus::bad_input;
     has_scenario = has_scenario || file.scenario.has_value();
     simplification = file.scenario ? hosted_provider_line(*file.scenario) : "";

@@ -7,6 +7,7 @@
 #include "cli/input.hpp"
 #include "cli/settings_check.hpp"
 #include "cli/try_merge.hpp"
+#include "io/document/try_settings.hpp"
 
 namespace ackboard {
 namespace {
@@ -29,7 +30,8 @@ CommandAction declare_missing_try(CLI::App& app) {
 
 }  // namespace
 
-std::vector<Problem> problems_of_settings(std::string_view /*text*/) {
+std::vector<Problem> problems_of_settings(std::string_view text, Console& /*console*/) {
+  if (!is_settings_file(text)) return {};
   return {{{}, "try", "This build does not include `ackboard try`, so it cannot validate its settings.", ""}};
 }
 

@@ -135,7 +135,7 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
 
 // The flag of a member that has no OptionSpec.
 std::string flag_of_member(std::string member, const Json& schema) {
-  if (member == "part") return "";
+  if (member == "part" || member == "required") return "";
   if (member == "command") return "-- COMMAND";
   if (member == "allow_hosts") return "--allow-host NAME";
   if (member == "environment") return "--env NAME=VALUE";

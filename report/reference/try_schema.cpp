@@ -52,6 +52,9 @@ Json try_schema() {
     return Json{{"description", description}, {"type", "array"}, {"items", {{"type", "string"}}}};
   };
   members["command"] = words("The command that starts your consumer, one word in each item.");
+  members["required"] = words(
+      "What the command line must add, such as `--env API_TOKEN`. A review lists the options with secrets "
+      "here.");
   members["allow_hosts"] =
       words("The remote hosts that a broker, a database or a proxied service may be on.");
   members["faults"] = {{"description", "The number of faults in one run. With 2, pairs are tested too."},

@@ -116,7 +116,9 @@ class Review(InFolder):
         self.assertNotIn("hunter", saved)
         self.assertIn("MODE", saved)
         self.assertNotIn("accept", self.contract())
-        self.assertIn("print_runs a count of 2 instead of 1", self.trial(1, "--review", "trial.json", COPIES="2"))
+        output = self.trial(1, "--review", "trial.json", "--env", "CACHE=redis://:hunter4@127.0.0.1:1", COPIES="2",
+                            WEBHOOK_SECRET="hunter2", API_TOKEN="hunter3")
+        self.assertIn("print_runs a count of 2 instead of 1", output)
         self.assertEqual(self.file.read_text(), saved)
 
     def test_the_command_for_a_review_keeps_harmless_variables(self):

@@ -1,18 +1,14 @@
 #include "try/live/long_outage.hpp"
 
-#include "io/text/unit_text.hpp"
 #include "try/core/plan/points.hpp"
+#include "try/live/option_values.hpp"
 
 namespace ackboard::trial {
 
 LongOutage::LongOutage(const TrialContext& context, Waiter& waiter) : TrialContext(context), waiter_(waiter) {
-  const std::string given = options.setting("outage");
-  if (given.empty()) return;
-  const Parsed<Duration> parsed = parse_duration(given);
-  const auto length = std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration()));
-  if (length < std::chrono::seconds(1) || length > Timeouts::kHorizon)
-    loop.refuse("--outage: " + (parsed ? "give a time from 1s to 2h, such as 5min" : parsed.sentence));
-  given_length_ = length;
+  const TimeOption outage = outage_option(options);
+  if (!outage.error.empty()) loop.refuse(outage.error);
+  given_length_ = outage.time;
 }
 
 void LongOutage::begin(Job& job) {

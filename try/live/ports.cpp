@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
-#include <charconv>
 
 #include "io/text/quoted_text.hpp"
 #include "try/core/url.hpp"
+#include "try/live/option_values.hpp"
 #include "try/process/external.hpp"
 #include "try/process/processes.hpp"
 
@@ -111,9 +111,8 @@ void Ports::add_usual_port(const std::string& name, int number) {
 void Ports::open(const std::string& name, const std::string& port) {
   if (fixed_.contains(name)) return loop.refuse("--listen gives two ports for " + name);
   FixedPort& fixed = fixed_[name];
-  const char* const end = port.data() + port.size();
-  if (std::from_chars(port.data(), end, fixed.number).ptr != end || fixed.number == 0)
-    return loop.refuse("--listen " + name + " needs a port from 1 to 65535");
+  if (const std::string error = listen_error(name, port); !error.empty()) return loop.refuse(error);
+  fixed.number = static_cast<std::uint16_t>(std::stoi(port));
   // "localhost" may mean either address, but a machine need not have IPv6.
   for (const tcp::endpoint& endpoint : {tcp::endpoint(listen_address(options), fixed.number),
                                         tcp::endpoint(asio::ip::address_v6::loopback(), fixed.number)}) {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "io/text/unit_text.hpp"
 #include "try/core/known_queues.hpp"
+#include "try/live/option_values.hpp"
 #include "try/process/clock/sleepers.hpp"
 #include "try/process/files/old_files.hpp"
 
@@ -96,13 +96,9 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
 Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
     : TrialContext(context), supervisor_(supervisor) {
   if (source_of(options).is_scheduled) horizon_ = Timeouts::kCronHorizon;
-  if (const std::string given = options.setting("horizon"); !given.empty()) {
-    const Parsed<Duration> parsed = parse_duration(given);
-    horizon_ = std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration()));
-    if (horizon_ < std::chrono::seconds(1) || horizon_ > Timeouts::kLongestHorizon)
-      loop.refuse("--horizon: " + (parsed ? "give a time from 1s to 7d, such as 6h" : parsed.sentence));
-  }
-  horizon_ = std::max(horizon_, options.wait);
+  const TimeOption given = horizon_option(options);
+  if (!given.error.empty()) loop.refuse(given.error);
+  horizon_ = std::max(given.time.value_or(horizon_), options.wait);
 }
 
 bool Skipper::is_on() {

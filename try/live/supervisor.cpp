@@ -9,6 +9,7 @@
 
 #include "io/text/unit_text.hpp"
 #include "try/core/limits.hpp"
+#include "try/live/option_values.hpp"
 #include "try/process/command_line.hpp"
 #include "try/process/external.hpp"
 #include "try/process/free_port.hpp"
@@ -40,13 +41,9 @@ std::string read_at(const FilePointer& file, off_t offset, off_t size) {
 
 Supervisor::Supervisor(const TrialContext& context, const ProcessGuard& guard, Attach attach)
     : TrialContext(context), guard_(guard), attach_(std::move(attach)) {
-  const std::string given = options.setting("startup");
-  if (given.empty()) return;
-  const Parsed<Duration> parsed = parse_duration(given);
-  start_limit = std::min<Millis>(std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration())),
-                                 std::chrono::hours(24));
-  if (start_limit <= Millis(0))
-    loop.refuse("--startup: " + (parsed ? "give a time such as 3min" : parsed.sentence));
+  const TimeOption given = startup_option(options);
+  if (!given.error.empty()) loop.refuse(given.error);
+  if (given.time) start_limit = std::min<Millis>(*given.time, std::chrono::hours(24));
 }
 
 Supervisor::~Supervisor() {

@@ -7,7 +7,9 @@
 #include "io/json/json.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
+#include "try/model/required.hpp"
 #include "try/services/mock/response_file.hpp"
 
 namespace ackboard::trial {
@@ -73,6 +75,8 @@ class SectionReader {
       read_part(member.value, path);
     } else if (member.name == "environment") {
       read_environment(member.value, path);
+    } else if (member.name == kRequired) {
+      read_required(member.value, path);
     } else if (member.name == "faults") {
       read_count(member.value, path, 2, options_.most_faults);
     } else if (member.name == "wait" || member.name == "budget") {
@@ -84,7 +88,7 @@ class SectionReader {
       read_words(member.value, path, member.name == "command" ? options_.command : options_.allowed_hosts);
     } else {
       known.insert(known.end(), {"jobs", "part", "environment", "faults", "wait", "watch", "budget",
-                                 "command", "allow_hosts", "parallel"});
+                                 "command", "allow_hosts", "parallel", kRequired});
       add(member.place, path, "there is no such member", nearest_name(member.name, known));
     }
   }
@@ -117,6 +121,18 @@ class SectionReader {
     const bool is_given = !words.empty();
     for (const Node& word : value.items) {
       if (expect(word, Node::Kind::string, path) && !is_given) words.push_back(word.text);
+    }
+  }
+
+  void read_required(const Node& value, const std::string& path) {
+    if (!expect(value, Node::Kind::array, path)) return;
+    for (const Node& entry : value.items) {
+      if (is_required_entry(entry.text)) {
+        add_required(options_, entry.text);
+      } else {
+        add(entry.place, path,
+            R"(expected an option without its value, such as "--headers" or "--env API_TOKEN", or "command")");
+      }
     }
   }
 
@@ -233,6 +249,10 @@ Json section_of(const TrialOptions& options, const std::string& part, OptionSpec
   }
   if (options.jobs != TrialOptions{}.jobs) section["jobs"] = options.jobs;
   if (options.replicas != 0) section["replicas"] = options.replicas;
+  if (options.most_faults > 1) section["faults"] = options.most_faults;
+  if (options.wait.count() > 0) section["wait"] = std::to_string(options.wait.count()) + " ms";
+  if (options.watch != Timeouts::kWatch) section["watch"] = std::to_string(options.watch.count()) + " ms";
+  if (!required_of(options).empty()) section[kRequired] = required_of(options);
   return section;
 }
 

@@ -12,6 +12,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
+#include "try/model/required.hpp"
 #include "try/model/section.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
@@ -26,10 +27,7 @@ Json settings_of(const TrialOptions& options) {
   section.erase("part");
   for (const auto& [name, value] : options.environment) section["environment"][name] = value;
   if (!options.allowed_hosts.empty()) section["allow_hosts"] = options.allowed_hosts;
-  if (options.most_faults > 1) section["faults"] = options.most_faults;
   if (options.copies > 1) section["parallel"] = options.copies;
-  if (options.wait.count() > 0) section["wait"] = std::to_string(options.wait.count()) + " ms";
-  if (options.watch != Timeouts::kWatch) section["watch"] = std::to_string(options.watch.count()) + " ms";
   if (options.budget.count() > 0) section["budget"] = std::to_string(options.budget.count()) + " ms";
   if (!options.command.empty()) section["command"] = options.command;
   return {{"try", section}};
@@ -73,7 +71,7 @@ bool has_generated_layout(std::string text, const Node& written) {
   return text == document_text(written);
 }
 
-// Puts the stored value, or none, in the place of each option that has a secret.
+// Puts the stored value, or none, in the place of each option that has a secret, and requires that option.
 class SecretFilter {
  public:
   SecretFilter(const TrialOptions& given, const TrialOptions& stored, std::vector<std::string>& left_out)
@@ -88,7 +86,7 @@ class SecretFilter {
         value.clear();
         for (const auto& [key, text] : filtered("--" + name, given_.pairs(name), stored_.pairs(name)))
           kept.add_pair(name, (key + "=").append(text));
-      } else if (name != "contract" && value != stored_.setting(name) &&
+      } else if (name != "contract" && value != stored_.setting(name) && !value.empty() &&
                  (spec.scope == OptionSpec::Scope::secret || has_secret(value))) {
         value = stored_.setting(name);
         left_out_.push_back("--" + name);
@@ -98,8 +96,9 @@ class SecretFilter {
     if (kept.command != stored_.command &&
         std::ranges::any_of(kept.command, [this](const std::string& word) { return has_secret(word); })) {
       kept.command = stored_.command;
-      left_out_.emplace_back("the command");
+      left_out_.emplace_back(kRequiredCommand);
     }
+    for (const std::string& entry : left_out_) add_required(kept, entry);
     return kept;
   }
 
@@ -114,7 +113,7 @@ class SecretFilter {
     Pairs kept;
     for (const auto& pair : given) {
       const auto old = std::ranges::find(stored, pair.first, &Pairs::value_type::first);
-      const bool is_secret = (old == stored.end() || *old != pair) &&
+      const bool is_secret = (old == stored.end() || *old != pair) && !pair.second.empty() &&
                              (has_secret(pair.second) || (flag == "--env" && is_secret_name(pair.first)));
       if (is_secret) left_out_.push_back(flag + " " + pair.first);
       if (!is_secret || old != stored.end()) kept.push_back(is_secret ? *old : pair);
@@ -146,7 +145,7 @@ Json merged_settings(const Json& base, const Json& ours, Json theirs, const std:
       if (!value.is_null()) theirs[name] = value;
       if (value.is_null() && theirs.is_object()) theirs.erase(name);
     }
-  } else if (path.starts_with("try.contract.accept") && ours.is_array() &&
+  } else if ((path.starts_with("try.contract.accept") || path == "try.required") && ours.is_array() &&
              (theirs.is_array() || theirs.is_null())) {
     for (const Json& kind : ours) {
       if (std::count(base.begin(), base.end(), kind) + std::count(theirs.begin(), theirs.end(), kind) == 0)

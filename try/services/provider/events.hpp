@@ -40,5 +40,7 @@ Events events_of(const TrialOptions& options);
 
 // The value of --objects for a job. It is no JSON object if the option is invalid.
 Fields object_changes(const TrialOptions& options, JobId id);
+// Why --objects is of no use, or an empty string.
+std::string objects_error(const TrialOptions& options);
 
 }  // namespace ackboard::trial

@@ -7,6 +7,7 @@
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/net/http.hpp"
+#include "try/live/option_values.hpp"
 #include "try/live/service.hpp"
 #include "try/live/transcript.hpp"
 #include "try/process/preloads.hpp"
@@ -71,21 +72,6 @@ ProviderRules rules_of(const TrialOptions& options) {
   return rules;
 }
 
-// Why --objects is of no use, or an empty string.
-std::string objects_error(const TrialOptions& options) {
-  const Fields changes = object_changes(options, 0);
-  if (!changes.is_object() || !std::ranges::all_of(changes, &Fields::is_object))
-    return R"(--objects must be a JSON object of objects, such as {"customer": {"name": "Ada"}})";
-  for (const auto& change : changes.items()) {
-    const std::string& name = change.key();
-    const bool is_id = stripe_type_of_id(name) != nullptr || operation_of("/" + name) == "/*";
-    if (name != "event" && stripe_type_named(name) == nullptr && !is_id)
-      return "--objects has \"" + name +
-             "\", which is neither a type such as checkout.session nor an object's ID";
-  }
-  return "";
-}
-
 // The event's own object replaces an earlier description of it.
 void add_sibling_objects(std::vector<GivenObject>& objects, const Fields& event, const Fields& changes,
                          JobId job) {
@@ -129,7 +115,7 @@ class MockProvider : public Service, private ServiceContext {
     const std::string name = options.setting("provider");
     const auto* const named = std::ranges::find(kProductNames, name);
     if (named == kProductNames.end()) {
-      loop.refuse("there is no provider \"" + name + "\": use stripe, paypal or checkout_com");
+      loop.refuse(provider_error(options));
     } else if (!name.empty()) {
       product_ = static_cast<Product>(named - kProductNames.begin());
     }

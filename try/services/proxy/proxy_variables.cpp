@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/stand_in.hpp"
+#include "try/services/proxy/temporary_redis.hpp"
 #include "try/services/temporary_server.hpp"
 
 namespace ackboard::trial {
@@ -13,6 +14,15 @@ Url proxied_url(const std::string& address) {
   Url url(boost::contains(address, "://") ? address : "://" + address);
   if (url.scheme == "redis" && !url.port) url.port = 6379;
   return url;
+}
+
+std::string proxy_address_error(const std::string& name, const std::string& address) {
+  const Url url = proxied_url(address);
+  if (address == kTemporary ? can_be_temporary_redis(name)
+                            : !url.host.empty() && url.port && !url.has_bad_port())
+    return "";
+  return "--proxy " + name + " needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379" +
+         (can_be_temporary_redis(name) ? ", or the word temporary" : "");
 }
 
 std::string variable_stem(const std::string& name) {

@@ -8,6 +8,7 @@ namespace ackboard::trial {
 
 // The scheme is empty for HOST:PORT.
 Url proxied_url(const std::string& address);
+std::string proxy_address_error(const std::string& name, const std::string& address);  // empty if it is valid
 // "REDIS" for "redis" and for "REDIS_URL".
 std::string variable_stem(const std::string& name);
 bool names_redis(const std::string& name, const Url& url);

@@ -330,9 +330,8 @@ class AnyProxy : public Service, private ServiceContext {
 
   void add_server(const std::string& name, const std::string& address) {
     Url url = proxied_url(address);
-    if (url.host.empty() || !url.port || url.has_bad_port())
-      return loop.refuse("--proxy " + name + " needs HOST:PORT or a URL with a port, such as 127.0.0.1:6379" +
-                         (can_be_temporary_redis(name) ? ", or the word temporary" : ""));
+    if (const std::string error = proxy_address_error(name, address); !error.empty())
+      return loop.refuse(error);
     url.host = resolve_allowed("the server " + name, url.host, options, loop);
     servers_.push_back({name, url, RedisReader(loop, name, url), names_redis(name, url)});
     if (url.scheme == "mongodb") add_mongo(servers_.back());

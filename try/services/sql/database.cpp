@@ -129,6 +129,14 @@ DatabaseAddress database_of(const TrialOptions& options) {
   return address;
 }
 
+std::string database_option_error(const TrialOptions& options) {
+  const DatabaseAddress address = database_of(options);
+  const DatabaseKind* const kind = database_kind_of(address);
+  if (kind == nullptr) return unknown_database_error(options.setting("database"));
+  const std::string error = kind->url_error == nullptr ? "" : kind->url_error(address);
+  return error.empty() ? database_url_error(address, *kind, options) : error;
+}
+
 DatabaseAddress checked_database(const TrialOptions& options, Loop& loop) {
   DatabaseAddress address = database_of(options);
   const DatabaseKind* const kind = database_kind_of(address);

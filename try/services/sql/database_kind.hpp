@@ -39,6 +39,9 @@ std::span<const DatabaseKind* const> database_kinds();
 // The address of --database, with a port if it has a kind. A temporary server has a stand-in until it starts.
 DatabaseAddress database_of(const TrialOptions& options);
 
+// The error of checked_database(), as far as it needs no lookup of the host.
+std::string database_option_error(const TrialOptions& options);
+
 class Loop;
 // The address of --database with a numeric host. Fails the trial unless it names a test database that
 // Ackboard may use.

@@ -8,6 +8,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "try/core/net/address.hpp"
+#include "try/live/option_values.hpp"
 #include "try/process/start_deadline.hpp"
 #include "try/sources/kafka/record_batch.hpp"
 #include "try/sources/kafka/topics.hpp"
@@ -53,9 +54,8 @@ void move_offsets(Fields& partition, std::int64_t distance) {
 
 Broker::Broker(const TrialContext& context) : TrialContext(context), url_(options.setting("broker")) {
   if (options.setting("broker").empty()) return;
-  if (url_.scheme != "kafka" || url_.has_bad_port() || !url_.credentials.empty() || url_.host.empty() ||
-      url_.host.find(',') != std::string::npos) {
-    loop.refuse("with --kafka, --broker must be kafka://HOST:PORT: one test broker, without TLS or SASL");
+  if (const std::string error = kafka_broker_error(url_); !error.empty()) {
+    loop.refuse(error);
   } else {
     url_.host = resolve_allowed("the broker", url_.host, options, loop);
   }

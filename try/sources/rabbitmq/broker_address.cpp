@@ -47,4 +47,11 @@ std::string url_through(const BrokerAddress& broker, std::uint16_t port) {
          "@127.0.0.1:" + std::to_string(port) + "/" + escaped(broker.virtual_host) + broker.query;
 }
 
+std::string broker_address_error(std::string_view url) {
+  if (read_broker_address(url)) return "";
+  return url.starts_with("amqps://")
+             ? "Ackboard cannot proxy TLS: use amqp:// and the broker's unencrypted port, usually 5672"
+             : "the broker URL must have the form amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST";
+}
+
 }  // namespace ackboard::trial

@@ -20,9 +20,7 @@ TestQueue::TestQueue(const TrialContext& context)
     broker.host = resolve_allowed("the broker", address->host, options, loop);
     traits.shared_queue = name;
   } else if (!url.empty()) {
-    loop.refuse(url.starts_with("amqps://")
-                    ? "Ackboard cannot proxy TLS: use amqp:// and the broker's unencrypted port, usually 5672"
-                    : "the broker URL must have the form amqp://USER:PASSWORD@127.0.0.1:PORT/VIRTUAL-HOST");
+    loop.refuse(broker_address_error(url));
   }
 }
 

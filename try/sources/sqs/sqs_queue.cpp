@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "try/live/option_values.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -14,8 +16,7 @@ Fields one_field(const char* name, Fields value) { return Fields::object({{name,
 // With --lambda there is no test queue, so the name is one that no queue can have.
 std::string SqsQueue::checked_name() {
   const std::string given = options.setting("sqs");
-  if (given.find_first_of(":/") != given.npos)
-    loop.refuse("--sqs takes the name of a queue, such as payments. Give the emulator's URL with --emulator");
+  if (const std::string error = sqs_name_error(options); !error.empty()) loop.refuse(error);
   return given.empty() ? " " : given;
 }
 

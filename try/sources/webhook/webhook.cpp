@@ -9,6 +9,7 @@
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
 #include "try/core/net/trial_time.hpp"
+#include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
 #include "try/live/source.hpp"
 #include "try/live/transcript.hpp"
@@ -37,15 +38,6 @@ constexpr std::array kWebhookPoints{
 constexpr std::uint32_t kQuickAttempts = 6, kExtraAttempts = 3;
 constexpr std::array kRetryLaterStatuses{409, 423, 425, 429, 503};
 
-std::string webhook_error(const Url& url, bool is_external) {
-  if (url.scheme == "https") return "Ackboard sends events without TLS: use http:// instead of https://";
-  if (url.scheme != "http")
-    return "the webhook must be http://127.0.0.1:PORT/PATH, or /PATH if your consumer listens on $PORT";
-  if (!url.credentials.empty() || (!is_loopback(url.host) && !is_external))
-    return "Ackboard sends events only to this machine: the URL must start with http://127.0.0.1";
-  return url.has_bad_port() ? "the webhook's port must be a number from 1 to 65535" : "";
-}
-
 bool is_in_use(asio::io_context& io, std::uint16_t port) {
   tcp::acceptor acceptor(io, tcp::v4());
   ErrorCode error;
@@ -72,9 +64,8 @@ struct SentEvent {
 class WebhookSender : public Source, private SourceContext {
  public:
   explicit WebhookSender(const SourceContext& context) : SourceContext(context) {
-    const std::string given = options.setting("webhook");
-    const Url url(given.starts_with('/') ? "http://127.0.0.1" + given : given);
-    if (const std::string error = webhook_error(url, !options.setting("start").empty()); !error.empty()) {
+    const Url url = webhook_url(options);
+    if (const std::string error = webhook_error(options); !error.empty()) {
       loop.refuse(error);
       return;
     }

@@ -1,0 +1,76 @@
+#include "try/live/option_values.hpp"
+
+#include <charconv>
+
+#include "io/text/unit_text.hpp"
+#include "try/core/net/address.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+TimeOption time_option(const TrialOptions& options, const std::string& name, Millis least, Millis most,
+                       const std::string& advice) {
+  if (options.setting(name).empty()) return {};
+  const Parsed<Duration> parsed = parse_duration(options.setting(name));
+  const auto time = std::chrono::duration_cast<Millis>(parsed.value.value_or(Duration()));
+  if (time >= least && time <= most) return {time, ""};
+  return {std::nullopt, "--" + name + ": " + (parsed ? advice : parsed.sentence)};
+}
+
+}  // namespace
+
+TimeOption horizon_option(const TrialOptions& options) {
+  return time_option(options, "horizon", std::chrono::seconds(1), Timeouts::kLongestHorizon,
+                     "give a time from 1s to 7d, such as 6h");
+}
+
+TimeOption outage_option(const TrialOptions& options) {
+  return time_option(options, "outage", std::chrono::seconds(1), Timeouts::kHorizon,
+                     "give a time from 1s to 2h, such as 5min");
+}
+
+TimeOption startup_option(const TrialOptions& options) {
+  return time_option(options, "startup", Millis(1), Millis::max(), "give a time such as 3min");
+}
+
+Url webhook_url(const TrialOptions& options) {
+  const std::string given = options.setting("webhook");
+  return Url(given.starts_with('/') ? "http://127.0.0.1" + given : given);
+}
+
+std::string webhook_error(const TrialOptions& options) {
+  const Url url = webhook_url(options);
+  if (url.scheme == "https") return "Ackboard sends events without TLS: use http:// instead of https://";
+  if (url.scheme != "http")
+    return "the webhook must be http://127.0.0.1:PORT/PATH, or /PATH if your consumer listens on $PORT";
+  if (!url.credentials.empty() || (!is_loopback(url.host) && options.setting("start").empty()))
+    return "Ackboard sends events only to this machine: the URL must start with http://127.0.0.1";
+  return url.has_bad_port() ? "the webhook's port must be a number from 1 to 65535" : "";
+}
+
+std::string provider_error(const TrialOptions& options) {
+  const std::string name = options.setting("provider");
+  if (std::ranges::count(kProductNames, name) > 0) return "";
+  return "there is no provider \"" + name + "\": use stripe, paypal or checkout_com";
+}
+
+std::string listen_error(const std::string& name, const std::string& port) {
+  std::uint16_t number = 0;
+  const char* const end = port.data() + port.size();
+  if (std::from_chars(port.data(), end, number).ptr == end && number != 0) return "";
+  return "--listen " + name + " needs a port from 1 to 65535";
+}
+
+std::string kafka_broker_error(const Url& url) {
+  if (url.scheme == "kafka" && !url.has_bad_port() && url.credentials.empty() && !url.host.empty() &&
+      url.host.find(',') == std::string::npos)
+    return "";
+  return "with --kafka, --broker must be kafka://HOST:PORT: one test broker, without TLS or SASL";
+}
+
+std::string sqs_name_error(const TrialOptions& options) {
+  if (options.setting("sqs").find_first_of(":/") == std::string::npos) return "";
+  return "--sqs takes the name of a queue, such as payments. Give the emulator's URL with --emulator";
+}
+
+}  // namespace ackboard::trial
