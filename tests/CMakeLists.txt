@@ -43,6 +43,12 @@ add_test(NAME "every level is a good one" COMMAND ackboard levels check --thread
 set_tests_properties("every level is a good one" PROPERTIES LABELS $<IF:$<BOOL:${ackboard_is_sanitized}>,long,extended-levels>
                      TIMEOUT 7200 ${ackboard_computes} COST 50)
 
+if(ackboard_has_try AND EXISTS /usr/bin/python3)
+  foreach(part Files Servers)
+    ackboard_script_test("a user's workspace: ${part}" extended-try try/workspace.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
+endif()
+
 # A sanitizer replaces operator new, changes the instruction count and cannot be installed.
 if(ackboard_is_sanitized)
   return()
@@ -54,6 +60,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Kafka KafkaGroups Lambda Options Namespace)
     ackboard_script_test("the command try: ${part}" extended-try try/sources.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  ackboard_script_test("a user's workspace: Crashes" extended-try try/workspace.py $<TARGET_FILE:ackboard> Crashes)
+  ackboard_script_test("a user's workspace: LongFiles" long try/workspace.py $<TARGET_FILE:ackboard> LongFiles)
   foreach(part Inherited StoredSecrets)
     ackboard_script_test("the command try: ${part}" try try/safety.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
@@ -103,6 +111,10 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part IN ITEMS Answers Values Reports Questions Effects Entries)
     ackboard_script_test("a review's file: ${part}" extended-try try/review_file.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  foreach(part IN ITEMS Secrets Values)
+    ackboard_script_test("stored trials: ${part}" extended-try try/stored_files.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
+  ackboard_script_test("the sample workflow's steps run" extended-repository docs/workflow.py $<TARGET_FILE:ackboard>)
   foreach(part IN ITEMS Mail Requests)
     ackboard_script_test("avoidable repeats: ${part}" extended-try try/repeats.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
@@ -146,7 +158,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try finds a stock that changes on a timer, in each store" long try/generated_trials.py
                        $<TARGET_FILE:ackboard> --plain --no-contract 140 1524 7372)
   ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
-                       wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug)
+                       wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug
+                       retry_limit retry_limit:bug local_times:no_rescue)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")
@@ -165,9 +178,9 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   endforeach()
   ackboard_script_test("try judges all known consumers" long try/known_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges all known consumers with --quick" long-try-verdicts try/known_trials.py
-                       $<TARGET_FILE:ackboard> --quick)
+                       $<TARGET_FILE:ackboard> --quick --temporary)
   ackboard_script_test("try judges 32 generated consumers" long-try-verdicts try/generated_trials.py
-                       $<TARGET_FILE:ackboard> --count 32)
+                       $<TARGET_FILE:ackboard> --count 32 --temporary)
 endif()
 if(ackboard_has_try AND ackboard_has_player AND EXISTS /usr/bin/python3)
   ackboard_script_test("the manual's shell commands run" extended-repository docs/shell_blocks.py "${PROJECT_BINARY_DIR}" quick)

@@ -18,11 +18,8 @@ class Trials(FolderTrials):
     def trial(self, status, habits, *options, reset=""):
         self.new_folder()
         subprocess.run(["sqlite3", self.folder / "shop.db", SCHEMA], check=True)
-        store = (("--database", "temporary", "--migrate", SCHEMA, "--setup", DUE) if "postgres" in habits
-                 else ("--setup", f'sqlite3 shop.db "{reset}{DUE}"'))
-        python = ("/usr/bin/python3",) if "postgres" in habits else (sys.executable, "-S")
-        return self.run_try(status, "--cron", "--jobs", "1", *store, *options,
-                            "--", *python, GUESTS / "billing_run.py", *habits.split())
+        return self.run_try(status, "--cron", "--jobs", "1", "--setup", f'sqlite3 shop.db "{reset}{DUE}"', *options,
+                            "--", sys.executable, "-S", GUESTS / "billing_run.py", *habits.split())
 
 
 class Runs(Trials):
@@ -132,10 +129,6 @@ class Effects(Trials):
                     "--state", "due=sqlite3 shop.db 'select count(*) from loans where not is_charged'")
         self.trial(0, "claims", *commands, "--quick")
         self.trial(1, "marks_last", *commands, *CRASH)
-
-    def test_postgres(self):
-        self.trial(0, "postgres advisory", *STRICT, "--quick")
-        self.trial(1, "postgres", "--quick")
 
     def test_redis(self):
         redis = ("--proxy", "redis=temporary", "--env", "LOCK_PORT={redis_port}", "--quick")

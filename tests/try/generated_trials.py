@@ -40,7 +40,8 @@ def listed(words):
 
 def name_of(arguments, number):
     """Each mode has other names, so that it never resumes from the results of another."""
-    return f"{arguments.seed}-{number}" + "-plain" * arguments.plain + "-no-contract" * arguments.no_contract
+    return (f"{arguments.seed}-{number}" + "-plain" * arguments.plain + "-no-contract" * arguments.no_contract
+            + "-temporary" * arguments.temporary)
 
 
 def handler_of(arguments, number):
@@ -53,9 +54,12 @@ class Judge:
         self.reviews, self.locks = {}, {}
         self.quick = ["--quick"] * self.arguments.quick
 
+    def deploy(self, handler, site):
+        return deployment.deploy(handler, self.script, site, self.arguments.temporary)
+
     def trial(self, handler, site, *options):
         """Returns the result and the JSON report. The report of an unfinished trial is empty."""
-        words = [*options, "--report", "json=report.json", *deployment.deploy(handler, self.script, site)]
+        words = [*options, "--report", "json=report.json", *self.deploy(handler, site)]
         result = {**self.series.trial(site, words), "folders": [site.folder.name]}
         if result["verdict"] not in FINISHED:
             return result, {}
@@ -126,7 +130,7 @@ class Judge:
         if handler["source"] == "kafka":
             trials.require_module("confluent_kafka")
         if self.arguments.no_contract:
-            result = self.series.trial(site, [*self.quick, *deployment.deploy(handler, self.script, site)])
+            result = self.series.trial(site, [*self.quick, *self.deploy(handler, site)])
         else:
             result = self.try_with_contract(number, handler, bool(violation), site)
         is_right = result["verdict"] == ("fail" if violation else "pass") and not result.get("has_wrong_review")
@@ -166,6 +170,7 @@ def seed(text):
 def parse_arguments():
     parser = argparse.ArgumentParser(description=__doc__)
     trials.add_options(parser)
+    trials.add_temporary_option(parser)
     parser.add_argument("numbers", type=int, nargs="*", help="run only these handlers, and require each right verdict")
     parser.add_argument("--seed", type=seed, default=1, help="a number, or 'today' for the date in UTC (default: 1)")
     parser.add_argument("--count", type=int, default=200, help="the number of handlers (default: 200)")

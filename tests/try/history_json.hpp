@@ -1,5 +1,5 @@
-// Converts a history to and from JSON. Traces and timestamps are left out, because no verdict depends on
-// them.
+// Converts a history to and from JSON. It has what the judge and the planner read, but not the texts of
+// traces.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -7,11 +7,21 @@
 
 #include "try/core/history.hpp"
 
-template <>
-struct nlohmann::adl_serializer<ackboard::trial::Millis> {
-  static void to_json(json& out, ackboard::trial::Millis time) { out = time.count(); }
-  static void from_json(const json& in, ackboard::trial::Millis& time) {
-    time = ackboard::trial::Millis(in.get<int>());
+template <class Count, class Period>
+struct nlohmann::adl_serializer<std::chrono::duration<Count, Period>> {
+  using Time = std::chrono::duration<Count, Period>;
+  static void to_json(json& out, Time time) { out = time.count(); }
+  static void from_json(const json& in, Time& time) { time = Time(in.get<Count>()); }
+};
+
+// A list of one value, so that remove_defaults() cannot turn `false` into nothing.
+template <class Value>
+struct nlohmann::adl_serializer<std::optional<Value>> {
+  static void to_json(json& out, const std::optional<Value>& value) {
+    if (value) out.push_back(*value);
+  }
+  static void from_json(const json& in, std::optional<Value>& value) {
+    if (!in.empty()) value = in.front().get<Value>();
   }
 };
 
@@ -31,18 +41,24 @@ struct nlohmann::adl_serializer<ackboard::trial::RowValues> {
 
 namespace ackboard::trial {
 
-// Enumerators are saved as numbers, so a new one goes at the end of its enum.
+// Enumerators are saved as numbers, so a new one goes at the end of its enum. So does a new job library.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Moment, kind, job, count)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TrialFault, action, moment, order)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key, durability, is_of_start)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoryLine, at, kind, moment, request, is_read)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(QueueStep, is_of_library, is_deferred, stores_job, moves_job,
+                                                holds_job)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key, durability, is_of_start, queue)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AcceptedMail, form, moments_before, fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StorePlace, store, name)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_value, is_stream, is_drained,
                                                 lifetime_s)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RowChange, place, before, after, owner)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreChanges, rows, unix_time_s, late_payments)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreChanges, rows, unix_time_s, late_payments, utc_offset_s)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(LaterChanges, columns, effects)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after, periodic, job_places)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FoundQueue, library, store, variable)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInQueue, fate, place)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after, periodic, job_places,
+                                                queue_libraries, queue_library, queue_places, job_lookups)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Request, kind, text, key, terms, delivery, faults_before,
                                                 is_in_transaction, took_effect, error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
@@ -51,7 +67,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, 
                                                 missed, delay, message_terms, put_aside, role, is_withheld,
                                                 account, seeks, is_answered, accepted_mails, charge_fields,
                                                 message_fields, requests, is_out, due_later, notifications,
-                                                parked_in)
+                                                parked_in, in_queue, newest_form, is_sent_early, settled_at,
+                                                last_seen_at, first_rejected_at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Outage, errors, end, length, last_error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
@@ -60,17 +77,17 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     reused_key, awaits_retry, had_ack_timeout, has_lost_replica, gave_up_early, totals, absorbed_error,
     account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
     is_blocked, moments_of_first_wave, waited, stores, end, is_reused, is_unconfirmed, is_busy,
-    has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control, awaited_restart, outage)
+    has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control, awaited_restart, outage,
+    skipped, story, last_delivered, response, omitted_fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child,
-                                                sends_second_event, sends_older_event, republishes,
-                                                redelivers, overtakes, batches, rebalances, relates,
-                                                shifts_clock, sends_rivals, sends_unreadable,
-                                                repeats_in_batch, sends_siblings, may_reject_related,
-                                                may_ignore_related, deadlocks, sequence_length, sums_sequence,
-                                                runs_again, has_long_outage)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
+    FurtherFaults, commits_fail, has_replica, works_in_child, sends_second_event, sends_older_event,
+    republishes, redelivers, overtakes, batches, rebalances, relates, shifts_clock, sends_rivals,
+    sends_unreadable, repeats_in_batch, sends_siblings, may_reject_related, may_ignore_related, deadlocks,
+    sequence_length, sums_sequence, runs_again, has_long_outage, commits_on_timer, renames_duplicates,
+    races_within, gets_sigterm, sends_stripe_event)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,
@@ -79,7 +96,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files,
     uncompared, doubts, unchanged_states, declinable_operations, assumptions, splits_transactions,
     names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server, mail_like_operations,
-    certain_losses, unnamed_channels)
+    certain_losses, unnamed_channels, conditions, client_library, privileged_program, has_abandoned_login,
+    longest_start, commit_delay)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 
@@ -95,7 +113,8 @@ inline void remove_defaults(nlohmann::json& value) {
           key == "delivery") {
         is_default = *member == 1;
       } else if (member->is_boolean()) {
-        is_default = member->get<bool>() == (key == "charges_name_jobs" || key == "redelivers");
+        is_default = member->get<bool>() == (key == "charges_name_jobs" || key == "redelivers" ||
+                                             key == "races_within" || key == "gets_sigterm");
       } else {
         is_default =
             *member == 0 || member->empty() || (member->is_string() && member->get<std::string>().empty());

@@ -1,36 +1,59 @@
 #!/usr/bin/python3 -B
-"""Runs whole trials on the consumers in known/cases.py, and checks each verdict."""
+"""Runs whole trials on the consumers in known/cases.py, and checks each verdict.
+
+Each runs as an ordinary user, in a folder with old files that must stay as they are.
+"""
 import argparse
+import contextlib
 import re
 import shutil
 import sys
 from pathlib import Path
 
 import trials
-from known.cases import CASES
-from servers import program
+from known.cases import CASES, REDIS
+from lived_in import LivedIn
+from servers import NotInstalled, program
 
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis"}
 PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
+PACKAGES, PACKAGE_OF_WORD = CONSUMERS.parent / "guests/sdk/node_modules", {"last_attempt.cjs": "bullmq"}
 
 
-def deploy(name, site):
-    """Returns the arguments of `ackboard try`."""
-    words = CASES[name].words
+def install(words, folder):
     for word in MODULE_OF_OPTION.keys() & words:
         trials.require_module(MODULE_OF_OPTION[word])
     for word in PROGRAM_OF_WORD.keys() & words:
         program(PROGRAM_OF_WORD[word])
-    shutil.copytree(CONSUMERS, site.folder, dirs_exist_ok=True)
-    redis = site.redis() if "--proxy" in words else ""
+    shutil.copytree(CONSUMERS, folder, dirs_exist_ok=True)
+    for word in words:
+        if word.startswith("guests/"):
+            (folder / word).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(CONSUMERS.parent / word, folder / word)
+    for word in PACKAGE_OF_WORD.keys() & words:
+        if not (PACKAGES / PACKAGE_OF_WORD[word]).exists():
+            raise NotInstalled(PACKAGE_OF_WORD[word])
+        shutil.copytree(PACKAGES, folder / "node_modules", symlinks=True,
+                        ignore=shutil.ignore_patterns("@aws*", "@smithy", "*.ts", "*.map"))
 
-    def filled(word):
-        create = {".sql": site.database, ".mysql": site.mysql}.get(Path(word).suffix)
-        return create((CONSUMERS / word).read_text()) if create else word.replace("$REDIS", redis)
 
-    return ["--env", "BUG=" + name.partition(":")[2], *map(filled, words)]
+def deploy(name, site, folder=None, is_temporary=False):
+    """Puts the consumer into the folder, or that of the site. Returns the arguments of `ackboard try`."""
+    words = CASES[name].words
+    install(words, folder or site.folder)
+    redis = site.redis() if REDIS in words and not is_temporary else "$REDIS_PORT"
+    arguments = ["--env", "BUG=" + name.partition(":")[2]]
+    for word in words:
+        if arguments[-1] == "--database" and word.endswith(".mysql"):
+            arguments.append(site.mysql((CONSUMERS / word).read_text()))
+        elif arguments[-1] == "--database" and word.endswith(".sql"):
+            schema = (CONSUMERS / word).read_text()
+            arguments += ["temporary", "--migrate", word] if is_temporary else [site.database(schema)]
+        else:
+            arguments.append("redis=temporary" if word == REDIS and is_temporary else word.replace("$REDIS", redis))
+    return arguments
 
 
 def mistakes_in(case, verdict, output):
@@ -42,13 +65,16 @@ def mistakes_in(case, verdict, output):
 
 
 def run_case(series, name, site):
-    case, words, mistakes = CASES[name], deploy(name, site), []
-    if series.arguments.quick and case.is_quick and "--fault" not in words:
-        # Another fault may fail first, so only the verdict is checked.
-        case, words = case._replace(says=(), never_says=()), ["--quick", *words]
-    for _ in range(case.trials):
-        result = series.trial(site, ["--verbose", *words])
-        mistakes += mistakes_in(case, result["verdict"], (site.folder / "output.txt").read_text())
+    case, mistakes, arguments = CASES[name], [], series.arguments
+    with contextlib.nullcontext() if arguments.bare else LivedIn(arguments.ackboard) as place:
+        words = deploy(name, site, place and place.folder, arguments.temporary)
+        if arguments.quick and case.is_quick and "--fault" not in words:
+            # Another fault may fail first, so only the verdict is checked.
+            case, words = case._replace(says=(), never_says=()), ["--quick", *words]
+        for _ in range(case.trials):
+            result = series.trial(site, ["--verbose", *words], place=place)
+            mistakes += mistakes_in(case, result["verdict"], (site.folder / "output.txt").read_text())
+        mistakes += place.damage() if place else []
     return {**result, "is_right": not mistakes, "note": " ".join(mistakes)}
 
 
@@ -57,6 +83,8 @@ def main():
     trials.add_options(parser)
     parser.add_argument("patterns", nargs="*", default=["*"], help="cases, such as inbox:stock_twice or 'lock*'")
     parser.add_argument("--quick", action="store_true", help="use --quick, unless a case needs a whole trial")
+    trials.add_temporary_option(parser)
+    parser.add_argument("--bare", action="store_true", help="run as yourself, with your variables, in a new folder")
     arguments = parser.parse_intermixed_args()
     names = trials.matching(CASES, arguments.patterns, parser)
     with trials.Series(arguments) as series:

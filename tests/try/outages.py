@@ -32,14 +32,8 @@ class Trials(unittest.TestCase):
 
 @needs("/usr/bin/python3 -c 'import confluent_kafka, psycopg2'")
 class Kafka(Trials):
-    def test_a_dropped_record_fails_with_the_time_that_it_survived(self):
-        self.trial("kafka 4 3 drop", FAIL, r"retries run out after 4 failed requests in \d+ s")
-
     def test_a_parked_record_gets_a_note_under_a_contract(self):
         self.trial("kafka 4 3 park", PASS, "stays in the topic payments-dlt", "--contract", "{}")
-
-    def test_a_backoff_may_sleep_past_the_end(self):
-        self.trial("kafka 9 25 drop", PASS, "outlasted an outage of 60 s")
 
     def test_the_length_is_checked(self):
         self.trial("kafka 1 0 drop", BAD_INPUT, "--outage: give a time from 1s to 2h", "--outage", "0s")

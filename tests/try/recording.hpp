@@ -34,6 +34,7 @@ class Recording {
     history = json.get<History>();
     options.settings = json.value("settings", options.settings);
     options.settings.try_emplace(json.at("source").get<std::string>(), "recorded");
+    options.sequence = json.value("sequence", options.sequence);
     options.jobs = json.value("jobs", options.jobs);
     options.is_quick = json.value("quick", options.is_quick);
     options.wait = json.value("wait", options.wait);
@@ -44,6 +45,7 @@ class Recording {
     json["settings"] = options.settings;
     json["settings"].erase("contract");
     json["source"] = source_of(options).selector.name;
+    json["sequence"] = options.sequence;
     json["jobs"] = options.jobs;
     json["quick"] = options.is_quick;
     json["wait"] = options.wait;

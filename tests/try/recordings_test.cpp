@@ -69,8 +69,11 @@ TEST_CASE("convert new shards to recordings", "[.convert]") {
     whole.save(target);
     Recording saved(target);
     INFO(path << ": history_json.hpp lacks a member that the judge reads");
-    for (const char* const contract : {kNoContract, "{}"})
-      CHECK(results_of(saved.judged(contract)) == results_of(whole.judged(contract)));
+    for (const char* const contract : {kNoContract, "{}"}) {
+      const TrialAnswer kept = saved.judged(contract), right = whole.judged(contract);
+      CHECK(results_of(kept) == results_of(right));
+      CHECK(kept.recovery == right.recovery);
+    }
     std::cout << target.lexically_relative(kFolder).string() << ' ' << saved.reviewed() << '\n';
     fs::remove(path);
   }

@@ -34,6 +34,11 @@ def add_options(parser):
     parser.add_argument("--verbose", action="store_true", help="print each trial's output")
 
 
+def add_temporary_option(parser):
+    parser.add_argument("--temporary", action="store_true",
+                        help="let each trial start its own PostgreSQL and Redis, so that it skips idle time")
+
+
 def matching(names, patterns, parser):
     """The names that match a pattern, each once, in the order of the patterns."""
     return dict.fromkeys(name for pattern in patterns
@@ -57,18 +62,23 @@ class Series(Servers):
         self.folder.mkdir(parents=True, exist_ok=True)
         signal.signal(signal.SIGTERM, signal.default_int_handler)
 
-    def trial(self, site, words, ackboard=None):
-        """Runs a review, or a trial up to its first failure. The output goes to output.txt in the site's folder."""
+    def trial(self, site, words, ackboard=None, place=None):
+        """Runs a review, or a trial up to its first failure. The output goes to output.txt in the site's folder.
+
+        The trial runs in `place`, which is a LivedIn, or else in that folder.
+        """
         if self.is_stopping:
             raise concurrent.futures.CancelledError()
-        command = [str(ackboard or self.arguments.ackboard), "try", "--fail-fast", *self.arguments.options, *words]
+        ackboard = ackboard or (place or self.arguments).ackboard
+        command = [str(ackboard), "try", "--fail-fast", *self.arguments.options, *words]
         (site.folder / "command.txt").write_text(shlex.join(command) + "\n")
         path = os.pathsep.join([PROGRAM_PATH.split(os.pathsep)[0], os.path.dirname(sys.executable), PROGRAM_PATH])
+        options = place.process_options() if place else {"cwd": site.folder, "env": {**os.environ, "PATH": path}}
         start = time.monotonic()
         # Linux shares the processors between sessions, so a session for each trial would starve other tests.
         with open(site.folder / "output.txt", "w") as output:
-            process = subprocess.Popen(command, cwd=site.folder, env={**os.environ, "PATH": path},
-                                       stdin=subprocess.DEVNULL, stdout=output, stderr=output, process_group=0)
+            process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
+                                       process_group=0, **options)
         self.running.add(process)
         timer = threading.Timer(self.arguments.limit, process.terminate)
         timer.start()

@@ -47,26 +47,31 @@ def setup_command(handler, redis_port):
     return shlex.join([sys.executable, "-ESc", code, "pragma synchronous = off; " + insert])
 
 
-def database_options(handler, site):
+def database_options(handler, site, is_temporary):
     """A polling worker has its jobs in PostgreSQL, whichever store its handler uses."""
     tables = schema(handler) if handler["store"] == "postgres" else ""
+    tables += JOBS.format_map(handler["jobs"]) if handler["source"] == "polling" else ""
+    if not tables:
+        return []
+    url = "$DATABASE_URL" if is_temporary else site.database(tables)
+    options = ["--database", "temporary", "--migrate", tables] if is_temporary else ["--database", url]
     if handler["source"] != "polling":
-        return ["--database", site.database(tables)] if tables else []
-    url, jobs = site.database(tables + JOBS.format_map(handler["jobs"])), handler["jobs"]["name"]
-    return ["--database", url,
+        return options
+    jobs = handler["jobs"]["name"]
+    return [*options,
             "--enqueue", f"psql {url} -Xqc \"insert into {jobs} (payment, body) values ('{{id}}', '$PAYLOAD')\"",
             "--unfinished", f"psql {url} -XAtc \"select payment from {jobs} where state <> 'done'\""]
 
 
-def store_options(handler, site):
-    options, redis_port = database_options(handler, site), None
+def store_options(handler, site, is_temporary):
+    options, redis_port = database_options(handler, site, is_temporary), None
     if handler["store"] == "sqlite":
         with contextlib.closing(sqlite3.connect(site.folder / "shop.db")) as database:
             journal = "wal" if handler["keeps_connections"] else "delete"
             database.executescript(f"pragma synchronous = off; pragma journal_mode = {journal};" + schema(handler))
     if handler["store"] == "redis" or has_step(handler, "lease"):
-        redis_port = site.redis()
-        options += ["--proxy", f"redis=127.0.0.1:{redis_port}"]
+        redis_port = "$REDIS_PORT" if is_temporary else site.redis()
+        options += ["--proxy", "redis=temporary" if is_temporary else f"redis=127.0.0.1:{redis_port}"]
     if handler["has_setup"]:
         options += ["--setup", setup_command(handler, redis_port)]
     return options
@@ -77,7 +82,7 @@ def mock_options(handler):
     return ["--smtp"] * has_step(handler, "mail", "mail_once") + carrier * has_step(handler, "ship")
 
 
-def source_options(handler, site):
+def source_options(handler, site, skips_time):
     if handler["source"] == "webhook":
         return ["--webhook", "/webhook"]
     options = ["--payload", json.dumps(PAYLOAD)]
@@ -90,12 +95,14 @@ def source_options(handler, site):
     options += ["--env", "QUEUE=" + site.name]
     if handler["source"] == "kafka":
         return ["--kafka", site.name, *options]
-    return ["--queue", site.name, "--broker", site.rabbitmq(), *options]
+    return ["--queue", site.name, *([] if skips_time else ["--broker", site.rabbitmq()]), *options]
 
 
-def deploy(handler, script, site):
+def deploy(handler, script, site, is_temporary=False):
     """Returns the arguments of `ackboard try`. They connect the consumer, and name no effect and no fault."""
     (site.folder / "handler.json").write_text(json.dumps(handler, indent=1))
     flags = "-E" if handler["source"] == "kafka" else "-ES"
-    return [*source_options(handler, site), *store_options(handler, site), *mock_options(handler),
+    stores = store_options(handler, site, is_temporary)
+    skips_time = "temporary" in stores or "redis=temporary" in stores
+    return [*source_options(handler, site, skips_time), *stores, *mock_options(handler),
             "--", sys.executable, flags, str(script)]

@@ -3,12 +3,14 @@ import json
 from typing import NamedTuple
 
 PASS, FAIL, NO_FAILURE, NO_PASS = ("pass",), ("fail",), ("pass", "inconclusive"), ("fail", "inconclusive")
+REDIS = "redis=127.0.0.1:$REDIS"
 
 
 class Case(NamedTuple):
     """The part of a name after a colon becomes $BUG.
 
-    In `words`, $REDIS is a port, and FILE.sql or FILE.mysql is a new database.
+    In `words`, $REDIS is a port, and FILE.sql or FILE.mysql after --database is a new database.
+    A file in guests/ is copied from there.
     """
     words: tuple
     verdicts: tuple
@@ -57,14 +59,41 @@ def beside_endpoint(worker, fault, *options):
             "--worker", "python3 pollers.py " + worker, "--", "python3", "pollers.py", "endpoint", worker)
 
 
+def temporary(schema, *options):
+    """For a case that needs skipped time."""
+    return "--jobs", "1", "--database", "temporary", "--migrate", schema, *options
+
+
+def last_attempt(*options):
+    return temporary("last_attempt.sql", *options, "--proxy", "redis=temporary",
+                     "--enqueue", "node last_attempt.cjs {id}", "--", "node", "last_attempt.cjs")
+
+
+def billing(*habits):
+    return temporary("loans.sql", "--cron", "--setup", "insert into loans (id) values ('{id}')",
+                     "--", "python3", "guests/billing_run.py", "postgres", *habits)
+
+
+def checkout(*habits):
+    return ("--webhook", "/hook", "--jobs", "1", "--watch", "0s", "--payload", '{"order": "{id}"}',
+            "--sequence", '[{}, {"method": "GET", "path": "/return?order={id}"}]',
+            "--skip", "kill,cut,fail,second,late,replay,rel,early,many",
+            "--", "python3", "guests/order_events.py", "checkout", *habits)
+
+
+def retries(attempts, pause):
+    return temporary("guests/outages/schema.sql", *OUTAGE, "--horizon", "3min", "--kafka", "payments",
+                     "--", "python3", "guests/outages/consumer.py", "kafka", attempts, pause, "drop")
+
+
 def pair(name, words, is_quick=True, **output):
     return {name: Case(words, PASS, is_quick=is_quick), name + ":bug": Case(words, FAIL, is_quick=is_quick, **output)}
 
 
 REDELIVERY = ("--webhook", "/webhook", "--fault", "cut before the answer of job 1", "--watch", "0s")
-WALLET = (*REDELIVERY, "--proxy", "redis=127.0.0.1:$REDIS", "--", "python3", "wallets.py")
+WALLET = (*REDELIVERY, "--proxy", REDIS, "--", "python3", "wallets.py")
 INBOX, REFUND = inbox("new"), inbox("paid", "--event", "charge.refunded")
-LOCK = ("--webhook", "/webhook", "--provider", "stripe", "--proxy", "redis=127.0.0.1:$REDIS",
+LOCK = ("--webhook", "/webhook", "--provider", "stripe", "--proxy", REDIS,
         "--effect", "credit=redis-cli -p $REDIS hgetall credits | paste - -", "--", "python3", "lock.py")
 BATCH = ("--kafka", "payments", "--database", "kafka_batch.sql",
          "--payload", json.dumps({"payment_id": "{id}", "customer_id": "cus_{id}", "amount": 999}),
@@ -74,12 +103,16 @@ LEDGER = ("--database", "inbox.sql", "--effect", "ledger=select order_id, count(
           "--", "python3", "ledger.py")
 OUTBOX = ("--webhook", "/webhook", "--database", "outbox.sql", "--", "python3", "outbox.py")
 CELERY = ("--queue", "celery", "--task", "charge", "--", "python3", "celery_ids.py")
-STREAM = ("--jobs", "1", "--proxy", "redis=127.0.0.1:$REDIS", "--enqueue", "redis-cli -p $REDIS xadd tasks '*' id {id}",
+STREAM = ("--jobs", "1", "--proxy", REDIS, "--enqueue", "redis-cli -p $REDIS xadd tasks '*' id {id}",
           "--unfinished", "redis-cli -p $REDIS xrange tasks - +", "--", "python3", "pollers.py", "stream")
 UNAWAITED = ("--lambda", "unawaited.handler")
 TENANT_EVENT = json.dumps({"id": "evt_{id}", "type": "payment_intent.succeeded",
                            "data": {"object": {"tenant_id": "t{number}", "metadata": {"order_id": "{id}"}}}})
 LONG_LEASE = function("lease_of_timeout", "--function", "Timeout=60", "--fault", "kill before the charge of job 1")
+OUTAGE, STRICT = ("--fault", "long outage at the query of job 1"), ("--contract", "{}")
+LOCAL_TIMES = temporary("local_times.sql", "--env", "TZ=JST-9", "--fault", "kill before the commit of job 1",
+                        "--enqueue", """psql -qc "insert into jobs (payment) values ('{id}')" """,
+                        "--horizon", "15min", "--", "python3", "local_times.py")
 
 CASES = {
     "counted": Case(("--webhook", "/w", "--jobs", "1", "--", "python3", "counted.py"), PASS,
@@ -149,7 +182,7 @@ CASES = {
     **pair("polled_without_lease", claim("lasting_claim", "kill, cut, fail, republish, batch"),
            says=("twin before the unnamed write of job 1", "written to ledger twice")),
     **pair("worker_stream", beside_endpoint("stream", "kill after the unnamed request of job 1",
-                                            "--proxy", "redis=127.0.0.1:$REDIS")),
+                                            "--proxy", REDIS)),
     **pair("worker_claim", beside_endpoint("lasting_claim", "replica before the unnamed write of job 1",
                                            "--database", "jobs.sql"), says=("written to ledger twice",)),
     # Mail that is repeated avoidably.
@@ -158,6 +191,20 @@ CASES = {
            mailer("then_call", "--mock", "analytics.test", "--fault", "fail before the API call of job 1")),
     **pair("mail_then_mail", mailer("then_mail"), says=("mailed twice",)),
     **pair("mail_in_parallel", mailer("in_parallel"), says=("mailed",)),
+    # Scheduled jobs, sequences, long outages and the horizon.
+    "overlapping_runs": Case((*STRICT, *billing("advisory")), PASS),
+    "overlapping_runs:bug": Case(billing(), FAIL, says=("overlapping",)),
+    "browser_race": Case((*STRICT, *checkout()), PASS, is_quick=False),
+    "browser_race:bug": Case(checkout("unlocked_GET"), FAIL, is_quick=False,
+                             says=(r"Found: sequence race 2\+1 before the SQLite write",)),
+    "retry_limit": Case(retries("9", "25"), PASS, says=("outlasted an outage of 60 s",)),
+    "retry_limit:bug": Case(retries("4", "3"), FAIL, says=(r"retries run out after 4 failed requests in \d+ s",)),
+    "last_attempt": Case(last_attempt(*OUTAGE), PASS, says=("was parked in bull:payments",)),
+    "last_attempt:bug": Case(last_attempt(), FAIL, says=("retries run out",), never_says=("parked",)),
+    "last_attempt:patient": Case(last_attempt(*OUTAGE), PASS, says=("outlasted",), never_says=("gave up",)),
+    "local_times": Case(LOCAL_TIMES, PASS, says=("min later",)),
+    **{"local_times:" + bug: Case(LOCAL_TIMES, FAIL, says=("15 min",)) for bug in ("no_rescue", "forever")},
+    "local_times:tomorrow": Case(LOCAL_TIMES, ("inconclusive",), says=("will run it 2[34] h",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),

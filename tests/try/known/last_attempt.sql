@@ -1,0 +1,1 @@
+create table ledger (id serial primary key, payment text unique not null, amount int not null);
