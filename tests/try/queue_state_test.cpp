@@ -133,7 +133,6 @@ TEST_CASE_METHOD(Queue, "a time in a job's row is its due time only on evidence"
   History history = history_with({});
   history.runs.front().stores.unix_time_s = kBegin;
   history.traits.deadline_columns = {"frist"};
-  history.traits.aged_columns = {"seit"};
   state.learn_enqueued(kFirst, {row("jobs", kFirst, {{"offer_expires", "2027-02-15 08:00:00+00"}})});
   const auto hours_ahead = [&](int zone, const Values& values) {
     return (state.due_at(kLater, {row("jobs", kLater, values)}, history, {kBegin, kNow, zone * kHour})
@@ -144,7 +143,7 @@ TEST_CASE_METHOD(Queue, "a time in a job's row is its due time only on evidence"
   SECTION("of its column") {
     for (const char* const column : {"run_at", "locked_until", "frist", "seit"})
       CHECK(hours_ahead(0, {{column, "2027-01-15 17:00:00+00"}}) == 7);
-    for (const char* const column : {"started_at", "ships_on", "offer_expires"})
+    for (const char* const column : {"started_at", "offer_expires"})
       CHECK(hours_ahead(0, {{column, "2027-01-15 17:00:00+00"}}) == 0);
   }
   SECTION("of its zone") {
@@ -154,6 +153,7 @@ TEST_CASE_METHOD(Queue, "a time in a job's row is its due time only on evidence"
     CHECK(hours_ahead(9, {{"run_at", "2027-01-15 13:00:00"}}) == 3);
     CHECK(hours_ahead(9, {{"run_at", "2027-01-15 17:05:00"}, {"created", "2027-01-15 08:00:00"}}) == 7);
     CHECK(hours_ahead(9, {{"run_at", "2027-01-15 22:00:00"}, {"created", "2027-01-15 17:00:00"}}) == 3);
+    CHECK(hours_ahead(3, {{"run_at", "2027-01-15 11:00:00"}, {"created", "2027-01-15 11:00:01"}}) == 1);
     CHECK(hours_ahead(2, {{"run_at", "2027-01-15 11:00:00"}}) == 1);
     CHECK(hours_ahead(-5, {{"run_at", "2027-01-15 06:00:00"}}) == 1);
     CHECK(hours_ahead(-5, {{"run_at", "2027-01-15 08:05:00"}}) == 0);

@@ -116,8 +116,8 @@ class Review(InFolder):
         self.assertNotIn("hunter", saved)
         self.assertIn("MODE", saved)
         self.assertNotIn("accept", self.contract())
-        output = self.trial(1, "--review", "trial.json", "--env", "CACHE=redis://:hunter4@127.0.0.1:1", COPIES="2",
-                            WEBHOOK_SECRET="hunter2", API_TOKEN="hunter3")
+        output = self.trial(1, "--review", "trial.json", "--env", "CACHE=redis://:hunter4@127.0.0.1:1",
+                            "--env", "API_TOKEN=hunter3", COPIES="2", WEBHOOK_SECRET="hunter2")
         self.assertIn("print_runs a count of 2 instead of 1", output)
         self.assertEqual(self.file.read_text(), saved)
 

@@ -9,6 +9,7 @@ from folder_trials import GUESTS, STRICT, FolderTrials
 ONLY_SEQUENCES = ("--skip", "kill,cut,fail,second,late,replay,rel,early,many")
 SHOPIFY = ("--shopify", "orders/cancelled", "--sequence", "shopify-order")
 REFUNDS = ("--sequence", "stripe-refunds")
+CHECKOUT = ("--payload", '{"order": "{id}"}', "--sequence", '[{}, {"method": "GET", "path": "/return?order={id}"}]')
 SWAP = ("--fault", "sequence order 2-1 of job 1")
 
 
@@ -81,6 +82,10 @@ class Rules(Trials):
         self.trial(0, "versions books rejects_early", *versions("new", "refunded"), *STRICT)
         self.trial(0, "versions rejects_early throws", *versions("new", "refunded"), *SWAP)
         self.trial(1, "versions drops_early", *versions("new", "refunded"), *SWAP)
+
+    def test_only_the_race_with_the_browser_fails(self):
+        self.trial(1, "checkout unlocked_GET", *CHECKOUT)
+        self.assertEqual(self.faults("twice", "lost"), {"sequence race 2+1 before the SQLite write"})
 
     def test_a_message_that_is_never_accepted_is_no_pass(self):
         option, messages = versions("new", "paid")

@@ -74,9 +74,10 @@ class Secrets(Stored):
     def test_a_scenario_keeps_its_waits_and_asks_for_what_is_masked(self):
         naive = ("--", sys.executable, "-S", GUESTS.parents[2] / "examples/webhook_naive.py")
         self.run_try(1, "--webhook", "/webhook", "--jobs", "1", "--watch", "10ms", "--skip", "kill,twin,many",
-                     "--headers", '{"Authorization": "Bearer planted-6"}', "--write-board", self.file, *naive)
+                     "--headers", '{"Authorization": "Bearer planted-6"}', "--env", "MODE=fast",
+                     "--write-board", self.file, *naive)
         self.assertEqual(self.stored()["watch"], "10 ms")
-        self.assertIn("add --headers", self.run_try(2, self.file, *naive))
+        self.assertIn("add --env MODE=VALUE and --headers", self.run_try(2, self.file, *naive))
         self.check(0)
         self.file.write_text(self.file.read_text().replace("/webhook", "webhook"))
         self.assertIn("try.webhook", self.check(2))
@@ -84,7 +85,7 @@ class Secrets(Stored):
     def test_the_contract_has_no_part_of_a_developers_addresses(self):
         def developer(token, number, room):
             return mock.patch.dict(os.environ, CHAT=f"http://chat.example/services/T01/B01/{token}", ROOM=room,
-                                   ALERTS=f"http://chat.example/alerts/k{number}",
+                                   ALERTS=f"http://chat.example/alerts/k{number}", SHOP="http://shop.example/?a=green",
                                    BOT=f"http://chat.example/send?chat_id={number}")
 
         (self.folder / "notifier.py").write_text(NOTIFIER)
@@ -102,7 +103,8 @@ class Values(Stored):
             contract = {"effects": {"permits.ends": period}}
             self.assertIn('"{now}+30d"', self.check(2, contract=contract))
             self.assertIn('"{now}+30d"', self.run_try(2, *HOOK, "--contract", json.dumps(contract), "--", "true"))
-        self.check(0, contract={"effects": {"a.b": "{old}-1.5d", "a.c": "{id}-1", "a.d": "old", "a.e": "{old,new}"}})
+        self.check(0, contract={"effects": {"a.b": "{old}-1.5d", "a.c": "{id}-1", "a.d": "{old}", "a.e": "{old-plan}",
+                                            "a.f": "Paid on {today}"}})
 
     def test_check_refuses_what_a_trial_refuses(self):
         of_webhook = [{"horizon": "soon"}, {"horizon": "30d"}, {"outage": "0s"}, {"startup": "x"},

@@ -37,10 +37,10 @@ std::optional<TimeDistance> time_distance_in(const std::string& value) {
 
 bool resembles_time_distance(const std::string& value) {
   const std::string text = boost::erase_all_copy(boost::to_lower_copy(value), " ");
-  return std::ranges::any_of(std::array{"now", "now()", "old", "today"}, [&](const std::string& word) {
-    return has_shape(text, word + "+0") ||
-           std::ranges::any_of(std::array{"}", "+", "-"},
-                               [&](const char* end) { return boost::contains(text, "{" + word + end); });
+  if (text.starts_with(kFromNow) || text == "{today}") return true;
+  return std::ranges::any_of(std::array{"{now", "{old", "{today"}, [&](const std::string& word) {
+    return std::ranges::any_of(std::array{"}+0", "}-0", "+0", "-0"},
+                               [&](const char* end) { return has_shape(text, word + end); });
   });
 }
 

@@ -159,11 +159,7 @@ Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   while (run.is_stalled || run.outage.awaits_retry) co_await loop.changed(Timeouts::kSlowPoll);
   if (run.outage.errors > 0) {
     co_await supervisor.stores.update();
-    // One copy of a job may stay as failed although another one has done the work.
-    const std::size_t undone = co_await count_missing(run);
-    if (run.outage.end != OutageEnd::outlasted || undone > 0) {
-      for (Job& job : run.jobs) job.parked_in = parking_place(history, job);
-    }
+    for (Job& job : run.jobs) job.parked_in = parking_place(history, job);
     if (!run.jobs.front().parked_in.empty()) run.outage.end = OutageEnd::gave_up;
   }
   const ConsumerPointer hit = injector.last_hit();

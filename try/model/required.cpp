@@ -4,7 +4,6 @@
 
 #include "io/text/quoted_text.hpp"
 #include "try/kinds.hpp"
-#include "try/secrets/credentials.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -26,13 +25,6 @@ struct RequiredEntry {
         [this](const auto& each) { return each.first == name && !each.second.empty(); });
   }
 
-  // The variable that can stand for the flag. A shell's address cannot, because the flag may have been there
-  // to replace it.
-  [[nodiscard]] std::string variable() const {
-    if (option == "secret") return "WEBHOOK_SECRET";
-    return option == "env" && is_secret_name(name) ? name : "";
-  }
-
   bool is_command;
   std::string option, name;
 };
@@ -50,6 +42,9 @@ void add_required(TrialOptions& options, const std::string& entry) {
 }
 
 void require_unshared(TrialOptions& shared, const TrialOptions& whole) {
+  for (const auto& [name, value] : whole.environment) {
+    if (!value.empty()) add_required(shared, "--env " + name);
+  }
   for (const OptionSpec& spec : text_options()) {
     const std::string name(spec.name), flag = "--" + name;
     const bool is_stored = spec.scope == OptionSpec::Scope::portable;
@@ -82,8 +77,9 @@ std::vector<std::string> settle_required(TrialOptions& options, const TrialOptio
     const RequiredEntry entry(text);
     if (entry.is_in(flags)) continue;
     add_required(options, text);
-    // An older value in the file would override the variable.
-    const char* const value = std::getenv(entry.variable().c_str());
+    // No variable stands for --env, whose purpose may be to replace it. An older value in the file would
+    // override this one.
+    const char* const value = entry.option == "secret" ? std::getenv("WEBHOOK_SECRET") : nullptr;
     if (value == nullptr || *value == 0 || entry.is_in(options)) missing.push_back(text);
   }
   return missing;

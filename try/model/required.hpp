@@ -10,7 +10,7 @@ inline constexpr const char *kRequired = "required", *kRequiredCommand = "comman
 
 std::vector<std::string> required_of(const TrialOptions& options);
 void add_required(TrialOptions& options, const std::string& entry);
-// Requires the options that are masked in a scenario, and the stores, whose addresses it does not hold.
+// Requires the options that are masked in a scenario, and the stores and variables that it does not hold.
 void require_unshared(TrialOptions& shared, const TrialOptions& whole);
 bool is_required_entry(const std::string& entry);
 

@@ -6,7 +6,6 @@
 #include <boost/algorithm/string.hpp>
 #include <filesystem>
 
-#include "try/core/time_distance.hpp"
 #include "try/core/url.hpp"
 #include "try/core/values.hpp"
 #include "try/process/environment.hpp"
@@ -47,15 +46,22 @@ bool has_digest(const std::string& text) {
   return false;
 }
 
-// What a request to this URL has of its owner: the IDs in the path, and the values in the query.
-std::vector<std::string> own_parts_of_url(const std::string& text) {
-  const Url url(text);
+// The text fields of a request have quotes, and its path can contain an ID.
+bool is_filled_with(const std::string& value, const std::string& setting) {
+  return value == setting || value == '"' + setting + '"' ||
+         (value.starts_with('/') && std::ranges::any_of(setting, boost::is_digit()) &&
+          boost::contains(value, setting));
+}
+
+// Whether the effect is a request to this URL's host, with an ID of the URL's path or a value of its query.
+bool repeats_part_of(const ContractEffect& effect, const Url& url) {
+  if (url.host.empty() || !boost::istarts_with(effect.place.name, url.host + "/")) return false;
   std::vector<std::string> parts;
-  if (url.scheme.starts_with("http")) boost::split(parts, url.rest, boost::is_any_of("/?&"));
-  std::erase_if(parts,
-                [](const std::string& each) { return each.find_first_of("=0123456789") == each.npos; });
-  for (std::string& part : parts) part = percent_decoded(part.substr(part.find('=') + 1));
-  return parts;
+  boost::split(parts, url.rest, boost::is_any_of("/?&"));
+  return std::ranges::any_of(parts, [&](const std::string& part) {
+    return (boost::contains(part, "=") || operation_of("/" + part) == "/*") &&
+           is_filled_with(effect.value, percent_decoded(part.substr(part.find('=') + 1)));
+  });
 }
 
 }  // namespace
@@ -75,13 +81,9 @@ ValueFilter::ValueFilter(const TrialOptions& options)
 }
 
 void ValueFilter::add_variable(const std::string& title, const std::string& value) {
-  const auto add = [&](const std::string& text, const std::string& origin) {
-    constexpr std::size_t kShortestSetting = 4;  // a shorter value equals a variable by chance
-    if (text.size() >= kShortestSetting && text != "true" && text != "false")
-      local_values_.emplace(text, origin + title);
-  };
-  add(value, "the value of ");
-  for (const std::string& part : own_parts_of_url(value)) add(part, "a part of ");
+  constexpr std::size_t kShortestSetting = 4;  // a shorter value equals a variable by chance
+  if (value.size() >= kShortestSetting && value != "true" && value != "false")
+    local_values_.emplace(value, "the value of " + title);
 }
 
 bool ValueFilter::has_secret(const std::string& text) const {
@@ -100,11 +102,7 @@ std::string ValueFilter::objection_to_value(const std::string& value) const {
   if (!credentials_in(value).empty() || !random_words_in(value).empty() || has_digest(value))
     return "perhaps a secret";
   for (const auto& [local, origin] : local_values_) {
-    const bool is_in_path = value.starts_with('/') && std::ranges::any_of(local, boost::is_digit()) &&
-                            boost::contains(value, local);
-    // The text fields of a request have quotes.
-    if (value == local || value == '"' + local + '"' || is_in_path ||
-        (local.size() >= kShortestPart && boost::contains(value, local)))
+    if (is_filled_with(value, local) || (local.size() >= kShortestPart && boost::contains(value, local)))
       return origin;
   }
   if (!folder_.empty() &&
@@ -132,8 +130,9 @@ std::string ValueFilter::objection_to(const ContractEffect& effect) const {
   if (objection.empty() && place.selects_value())
     objection = objection_to_value(place.selector.substr(place.column().size() + 1));
   if (!objection.empty() || effect.number) return objection;
-  if (resembles_time_distance(effect.value) && !time_distance_in(effect.value))
-    return "like a distance in time";
+  for (const auto& [local, origin] : local_values_) {
+    if (repeats_part_of(effect, Url(local))) return "from " + origin;
+  }
   if (effect.value.starts_with(kFromPresent)) return is_given_date(effect.value) ? "a fixed date" : "";
   return objection_to_value(effect.value);
 }

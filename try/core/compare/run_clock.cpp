@@ -31,7 +31,7 @@ std::set<std::int64_t> offsets_beside(const RunClock& clock, const std::string& 
 // In doubt this returns the later reading, which leaves a result inconclusive instead of failing it.
 double time_in_likely_zone(const RunClock& clock, const std::string& value, const RowChange& row,
                            TimeUse use) {
-  constexpr double kUsualLease = kHourSeconds + kStampSlackSeconds, kLongLease = 2 * kHourSeconds;
+  constexpr double kUsualLease = kHourSeconds - kStampSlackSeconds, kLongLease = 4 * kHourSeconds;
   const double in_utc = time_in(value, clock.now_s).value_or(0),
                offset = static_cast<double>(clock.utc_offset_s), early = in_utc - std::max(offset, 0.0),
                late = early + std::abs(offset), since_begin = early - static_cast<double>(clock.begin_s);
@@ -41,11 +41,12 @@ double time_in_likely_zone(const RunClock& clock, const std::string& value, cons
     return is_old ? early : late;
   }
   if (use == TimeUse::stamp) return early;
+  if (offset > 0 && offset <= kLongLease) return late;  // a lease in UTC can look like the local present
   if (const std::set<std::int64_t> offsets = offsets_beside(clock, value, row); offsets.size() == 1)
     return in_utc - static_cast<double>(*offsets.begin());
   const bool fits_run =
       since_begin <= kUsualLease || std::abs(early - static_cast<double>(clock.now_s)) <= kStampSlackSeconds;
-  return fits_run && std::abs(offset) > kLongLease ? early : late;
+  return fits_run ? early : late;
 }
 
 }  // namespace

@@ -358,7 +358,7 @@ bool QueueState::is_taken(const QueueEntry& entry) const {
   });
 }
 
-// Returns nothing unless there is a sign that an inferred queue waits for the time in this column.
+// Returns nothing if an inferred queue cannot be waiting for the time in this column.
 std::optional<TimeUse> QueueState::use_as_due_time(const RowChange& row, const std::string& column,
                                                    const History& history) const {
   // The first job ran although it had such a time ahead of it.
@@ -371,11 +371,10 @@ std::optional<TimeUse> QueueState::use_as_due_time(const RowChange& row, const s
   const std::string in_sql = boost::to_lower_copy(column), name = column.substr(column.rfind('.') + 1);
   if (history.traits.deadline_columns.contains(in_sql) || names_deadline(name))
     return TimeUse::maybe_deadline;
-  const auto info = stores_.places.find(row.place);
-  const bool shows_no_sql =
-      (info != stores_.places.end() && info->second.is_key_value) || stores_.is_written_by_request(row.place);
-  if (shows_no_sql || names_lock(name) || history.traits.aged_columns.contains(in_sql)) return TimeUse::stamp;
-  return std::nullopt;
+  if (has_word(name, " started created updated enqueued ")) return std::nullopt;
+  // Code that Ackboard cannot read may wait for any other time, but that must lie ahead in each possible
+  // zone.
+  return TimeUse::stamp;
 }
 
 std::optional<std::int64_t> QueueState::due_at(JobId job, const RowChanges& rows, const History& history,
