@@ -70,6 +70,8 @@ def without_fault_option(words):
     letters = {fault[0] for fault in words[at + 1].split(", then ")}
     if words[at + 1].startswith("decline"):
         letters |= {"f", "r"}  # It is skipped with "fail", and loses its duplicate with "republish".
+    if words[at + 1].startswith("long outage"):
+        letters |= {"f", "o"}  # It is skipped with "fail" and "outage".
     return [*words[:at], "--skip", ",".join(sorted(set(string.ascii_lowercase) - letters)), *words[at + 2:]]
 
 

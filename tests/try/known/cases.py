@@ -196,7 +196,7 @@ CASES = {
     "overlapping_runs:bug": Case(billing(), FAIL, says=("overlapping",)),
     "browser_race": Case((*STRICT, *checkout()), PASS, is_quick=False),
     "browser_race:bug": Case(checkout("unlocked_GET"), FAIL, is_quick=False,
-                             says=(r"Found: sequence race 2\+1 before the SQLite write",)),
+                             says=(r"sequence race 2\+1 before the SQLite write",)),
     "retry_limit": Case(retries("9", "25"), PASS, says=("outlasted an outage of 60 s",)),
     "retry_limit:bug": Case(retries("4", "3"), FAIL, says=(r"retries run out after 4 failed requests in \d+ s",)),
     "last_attempt": Case(last_attempt(*OUTAGE), PASS, says=("was parked in bull:payments",)),
@@ -204,7 +204,7 @@ CASES = {
     "last_attempt:patient": Case(last_attempt(*OUTAGE), PASS, says=("outlasted",), never_says=("gave up",)),
     "local_times": Case(LOCAL_TIMES, PASS, says=("min later",)),
     **{"local_times:" + bug: Case(LOCAL_TIMES, FAIL, says=("15 min",)) for bug in ("no_rescue", "forever")},
-    "local_times:tomorrow": Case(LOCAL_TIMES, ("inconclusive",), says=("will run it 2[34] h",)),
+    "local_times:tomorrow": Case(LOCAL_TIMES, ("inconclusive",), says=("will run it 142[0-9] min",)),
     # Three larger consumers with named effects.
     "inbox": Case(INBOX, PASS),
     "inbox:record_first": Case(INBOX, FAIL),
