@@ -100,6 +100,9 @@ TEST_CASE("variables share a database of the trial's Redis only if they shared o
   shell.options.add_pair("proxy", "redis=127.0.0.1:7000");
   for (const char* const name : {"REDIS_URL", "SESSIONS"}) Shell::set(name, "redis://localhost/1");
   Shell::set("JOBS", "redis://localhost/0");
+  Shell::set("REDIS_HOST", "localhost");
+  Shell::set("REDIS_DB", "1");
+  CHECK(shell.given()["REDIS_DB"] == "0");
   CHECK(shell.given()["SESSIONS"] == shell.given()["REDIS_URL"]);
   CHECK(shell.given()["JOBS"] == shell.given()["REDIS_URL"] + "/1");
 }

@@ -94,7 +94,7 @@ def renewals(path):
 
 class Files(Workspace):
     def test_what_a_skip_deletes_or_overwrites_comes_back(self):
-        for name in ("rates.json", "last-run", "index", "cut", "moved/a/b", "linked"):
+        for name in ("rates.json", "last-run", "index", "cut", "moved/a/b", "moved/ackboard-try-demo", "linked"):
             self.place.add_old_file(name, b"before")
         for name in ("current", "through"):
             (self.folder / name).symlink_to("linked")

@@ -13,7 +13,6 @@ namespace ackboard::trial {
 namespace {
 
 constexpr std::array<std::string_view, 3> kJournalEndings{"-wal", "-journal", "-shm"};
-constexpr const char* kHasOtherWriter = "another process may have written there";
 
 // SQLite itself deletes a journal, but only after it has moved the contents into the database.
 bool has_lost_journal(const OldFile& file, const CopyFolder& originals) {
@@ -39,7 +38,7 @@ std::string obstacle_to_restoring(const OldFile& file, const OldFile::Restoratio
   if (is_database ? std::ranges::any_of(file.parts(), is_open_anywhere) : is_open_for_writing(file.path))
     return "open in another process";
   if (!exists && !file.is_removed) return "deleted by another process";
-  if (exists && file.is_changed_by(restoration.others)) return kHasOtherWriter;
+  if (exists && file.is_changed_by(restoration.others)) return "another process may have written there";
   return has_sqlite_header(database_of_journal(file.path)) ? "the journal of another database" : "";
 }
 
@@ -129,7 +128,7 @@ std::optional<FileOutcome> OldFile::put_back(const Restoration& restoration) con
                       restoration.trial_versions);
     for (const std::string& part : parts()) restoration.edits.remove(part);
     if (has_edit) {
-      outcome.obstacle = kHasOtherWriter;
+      outcome.obstacle = "a later version is back instead, which another process may have saved";
     } else {
       outcome.copy = exists ? restoration.trial_versions.copy_of(path) : "";
     }

@@ -184,8 +184,11 @@ bool OldFiles::is_new(const std::string& path) const {
   for (std::filesystem::path each = path; each.has_relative_path(); each = each.parent_path()) {
     if (new_paths_.contains(each)) return true;
   }
-  return path.find(kTrialFolderPrefix) != std::string::npos ||
-         (is_created_after(path, start_) && !is_created_after(path, first_call_.value()));
+  const bool is_in_trial_folder = path.find(kTrialFolderPrefix) != std::string::npos;
+  if (is_in_trial_folder && !is_created_after(path, {}))
+    return path_for_user(path) == path;  // no birth times here
+  return is_created_after(path, start_) &&
+         (is_in_trial_folder || !is_created_after(path, first_call_.value()));
 }
 
 void OldFiles::before_skip() {

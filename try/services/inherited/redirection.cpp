@@ -37,6 +37,10 @@ std::string redis_number_of(const NamedServer& server) {
   return number.empty() || server.location.port == 0 ? "0" : number;
 }
 
+std::string swapped_number(const std::string& number, const std::string& main_number) {
+  return number == main_number ? "0" : number == "0" ? main_number : number;
+}
+
 // Decides which of the trial's servers an inherited address means.
 class Redirection {
  public:
@@ -124,10 +128,10 @@ std::string url_on_server(const NamedServer& old, const Url& server, const std::
                     number = redis_number_of(old);
   if (old.product != ServerProduct::redis || server.rest.size() > 1 || number == main_number)
     return start + server.rest;
-  return start + "/" + (number == "0" ? main_number : number);
+  return start + "/" + swapped_number(number, main_number);
 }
 
-void add_parts_of_server(const NamedServer& old, const Url& server,
+void add_parts_of_server(const NamedServer& old, const Url& server, const std::string& main_number,
                          const std::vector<InheritedVariable>& inherited, Variables& variables) {
   variables[old.variable.name] = variables[old.prefix + "HOST"] = server.host;
   variables[old.prefix + "PORT"] = std::to_string(server.port.value_or(0));
@@ -138,6 +142,8 @@ void add_parts_of_server(const NamedServer& old, const Url& server,
                               : is_among(part, " VHOST VIRTUAL_HOST DB DATABASE ")
                                   ? DatabaseAddress("://" + server.rest).name
                                   : "";
+    if (is_among(part, " DB DATABASE ") && main_number != "0" && each.is_loaded)
+      variables[each.name] = swapped_number(each.value, main_number);
     if (!value.empty()) variables[each.name] = value;
   }
 }
@@ -164,7 +170,8 @@ Variables redirected_variables(const TrialOptions& options, const Variables& own
     if (server == nullptr || !own.contains(server->variable)) continue;
     const Url url = proxied_url(own.at(server->variable));
     if (each.form == NamedServer::Form::parts) {
-      add_parts_of_server(each, url, inherited_variables(options), variables);
+      add_parts_of_server(each, url, redirection.main_number_of(*server), inherited_variables(options),
+                          variables);
     } else {
       variables[each.variable.name] = each.form == NamedServer::Form::url
                                           ? url_on_server(each, url, redirection.main_number_of(*server))
