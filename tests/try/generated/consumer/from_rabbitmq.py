@@ -25,7 +25,7 @@ class Channel:
         self.wait_for(START)
         self.send(START_OK, EMPTY_TABLE + sized(b"PLAIN") + sized(b"\0guest\0guest", 4) + sized(b"en_US"))
         self.send(TUNE_OK, self.wait_for(TUNE)[:6] + bytes(2))  # no heartbeats
-        host = variable("AMQP_URL").rpartition("/")[2].encode()  # the virtual host
+        host = variable("AMQP_URL").rpartition("/")[2].replace("%2F", "/").encode()  # the virtual host
         for method, arguments in ((OPEN, sized(host) + RESERVED), (OPEN_CHANNEL, b"\0"), (SELECT_CONFIRMS, b"\0"),
                                   (DECLARE, RESERVED + self.queue + b"\2" + EMPTY_TABLE),  # durable
                                   (QOS, bytes(4) + b"\0\1\0"),  # a prefetch of 1
