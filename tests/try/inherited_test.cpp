@@ -197,8 +197,9 @@ TEST_CASE("no environment breaks the checks before a trial, and none of it keeps
     options.settings[any_of(dice, {"webhook", "queue", "kafka", "enqueue"})] = "/pay";
     options.settings["database"] = any_of(
         dice, {"temporary", "temporary", "mysql://127.0.0.1:1/test", "mongodb://127.0.0.1:1/test", "temp"});
+    const bool takes_sql = !options.setting("database").starts_with("mongodb");
     options.settings[any_of(dice, {"setup", "migrate"})] =
-        any_of(dice, {"select 1", "$APP_URL/*.sql", "true"});
+        takes_sql ? any_of(dice, {"select 1", "$APP_URL/*.sql", "true"}) : "true";
     std::vector<std::string> arguments{"try", "--proxy",
                                        "redis=" + any_of(dice, {"temporary", "127.0.0.1:1"})};
     for (const auto& [name, value] : options.settings)
