@@ -147,10 +147,10 @@ TEST_CASE("explain counts the cases that none of its five causes stands for") {
   std::string handler = "board.payments.handler=[";
   for (const char name : std::string("abcdefg"))
     handler.append(R"({"step": "effect", "name": ")").append(1, name) += "\"}, ";
-  CHECK(says(
-      ackboard_says({"explain", mini_board(), "--variant", "every-delivery", "--set", handler + "\"ack\"]"})
-          .out,
-      "Also: 2 more cases with other events."));
+  CHECK(says(ackboard_says({"explain", testing::mini_board(), "--variant", "every-delivery", "--set",
+                            handler + "\"ack\"]"})
+                 .out,
+             "Also: 2 more cases with other events."));
 }
 
 }  // namespace ackboard::cli_search_causes_test
