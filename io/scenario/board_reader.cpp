@@ -284,7 +284,8 @@ class DraftReader {
     PartDraft part{name, kind, kind->defaults()};
     const Node stated = without_open_values(spot.node, *kind);
     read_params({stated, spot.path, spot.problems}, kind->params(), part.params, kKindMember, known_);
-    if (auto* consumer = std::any_cast<ConsumerParams>(&part.params))
+    if (auto* consumer = std::any_cast<ConsumerParams>(&part.params);
+        consumer != nullptr && spot.node.find("handler") != nullptr)
       consumer->handler = with_preset_call(document_.node, name, std::move(consumer->handler));
     draft_.parts.push_back(std::move(part));
   }

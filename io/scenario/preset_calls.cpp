@@ -95,7 +95,7 @@ std::optional<Handler> stated_handler(const Node& document, std::string_view wor
 }
 
 std::vector<std::string> callees_of_worker(const Node& document, const Member& worker) {
-  if (node_at(worker.value, "handler").kind == Node::Kind::array ||
+  if (worker.value.find("handler") == nullptr || node_at(worker.value, "handler").kind == Node::Kind::array ||
       callable_parts(document, worker.name).empty())
     return {};
   return preset_callees(document, worker.name, stated_handler(document, worker.name).value_or(Handler{}));
@@ -132,7 +132,7 @@ Handler with_preset_call(const Node& document, std::string_view worker, Handler 
 
 std::optional<Handler> running_handler(const Node& document, std::string_view worker) {
   std::optional<Handler> handler = stated_handler(document, worker);
-  if (!handler) return std::nullopt;
+  if (!handler || node_at(node_at(document, "board"), worker).find("handler") == nullptr) return handler;
   return with_preset_call(document, worker, std::move(*handler));
 }
 
