@@ -15,7 +15,8 @@ TEST_CASE("a killed invocation rolls back, and its message returns as its broker
   const auto run = [](const std::string& product) {
     return run_board(
         queue_board(product),
-        with(R"("endpoint": {"timeout": "3 s", "workers": 1, "handler": "id_check"})",
+        with(R"("endpoint": {"timeout": "3 s", "workers": 1,
+                             "handler": ["begin", "record", "effect", "commit", "ack"]})",
              R"({"kind": "slow", "part": "endpoint", "before": "commit", "job": 1, "by": "10 s"})"));
   };
   CHECK(run("sqs-standard").moments(What::sent) == Times{0s, 30s});

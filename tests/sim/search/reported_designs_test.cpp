@@ -172,7 +172,8 @@ TEST_CASE("a search races a reader against the commit that it requires") {
 }
 
 TEST_CASE("the margin for an outage of an endpoint is its sender's retry schedule") {
-  const Variant variant = searched(patched(kEndpointBoard, with(R"("endpoint": {"handler": "id_check"})")));
+  const Variant variant = searched(patched(
+      kEndpointBoard, with(R"("endpoint": {"handler": ["begin", "record", "effect", "commit", "ack"]})")));
   const auto margins = judge_search(variant, usual_search(1)).margins;
   const auto outage = std::find_if(margins.begin(), margins.end(), [](const Margin& margin) {
     return margin.assumption == &Assumptions::outage && margin.where == "endpoint";
