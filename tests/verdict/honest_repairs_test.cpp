@@ -114,9 +114,10 @@ TEST_CASE("a fix that was checked on fewer jobs says whether the file's traffic 
   const std::string fails = "The file's own traffic of 1,000 jobs still fails: \"Lost writes\"";
   CHECK_FALSE(contains(ackboard_says({"search", "-"}, limited).out, "Fix:"));
   CHECK(says(ackboard_says({"fix", "-", "--faults", "1", "--set", "board.app.jobs=2"}, limited).out, fails));
-  CHECK(says(
-      ackboard_says({"search", "-"}, patched(limited, R"({"board": {"queue": {"length_limit": null}}})")).out,
-      "passes the single faults at its busiest job"));
+  const std::string unlimited = patched(limited, R"({"board": {"queue": {"length_limit": null}}})");
+  CHECK(says(ackboard_says({"search", "-"}, unlimited).out, "run ackboard fix"));
+  CHECK(says(ackboard_says({"fix", "-", "--faults", "1", "--set", "board.app.jobs=2"}, unlimited).out,
+             "passes the single faults at its busiest job"));
 }
 
 TEST_CASE("a repair changes a value where it is written, unless another variant inherits it") {
