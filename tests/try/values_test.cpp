@@ -142,6 +142,10 @@ TEST_CASE("any change of a constant value ends the pass of a recording", "[contr
     if (!exists(family / "plain.json.gz") || changes >= 60 || values.pick(std::array{true, false})) continue;
     Recording original(family / "plain.json.gz");
     if (status_of(original.judged("{}")) != ExitStatus::all_met) continue;
+    // Skipped time can cross midnight in some zone, after which a value with a date is compared less
+    // strictly.
+    if (std::ranges::any_of(original.history.runs, [](const Run& run) { return run.skipped.count() > 0; }))
+      continue;
     const std::vector<Target> targets = constant_cells(original.history);
     for (int round = 0; round < 5 && !targets.empty(); ++round, ++changes) {
       Recording trial = original;
