@@ -90,7 +90,7 @@ StepLine record_line(const Node& step, const StepKind& kind) {
   const std::string title = is_plain ? "" : std::string(kind.name) + " + " + key_words(key);
   if (kind.role == StepRole::looks_up)
     return line_with(later("dedup lookup"), say("look for the ID; if it is there, skip to ack"), title);
-  return line_with(later("unique constraint"), say("insert the ID; if it is there, skip to ack"), title);
+  return line_with(later("unique constraint"), say("insert the ID; if known, skip to ack"), title);
 }
 
 StepLine cache_line(const Node& step, const StepKind& kind) {

@@ -57,7 +57,8 @@ std::string decline_words(const Level& level, const Variant& searched) {
     return {};
   const Sequence failure = prose_sequence(searched, level.seed, find_measure_kind("half_done"), decline);
   return say(
-      "Your board fails if a card is declined, which the stars leave out. {1} Charge before you commit.",
+      "Your board fails if a card is declined, which the stars leave out. {1} Charge before you keep a "
+      "write.",
       {in_card_words(failure, searched.board).headline});
 }
 
