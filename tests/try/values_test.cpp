@@ -142,10 +142,6 @@ TEST_CASE("any change of a constant value ends the pass of a recording", "[contr
     if (!exists(family / "plain.json.gz") || changes >= 60 || values.pick(std::array{true, false})) continue;
     Recording original(family / "plain.json.gz");
     if (status_of(original.judged("{}")) != ExitStatus::all_met) continue;
-    // Skipped time can cross midnight in some zone, after which a value with a date is compared less
-    // strictly.
-    if (std::ranges::any_of(original.history.runs, [](const Run& run) { return run.skipped.count() > 0; }))
-      continue;
     const std::vector<Target> targets = constant_cells(original.history);
     for (int round = 0; round < 5 && !targets.empty(); ++round, ++changes) {
       Recording trial = original;
@@ -186,6 +182,21 @@ TEST_CASE("a time may move with the trial's clock, also across several midnights
       CHECK(shop.after(design.handler) == passes());
     }
   }
+}
+
+TEST_CASE("midnight in some zone explains no other time of day", "[contract]") {
+  Shop shop = strict_shop({kTable, new_row("'on ' || date() || ' at 10:41'")});
+  shop.skip(kHour / 3);
+  CHECK(is_break(shop.after(new_row("'on ' || date() || ' at 15:41'")).outcome));
+}
+
+TEST_CASE("a later run shows whether the clock or a fault has moved a time", "[contract]") {
+  const bool is_constant = GENERATE(true, false);
+  Shop shop = strict_shop({kTable, new_row("'01:00'")});
+  shop.skip_in_next_run(kHour);
+  CHECK(shop.after(new_row("'02:00'")) == passes());
+  shop.after(new_row(is_constant ? "'01:00'" : "'02:00'"));
+  CHECK(shop.status() == (is_constant ? ExitStatus::goal_missed : ExitStatus::all_met));
 }
 
 TEST_CASE("a period from the present may replace a fixed date on any day", "[contract]") {

@@ -233,4 +233,17 @@ std::vector<WrongTime> ColumnTimes::wrong_times(const std::vector<Fact>& facts,
   return expected.wrong_times(facts, 1);
 }
 
+std::vector<WrongTime> ColumnTimes::changed_constants(const std::vector<Fact>& facts) const {
+  std::vector<WrongTime> all;
+  for (const auto& [name, column] : exact_) {
+    if (column.slack_s != 0) continue;
+    auto wrong = ExactColumn{0, column.times, true}.wrong_time(name, facts, 1);
+    // Each shard of a trial renews its events at other times.
+    if (wrong &&
+        !may_be_renewed({wrong->usual, column.times.front().present}, {wrong->actual, wrong->fact->present}))
+      all.push_back(std::move(*wrong));
+  }
+  return all;
+}
+
 }  // namespace ackboard::trial

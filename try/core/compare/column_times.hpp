@@ -31,6 +31,8 @@ class ColumnTimes {
   // Expects the times of `reference` instead of the usual ones.
   [[nodiscard]] std::vector<WrongTime> wrong_times(const std::vector<Fact>& facts,
                                                    const std::vector<Fact>& reference) const;
+  // The constants of one payment that have another value in the facts, even if the clock could explain it.
+  [[nodiscard]] std::vector<WrongTime> changed_constants(const std::vector<Fact>& facts) const;
 
  private:
   struct UsualTime {

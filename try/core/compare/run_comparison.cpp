@@ -12,6 +12,8 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr std::size_t kNeighborRuns = 8;  // on each side of a run, they can show that a time is constant
+
 std::size_t recorded_size(const Run& run) {
   std::size_t size = run.stores.rows.size();
   for (const Job& job : run.jobs) {
@@ -68,6 +70,11 @@ class RunComparison {
         std::ranges::move(check(history_, run_), std::back_inserter(found_));
     }
     return std::move(found_);
+  }
+
+  // Whether a run that has not finished yet can change the deviations.
+  [[nodiscard]] bool is_provisional() const {
+    return needs_later_runs_ && history_.runs.size() <= run_.index + kNeighborRuns + 1;
   }
 
  private:
@@ -136,12 +143,48 @@ class RunComparison {
     std::vector<WrongTime> wrong = times.wrong_times(subject.facts, is_own ? 1 : payments_of(run_).least);
     if (has_older_event() && !subject.reference_facts.empty() && !wrong.empty())
       return times.wrong_times(subject.facts, subject.reference_facts);
+    if (is_own && wrong.empty() && run_.reference == 0 && !run_.is_next_day) {
+      wrong = times.changed_constants(subject.facts);
+      std::erase_if(wrong, [&](const WrongTime& each) { return !stays_constant(subject.place, each); });
+    }
     const Job* const witness = is_own && wrong.empty() ? unharmed_payment() : nullptr;
     if (witness == nullptr) return wrong;
     // After hours, the clock can explain much. It explains little between two payments of one run.
     if (!witness_facts_) witness_facts_ = facts_of(history_, run_, {witness->id}, standard_.rule);
     const std::vector<Fact>& beside = facts_at(*witness_facts_, subject.place);
     return times.wrong_times(beside, 1).empty() ? times.wrong_times(subject.facts, beside) : wrong;
+  }
+
+  [[nodiscard]] bool has_usual_time(const Run& run, const StorePlace& place, const WrongTime& time) const {
+    if (run.jobs.empty() || run.is_next_day || run.stores.unix_time_s == 0) return false;
+    const Facts facts = facts_of(history_, run, {run.jobs.back().id}, standard_.rule);
+    return std::ranges::any_of(facts_at(facts, place), [&](const Fact& fact) {
+      const auto cell = fact.columns.find(time.column);
+      return cell != fact.columns.end() &&
+             cell->second.after.value_or(FactValue()).written == time.usual.written;
+    });
+  }
+
+  // Whether an earlier and a later run both have the usual time. The clock cannot have changed it between
+  // them, unless they are so far apart that a time of day has come round again.
+  [[nodiscard]] bool stays_constant(const StorePlace& place, const WrongTime& time) const {
+    const Run *earlier = nullptr, *later = nullptr;
+    const std::int64_t now_s = run_.stores.unix_time_s;
+    for (std::size_t step = 1; step <= std::min(kNeighborRuns, run_.index) && earlier == nullptr; ++step) {
+      const Run& run = history_.runs[run_.index - step];
+      if (run.stores.unix_time_s <= now_s && has_usual_time(run, place, time)) earlier = &run;
+    }
+    if (earlier == nullptr) return false;
+    needs_later_runs_ = true;
+    const std::size_t end = std::min(history_.runs.size(), run_.index + kNeighborRuns + 1);
+    for (std::size_t index = run_.index + 1; index < end && later == nullptr; ++index) {
+      const Run& run = history_.runs[index];
+      if (present_of(history_, run).begin_s >= static_cast<double>(now_s) && has_usual_time(run, place, time))
+        later = &run;
+    }
+    return later != nullptr &&
+           (time.usual.unix_time_s ||
+            present_of(history_, *later).end_s - present_of(history_, *earlier).begin_s < 11 * kHourSeconds);
   }
 
   // If the first fault hit this payment, returns another one that was delivered once.
@@ -323,6 +366,7 @@ class RunComparison {
   const Run& run_ = history_.runs.at(job_.run);
   const Run& reference_ = history_.runs.at(run_.reference);
   mutable std::optional<Facts> witness_facts_;
+  mutable bool needs_later_runs_ = false;
   Deviations found_;
 };
 
@@ -345,14 +389,13 @@ Deviations deviations_of(const History& history, const Job& job) {
   const bool is_final =
       std::ranges::count(history.finished, run.index) > 0 &&
       std::ranges::all_of(run.jobs, [](const Job& each) { return each.is_settled && each.missed.empty(); });
-  const auto compare = [&] {
-    return run.has_sequence() ? sequence_deviations(history, run) : RunComparison(history, job).deviations();
-  };
-  if (!is_final) return compare();
   const std::size_t size = recorded_size(run) + recorded_size(history.runs.at(run.reference));
-  const auto [known, is_new] = history.baseline.standard->judged.try_emplace(job.id);
-  if (is_new || known->second.first != size) known->second = {size, compare()};
-  return known->second.second;
+  auto& judged = history.baseline.standard->judged;
+  if (is_final && judged.contains(job.id) && judged.at(job.id).first == size) return judged.at(job.id).second;
+  RunComparison comparison(history, job);
+  Deviations found = run.has_sequence() ? sequence_deviations(history, run) : comparison.deviations();
+  if (is_final && !comparison.is_provisional()) judged[job.id] = {size, found};
+  return found;
 }
 
 Deviations deviations_of(const History& history, const Run& run) {

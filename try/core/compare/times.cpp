@@ -129,6 +129,12 @@ SplitValue split_at_times(const FactValue& value) {
   return split;
 }
 
+// Whether at most the times of day differ, which the start of a new day cannot explain.
+bool has_same_days(const SplitValue& one, const SplitValue& other) {
+  const auto day = [](const TimeInText& time) { return std::floor(time.seconds / kDaySeconds); };
+  return one.rest == other.rest && std::ranges::equal(one.times, other.times, {}, day, day);
+}
+
 bool is_near(double time_s, const Present& present, double zones_s = kWidestZoneSeconds) {
   return time_s > present.begin_s - zones_s && time_s < present.latest_s() + zones_s;
 }
@@ -179,13 +185,6 @@ class ClockMove {
     return shift > earliest_stamp_s() && shift <= most_s();
   }
 
- private:
-  [[nodiscard]] double least_s() const { return to_.begin_s - from_.latest_s(); }
-  [[nodiscard]] double most_s() const { return to_.latest_s() - from_.begin_s; }
-
-  // Another shard may have begun before the one that has the usual value.
-  [[nodiscard]] double earliest_stamp_s() const { return std::min(0.0, least_s()) - kZoneStepSeconds; }
-
   // The times in the built-in events are constant until the trial skips time.
   [[nodiscard]] bool is_stamped_again(const TimeInText& usual, double shift) const {
     const bool is_rounded = std::fmod(usual.seconds, kZoneStepSeconds) == 0;
@@ -193,6 +192,13 @@ class ClockMove {
     return usual.has_date && stamp_s && !is_rounded && shift > earliest_stamp_s() &&
            *stamp_s + shift <= to_.end_s + kClockErrorSeconds;
   }
+
+ private:
+  [[nodiscard]] double least_s() const { return to_.begin_s - from_.latest_s(); }
+  [[nodiscard]] double most_s() const { return to_.latest_s() - from_.begin_s; }
+
+  // Another shard may have begun before the one that has the usual value.
+  [[nodiscard]] double earliest_stamp_s() const { return std::min(0.0, least_s()) - kZoneStepSeconds; }
 
   [[nodiscard]] bool moves_by(const TimeInText& usual, double shift, double slack_s) const {
     if (usual.has_date && ticks_by(shift, kDaySeconds)) return true;
@@ -305,7 +311,9 @@ TimeMatch match_times(const TimedValue& usual, const TimedValue& actual, double 
   const bool is_constant = slack_s == 0;
   const bool has_date = std::ranges::any_of(from.times, &TimeInText::has_date) ||
                         usual.value.text.find(kAnyDate) != std::string::npos;
-  const TimeMatch unexplained = has_date && clock.has_midnight() ? TimeMatch::unclear : TimeMatch::different;
+  const TimeMatch unexplained = has_date && clock.has_midnight() && !has_same_days(from, to)
+                                    ? TimeMatch::unclear
+                                    : TimeMatch::different;
   if (from.times.empty() || from.times.size() != to.times.size())
     return is_constant ? unexplained : TimeMatch::unclear;
   bool has_moved = false;
@@ -322,6 +330,15 @@ TimeMatch match_times(const TimedValue& usual, const TimedValue& actual, double 
 bool shows_running_clock(const TimedValue& time) {
   return time.value.is_present && stamped_at(time.value.unix_time_s.value_or(0), time.present) >=
                                       time.present.begin_s - kClockErrorSeconds;
+}
+
+bool may_be_renewed(const TimedValue& usual, const TimedValue& actual) {
+  const SplitValue from = split_at_times(usual.value), to = split_at_times(actual.value);
+  const ClockMove clock(usual, actual.present);
+  return from.rest == to.rest &&
+         std::ranges::equal(from.times, to.times, [&](const TimeInText& old, const TimeInText& now) {
+           return old.seconds == now.seconds || clock.is_stamped_again(old, now.seconds - old.seconds);
+         });
 }
 
 bool is_later(const FactValue& one, const FactValue& other) {

@@ -64,6 +64,8 @@ enum class TimeMatch : std::uint8_t {
 TimeMatch match_times(const TimedValue& usual, const TimedValue& actual, double slack_s);
 // Whether the value shows the second in which it was written, in some time zone.
 bool shows_running_clock(const TimedValue& time);
+// Whether the values differ only as the times of two built-in events can.
+bool may_be_renewed(const TimedValue& usual, const TimedValue& actual);
 bool is_later(const FactValue& one, const FactValue& other);
 
 }  // namespace ackboard::trial
