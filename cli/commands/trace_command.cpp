@@ -146,7 +146,7 @@ std::string entry_words(const Recording& recording, std::size_t at) {
 }
 
 std::string short_text(const Node* node) {
-  constexpr std::size_t kLongest = 70;
+  constexpr std::size_t kLongest = 400;  // enough for a handler
   if (node == nullptr) return "not set";
   std::string text;
   for (const char letter : document_text(*node)) {

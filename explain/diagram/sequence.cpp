@@ -187,6 +187,7 @@ class SequenceBuilder {
 }  // namespace
 
 bool Sequence::has_damage_at(std::string_view drafted) const {
+  if (!chart.bars.empty()) return false;  // the part at which a late job ends need not be the slow one
   return std::any_of(rows.begin(), rows.end(), [&](const SequenceRow& row) {
     return row.mark == RowMark::damage && lanes[row.to].drafted == drafted;
   });

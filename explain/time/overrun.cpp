@@ -266,8 +266,10 @@ class OverrunWriter {
       faults = say("the fault `{1}`", {fault_text(board_.faults[blame.faults.front()])});
     if (blame.faults.empty())
       faults = recipe_.injected.size() == 1 ? say("the injected fault") : say("the injected faults");
-    return say("{1} is {2} without {3}.",
-               {label_text(*goal_.measure), measure_text(goal_, blame.value_without), faults});
+    const std::string words =
+        say("{1} is {2} without {3}.",
+            {label_text(*goal_.measure), measure_text(goal_, blame.value_without), faults});
+    return blame.faults.size() > 1 ? words + " " + say("Removing only one of them may not help.") : words;
   }
 
   [[nodiscard]] std::string tied_words() const {

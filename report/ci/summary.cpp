@@ -112,7 +112,7 @@ std::string report_headline(const Findings& report) {
          (names_check ? headline_of_failure(*first, report)
                       : "regression in " +
                             cut_to_length(report.baseline.lost_checks.front(), 2 * kLongestHeadlinePart)) +
-         (count > 1 ? " (and " + std::to_string(count - 1) + " more)" : "");
+         (count > 1 ? " (and " + counted(count - 1, "more problem") + ")" : "");
 }
 
 std::vector<Failure> failures_in(const FileFindings& file) {

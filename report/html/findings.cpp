@@ -221,6 +221,10 @@ std::string finding_of(const VariantResult& result, const Variant& variant, std:
   return is_by_itself ? "Without any fault, " + outcome : capitalized(outcome);
 }
 
+std::string outcome_of(const VariantResult& result, const Board& board) {
+  return capitalized(outcome_words(result, board));
+}
+
 std::string fault_noun(const Fault& fault) { return words_of_fault(fault).first; }
 
 std::string contrast_of(const VariantResult& result, const VariantResult& other, const Board& board) {

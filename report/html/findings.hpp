@@ -28,4 +28,7 @@ struct KeyNumber {
 };
 std::vector<KeyNumber> key_numbers(const Board& board);
 
+// Like finding_of(), but it blames no fault.
+std::string outcome_of(const VariantResult& result, const Board& board);
+
 }  // namespace ackboard

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <map>
 #include <stdexcept>
+#include <utility>
 
 #include "explain/diagram/prose.hpp"
 #include "explain/playback/playback.hpp"
+#include "explain/time/overrun.hpp"
 #include "io/files/embedded.hpp"
 #include "io/json/json.hpp"
 #include "io/text/quoted_text.hpp"
@@ -386,6 +388,18 @@ std::string page_diagrams_html(const RunScenario& page) {
   return html;
 }
 
+// Empty unless the variant misses only goals of time or cost, which its faults need not have caused.
+std::string overrun_headline(const VariantResult& result, const Board& board, std::uint64_t seed) {
+  std::string headline;
+  for (const GoalResult& goal : result.report.goals) {
+    if (goal.met) continue;
+    const std::optional<Cause> cause = tell_overrun({&board, seed}, goal.goal);
+    if (!cause) return {};
+    if (headline.empty()) headline = with_noun(cause->headline, job_noun(board));
+  }
+  return headline;
+}
+
 std::string percent_encoded(const std::string& text) {
   constexpr std::string_view kHex = "0123456789ABCDEF";
   std::string encoded;
@@ -423,9 +437,12 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   const Pair pair = boards.pair;
   const Board& board = scenario.variants[pair.told].board;
 
+  const std::string overrun = overrun_headline(result.variants[pair.told], board, result.seed);
   const std::string finding =
-      finding_of(result.variants[pair.told], scenario.variants[pair.told], result.seed);
+      overrun.empty() ? finding_of(result.variants[pair.told], scenario.variants[pair.told], result.seed)
+                      : outcome_of(result.variants[pair.told], board);
   std::string lead = paragraph_of(scenario.summary);
+  if (!overrun.empty()) lead = overrun + (lead.empty() ? "" : " ") + lead;
   if (const std::string doubt = doubt_of(result.variants[pair.told]); !doubt.empty())
     lead += (lead.empty() ? "" : " ") + doubt;
   if (pair.other != pair.told) {
@@ -489,6 +506,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   const bool is_front = &demo.scenario != &page.scenario && !shown.html.empty();
   // The diagrams of a report give the cause in short, and fold the full story.
   if (!is_front && !parts["diagrams"].empty()) parts["sentence"].clear();
+  // The animation follows a fault, so the account of the time comes before it.
+  parts["overrun"] = is_front || overrun.empty() ? "" : std::exchange(parts["diagrams"], "");
   parts["first_demo"] = is_front ? shown.html : "";
   // The demo is small, so the playground has its verdict at once.
   parts["source"] = options.has_playground ? playground_address(is_front ? demo : page) : "";

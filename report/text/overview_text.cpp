@@ -76,6 +76,29 @@ std::string overview_list(const std::vector<OverviewRow>& rows, const Style& sty
   return text;
 }
 
+// A run without a fault says little about a design.
+std::string faultless_note(const Findings& report, const Style& style) {
+  constexpr std::size_t kMostNames = 3;
+  const auto passes_without_fault = [](const Subject& each) {
+    return each.verdict == Verdict::meets && each.run != nullptr &&
+           std::none_of(each.run->faults.begin(), each.run->faults.end(),
+                        [](const FaultResult& fault) { return fault.hits > 0; });
+  };
+  std::vector<std::string> names;
+  for (const FileFindings& file : report.files) {
+    if (!file.subjects.empty() &&
+        std::all_of(file.subjects.begin(), file.subjects.end(), passes_without_fault))
+      names.push_back(printable(file.name));
+  }
+  if (names.empty() || report.is_search()) return {};
+  return paragraph(
+      "",
+      "No fault was injected in " +
+          (names.size() > kMostNames ? counted(names.size(), "passing file") : joined(names, ", ")) +
+          ". `ackboard search` tries faults at every point.",
+      style.columns);
+}
+
 }  // namespace
 
 std::string overview_text(const Findings& report, const Style& style) {
@@ -89,14 +112,15 @@ std::string overview_text(const Findings& report, const Style& style) {
   }
   const std::size_t rest =
       std::accumulate(widths.begin() + 1, widths.end(), (widths.size() - 1) * kColumnGap);
-  if (rest + kNarrowestNames > style.columns) return overview_list(rows, style);
+  if (rest + kNarrowestNames > style.columns)
+    return overview_list(rows, style) + faultless_note(report, style);
   widths.front() = std::min(widths.front(), style.columns - rest);
   std::string text;
   for (const OverviewLine& line : lines) {
     text += overview_line_text(line, widths, style);
     if (&line == &lines.front()) text.append(widths.front() + rest, '-') += '\n';
   }
-  return text;
+  return text + faultless_note(report, style);
 }
 
 }  // namespace ackboard

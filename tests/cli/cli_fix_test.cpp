@@ -67,6 +67,24 @@ TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment
   CHECK(contains(advice, "deduplication table"));  // a crash before the late acknowledgment repeats the write
 }
 
+TEST_CASE("a long fix names the settings that the run needs") {
+  const std::string board = R"(
+      {"version": 1, "name": "lease", "board": {"shop": {"kind": "producer",
+      "jobs": 20, "arrivals": "every 200 ms"}, "queue": {"kind": "broker", "redelivery": "lease",
+      "lease": "30 s"}, "worker": {"kind": "worker", "handler": [{"step": "call",
+      "key": "business_id"}, "begin", "record", "effect", "commit", "ack"]},
+      "bank": {"kind": "payment_provider"}, "db": {"kind": "database"}}, "links": [{"from": "shop",
+      "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "worker", "protocol": "amqp"},
+      {"from": "worker", "to": "bank", "protocol": "http1"}, {"from": "worker", "to": "db",
+      "protocol": "sql"}], "faults": [{"kind": "lose", "what": "delivery", "job": 3},
+      {"kind": "lose", "what": "acknowledgment", "job": 1}], "goals": {"duplicates": "none",
+      "lost_writes": "none", "completion_time": "< 10 s"}})";
+  const ReadResult read = read_scenario(board, {});
+  const FixAdvice fix = fix_for_run(read.scenario.value().variants.front(), 1, {}).value_or(FixAdvice{});
+  CHECK(contains(fix.evidence, "It needs only board.queue.lease; the rest guards"));
+  CHECK(ackboard_says({"run", "-", "--set", "board.queue.lease=2s"}, board).status == 0);
+}
+
 TEST_CASE("a suggested fix never trades a duplicate for a loss, or a loss for a duplicate") {
   for (std::string board :
        {worker_board(R"(["call", "ack"])", crash_after("call")),

@@ -72,4 +72,23 @@ TEST_CASE("a page explains its deliveries and its completion time", "[page]") {
                  "redelivered because its acknowledgment was lost, so its lease expired.</p>"));
 }
 
+TEST_CASE("the headline of a slow run blames no fault, and its time comes before the animation", "[page]") {
+  const std::string html =
+      ackboard_says({"run", std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/idempotent-consumer.json",
+                     "--variant", "id-check", "--set", "board.payments.workers=5", "--report", "html=-"})
+          .out;
+  CHECK(contains(html, "<title>All was done only after 60.4 s"));
+  CHECK(contains(html, R"(<p class="lead">Payment 2000 waited 50)"));
+  CHECK(html.find(R"(aria-labelledby="w")") < html.find(R"(aria-labelledby="see")"));
+}
+
+TEST_CASE("the table of several files names those that pass without a fault") {
+  const std::string folder = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/";
+  std::vector<std::string> words{"run", folder + "mini-board.json", folder + "idempotent-consumer.json",
+                                 "--id-check", "on"};
+  CHECK_FALSE(contains(ackboard_says(words).out, "No fault was injected in"));
+  words.insert(words.end(), {"--set", "faults=[]"});
+  CHECK(contains(ackboard_says(words).out, "No fault was injected in"));
+}
+
 }  // namespace ackboard::testing::page_designs_test

@@ -65,6 +65,31 @@ FixAdvice advice_of(const Repair& repair, std::string evidence) {
   return fix;
 }
 
+// A repair also guards against faults that the run does not have. For a long one, this names what the run
+// needs.
+std::string needed_part_of(const Repair& repair, const Variant& variant, std::uint64_t seed,
+                           const SearchOptions& options) {
+  const std::size_t all = settings_of(repair).size();
+  if (all < 3) return {};
+  Screener screen(variant, {options});
+  Repair needed = repair;
+  for (std::size_t at = needed.changes.size(); at-- > 0 && needed.changes.size() > 1;) {
+    std::vector<Remedy> fewer = needed.changes;
+    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
+    const std::optional<TriedDesign> design = screen.read(changed_document(variant, fewer), fewer);
+    if (!design) continue;
+    const RunReport run =
+        run_without_fingerprint(design->variant.board, seed, design->variant.goals,
+                                [&options](const RunProgress&) { return !options.stop || !options.stop(); });
+    if (run.met && !run.interrupted) needed.changes = std::move(fewer);
+  }
+  std::vector<std::string> paths;
+  for (const FixSetting& setting : settings_of(needed))
+    paths.push_back(usual_key(setting.path, KeyScope::part));
+  return paths.size() == all ? ""
+                             : " It needs only " + listed(paths) + "; the rest guards against other faults.";
+}
+
 // The search advises only a change that passes all of it, which takes more work than finding the change.
 constexpr BriefLimits kLimitsOfSearchAdvice{4 * kLimitsOfAdvice.events, kLimitsOfAdvice.allows};
 
@@ -92,6 +117,7 @@ std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed,
   std::string evidence = run.draws > 0 ? "This run (seed " + std::to_string(seed) + ")" : "This run";
   evidence +=
       conclusion == Conclusion::pass ? " passes with the change." : " violates no goal with the change.";
+  evidence += needed_part_of(found->repair, variant, seed, options);
   evidence += found->standing == BriefRepair::Standing::confirmed
                   ? " The search passes too: no violation in " +
                         tried_schedules_text(found->repair.screening.search.result) + "."
