@@ -26,6 +26,7 @@ class StoreComparison {
         for (const std::string& column : expected.distinct) compare_distinct(expected, column);
       }
     }
+    confirm_whole_repeat(first != run_.jobs.end() && &*first == &job);
     return std::move(found_);
   }
 
@@ -51,6 +52,23 @@ class StoreComparison {
       return;
     for (Difference& each : differences)
       each.is_clear = each.is_clear || (each.kind == Kind::missing && each.column.empty());
+  }
+
+  // Any one table may be a log of deliveries. If all that a payment changes is repeated, so is its effect.
+  void confirm_whole_repeat(bool has_compared_shared) {
+    if (found_.empty() || state_.has_other_effects || state_.has_one_effect() || run_.reference != 0 ||
+        run_.has_other_types() || std::ranges::any_of(found_, &Difference::is_clear))
+      return;
+    StoreComparison whole = *this;
+    if (!has_compared_shared) whole.compare_shared();
+    const auto is_repeated = [&](const auto& place) {
+      return std::ranges::any_of(whole.found_, [&](const Difference& each) {
+        return each.place == place.first && each.kind == Kind::repeated;
+      });
+    };
+    if (!std::ranges::all_of(state_.own, is_repeated) || !std::ranges::all_of(state_.shared, is_repeated))
+      return;
+    for (Difference& each : found_) each.is_clear = each.kind == Kind::repeated && each.column.empty();
   }
 
   void keep(Differences differences, const ExpectedPlace& expected, const Owners& owners) {

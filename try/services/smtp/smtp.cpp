@@ -85,6 +85,22 @@ Values mail_fields(const std::string& mail, const Job& job) {
   return fields;
 }
 
+// The envelope, subject and body, without the lines that a mail library generates for each copy.
+std::string mail_content(const std::string& mail) {
+  std::istringstream lines(mail);
+  std::string content;
+  int blank_lines = 0;  // the first ends the envelope, and the second the headers
+  bool is_subject = false;
+  for (std::string line; std::getline(lines, line);) {
+    if (line == "\r") ++blank_lines;
+    if (!line.starts_with(' ') && !line.starts_with('\t')) is_subject = boost::istarts_with(line, "subject:");
+    const bool is_generated = line.starts_with("--") || boost::icontains(line, "boundary=") ||
+                              boost::istarts_with(line, "mail from:");
+    if (blank_lines == 1 ? is_subject : !is_generated) content += line;
+  }
+  return content;
+}
+
 class MailSink : public Service, private ServiceContext {
  public:
   explicit MailSink(const ServiceContext& context) : ServiceContext(context) {}
@@ -109,9 +125,9 @@ class MailSink : public Service, private ServiceContext {
 
   [[nodiscard]] std::string baseline_error() const override {
     const auto has_mail = [](const Job& job) { return job.mails > 0; };
-    if (std::ranges::any_of(history.fault_free().jobs, has_mail)) return "";
     Contract contract;
     read_contract(options.setting("contract"), contract);
+    if (std::ranges::any_of(history.fault_free().jobs, has_mail)) return error_of_copies(contract);
     const auto expects_none = [](const ContractEffect& each) {
       return each.place.text() == "mail" && each.number == 0.0;
     };
@@ -124,6 +140,21 @@ class MailSink : public Service, private ServiceContext {
   }
 
  private:
+  // Mails that name no payment can be equal for all payments, and can be counted for the wrong one.
+  [[nodiscard]] std::string error_of_copies(const Contract& contract) const {
+    const auto is_mail = [](const ContractEffect& each) { return each.place.text() == "mail"; };
+    if (std::ranges::any_of(contract.effects, is_mail)) return "";
+    const std::vector<Job>& jobs = history.fault_free().jobs;
+    const bool is_even =
+        std::ranges::all_of(jobs, [&](const Job& job) { return job.mails == jobs.front().mails; });
+    for (const auto& [content, copies] : first_mails_) {
+      if (copies.count > (is_even ? copies.jobs.size() : jobs.size()))
+        return "even without a fault, your consumer sent the same mail more than once for one payment (" +
+               copies.fields + "). If that is right, list \"mail\" in the effects of your contract.";
+    }
+    return "";
+  }
+
   Task<bool> start_tls(SmtpWire& wire) {
     ErrorCode error;
     wire.buffer.clear();
@@ -190,6 +221,12 @@ class MailSink : public Service, private ServiceContext {
     if (job != nullptr) {
       ++job->mails;
       job->accepted_mails.push_back({form, recorder.run_of(*job).moments.size(), mail_fields(mail, *job)});
+      if (job->run == 0) {
+        Copies& copies = first_mails_[std::hash<std::string>()(mail_content(mail))];
+        ++copies.count;
+        copies.jobs.insert(job->id);
+        copies.fields = terms_text(job->accepted_mails.back().fields);
+      }
       transcribe(*this, {"mail", terms_text(job->accepted_mails.back().fields), "accepted",
                          TranscriptLine::Mark::found});
     }
@@ -198,6 +235,12 @@ class MailSink : public Service, private ServiceContext {
     co_return may_return ? "250 OK" : "";
   }
 
+  struct Copies {
+    std::size_t count = 0;
+    std::set<JobId> jobs;
+    std::string fields;
+  };
+  std::map<std::size_t, Copies> first_mails_;  // of the first run, by the hash of their content
   std::string hint_, certificate_ = folder + "/localhost.pem";
   asio::ssl::context tls_ = make_local_tls(certificate_);
 };
