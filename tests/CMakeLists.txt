@@ -159,7 +159,8 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
                        $<TARGET_FILE:ackboard> --plain --no-contract 140 1524 7372)
   ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug
-                       retry_limit retry_limit:bug local_times:no_rescue)
+                       retry_limit retry_limit:bug local_times:no_rescue own_retry_swept:bug own_retry_timer
+                       two_tables:bug two_listeners two_listeners:bug)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")

@@ -59,8 +59,9 @@ def deploy(name, site, folder=None, is_temporary=False):
 def mistakes_in(case, verdict, output):
     if verdict not in case.verdicts:
         return [f"Expected: {' or '.join(case.verdicts)}."]
-    text = " ".join(output.partition("\nNot tested:")[0].split())
+    text, _, untested = (" ".join(part.split()) for part in output.partition("\nNot tested:"))
     return ([f"The output lacks '{each}'." for each in case.says if not re.search(each, text)]
+            + [f"'Not tested' lacks '{each}'." for each in case.leaves_out if each not in untested]
             + [f"The output has '{each}'." for each in case.never_says if re.search(each, text)])
 
 

@@ -187,6 +187,7 @@ struct Run : FaultSchedule {
   Outage outage;
   RunEnd end = RunEnd::undecided;
   Elapsed skipped{0};            // the idle time that the trial's clock has passed over in this run
+  Elapsed skipped_after_end{0};  // the part of `skipped` that came after all payments had finished
   Millis horizon{0};             // not 0 if Ackboard has waited that long for work that did not come
   bool awaited_restart = false;  // its library kept a job for a live worker until Ackboard restarted that
 

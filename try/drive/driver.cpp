@@ -3,6 +3,7 @@
 #include <limits>
 
 #include "try/core/judge/checker.hpp"
+#include "try/drive/deadline_wait.hpp"
 #include "try/live/referee.hpp"
 
 namespace ackboard::trial {
@@ -89,6 +90,10 @@ Task<RunEnd> Driver::execute(Run& run) {
     end = co_await send_waves(run);
   }
   if (works_late && run.is_baseline() && end == RunEnd::finished) co_await late_rows_.watch(run);
+  if (end == RunEnd::finished) {
+    DeadlineWait deadlines(*this, source_, run);
+    co_await deadlines.outlast();
+  }
   if (run.is_stuck || run.awaits_retry) co_await record_wait(run);
   co_return Referee(*this, run).conclude(end);
 }

@@ -256,10 +256,15 @@ Task<> Stages::control_skipping(const Run& run) {
   co_await count();
   if (!loop.is_ok()) co_return;
   leave_out_periodic_changes(history, history.runs.back());
-  if (const std::string damage = damage_of_time(history, history.runs.back()); !damage.empty())
-    waiter.skipper.use_real_time("skipping " + recovery_text(schedule.idle_time) +
-                                 " changed the result of a run without faults (" +
-                                 without_secrets(options, damage) + ")");
+  const std::string damage = damage_of_time(history, history.runs.back());
+  if (damage.empty()) co_return;
+  if (run.skipped_after_end > Elapsed(0)) {
+    waiter.outlasts_deadlines = false;
+    co_return loop.fail(TrialEnd::interrupted);
+  }
+  waiter.skipper.use_real_time("skipping " + recovery_text(schedule.idle_time) +
+                               " changed the result of a run without faults (" +
+                               without_secrets(options, damage) + ")");
 }
 
 // A value may depend on the number of earlier payments, as an early-bird price does. Returns whether the run

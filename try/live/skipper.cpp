@@ -23,7 +23,7 @@ Elapsed regular_recovery(const History& history) {
   std::vector<Elapsed> times;
   for (const Run& run : history.runs) {
     if (run.end == RunEnd::finished && run.faults.size() == 1 && run.starts_with(FaultAction::kill))
-      times.push_back(run.skipped);
+      times.push_back(run.skipped - run.skipped_after_end);
     if (times.size() >= 2 && times.back() > std::chrono::minutes(5)) {
       const auto is_alike = [&](Elapsed each) { return std::chrono::abs(each - times.back()) < each / 50; };
       if (std::ranges::count_if(times, is_alike) >= 2) return times.back();
@@ -50,7 +50,8 @@ bool has_recovered_all_jobs(const TrialOptions& options, const Run& run) {
 // its jobs by their times, however often it polls, and a broker needs no poll of a store.
 Elapsed time_for_long_steps(const TrialOptions& options, const History& history, const Run& run,
                             bool has_broker) {
-  if (run.idle_time > Millis(0) || (has_broker && !history.traits.has_relay)) return Elapsed::max();
+  const bool is_finished = run.idle_time > Millis(0) || (run.is_watched && !run.is_baseline());
+  if (is_finished || (has_broker && !history.traits.has_relay)) return Elapsed::max();
   const KnownQueue* const library = library_with_jobs(history.stores);
   if (library == nullptr) return regular_recovery(history) * 19 / 20;
   const bool has_lost_worker =

@@ -20,6 +20,8 @@ class Waiter : private TrialContext {
   Skipper skipper;
   // It becomes false, and the trial begins again, if the first run has skipped minutes and found no relay.
   bool may_have_slow_relay = true;
+  // It becomes false, and the trial begins again, if only the wait after a run skips enough to wake a purge.
+  bool outlasts_deadlines = true;
 
   Patience patience(Run& run) { return {*this, skipper, run, run.index >= history.fault_free_runs}; }
   // For a wait outside of a delivery, which can also be skipped in a run without faults.

@@ -16,6 +16,7 @@ class Case(NamedTuple):
     verdicts: tuple
     says: tuple = ()  # regular expressions that the output must match
     never_says: tuple = ()
+    leaves_out: tuple = ()  # words that must stand under "Not tested"
     trials: int = 1  # how often the trial runs on the same stores
     is_quick: bool = True  # whether --quick runs the fault that decides the case
 
@@ -64,6 +65,10 @@ def temporary(schema, *options):
     return "--jobs", "1", "--database", "temporary", "--migrate", schema, *options
 
 
+def own_retry(form, *options):
+    return temporary("own_retries.sql", *options, "--webhook", "/webhook", "--", "python3", "own_retries.py", form)
+
+
 def last_attempt(*options):
     return temporary("last_attempt.sql", *options, "--proxy", "redis=temporary",
                      "--enqueue", "node last_attempt.cjs {id}", "--", "node", "last_attempt.cjs")
@@ -91,6 +96,8 @@ def pair(name, words, is_quick=True, **output):
 
 
 REDELIVERY = ("--webhook", "/webhook", "--fault", "cut before the answer of job 1", "--watch", "0s")
+PROVIDER_ERROR = ("--fault", "fail before the charge of job 1")
+LISTENERS = (*REDELIVERY, "--smtp", "--", "python3", "bookings.py", "two_listeners")
 WALLET = (*REDELIVERY, "--proxy", REDIS, "--", "python3", "wallets.py")
 INBOX, REFUND = inbox("new"), inbox("paid", "--event", "charge.refunded")
 LOCK = ("--webhook", "/webhook", "--provider", "stripe", "--proxy", REDIS,
@@ -185,6 +192,19 @@ CASES = {
                                             "--proxy", REDIS)),
     **pair("worker_claim", beside_endpoint("lasting_claim", "replica before the unnamed write of job 1",
                                            "--database", "jobs.sql"), says=("written to ledger twice",)),
+    # Retries that come long after the redelivery.
+    **pair("own_retry", own_retry("due"), says=("charged twice",)),
+    **{name: case for form in ("aged", "swept", "timer") for name, case in pair(
+        "own_retry_" + form, own_retry(form, *PROVIDER_ERROR), says=("twice",)).items()},
+    **pair("own_retry_cron", temporary("own_retries.sql", *PROVIDER_ERROR, "--cron",
+                                       "--setup", "insert into invoices values ('{id}')",
+                                       "--", "python3", "own_retries.py", "due", "cron"), says=("twice",)),
+    "own_retry_tomorrow": Case(own_retry("tomorrow"), PASS, leaves_out=("when retries.run_at is due",)),
+    "own_retry_purging": Case(own_retry("purging"), PASS, leaves_out=("time alone changes your results",)),
+    # Repeats that look like the usual work.
+    **pair("two_tables", (*REDELIVERY, "--", "python3", "bookings.py", "two_tables"), says=("twice",)),
+    "two_listeners": Case(LISTENERS, PASS),
+    "two_listeners:bug": Case(LISTENERS, ("error",), says=("even without a fault, your consumer sent the same mail",)),
     # Mail that is repeated avoidably.
     **pair("mail_then_call", mailer("then_call", "--mock", "analytics.test"), says=("mailed",)),
     **pair("mail_then_error",

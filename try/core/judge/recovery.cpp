@@ -16,7 +16,11 @@ Millis recovery_in(const Run& run) {
            party_at(line.moment->kind) != Party::source && !is_unnamed_step(line.moment->kind);
   });
   if (fault == run.story.end() || last == run.story.rend()) return Millis(0);
-  return std::chrono::floor<Millis>(last->at - fault->at);
+  // A retry after the payment has finished is no part of its recovery.
+  const Elapsed most =
+      run.skipped_after_end > Elapsed(0) ? run.skipped - run.skipped_after_end : Elapsed::max();
+  const Elapsed time = last->at - fault->at;
+  return std::chrono::floor<Millis>(time - Timeouts::kLateEffect > most ? most : time);
 }
 
 std::string delay_sentence(const History& history, const SourceKind& source) {

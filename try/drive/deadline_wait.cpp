@@ -1,0 +1,70 @@
+#include "try/drive/deadline_wait.hpp"
+
+#include <algorithm>
+
+#include "try/core/judge/checker.hpp"
+
+namespace ackboard::trial {
+
+// A scheduled job has no timer and no poll, and has run again since its fault.
+LeftWork DeadlineWait::latest_work() {
+  const Millis horizon = waiter.skipper.horizon(),
+               usual_poll = std::max({Timeouts::kSlowRelay, options.watch, 2 * waiter.relay_period()}),
+               poll = is_scheduled_ ? Millis(0) : std::min(horizon, usual_poll);
+  const ConsumerPointer hit = injector.last_hit();
+  LeftWork latest{"", may_leave_timer(run_) && hit && !hit->is_dead ? poll : Millis(0)};
+  for (LeftWork work : work_left_in_stores(history, run_)) {
+    const Millis due = work.due_in > Millis(0) ? wait_.elapsed() + work.due_in : Millis(0);
+    if (due > horizon) {
+      traits.gaps.insert("what happens when " + work.place + " is due (raise --horizon)");
+      continue;
+    }
+    work.due_in = work.is_due_by_age ? horizon : due + poll;
+    if (work.due_in >= latest.due_in) latest = std::move(work);
+  }
+  return latest;
+}
+
+void DeadlineWait::leave_untested(const LeftWork& work, const std::string& reason) {
+  traits.gaps.insert("later retries from " + (work.place.empty() ? "a timer" : work.place) + " (" + reason +
+                     ")");
+}
+
+Task<bool> DeadlineWait::skip_to(const LeftWork& work) {
+  if (is_scheduled_) {
+    co_await waiter.idle_for(run_, work.due_in - wait_.elapsed());
+    const Wave again{std::vector(1, run_.waves.back().messages.back())};
+    if (loop.is_ok()) co_await source_.send(run_, again);
+    co_return wait_.elapsed() >= work.due_in && !run_.is_stuck;
+  }
+  run_.is_watched = true;
+  const Elapsed start = loop.now();
+  const Millis most_unskipped = work.place.empty() ? Timeouts::kIdleLimit : Timeouts::kProgress;
+  while (wait_.elapsed() < work.due_in) {
+    if (!wait_.skips() || waiter.skipper.unskipped_since(start) > most_unskipped) {
+      leave_untested(work, "Ackboard could not skip that time");
+      co_return false;
+    }
+    const bool goes_on = co_await waiter.tick(run_, wait_, work.due_in);
+    if (!goes_on) co_return false;
+  }
+  const ConsumerPointer consumer = supervisor.current();
+  if (consumer) co_await waiter.until_idle(consumer, Timeouts::kBetweenJobs, Timeouts::kIdleLimit);
+  co_return true;
+}
+
+// A retry may schedule the next one, so the stores are read again after each wait.
+Task<> DeadlineWait::outlast() {
+  if (!run_.is_serial() || run_.hits == 0 || run_.has_hopeless_job() || run_.is_next_day) co_return;
+  const Elapsed skipped_before = run_.skipped;
+  for (bool goes_on = wait_.skips(); goes_on && loop.is_ok();) {
+    co_await supervisor.stores.update();
+    const LeftWork work = latest_work();
+    if (work.due_in <= wait_.elapsed() || has_wrong_effects(history, run_)) co_return;
+    if (!waiter.outlasts_deadlines) co_return leave_untested(work, "time alone changes your results");
+    goes_on = co_await skip_to(work);
+    run_.skipped_after_end = run_.skipped - skipped_before;
+  }
+}
+
+}  // namespace ackboard::trial
