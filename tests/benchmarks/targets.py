@@ -53,9 +53,9 @@ def memory(options):
 
 
 def mm1(options):
-    """docs/performance.md compares this rate with that of cimba 3.0.0, which this script does not build.
+    """The rate in docs/performance.md can be compared with cimba 3.0.0, which this script does not build.
 
-    To repeat that, write the same queue with cimba's plain events (cmb_event_schedule), build it with -O3 -flto and
+    To do that, write the same queue with cimba's plain events (cmb_event_schedule), build it with -O3 -flto and
     without assertions, and take the best of 7 alternating runs. On that page's machine, cimba has 34 million events/s.
     A sequential generator would give us 71 million, but each added fault would then shift all later random numbers.
     """

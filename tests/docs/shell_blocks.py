@@ -41,11 +41,11 @@ def trial(pattern, before="", output=r"FAIL: \d+ of \d+ single faults", status=1
 CASES = [
     Case(r"^\./dev run ", "PASS: mini-board"),
     Case(r"^\./dev play", before="player_without_window", form="{}\nrm screen.png"),
-    Case(r"try --help|^export PATH=", "--webhook", before="PATH=${PATH#*:}",
+    Case(r"ackboard --version|^export PATH=", r"\d+\.\d+\.\d+", before="PATH=${PATH#*:}",
          after="[[ $(command -v ackboard) == $PWD/* ]]"),
     Case(r"^\./dev ackboard catalog ", before="rm docs/{reference.md,scenario.schema.json}",
          after='diff -r docs "$ROOT/docs"'),
-    Case(r"^set -e$|^ackboard \w+ designs ", before="mkdir designs; ackboard new designs/a.json",
+    Case(r"^result=0$|^ackboard \w+ designs |^test .\$result", before="mkdir designs; ackboard new designs/a.json",
          after="xmllint --noout run.xml search.xml"),
     Case(r"^parallel |^ackboard merge ", "PASS", before="ackboard new board.json"),
     Case(r"\ball\.pot\b", after="grep -q Duplicates all.pot; msgfmt --check-format gui/texts/id.po"),
