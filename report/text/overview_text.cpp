@@ -79,18 +79,17 @@ std::string overview_list(const std::vector<OverviewRow>& rows, const Style& sty
 // A run without a fault says little about a design.
 std::string faultless_note(const Findings& report, const Style& style) {
   constexpr std::size_t kMostNames = 3;
-  const auto passes_without_fault = [](const Subject& each) {
-    return each.verdict == Verdict::meets && each.run != nullptr &&
-           std::none_of(each.run->faults.begin(), each.run->faults.end(),
-                        [](const FaultResult& fault) { return fault.hits > 0; });
+  const auto has_fault = [](const VariantResult& each) {
+    return std::any_of(each.faults.begin(), each.faults.end(),
+                       [](const FaultResult& fault) { return fault.hits > 0; });
   };
   std::vector<std::string> names;
   for (const FileFindings& file : report.files) {
-    if (!file.subjects.empty() &&
-        std::all_of(file.subjects.begin(), file.subjects.end(), passes_without_fault))
+    if (file.run && file.status == ExitStatus::all_met &&
+        std::none_of(file.run->result.variants.begin(), file.run->result.variants.end(), has_fault))
       names.push_back(printable(file.name));
   }
-  if (names.empty() || report.is_search()) return {};
+  if (names.empty()) return {};
   return paragraph(
       "",
       "No fault was injected in " +

@@ -78,7 +78,7 @@ TEST_CASE("the headline of a slow run blames no fault, and its time comes before
                      "--variant", "id-check", "--set", "board.payments.workers=5", "--report", "html=-"})
           .out;
   CHECK(contains(html, "<title>All was done only after 60.4 s"));
-  CHECK(contains(html, R"(<p class="lead">Payment 2000 waited 50)"));
+  CHECK(contains(html, R"(<p class="lead">Payment 2000 waited 49.9 s for a worker)"));
   CHECK(html.find(R"(aria-labelledby="w")") < html.find(R"(aria-labelledby="see")"));
 }
 
