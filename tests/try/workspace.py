@@ -258,6 +258,21 @@ class Servers(Workspace):
         self.assertRegex(output, "denied .*REDIS_HOST")
         self.assertEqual(select.select([decoy], [], [], 0)[0], [])
 
+    def test_a_command_is_denied_too(self):
+        decoy, port = self.listener()
+        (self.folder / "seed.py").write_text(f"import socket; socket.create_connection(('127.0.0.1', {port}))")
+        output = self.run_try(2, "--cron", "--probe", *REDIS, "--setup", "python3 seed.py", "--", "true",
+                              REDIS_URL=f"redis://localhost:{port}")
+        self.assertRegex(output, "denied your --setup command's .*REDIS_URL")
+        self.assertEqual(select.select([decoy], [], [], 0)[0], [])
+
+    def test_a_kept_variable_that_leaves_a_replaced_server_open_is_named(self):
+        _, port = self.listener()
+        url = f"postgres://localhost:{port}/shop"
+        output = self.probe(PROBED, f"socket.create_connection(('127.0.0.1', {port}))", *DATABASE,
+                            DATABASE_URL=url, TEST_DATABASE_URL=url + "_test")
+        self.assertRegex(output, "may write there. .* because of TEST_DATABASE_URL")
+
     def test_the_socket_of_a_replaced_database_is_denied(self):
         output = self.probe(2, "socket.socket(socket.AF_UNIX).connect('.s.PGSQL.5432')", *DATABASE,
                             DATABASE_URL="postgres:///shop")

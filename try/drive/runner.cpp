@@ -20,6 +20,7 @@
 #include "try/process/shifted_clock.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/inherited/redirection.hpp"
+#include "try/services/inherited/replaced_servers.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
@@ -51,6 +52,7 @@ class Runner {
     supervisor_.may_lack_tables = known_.may_lack_tables;
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
+    deny_replaced_servers_to_commands();
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
     supervisor_.scripts = {
         [this](const std::string& script) { return script_command(script, options_, guard_.folder()); },
@@ -128,6 +130,17 @@ class Runner {
   }
 
  private:
+  void deny_replaced_servers_to_commands() {
+    const auto servers = std::make_shared<ReplacedServers>(options_);
+    if (servers->is_empty()) return;
+    supervisor_.command_watch.error_of_connection = [this, servers](const SystemCall& call,
+                                                                    const std::string& option) {
+      const auto& given = supervisor_.scripts.variables;
+      servers->compare_with(Variables(given.rbegin(), given.rend()));  // the last value of a name counts
+      return servers->error_for(call, "--" + option + " command");
+    };
+  }
+
   void attach(const ConsumerPointer& consumer) {
     source_->attach(consumer);
     for (const auto& service : services_) service->attach(consumer);

@@ -7,7 +7,8 @@ namespace ackboard::trial {
 Launched CommandWatch::start(const std::string& option, Launch command, const ProcessGuard& guard) {
   if (options.old_files == nullptr || privileged.contains(option)) return launch(command, guard);
   const auto watch = std::make_shared<SystemCallWatch>(loop.io());
-  command.before_exec = watch->prepare({.programs = true, .files = true});
+  command.before_exec =
+      watch->prepare({.connections = error_of_connection != nullptr, .programs = true, .files = true});
   command.environment.emplace_back(kNodeRingVariable, "0");
   const Launched launched = launch(command, guard);
   if (watch->start()) loop.spawn(serve(watch, option));
@@ -25,7 +26,10 @@ Task<> CommandWatch::serve(std::shared_ptr<SystemCallWatch> watch, std::string o
                                           call->program + " needs privileges");
       loop.fail(TrialEnd::interrupted);
     }
-    const std::string error = options.old_files->before(*call);
+    const bool connects =
+        call->kind == SystemCall::Kind::connect || call->kind == SystemCall::Kind::unix_socket;
+    const std::string error = connects && error_of_connection ? error_of_connection(*call, option)
+                                                              : options.old_files->before(*call);
     if (!error.empty()) loop.refuse(error);
     if (!watch->resume(*call, error.empty() && !privileged.contains(option) ? 0 : EACCES))
       options.old_files->withdraw(*call);

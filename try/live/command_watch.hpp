@@ -1,5 +1,5 @@
-// Protects older files from the commands of options. They run the application's code on the trial's clock,
-// and may write to a database before the consumer opens it.
+// Protects older files and replaced servers from the commands of options. They run the application's code on
+// the trial's clock, and may write to a database before the consumer opens it.
 #pragma once
 
 #include "try/live/recorder.hpp"
@@ -7,6 +7,7 @@
 
 namespace ackboard::trial {
 
+struct SystemCall;
 class SystemCallWatch;
 
 class CommandWatch : private TrialContext {
@@ -18,6 +19,8 @@ class CommandWatch : private TrialContext {
   // The options whose command needs a program such as sudo, which cannot work under the watch. The trial
   // begins again when it finds one.
   std::set<std::string> privileged;
+  // Returns why the command of that option must not make the connection, or an empty string.
+  std::function<std::string(const SystemCall&, const std::string& option)> error_of_connection;
 
  private:
   Task<> serve(std::shared_ptr<SystemCallWatch> watch, std::string option);

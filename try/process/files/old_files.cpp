@@ -73,7 +73,8 @@ std::string OldFiles::before(const SystemCall& call) {
   try {
     before_change(call, path);
   } catch (const LimitExceeded& excess) {
-    return stop + excess.what() + advice;
+    const std::string reason = excess.what();
+    return stop + reason.substr(0, reason.rfind(". ")) + advice;
   } catch (const std::filesystem::filesystem_error& error) {
     if (error.code() == std::errc::no_such_file_or_directory) return "";  // another process was faster
     return stop + "it cannot keep a copy (" + error.code().message() + ")" + advice;

@@ -24,11 +24,9 @@ bool is_socket_of(const std::string& socket, const ServerLocation& location) {
           (location.port == kMysqlPort && (name == "mysql.sock" || name == "mysqld.sock")));
 }
 
-bool has_shell_command(const TrialOptions& options) {
-  return std::ranges::any_of(std::array{"migrate", "setup", "enqueue"}, [&](const char* option) {
-    const std::string script = options.setting(option);
-    return !script.empty() && !is_plain_sql(script) && !is_list_of_sql_files(script);
-  });
+bool migrates_by_command(const TrialOptions& options) {
+  const std::string script = options.setting("migrate");
+  return !script.empty() && !is_plain_sql(script) && !is_list_of_sql_files(script);
 }
 
 }  // namespace
@@ -53,8 +51,12 @@ void ReplacedServers::compare_with(const Variables& given) {
       [&](const InheritedVariable& each) { return each.is_loaded && !given.contains(each.name); });
   for (const NamedServer& each : named_servers(visible, product_of_scheme(database_of(options_).scheme))) {
     // A port alone, such as FORWARD_DB_PORT for Docker Compose, names a server only if the user gave it.
-    if (given.contains(each.variable.name) || !each.variable.name.ends_with("PORT"))
-      allowed_.insert(each.location);
+    const bool is_given = given.contains(each.variable.name);
+    if (!is_given && each.variable.name.ends_with("PORT")) continue;
+    const bool is_also_replaced = std::ranges::any_of(replaced_, [&](const NamedServer& other) {
+      return other.location == each.location && given.contains(other.variable.name);
+    });
+    if (allowed_.insert(each.location).second && !is_given && is_also_replaced) kept_.push_back(each);
   }
   std::erase_if(replaced_, [&](const NamedServer& each) {
     return !given.contains(each.variable.name) || allowed_.contains(each.location);
@@ -80,7 +82,19 @@ bool ReplacedServers::reaches(const SystemCall& call, const ServerLocation& loca
          resolved(location).contains({call.server.address().to_string(), location.port});
 }
 
-std::string ReplacedServers::error_for(const SystemCall& call) {
+void ReplacedServers::warn_of_kept_server(const SystemCall& call, const std::string& caller) {
+  const auto kept =
+      std::ranges::find_if(kept_, [&](const NamedServer& each) { return reaches(call, each.location); });
+  if (kept == kept_.end()) return;
+  options_.say("warning: your " + caller + " connects to your own " +
+               std::string(product_title(kept->product)) +
+               " server, and may write there. Ackboard allows that because of " + kept->variable.title() +
+               "; remove that variable to have it denied.");
+  kept_.erase(kept);
+}
+
+std::string ReplacedServers::error_for(const SystemCall& call, const std::string& caller) {
+  warn_of_kept_server(call, caller);
   std::set<std::string> titles;
   const NamedServer* server = nullptr;
   for (const NamedServer& each : replaced_) {
@@ -94,14 +108,15 @@ std::string ReplacedServers::error_for(const SystemCall& call) {
   const std::string address = call.kind == SystemCall::Kind::unix_socket
                                   ? call.file
                                   : server->location.host + ":" + std::to_string(server->location.port);
-  return "Ackboard denied your consumer's connection to " + address + ", your own " +
+  return "Ackboard denied your " + caller + "'s connection to " + address + ", your own " +
          std::string(product_title(server->product)) + " server from " +
-         listed({titles.begin(), titles.end()}) +
-         ". The trial's address is in the environment: make your consumer read it there, and let no file "
+         listed({titles.begin(), titles.end()}) + ". The trial's address is in the environment: make your " +
+         caller +
+         " read it there, and let no file "
          "override it. "
          "If the trial may write to your server, pass that address with --env" +
-         (has_shell_command(options_) ? ". Commands such as --migrate are not denied, and may have reached it"
-                                      : "");
+         (migrates_by_command(options_) ? ". The --migrate command is not denied, and may have reached it"
+                                        : "");
 }
 
 }  // namespace ackboard::trial
