@@ -196,6 +196,7 @@ TEST_CASE("a later run shows whether the clock or a fault has moved a time", "[c
   shop.skip_in_next_run(kHour);
   CHECK(shop.after(new_row("'02:00'")) == passes());
   shop.after(new_row(is_constant ? "'01:00'" : "'02:00'"));
+  shop.history.finished = {shop.history.runs.size() - 2};
   CHECK(shop.status() == (is_constant ? ExitStatus::goal_missed : ExitStatus::all_met));
 }
 

@@ -1,6 +1,7 @@
 #include "try/drive/stages.hpp"
 
 #include "try/core/compare/runs.hpp"
+#include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/findings.hpp"
@@ -62,6 +63,15 @@ std::size_t crashes_after(const Plan& plan, const TrialOptions& options, const H
   return static_cast<std::size_t>(std::ranges::count_if(crashes.schedules, [&](const FaultSchedule& each) {
     return std::ranges::count(plan.schedules, each.faults, &FaultSchedule::faults) == 0;
   }));
+}
+
+bool has_extra_charge(const History& history, const Run& run) {
+  return std::ranges::any_of(run.jobs, [&](const Job& job) {
+    return std::ranges::any_of(history.baseline.operations, [&](const std::string& operation) {
+      return is_payment_operation(operation) &&
+             count_of(job.charges, operation) > count_of(history.fault_free().jobs.back().charges, operation);
+    });
+  });
 }
 
 // Uses the trial's clock, and the later of local midnight and midnight in UTC.
@@ -259,6 +269,11 @@ Task<> Stages::control_skipping(const Run& run) {
   const std::string damage = damage_of_time(history, history.runs.back());
   if (damage.empty()) co_return;
   if (run.skipped_after_end > Elapsed(0)) {
+    // A purge of rows does not explain a second charge, but it would spoil the later runs.
+    if (has_extra_charge(history, run) && !has_extra_charge(history, history.runs.back())) {
+      can_start_ = false;
+      co_return;
+    }
     waiter.outlasts_deadlines = false;
     co_return loop.fail(TrialEnd::interrupted);
   }

@@ -201,6 +201,7 @@ CASES = {
                                        "--", "python3", "own_retries.py", "due", "cron"), says=("twice",)),
     "own_retry_tomorrow": Case(own_retry("tomorrow"), PASS, leaves_out=("when retries.run_at is due",)),
     "own_retry_purging": Case(own_retry("purging"), PASS, leaves_out=("time alone changes your results",)),
+    "own_retry_purging:bug": Case(own_retry("purging", *PROVIDER_ERROR), FAIL, says=("charged twice",)),
     # Repeats that look like the usual work.
     **pair("two_tables", (*REDELIVERY, "--", "python3", "bookings.py", "two_tables"), says=("twice",)),
     "two_listeners": Case(LISTENERS, PASS),

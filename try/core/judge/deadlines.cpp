@@ -47,16 +47,18 @@ class UsualRows {
     return future_columns_.contains(column);
   }
 
-  // Whether the row lacks what all usual rows have: a value in a column, a flag, or a word such as their
-  // status. Other numbers may count attempts.
+  // Whether the row differs from all usual rows in a null, a flag, or a word such as their status.
+  // Other numbers may count attempts.
   [[nodiscard]] bool is_unfinished(const RowChange& row) const {
-    return std::ranges::any_of(values_, [&](const auto& each) {
-      const auto& [column, values] = each;
-      if (!row.after.contains(column)) return values.size() == count_;
-      const std::string &usual = *values.begin(), &value = row.after.at(column);
-      const bool is_word = !usual.empty() && usual.find_first_of("0123456789") == usual.npos;
-      return values.count(usual) == count_ && value != usual && (is_word || value == "0");
-    });
+    const auto is_new = [this](const auto& cell) { return !values_.contains(cell.first); };
+    return std::ranges::any_of(row.after, is_new) || std::ranges::any_of(values_, [&](const auto& each) {
+             const auto& [column, values] = each;
+             if (!row.after.contains(column)) return values.size() == count_;
+             const std::string &usual = *values.begin(), &value = row.after.at(column);
+             const bool is_word = !usual.empty() && usual.find_first_of("0123456789") == usual.npos;
+             return values.count(usual) == count_ && value != usual &&
+                    (is_word || value == "0" || usual == "0");
+           });
   }
 
  private:
@@ -110,10 +112,9 @@ bool may_leave_timer(const Run& run) {
   if (run.faults.size() != 1) return false;
   const TrialFault& fault = run.faults.front();
   const MomentKind step = fault.moment.kind;
-  const bool is_outward = step == MomentKind::requested || step == MomentKind::charged;
-  const bool is_first_commit = fault.moment.count == 1 && step == MomentKind::committed;
-  return (fault.action == FaultAction::cut || is_error(fault.action)) && fault.moment.job == 1 &&
-         (is_outward || is_first_commit);
+  return (fault.action == FaultAction::cut || is_error(fault.action)) &&
+         (step == MomentKind::requested || step == MomentKind::charged ||
+          (step == MomentKind::committed && fault.moment.count == 1));
 }
 
 }  // namespace ackboard::trial

@@ -24,9 +24,13 @@ bool is_socket_of(const std::string& socket, const ServerLocation& location) {
           (location.port == kMysqlPort && (name == "mysql.sock" || name == "mysqld.sock")));
 }
 
-bool migrates_by_command(const TrialOptions& options) {
-  const std::string script = options.setting("migrate");
-  return !script.empty() && !is_plain_sql(script) && !is_list_of_sql_files(script);
+bool has_unwatched_command(const TrialOptions& options) {
+  const auto is_command = [&](const char* option) {
+    const std::string script = options.setting(option);
+    return !script.empty() && !is_plain_sql(script) && !is_list_of_sql_files(script);
+  };
+  return is_command("migrate") ||
+         (options.old_files == nullptr && (is_command("setup") || is_command("enqueue")));
 }
 
 }  // namespace
@@ -115,8 +119,9 @@ std::string ReplacedServers::error_for(const SystemCall& call, const std::string
          " read it there, and let no file "
          "override it. "
          "If the trial may write to your server, pass that address with --env" +
-         (migrates_by_command(options_) ? ". The --migrate command is not denied, and may have reached it"
-                                        : "");
+         (has_unwatched_command(options_)
+              ? ". Commands such as --migrate are not denied, and may have reached it"
+              : "");
 }
 
 }  // namespace ackboard::trial

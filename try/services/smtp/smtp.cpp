@@ -85,18 +85,20 @@ Values mail_fields(const std::string& mail, const Job& job) {
   return fields;
 }
 
-// The envelope, subject and body, without the lines that a mail library generates for each copy.
+// The recipients, subject, custom headers and body, without the lines that a mail library generates for each
+// copy.
 std::string mail_content(const std::string& mail) {
   std::istringstream lines(mail);
   std::string content;
   int blank_lines = 0;  // the first ends the envelope, and the second the headers
-  bool is_subject = false;
+  bool is_chosen = false;
   for (std::string line; std::getline(lines, line);) {
     if (line == "\r") ++blank_lines;
-    if (!line.starts_with(' ') && !line.starts_with('\t')) is_subject = boost::istarts_with(line, "subject:");
-    const bool is_generated = line.starts_with("--") || boost::icontains(line, "boundary=") ||
-                              boost::istarts_with(line, "mail from:");
-    if (blank_lines == 1 ? is_subject : !is_generated) content += line;
+    if (!line.starts_with(' ') && !line.starts_with('\t'))
+      is_chosen = boost::istarts_with(line, "subject:") || boost::istarts_with(line, "x-");
+    const bool is_generated = (line.starts_with("--") && line.find(' ') == line.npos) ||
+                              boost::icontains(line, "boundary=") || boost::istarts_with(line, "mail from:");
+    if (blank_lines == 1 ? is_chosen : !is_generated) content += line;
   }
   return content;
 }
