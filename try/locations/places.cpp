@@ -4,6 +4,7 @@
 #include <boost/algorithm/string.hpp>
 
 #include "try/core/guess/evidence.hpp"
+#include "try/services/proxy/resp.hpp"
 #include "try/services/sql/sql_text.hpp"
 #include "try/verdict.hpp"
 
@@ -27,8 +28,8 @@ std::vector<StorePlace> changed_tables(const TrialRow& row) {
 
 bool writes_table(const StoryLine& line, const StorePlace& table) {
   if (is_of_kind(line, MomentKind::calling)) {
-    const bool reads = is_among(line.request.substr(0, line.request.find(' ')),
-                                " GET HGET HGETALL EXISTS WATCH GetItem BatchGetItem Query Scan find ");
+    const std::string name = line.request.substr(0, line.request.find(' '));
+    const bool reads = is_resp_read(name) || is_among(name, " GetItem BatchGetItem Query Scan find ");
     const std::string words = boost::replace_all_copy(line.request, "/", " ");  // a path may end in its table
     return !reads && writes_to({Request::Kind::write, line.request + " " + words}, table);
   }

@@ -22,6 +22,8 @@ std::vector<std::string> databases_selected_in(const std::string& script);
 
 // The name and the arguments of a complete command.
 std::vector<std::string> resp_words(std::string_view command);
+// The first key among those words. It is empty if there is none.
+std::string resp_key(const std::vector<std::string>& words, const std::string& command);
 // The complete values in an array.
 std::vector<std::string_view> resp_elements(std::string_view array);
 std::string resp_encoded(const std::vector<std::string>& command);

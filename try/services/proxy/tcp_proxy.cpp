@@ -1,32 +1,19 @@
 // In an unknown protocol, a request is what the consumer sends until the server responds.
 #include "try/services/proxy/tcp_proxy.hpp"
 
-#include <openssl/sha.h>
-
-#include <boost/algorithm/hex.hpp>
-#include <boost/algorithm/string/case_conv.hpp>
-#include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
-#include <ctime>
 
 #include "io/text/quoted_text.hpp"
-#include "io/text/unit_text.hpp"
-#include "try/core/known_queues.hpp"
 #include "try/core/net/address.hpp"
-#include "try/core/net/trial_time.hpp"
-#include "try/core/popped_jobs.hpp"
 #include "try/live/service.hpp"
 #include "try/live/transcript.hpp"
 #include "try/services/mongodb/proxied_mongo.hpp"
-#include "try/services/notifications.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
+#include "try/services/proxy/redis_commands.hpp"
 #include "try/services/proxy/redis_login.hpp"
-#include "try/services/proxy/redis_snapshot.hpp"
-#include "try/services/proxy/redis_tables.hpp"
 #include "try/services/proxy/resp.hpp"
 #include "try/services/proxy/temporary_redis.hpp"
 #include "try/services/request_log.hpp"
-#include "try/services/unnamed_reads.hpp"
 #include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
@@ -84,37 +71,6 @@ std::string request_form(std::string_view bytes) {
   return form.empty() ? std::to_string(bytes.size()) : form;
 }
 
-std::string script_digest(const std::string& script) {
-  std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
-  SHA1(reinterpret_cast<const unsigned char*>(script.data()), script.size(), digest.data());
-  return boost::algorithm::hex_lower(std::string(digest.begin(), digest.end()));
-}
-
-// A Redis command with the form of its key and field. A queue's scripts share their keys, so a script is
-// known by its SHA-1.
-std::string command_form(const std::vector<std::string>& words, const std::string& command) {
-  if (words.size() < 2) return command;
-  if (command == "EVALSHA" || command == "FCALL") return words[1];
-  if (command == "EVAL") return script_digest(words[1]);
-  const bool has_field = command.starts_with('H') && words.size() > 2;
-  return command + " " + redis_key_form(words[1]) + (has_field ? " " + redis_key_form(words[2]) : "");
-}
-
-// The first key of a Redis command. It is empty if there is none.
-std::string command_key(const std::vector<std::string>& words, const std::string& command) {
-  const std::size_t key = command.starts_with("EVAL") || command.starts_with("FCALL") ? 3 : 1;
-  return key < words.size() && (key == 1 || words[2] != "0") ? words[key] : "";
-}
-
-// Whether a Redis command can give a key its first value. A heartbeat expires, or stores the time.
-bool may_initialize(const std::vector<std::string>& words, const std::string& command) {
-  const std::string present = std::to_string(trial_unix_time() / 1'000'000);
-  return boost::contains(" SET MSET HSET HMSET SADD ZADD DEL ", " " + command + " ") &&
-         std::ranges::none_of(words, [&](const std::string& word) {
-           return boost::iequals(word, "EX") || boost::iequals(word, "PX") || word.starts_with(present);
-         });
-}
-
 // A ping or a goodbye can overtake the acknowledgment. `command` is empty in an unknown protocol.
 bool is_signal(std::string_view request, const std::string& command) {
   constexpr std::size_t kLongestSignal = 9;
@@ -137,7 +93,7 @@ std::string request_target(std::string_view bytes, const std::string& command, J
   constexpr std::size_t kShortestToken = 12, kLongestTarget = 120;
   std::string target;
   if (!command.empty()) {
-    target = command_key(resp_words(bytes), command);
+    target = resp_key(resp_words(bytes), command);
   } else if (is_http_request(bytes)) {
     const std::string_view rest = bytes.substr(bytes.find(' ') + 1);
     target = rest.substr(0, rest.find_first_of(" ?"));
@@ -159,20 +115,6 @@ std::string request_target(std::string_view bytes, const std::string& command, J
   return target.empty() ? "" : valid_utf8(shown);
 }
 
-// A stored value may be a secret, so only its size is shown.
-void add_redis_result(TranscriptLine& line, std::string_view reply) {
-  using Mark = TranscriptLine::Mark;
-  const char type = reply.front();
-  const std::string head(reply.substr(1, reply.find('\r') - 1));
-  if (type == '-') return add_result(line, head, head.starts_with("NOSCRIPT") ? Mark::none : Mark::error);
-  if (type == '_' || (type != ':' && head == "-1")) return add_result(line, "nil", Mark::empty);
-  if (std::string_view("$=*%~").find(type) == std::string_view::npos)
-    return add_result(line, head, Mark::found);
-  add_result(line,
-             counted(std::strtoull(head.c_str(), nullptr, 10), type == '$' || type == '=' ? "byte" : "item"),
-             head == "0" ? Mark::empty : Mark::found);
-}
-
 void add_other_result(TranscriptLine& line, std::string_view response) {
   using Mark = TranscriptLine::Mark;
   if (!response.starts_with("HTTP/1.")) return add_result(line, "answered", Mark::none);
@@ -183,58 +125,6 @@ void add_other_result(TranscriptLine& line, std::string_view response) {
              : is_empty      ? Mark::empty
                              : Mark::found);
 }
-
-struct ProxiedServer {
-  std::string name;
-  Url url;  // its scheme is empty if the user gave HOST:PORT
-  RedisReader reader;
-  bool is_redis = false, is_used = false;
-  bool speaks_redis = is_redis;     // by its name, or by what the consumer has sent
-  std::set<std::string> routine{};  // the forms of requests that the consumer sends while it has no job
-  std::map<std::string, Millis> expiring_fields{};             // in the latest snapshot of the fault-free run
-  std::map<std::string, std::vector<std::string>> selected{};  // the databases of each script, by its SHA-1
-  std::shared_ptr<ProxiedMongo> mongo{};
-};
-
-struct ProxyLink {
-  struct Request {
-    Job* job = nullptr;  // nullptr if the request is no injection point
-    Sight sight{MomentKind::called};
-    std::string shown{};        // in a trace: "SET lock:{id} to redis"
-    std::string probed_key{};   // set if the proxy itself asks for this key's lifetime
-    Job* queued_job = nullptr;  // stands in for `job` in a queue worker's request that names no payment
-    TranscriptEntry transcribed{};
-  };
-
-  ProxyLink(ConnectionPointer accepted, ProxiedServer& to, Loop& loop)
-      : client(std::move(accepted)), target(to), server(loop.io()) {}
-
-  void close() {
-    ErrorCode ignored;
-    server.close(ignored);
-    client->close();
-  }
-
-  // Returns 0 until the buffer has a whole message.
-  [[nodiscard]] std::size_t message_size(std::string_view buffer) const {
-    return is_redis ? resp_size(buffer) : is_mongo ? mongo_message_size(buffer) : buffer.size();
-  }
-
-  ConnectionPointer client;
-  ProxiedServer& target;
-  tcp::socket server;
-  bool is_redis = target.is_redis, is_http = false, is_mongo = false;
-  MongoMessage mongo_command;  // the latest one
-  bool is_in_multi = false;
-  std::vector<Notification> unsent;  // until the end of the transaction
-  std::set<std::string> unprobed_keys;
-  std::deque<Request> unanswered;
-  Job* uncommitted = nullptr;      // named on this connection since its last commit
-  Job* queued_in_multi = nullptr;  // the job of the open transaction's unnamed writes
-  bool is_multi_of_library = false, multi_stores_job = false;
-  std::string database = "0";
-};
-using ProxyLinkPointer = std::shared_ptr<ProxyLink>;
 
 class AnyProxy : public Service, private ServiceContext {
  public:
@@ -274,33 +164,13 @@ class AnyProxy : public Service, private ServiceContext {
   Task<> read_store(Snapshot& snapshot) override {
     for (ProxiedServer& server : servers_) {
       if (server.speaks_redis) co_await server.reader.read(snapshot);
-      if (server.speaks_redis && history.runs.size() == 1) co_await record_field_expiries(server);
+      if (server.speaks_redis && history.runs.size() == 1) co_await redis_.record_field_expiries(server);
       if (server.mongo) co_await server.mongo->read(snapshot);
       if (!server.speaks_redis && !server.mongo) snapshot.unread[{server.name, ""}] = kUnknownProtocol;
     }
   }
 
  private:
-  // Of an unknown protocol, only the name of a request is kept, because its bytes may hold a login.
-  void record_request(ProxyLink& link, const ProxyLink::Request& request, std::string_view bytes,
-                      const std::string& command) {
-    std::vector<std::string> words = link.is_redis ? resp_words(bytes) : std::vector{request.shown};
-    if (link.is_redis && link.client->consumer->run->is_baseline()) {
-      link.target.speaks_redis = true;
-      link.target.reader.observe(command, words);
-    }
-    if (request.job == nullptr || request.sight.queue.is_of_library) return;
-    // A long script would hide its keys.
-    if (command == "EVAL" && words.size() > 1) std::rotate(words.begin() + 1, words.begin() + 2, words.end());
-    const bool reads =
-        !link.is_redis ||
-        boost::contains(
-            " GET MGET HGET HMGET HGETALL EXISTS HEXISTS SISMEMBER SMEMBERS LRANGE ZSCORE TTL PTTL WATCH ",
-            " " + command + " ");
-    log_request(recorder.run_of(*request.job), *request.job,
-                {reads ? Request::Kind::read : Request::Kind::write, boost::join(words, " ")});
-  }
-
   // The argument of a command such as AUTH is no key.
   TranscriptEntry transcribe_request(const ProxyLink& link, const ProxyLink::Request& request,
                                      std::string_view bytes, const std::string& command) {
@@ -375,101 +245,6 @@ class AnyProxy : public Service, private ServiceContext {
     return is_in_progress && !link.target.routine.contains(form) ? run.current() : nullptr;
   }
 
-  // The databases of Redis that a command may write to.
-  static std::vector<std::string> databases_of(ProxyLink& link, const std::vector<std::string>& words,
-                                               const std::string& command) {
-    if (words.size() < 2) return {};
-    auto& selected = link.target.selected;
-    if (command == "SELECT") link.database = words[1];
-    if (command == "EVAL" || command == "SCRIPT") {
-      const std::string& script = command == "EVAL" ? words[1] : words.back();
-      if (auto found = databases_selected_in(script); !found.empty())
-        selected[script_digest(script)] = std::move(found);
-    }
-    std::vector<std::string> databases;
-    if (const auto script = selected.find(command_form(words, command)); script != selected.end())
-      databases = script->second;
-    if (command == "MOVE") databases.push_back(words.back());
-    for (std::size_t i = 3; command == "COPY" && i + 1 < words.size(); ++i) {
-      if (boost::iequals(words[i], "DB")) databases.push_back(words[i + 1]);
-    }
-    databases.push_back(link.database);
-    return databases;
-  }
-
-  // A script belongs to a library only if all its keys do.
-  QueueStep queue_step_of(ProxyLink& link, std::string_view request, const std::string& command) {
-    if (history.stores.queue_libraries.empty())
-      return {.is_deferred = unnamed_.has_stored_queue() && link.is_in_multi && command != "EXEC"};
-    if (command == "EXEC")
-      return {.is_of_library = link.is_multi_of_library, .stores_job = link.multi_stores_job};
-    if (command == "MULTI") {
-      link.is_multi_of_library = true;
-      link.multi_stores_job = false;
-      return {};
-    }
-    const std::vector<std::string> words = resp_words(request);
-    const bool is_script = command.starts_with("EVAL") || command.starts_with("FCALL");
-    const std::size_t first = is_script ? 3 : 1,
-                      count = is_script && words.size() > 2 ? std::strtoul(words[2].c_str(), nullptr, 10) : 1;
-    QueueStep step{.is_of_library = first < words.size() && count > 0, .is_deferred = link.is_in_multi};
-    for (std::size_t i = first; i < words.size() && i - first < count; ++i) {
-      if (!words[i].empty() && !library_of(history.stores, {link.target.name, redis_key_form(words[i])}))
-        step.is_of_library = false;
-    }
-    step.stores_job =
-        step.is_of_library && !is_resp_read(command) && recorder.job_named_in(request) != nullptr;
-    link.is_multi_of_library = link.is_multi_of_library && step.is_of_library;
-    link.multi_stores_job = link.multi_stores_job || step.stores_job;
-    if (step.is_deferred) step.stores_job = false;
-    return step;
-  }
-
-  // Records a write that cannot be compared or reached, and returns the job of a write that names none.
-  Job* follow_redis_write(ProxyLink& link, std::string_view request, const std::string& command,
-                          bool has_point, bool is_of_library) {
-    constexpr const char* kReason = "Ackboard does not read that database of Redis";
-    const std::vector<std::string> words = resp_words(request),
-                                   databases = databases_of(link, words, command);
-    if (command == "MULTI") link.queued_in_multi = nullptr;
-    if (command == "EXEC") return link.queued_in_multi;
-    if (is_resp_housekeeping(command) || is_resp_read(command)) return nullptr;
-    Run& run = *link.client->consumer->run;
-    const bool is_named = recorder.job_named_in(request) != nullptr;
-    const UnnamedWrites::Write write{link.target.name + " " + command_form(words, command),
-                                     may_initialize(words, command), false, is_of_library};
-    Job* const job = is_named ? nullptr : unnamed_.job_of(run, write, loop.now());
-    if (job != nullptr) link.queued_in_multi = job;
-    const std::string key = redis_key_form(command_key(words, command));
-    if (is_of_library || is_default_queue_name(key)) return job;
-    for (const std::string& database : databases) {
-      if (link.target.reader.reads(database)) continue;
-      const std::string place = link.target.name + (database == "?" ? ".other" : ".db" + database);
-      if (is_named) unnamed_.record_named(place, kReason);
-      if (!is_named) unnamed_.record_unnamed(run, write.form, place, kReason);
-    }
-    if (!has_point && job == nullptr)
-      unnamed_.record_unnamed(run, write.form, key.empty() ? link.target.name : valid_utf8(key),
-                              kUnreachedWrite);
-    return job;
-  }
-
-  void follow_publish(ProxyLink& link, std::string_view request, const std::string& command) {
-    const Consumer& consumer = *link.client->consumer;
-    const auto words = command.ends_with("PUBLISH") ? resp_words(request) : std::vector<std::string>();
-    if (words.size() > 2 && !is_library_channel(history.stores, words[1])) {
-      Job* const named = recorder.job_named_in(request);
-      Job* const job = named != nullptr
-                           ? named
-                           : publishes_.job_of(consumer, redis_key_form(words[1]), nullptr, loop.now());
-      link.unsent.push_back({words[1], words[2], job, named != nullptr});
-    }
-    if (command == "DISCARD") link.unsent.clear();
-    if (link.is_in_multi) return;
-    for (const Notification& each : std::exchange(link.unsent, {}))
-      notifications_.record(traits, *consumer.run, each);
-  }
-
   // In an unknown protocol, each request of a worker may be a write.
   Job* queued_job_of(const ProxyLink& link, std::string_view request) {
     if (!(unnamed_.has_stored_queue() || unnamed_.has_worker()) || is_signal(request, "")) return nullptr;
@@ -489,40 +264,6 @@ class AnyProxy : public Service, private ServiceContext {
     co_return co_await injector.at(point, request.job, client, &request.sight, detail);
   }
 
-  // Returns a PTTL command for each argument that names a job. A transaction would queue them, so they follow
-  // it.
-  std::string expiry_probes(ProxyLink& link, std::string_view request) {
-    for (const std::string& word : resp_words(request)) {
-      if (recorder.job_named_in(word) != nullptr) link.unprobed_keys.insert(word);
-    }
-    std::string probes;
-    if (link.is_in_multi) return probes;
-    for (const std::string& key : std::exchange(link.unprobed_keys, {})) {
-      probes += resp_encoded({"PTTL", key});
-      link.unanswered.push_back({.probed_key = key});
-    }
-    return probes;
-  }
-
-  void record_expiry(const std::string& key, const std::string& reply) {
-    const Millis left(reply.starts_with(':') ? std::strtoll(reply.c_str() + 1, nullptr, 10) : 0);
-    traits.expiring_keys[key] = std::chrono::ceil<std::chrono::seconds>(left);
-    if (left <= Millis(0)) traits.expiring_keys.erase(key);
-  }
-
-  // A script can hide the name of a hash, so only a snapshot finds its fields. By then they have aged.
-  Task<> record_field_expiries(ProxiedServer& server) {
-    const Job& job = history.fault_free().jobs.back();
-    if (job.seen.empty()) co_return;
-    const Run& run = history.fault_free();
-    const Millis age = loop.since(run.start + run.story.back().at - run.skipped);
-    for (const auto& each : server.expiring_fields) traits.expiring_keys.erase(each.first);
-    server.expiring_fields = co_await server.reader.expiring_fields(job.id);
-    for (const auto& [name, left] : server.expiring_fields)
-      traits.expiring_keys[name] =
-          std::max(std::chrono::round<std::chrono::seconds>(left + age), std::chrono::seconds(1));
-  }
-
   Task<bool> forward_request(ProxyLinkPointer link, std::string bytes) {
     if (link->is_mongo) {
       // Only a driver's monitor repeats its greeting.
@@ -535,27 +276,21 @@ class AnyProxy : public Service, private ServiceContext {
     const std::string command = link->is_redis ? resp_command(bytes) : "";
     // A subscription is confirmed by messages that are no replies, one for each channel.
     if (command.ends_with("SUBSCRIBE")) co_return co_await write_bytes(link->server, bytes);
-    traits.uses_redis = traits.uses_redis || link->is_redis;
-    has_blocking_pop_ = has_blocking_pop_ || (command.starts_with('B') && command.ends_with("POP"));
 
     ProxyLink::Request request;
     const std::string name = link->is_redis ? command : request_name(bytes);
     request.sight.operation = name + " to " + link->target.name;
-    if (is_resp_read(command) && !command.empty() && !command.ends_with("PUBLISH"))
-      request.sight.durability = Durability::read;
     if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
     if (link->is_redis) {
-      request.sight.queue = queue_step_of(*link, bytes, command);
-      link->is_in_multi =
-          command == "MULTI" || (link->is_in_multi && command != "EXEC" && command != "DISCARD");
-      request.queued_job = follow_redis_write(*link, bytes, command, request.job != nullptr,
-                                              request.sight.queue.is_of_library);
+      redis_.follow_command(*link, request, bytes, command);
     } else if (!continues && request.job == nullptr) {
       request.queued_job = queued_job_of(*link, bytes);
     }
     if (const Job* const job = request.job != nullptr ? request.job : request.queued_job)
       request.shown = name + " " + request_target(bytes, command, job->id) + "to " + link->target.name;
-    record_request(*link, request, bytes, command);
+    // Of an unknown protocol, only the name of a request is kept, because its bytes may hold a login.
+    if (!link->is_redis && request.job != nullptr)
+      log_request(recorder.run_of(*request.job), *request.job, {Request::Kind::read, request.shown});
     if (is_transcribed(history))
       request.transcribed = continues ? link->unanswered.back().transcribed
                                       : transcribe_request(*link, request, bytes, command);
@@ -566,10 +301,11 @@ class AnyProxy : public Service, private ServiceContext {
     }
     const bool may_pass = co_await pass(MomentKind::calling, request, link->client);
     if (!may_pass) co_return false;
-    follow_publish(*link, bytes, command);
+    redis_.follow_publish(*link, bytes, command);
     if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
     if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
-    if (link->is_redis && link->client->consumer->run->is_baseline()) bytes += expiry_probes(*link, bytes);
+    if (link->is_redis && link->client->consumer->run->is_baseline())
+      bytes += redis_.expiry_probes(*link, bytes);
     if (link->is_mongo) co_await link->target.mongo->before_command(link->mongo_command, *link->client);
     co_return co_await write_bytes(link->server, bytes);
   }
@@ -594,41 +330,13 @@ class AnyProxy : public Service, private ServiceContext {
     }
   }
 
-  // A reply of Redis can hand a job to the consumer, as a pop from a list does.
   ProxyLink::Request request_for(ProxyLink& link, std::string_view response) {
     if (link.unanswered.empty() || (link.is_redis && response.starts_with('>'))) return {};
     ProxyLink::Request request = std::move(link.unanswered.front());
     link.unanswered.pop_front();
     if (request.transcribed)
       (link.is_redis ? add_redis_result : add_other_result)(*request.transcribed, response);
-    // BullMQ's event stream only reports what has happened to a job.
-    if (request.sight.operation.starts_with("XREAD ") && boost::contains(response, ":events\r\n")) return {};
-    Job* const named = link.is_redis && request.job == nullptr ? recorder.job_named_in(response) : nullptr;
-    if (named == nullptr || named->run != link.client->consumer->run->index) return request;
-    request.job = named;
-    if (request.shown.empty()) request.shown = request.sight.operation;
-    // A blocking pop can be older than the sign by which its library was recognized.
-    if (const std::vector<std::string> words = resp_words(response);
-        is_destructive_pop(request.sight.operation)) {
-      request.sight.queue.is_of_library =
-          request.sight.queue.is_of_library ||
-          (!words.empty() && library_of(history.stores, {link.target.name, redis_key_form(words.front())}));
-      request.sight.queue.moves_job = true;
-      if (words.size() > 1) add_popped_ids(recorder.popped_ids, words.front(), words[1]);
-    }
-    if (unnamed_.has_stored_queue())
-      count_delivery(recorder.run_of(*named), *named, request.sight.queue.is_of_library);
-    return request;
-  }
-
-  // Redis responds to a push and to the pop that waited for it at once. A fixed order keeps a fault's name at
-  // one of them.
-  Task<> let_pop_go_first(ProxyLink::Request request) {
-    constexpr Millis kLongestLag{30};
-    if (request.job == nullptr || !has_blocking_pop_ || !boost::contains(request.sight.operation, "PUSH to "))
-      co_return;
-    for (const Elapsed end = loop.now() + kLongestLag; !was_popped(*request.job) && loop.now() < end;)
-      co_await loop.changed(end - loop.now());
+    return link.is_redis ? redis_.follow_reply(link, std::move(request), response) : request;
   }
 
   Task<> forward_responses(ProxyLinkPointer link) {
@@ -641,10 +349,10 @@ class AnyProxy : public Service, private ServiceContext {
         if (link->is_mongo) bytes = link->target.mongo->pass_reply(link->mongo_command, bytes, *link->client);
         const ProxyLink::Request request = request_for(*link, bytes);
         if (!request.probed_key.empty()) {
-          record_expiry(request.probed_key, bytes);
+          redis_.record_expiry(request.probed_key, bytes);
           continue;
         }
-        co_await let_pop_go_first(request);
+        co_await redis_.let_pop_go_first(request);
         const bool may_pass = co_await pass(MomentKind::called, request, link->client);
         if (!may_pass) co_return link->close();
         co_await write_bytes(link->client->socket, bytes);
@@ -654,10 +362,8 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   std::deque<ProxiedServer> servers_;
-  bool has_blocking_pop_ = false;
   UnnamedWrites unnamed_{options, traits};
-  UnnamedReads publishes_;
-  NotificationLog notifications_;
+  RedisCommands redis_{*this, unnamed_};
 };
 
 std::unique_ptr<Service> make_tcp_proxy(const ServiceContext& context) {

@@ -1,0 +1,40 @@
+// Follows the commands and replies on proxied connections to Redis. tcp_proxy.cpp forwards them.
+#pragma once
+
+#include "try/live/service.hpp"
+#include "try/services/proxy/proxy_link.hpp"
+#include "try/services/unnamed_reads.hpp"
+
+namespace ackboard::trial {
+
+void add_redis_result(TranscriptLine& line, std::string_view reply);
+
+class RedisCommands : private ServiceContext {
+ public:
+  RedisCommands(const ServiceContext& context, UnnamedWrites& unnamed)
+      : ServiceContext(context), unnamed_(unnamed) {}
+
+  // Completes `request` before its injection points. `command` is the name in `bytes`.
+  void follow_command(ProxyLink& link, ProxyLink::Request& request, std::string_view bytes,
+                      const std::string& command);
+  // Call this for each command that reaches the server.
+  void follow_publish(ProxyLink& link, std::string_view request, const std::string& command);
+  ProxyLink::Request follow_reply(ProxyLink& link, ProxyLink::Request request, std::string_view response);
+  Task<> let_pop_go_first(ProxyLink::Request request);
+
+  std::string expiry_probes(ProxyLink& link, std::string_view request);
+  void record_expiry(const std::string& key, const std::string& reply);
+  Task<> record_field_expiries(ProxiedServer& server);
+
+ private:
+  QueueStep queue_step_of(ProxyLink& link, std::string_view request, const std::string& command);
+  Job* follow_write(ProxyLink& link, std::string_view request, const std::string& command, bool has_point,
+                    bool is_of_library);
+
+  UnnamedWrites& unnamed_;
+  UnnamedReads publishes_;
+  NotificationLog notifications_;
+  bool has_blocking_pop_ = false;
+};
+
+}  // namespace ackboard::trial
