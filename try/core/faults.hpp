@@ -25,6 +25,7 @@ enum class Move : std::uint8_t {
   outlast_commit_timer,
   shift_clock,
   rebalance,
+  add_work,  // another payment of a scheduled job becomes due
 };
 
 // What a rebalance does to the partitions of the paused process.
@@ -77,8 +78,9 @@ struct FaultKind {
   std::optional<FaultAction> points_from{};   // the first wave of its run has the points
   std::optional<FaultAction> skipped_with{};  // --skip of that fault also covers this one
   std::optional<FaultAction> form_of{};       // each --skip that covers that fault covers this one
-  bool needs_clear_harm = false;  // without a contract, an unclear difference is only a stated guess
-  bool interleaves = false;       // the first copy continues while the second is inside the job
+  bool needs_clear_harm = false;   // without a contract, an unclear difference is only a stated guess
+  bool interleaves = false;        // the first copy continues while the second is inside the job
+  bool is_in_same_second = false;  // all events of the payment have the time of the last one
 
   [[nodiscard]] constexpr bool makes(Move move) const { return moves[0] == move || moves[1] == move; }
   [[nodiscard]] constexpr bool has_moves() const { return moves[0] != Move::none; }

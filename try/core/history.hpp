@@ -69,6 +69,7 @@ struct Job {
   std::vector<std::string> put_aside;  // the destinations from which it may still return
   PlaceInQueue in_queue;
   Form newest_form = Form::usual;  // the latest message of --sequence that has been sent
+  bool is_in_same_second = false;  // its events all have the time of the last one
   std::string parked_in;           // where its message stays after a long outage
   Elapsed skipped_at_step{0};      // the offset of the trial's clock at `last_seen_at`
 
@@ -231,6 +232,7 @@ struct Run : FaultSchedule {
   }
   Job& job_of(const Message& message) { return jobs.at(message.payment - 1); }
   void note_sending(const Message& message) {
+    job_of(message).is_in_same_second = !faults.empty() && kind_of(faults[0].action).is_in_same_second;
     Form& newest = job_of(message).newest_form;
     if (is_listed(message.form)) newest = std::max(newest, message.form);
   }
@@ -313,7 +315,10 @@ struct Traits {
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset
   Elapsed last_query_at{0};
   std::string client_library;  // the name of a broker's client in known_queues.jsonc, if it was recognized
-  std::string shared_queue, filled_retry_queue;  // on the user's broker; one that still holds a job
+  std::string shared_queue, filled_retry_queue;   // on the user's broker; one that still holds a job
+  std::map<Form, std::string> optional_messages;  // of --sequence, each with its body, headers and path
+  bool rejects_usual_alone = false;  // so the first message of --sequence has taken the usual one's place
+  bool has_recurring_work = false;   // a finished payment becomes due again within the horizon of --every
 
   // Whether the consumer keeps its state on a server that Ackboard proxies.
   [[nodiscard]] bool has_store() const { return sees_commits || has_proxy; }

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "try/core/kind.hpp"
+#include "try/core/faults.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -76,7 +76,8 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKi
     if (!text.empty() && moment == faults.front().moment && makes_copy(faults.front().action))
       when = "while the first copy was still paused";
     text.append(text.empty() ? "Your consumer" : ". Then your consumer").append(action_words(action).before);
-    if (action == FaultAction::cut) text.append(participant_of(party_at(point.kind), source).peer) += ' ';
+    if (kind_of(action).makes(Move::cut))
+      text.append(participant_of(party_at(point.kind), source).peer) += ' ';
     std::string_view after = action_words(action).after;
     if (action == FaultAction::twin && source.has_queue)
       after = source.is_scheduled ? ", and a second run overlapped it"

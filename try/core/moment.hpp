@@ -129,6 +129,17 @@ enum class FaultAction : std::uint8_t {
   rebalance,
   rebalance_away,
   rebalance_timeout,
+  missed_run,
+  new_work,
+  sequence_kill,
+  sequence_cut,
+  sequence_fail,
+  sequence_outage,
+  sequence_twin,
+  sequence_only,
+  same_second,
+  same_second_early,
+  same_second_late,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -213,6 +224,9 @@ struct FurtherFaults {
   std::uint32_t sequence_length = 0;
   bool sums_sequence = false;  // only its totals are compared, with those of Form::sum
   bool runs_again = false;     // a scheduler starts the consumer, whether or not work is due
+  bool has_period = false;     // it does so at the times of --every
+  bool adds_work = false;      // --setup can make a payment due in the middle of a run
+  bool dates_sequence = false, dates_older_event = false;  // the messages have a time in whole seconds
 };
 
 }  // namespace ackboard::trial

@@ -55,7 +55,10 @@ Workload workload_of(WorkloadKind kind, std::uint32_t payments, std::string_view
     case WorkloadKind::plain:
       return {{in_turn(payments)}, payments};
     case WorkloadKind::single:
+    case WorkloadKind::missed_run:
       return {{in_turn(1)}, 1};
+    case WorkloadKind::new_work:
+      return {{in_turn(1)}, 2};
     case WorkloadKind::pair:
       return {{in_turn(2)}, 2};
     case WorkloadKind::related:

@@ -108,6 +108,8 @@ enum class WorkloadKind : std::uint8_t {
   second_run,
   backlog,
   long_batch,
+  missed_run,
+  new_work,  // the fault makes the second payment due, so that one is in no wave
 };
 
 // `payments` is the number of payments in the fault-free run. A sequence has several messages for one

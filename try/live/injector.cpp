@@ -17,7 +17,7 @@ namespace {
 
 bool lets_event_arrive(FaultAction action) {
   return makes_copy(action) || is_error(action) || is_race(action) || is_sigterm(action) ||
-         kind_of(action).makes(Move::rebalance);
+         kind_of(action).makes(Move::rebalance) || kind_of(action).makes(Move::add_work);
 }
 
 // A relay needs no delivery to work on rows that another process has stored.

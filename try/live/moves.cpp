@@ -81,6 +81,10 @@ Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPoint
       announce(run, "Ackboard pauses this step and begins a rebalance of your consumer's group.");
       co_await source_->rebalance(consumer, kind_of(fault.action).ownership);
       break;
+    case Move::add_work:
+      announce(run, "Ackboard pauses this run here and makes payment 2 due.");
+      co_await source_->add_work(run.jobs.at(1));
+      break;
     case Move::shift_clock:
       run.is_next_day = true;
       break;

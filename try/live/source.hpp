@@ -46,6 +46,8 @@ class Source {
   // Delivers a job while an earlier one is paused: to a second process if the run has two. Returns the
   // process that should receive it, without waiting for the work.
   virtual Task<ConsumerPointer> overtake(Job& /*job*/, ConsumerPointer /*paused*/) { co_return nullptr; }
+  // Makes the job due while a run of a scheduled job is paused.
+  virtual Task<> add_work(Job& /*job*/) { co_return; }
   // Called when the consumer takes a step for the job in a serial run.
   virtual void note_step(const Job& /*job*/) {}
   // Sentences that may explain why the consumer failed without a fault.

@@ -18,7 +18,8 @@ bool can_pause_at(const InjectionPoint& point) {
 // A scheduled job gets no messages, and may rightly repeat its work on the next day.
 bool fits_scheduled_job(const FaultKind& kind) {
   return kind.workload == WorkloadKind::plain || kind.workload == WorkloadKind::second_run ||
-         kind.workload == WorkloadKind::backlog;
+         kind.workload == WorkloadKind::backlog || kind.workload == WorkloadKind::missed_run ||
+         kind.workload == WorkloadKind::new_work;
 }
 
 bool is_in_skip_list(const TrialOptions& options, const std::string& fault) {
@@ -93,6 +94,10 @@ bool Choices::can_send(WorkloadKind workload) const {
       return can_.runs_again;
     case WorkloadKind::backlog:
       return can_.runs_again && batches;
+    case WorkloadKind::missed_run:
+      return can_.has_period;
+    case WorkloadKind::new_work:
+      return can_.adds_work && batches;
     case WorkloadKind::batch:
     case WorkloadKind::long_batch:
       return batches;
@@ -177,6 +182,8 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
       // After a SQLite commit, the signal would make the paused system call fail.
       return can_.gets_sigterm &&
              (can_pause_at(at) || (at.faults >= PointFaults::kill && at.kind != MomentKind::written));
+    case Move::add_work:
+      return can_add_work(*this, point);
     case Move::rebalance:
       return can_.rebalances && can_pause_at(at);
     case Move::outlast_commit_timer:
@@ -190,6 +197,9 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
 
 bool Choices::allows(const FaultKind& kind) const {
   if (source.is_scheduled && (!fits_scheduled_job(kind) || (kind.makes(Move::redeliver) && !runs_twice_)))
+    return false;
+  if (kind.is_in_same_second &&
+      !(kind.workload == WorkloadKind::listed ? can_.dates_sequence : can_.dates_older_event))
     return false;
   return can_send(kind.workload) && !(kind.action == FaultAction::replay && source.has_queue);
 }

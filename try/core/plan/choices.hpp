@@ -53,6 +53,9 @@ std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage);
 std::vector<Candidate> fault_pairs(const Choices& choices);
 std::vector<Candidate> bursts(const Choices& choices, Stage stage);
 
+// Whether a payment of a scheduled job can become due while a run is paused here.
+bool can_add_work(const Choices& choices, const Point& point);
+
 // All candidates of a stage that --skip leaves.
 std::vector<Candidate> candidates_of(const Choices& choices, Stage stage);
 

@@ -176,7 +176,6 @@ void add_untested(const TrialOptions& options, const History& history, TrialAnsw
   const bool has_sequence = choices.can_send(WorkloadKind::listed);
   const std::string of_sequence = has_sequence ? "" : gap_of_sequence(options);
   if (!of_sequence.empty()) gaps.insert(gaps.begin(), of_sequence);
-  if (has_sequence) answer.add_standing_limit("crashes and errors during the sequence");
   for (const auto& [workload, of_endpoint, of_queue] : kMissingWorkloads) {
     if (workload == WorkloadKind::with_older && (has_sequence || !of_sequence.empty())) continue;
     const std::string_view text = choices.source.has_queue ? of_queue : of_endpoint;
