@@ -227,13 +227,14 @@ enum class Durability : std::uint8_t {
   read,         // nothing, and it takes no lock
 };
 
-// What a step has to do with a queue in a store. The last two members are known only in the first run.
+// What a step has to do with a queue in a store. The last three members are known only in the first run.
 struct QueueStep {
   bool is_of_library = false;       // a queue library sent the request, for its own data
   bool is_deferred = false;         // Redis executes it with the rest of its transaction
   bool stores_job = false;          // it writes the job's payload
   bool moves_job = false;           // the job is taken, finished or handed on here
   std::optional<bool> holds_job{};  // whether a store has the job as unfinished
+  bool adds_job = false;            // the application adds a job through its library on Redis
 };
 
 // What the guest did with a job while nothing was wrong, in order.
@@ -244,6 +245,10 @@ struct Sight {
   Durability durability = Durability::lasting;
   bool is_of_start = false;  // a restarted process sent it before it was ready
   QueueStep queue{};
+  std::optional<ServiceId> service{};  // set where several services share the point
+  std::uint32_t form = 0;              // of a Redis command or an unnamed message; see form_of_text()
+  // The first run and a long outage also record which process sent the request.
+  bool is_outside_pool = false, is_of_worker = false;
 };
 
 enum class TrialEnd : std::uint8_t {

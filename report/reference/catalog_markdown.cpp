@@ -8,6 +8,7 @@
 #include "io/text/usual_terms.hpp"
 #include "report/reference/catalog.hpp"
 #include "report/reference/try_reference.hpp"
+#include "try/core/fault_table.hpp"
 
 namespace ackboard {
 namespace {
@@ -230,10 +231,43 @@ and `command` and `allow_hosts` are arrays. `ackboard try --help` also lists the
 | --- | --- |
 )";
 
+constexpr const char* kTrySupport = R"(
+### Faults by source and service
+
+Each row also stands for the related forms of its fault. A trial lists each "no" that applies to it under "Not tested", at least with `--verbose`.
+A cell is empty where the fault cannot happen, or another one has the same effect.
+)";
+
+std::string support_table(const std::vector<std::string>& columns,
+                          std::string_view trial::FeatureRow::*cells) {
+  using trial::Support;
+  std::string text = "\n| Fault |", rule = "\n| --- |";
+  for (const std::string& column : columns) {
+    text += cell(column);
+    rule += " --- |";
+  }
+  text += rule + "\n";
+  for (const trial::FeatureRow& row : trial::kFaultTable) {
+    if ((row.*cells).empty()) continue;
+    text += "| " + code(row.fault) + " |";
+    for (std::size_t column = 0; column < columns.size(); ++column) {
+      const Support support = trial::cell_in(row.*cells, column);
+      text += cell(support == Support::yes ? "yes" : support == Support::needless ? "" : "no");
+    }
+    text += "\n";
+  }
+  return text;
+}
+
 std::string try_sections() {
   std::string text = kTryFaults;
   for (const TryActionEntry& action : try_action_entries())
     text += "| " + code(action.name) + " |" + cell(action.meaning) + cell(action.condition) + "\n";
+  std::vector<std::string> sources(trial::kSourceOptions.begin(), trial::kSourceOptions.end());
+  for (std::string& option : sources) option = code(option.insert(0, "--"));
+  text += kTrySupport + support_table(sources, &trial::FeatureRow::sources) +
+          support_table({trial::kServiceTitles.begin(), trial::kServiceTitles.end()},
+                        &trial::FeatureRow::services);
   text += kTryOptions;
   for (const TryOptionEntry& option : try_option_entries()) {
     std::string name = option.flag.empty() ? "" : code(option.flag);

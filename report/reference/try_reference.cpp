@@ -19,7 +19,7 @@ constexpr std::string_view kNeedsCustomer =
 constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"kill", "Kills your process and restarts it."},
     {"kill the child", "Kills only the child process that does the work, as an out-of-memory kill would.",
-     "A worker pool, such as Celery's."},
+     "A pool of processes, such as that of Celery, RQ or gunicorn."},
     {"slow kill",
      "Pauses the first step for up to 6 s, or `--wait`, so that an automatic offset commit can happen. Then "
      "it kills your process.",
@@ -32,10 +32,11 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "Linux, and a program that reads the time through glibc."},
     {"cut", "Resets the connection. Your process keeps running."},
     {"fail",
-     "Returns 503 for an HTTP request, a [database error](try-databases.md#errors), or 451 for a mail. `fail "
+     "Returns 503 for an HTTP request, a [database error](try-databases.md#errors), an [error of "
+     "Redis](rules.md#errors-of-redis), or 451 for a mail. `fail "
      "after the charge` charges and then returns 504; it is left out if you retry a 503 with the same key."},
     {"outage", "Fails the request and each of its retries until the redelivery, for at most 5 s.",
-     "A consumer that retries within a delivery, or by a Kafka seek."},
+     "A consumer that retries within a delivery, or by a Kafka seek. A write to Redis needs no retry."},
     {"rate limit",
      "Returns 429, or [the API's own form](try-mocks.md#known-apis), once for a charge, a lookup or an AWS "
      "request. The "
@@ -43,7 +44,7 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"long outage",
      "Fails one dependency of a queue consumer until its retries run out, the message returns to the broker, "
      "or `--outage` has passed.",
-     "A queue. It runs once for each database, API and mail server."},
+     "A queue or `--worker`. It runs once for each database, Redis, API and mail server."},
     {"rate limit outage",
      "Throttles an AWS request and its retries until the redelivery, for at most 5 s or 10 attempts, "
      "whichever is longer.",

@@ -27,7 +27,7 @@ std::string seconds_text(std::chrono::microseconds time) {
 // One request to AWS or over HTTP passes several injection points, each with a line of its own.
 bool is_one_request(const trial::StoryLine& first, const trial::StoryLine& next) {
   using trial::MomentKind;
-  constexpr std::array kLaterPoints{MomentKind::aws_item, MomentKind::calling};
+  constexpr std::array kLaterPoints{MomentKind::aws_item, MomentKind::calling, MomentKind::unnamed_calling};
   return first.moment && next.moment && first.moment->job == next.moment->job &&
          first.moment->kind != next.moment->kind && first.crossing.from == next.crossing.from &&
          first.request == next.request && std::ranges::count(kLaterPoints, next.moment->kind) > 0;

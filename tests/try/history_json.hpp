@@ -46,8 +46,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Moment, kind, job, count)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(TrialFault, action, moment, order)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoryLine, at, kind, moment, request, is_read)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(QueueStep, is_of_library, is_deferred, stores_job, moves_job,
-                                                holds_job)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key, durability, is_of_start, queue)
+                                                holds_job, adds_job)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key, durability, is_of_start, queue,
+                                                service, is_outside_pool, is_of_worker)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AcceptedMail, form, moments_before, fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StorePlace, store, name)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_value, is_stream, is_drained,
@@ -82,12 +83,14 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
-    FurtherFaults, commits_fail, has_replica, works_in_child, sends_second_event, sends_older_event,
-    republishes, redelivers, overtakes, batches, rebalances, relates, shifts_clock, sends_rivals,
-    sends_unreadable, repeats_in_batch, sends_siblings, may_reject_related, may_ignore_related, deadlocks,
-    sequence_length, sums_sequence, runs_again, has_long_outage, commits_on_timer, renames_duplicates,
-    races_within, gets_sigterm, sends_stripe_event)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FurtherFaults, commits_fail, has_replica, works_in_child,
+                                                sends_second_event, sends_older_event, republishes,
+                                                redelivers, overtakes, batches, rebalances, relates,
+                                                shifts_clock, sends_rivals, sends_unreadable,
+                                                repeats_in_batch, sends_siblings, may_reject_related,
+                                                may_ignore_related, deadlocks, sequence_length, sums_sequence,
+                                                runs_again, has_long_outage, commits_on_timer,
+                                                renames_duplicates, gets_sigterm, sends_stripe_event)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,
@@ -97,7 +100,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     uncompared, doubts, unchanged_states, declinable_operations, assumptions, splits_transactions,
     names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server, mail_like_operations,
     certain_losses, unnamed_channels, conditions, client_library, privileged_program, has_abandoned_login,
-    longest_start, commit_delay)
+    longest_start, unplaced_requests, commit_delay)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 
@@ -113,8 +116,8 @@ inline void remove_defaults(nlohmann::json& value) {
           key == "delivery") {
         is_default = *member == 1;
       } else if (member->is_boolean()) {
-        is_default = member->get<bool>() == (key == "charges_name_jobs" || key == "redelivers" ||
-                                             key == "races_within" || key == "gets_sigterm");
+        is_default = member->get<bool>() ==
+                     (key == "charges_name_jobs" || key == "redelivers" || key == "gets_sigterm");
       } else {
         is_default =
             *member == 0 || member->empty() || (member->is_string() && member->get<std::string>().empty());

@@ -17,7 +17,8 @@ from servers import NotInstalled, program
 
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
-                    "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis"}
+                    "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis", "store": "redis",
+                    "celery": "celery", "defer": "celery", "rabbitmq": "pika"}
 PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
 PACKAGES, PACKAGE_OF_WORD = CONSUMERS.parent / "guests/sdk/node_modules", {"last_attempt.cjs": "bullmq"}
 

@@ -153,6 +153,7 @@ struct Outage {
   bool awaits_retry = false;  // the consumer may be silent, because it waits for its next attempt
   OutageEnd end = OutageEnd::gave_up;
   Millis length{0}, last_error{0};  // both from the first error
+  std::uint32_t republished = 0;    // the deliveries of retries that the consumer itself has published
 };
 
 // One execution of a fault schedule, with new job IDs.
@@ -311,6 +312,9 @@ struct Traits {
   std::map<std::string, std::string> certain_losses;  // by place, what a service dropped without a fault
   std::set<std::string> unnamed_channels;             // their notifications name no payment
   std::size_t unattributed_requests = 0;
+  // The requests of the first run that were no injection point: by form, the numbers of the payments with
+  // which they came. 0 stands for routine, such as a request of an idle consumer.
+  std::map<std::string, std::set<std::uint32_t>> unplaced_requests;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset
   Elapsed last_query_at{0};

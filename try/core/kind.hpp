@@ -7,6 +7,7 @@
 #include <span>
 #include <string_view>
 
+#include "try/core/fault_table.hpp"
 #include "try/core/moment.hpp"
 
 namespace ackboard::trial {
@@ -43,6 +44,8 @@ struct ServiceError {
   std::string_view type{}, code{}, message{};
   // Whether an operation can get the error, given all operations of a payment. If this is null, any can.
   bool (*fits)(const std::string& operation, const std::vector<std::string>& operations) = nullptr;
+  // Set if the error is a state of that server, which also refuses the request's immediate retries.
+  std::optional<ServiceId> state_of{};
 };
 
 // In the texts, `{}` stands for the payment.
@@ -57,12 +60,18 @@ struct InjectionPoint {
   std::string_view when_answered{};  // replaces `when` for an error or a delay
   bool has_connection = true;        // otherwise there is nothing to cut
 
-  [[nodiscard]] const ServiceError* error_of(ErrorKind wanted) const {
-    const auto found = std::find_if(errors.begin(), errors.end(),
-                                    [wanted](const ServiceError& each) { return each.kind == wanted; });
-    return found == errors.end() ? nullptr : &*found;
+  // The same point for a request that names no payment.
+  [[nodiscard]] constexpr InjectionPoint unnamed(MomentKind other_kind, std::string_view other_name) const {
+    InjectionPoint other = *this;
+    other.kind = other_kind;
+    other.name = other_name;
+    return other;
   }
 };
+
+constexpr InjectionPoint unnamed_publish_point(const InjectionPoint& publish) {
+  return publish.unnamed(MomentKind::unnamed_publish, "at the unnamed publish");
+}
 
 struct Participant {
   std::string_view title, peer;  // its name in a diagram, and in a sentence
@@ -83,8 +92,7 @@ struct SourceKind {
   std::string_view before_duplicate{};  // follows "Ackboard pauses the first copy here"
   std::string_view retry_window =
       "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
-  int retry_hours = 14 * 24;         // that window; a queue counts with the longest retention of SQS
-  bool consumer_redelivers = false;  // a second delivery can be a retry of the consumer or its library
+  int retry_hours = 14 * 24;  // that window; a queue counts with the longest retention of SQS
   bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
   bool is_scheduled = false;  // the consumer finds its own work, and then exits
 };

@@ -47,7 +47,16 @@ enum class MomentKind : std::uint8_t {
   unnamed_read,
   unnamed_lookup,
   broker_commit,  // the consumer asks its broker to commit a transaction with published messages
+  // Like `published`, `batch_entry` and `http_requested`, for a request that names no payment.
+  unnamed_publish,
+  unnamed_entry,
+  unnamed_http,
+  unnamed_redis_read,
 };
+
+inline bool is_publish(MomentKind kind) {
+  return kind == MomentKind::published || kind == MomentKind::unnamed_publish;
+}
 
 inline bool is_sqlite_write(MomentKind kind) {
   return kind == MomentKind::writing || kind == MomentKind::unnamed_writing;
@@ -55,13 +64,15 @@ inline bool is_sqlite_write(MomentKind kind) {
 
 // A cache may answer such a read, so no wait depends on it.
 inline bool is_unnamed_read(MomentKind kind) {
-  return kind == MomentKind::unnamed_read || kind == MomentKind::unnamed_lookup;
+  return kind == MomentKind::unnamed_read || kind == MomentKind::unnamed_lookup ||
+         kind == MomentKind::unnamed_http || kind == MomentKind::unnamed_redis_read;
 }
 
 // Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.
 inline bool is_unnamed_step(MomentKind kind) {
   return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
-         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing || is_unnamed_read(kind);
+         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing ||
+         kind == MomentKind::unnamed_publish || kind == MomentKind::unnamed_entry || is_unnamed_read(kind);
 }
 
 struct Moment {
@@ -214,7 +225,6 @@ struct FurtherFaults {
   bool batches = false;
   bool rebalances = false;  // the consumer is a member of a group, and the source implements rebalance()
   bool repeats_in_batch = false;  // a batch can have two messages for one payment
-  bool races_within = true;       // another job can reach a paused process
   bool gets_sigterm = true, has_long_outage = false;
   bool relates = false, shifts_clock = false;
   bool sends_siblings = false;                                  // the event has others of the same purchase

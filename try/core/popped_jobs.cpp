@@ -66,7 +66,12 @@ bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, 
       kind.makes(Move::cut) &&
       (point == MomentKind::called || (has_library && point == MomentKind::calling) ||
        (has_only_queue && history.stores.unread.empty() && party_at(point) == party_at(MomentKind::called)));
-  return (kills || cuts) && is_popped_at(history, fault.moment);
+  // An unknown library's requests look like the application's.
+  const bool refuses = kind.makes(Move::fail) &&
+                       (point == MomentKind::calling || point == MomentKind::unnamed_calling ||
+                        point == MomentKind::unnamed_redis_read) &&
+                       !has_library && (has_only_queue || is_stored_during_work(usual.sights));
+  return (kills || cuts || refuses) && is_popped_at(history, fault.moment);
 }
 
 void add_popped_ids(PoppedIds& ids, const std::string& key, std::string_view payload) {

@@ -10,6 +10,7 @@
 #include "try/live/transcript.hpp"
 #include "try/process/process_state.hpp"
 #include "try/process/program_parts.hpp"
+#include "try/process/worker_pool.hpp"
 
 namespace ackboard::trial {
 
@@ -29,7 +30,7 @@ bool may_relay_for_other(const History& history, const Supervisor& supervisor, c
 // The sender of webhooks and the services record their own lines, which have results.
 void transcribe_queue_event(const TrialContext& context, const StoryLine& line, MomentKind point) {
   using Kind = TranscriptLine::Kind;
-  if (point == MomentKind::published) transcribe(context, {"queue", line.crossing.what});
+  if (is_publish(point)) transcribe(context, {"queue", line.crossing.what});
   if (!source_of(context.options).has_queue) return;
   if (point == MomentKind::delivered)
     transcribe(context, {.peer = "message", .request = line.text, .kind = Kind::message});
@@ -78,12 +79,11 @@ bool Injector::is_effect_of_start(Consumer& consumer, const std::string& form, b
 // Any other step ends the start. The requests and mails that come this far belong to a payment.
 bool Injector::is_step_of_start(MomentKind point, Consumer& consumer) {
   if (point == MomentKind::delivered && !kind_.has_queue) return false;
-  if (is_unnamed_read(point)) return consumer.is_starting() && options.setting("enqueue").empty();
+  if (is_unnamed_read(point)) return consumer.is_starting() && !hides_deliveries_;
   const bool is_work = party_at(point) == Party::source ||
                        party_at(point) == party_at(MomentKind::requested) ||
                        party_at(point) == party_at(MomentKind::mailing) || point == MomentKind::published;
-  const bool may_recover =
-      !options.setting("enqueue").empty() || may_relay_for_other(history, supervisor_, consumer);
+  const bool may_recover = hides_deliveries_ || may_relay_for_other(history, supervisor_, consumer);
   if (!is_work && !may_recover && consumer.is_starting()) return true;
   if (!consumer.is_starting() || point == MomentKind::delivered || (may_recover && is_work))
     supervisor_.end_start(consumer);
@@ -94,15 +94,13 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
   const Consumer& consumer = *connection.consumer;
   // A library's poll can come long before the job, and Ackboard may see a job's end long after it.
   const bool is_step =
-      options.setting("enqueue").empty() ||
+      !hides_deliveries_ ||
       (party_at(point) != Party::source && std::ranges::any_of(job.sights, [](const Sight& each) {
          return !each.queue.is_of_library || !is_unnamed_step(each.kind);
        }));
   if (!consumer.run->is_watched && job.seen.size() > 1 && is_step)
     traits.longest_step =
         std::max(traits.longest_step, loop.since(std::max(job.last_seen_at, consumer.start.ended_at)));
-  if (point_of(point, kind_).faults == PointFaults::kill_child && source_->is_from_child(connection))
-    traits.further.works_in_child = true;
   traits.may_handle_sigterm = traits.may_handle_sigterm || !dies_at_sigterm(consumer.group);
   if (point == MomentKind::delivered && kind_.has_queue && job.number == 1 && traits.client_library.empty())
     traits.client_library = client_library_in(program_parts(connection.process()), kind_.selector.name);
@@ -112,15 +110,49 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
     traits.names_payment_first = recorder.mentions() != mentions_at_delivery_;
 }
 
+void Injector::note_sender(Job& job, const Connection& connection) {
+  Sight& sight = job.sights.back();
+  const Consumer& consumer = *connection.consumer;
+  const bool can_kill = job.run == 0 && point_of(sight.kind, kind_).faults == PointFaults::kill_child;
+  const bool has_worker = source_has(options, SourceProperty::hands_to_worker);
+  if (!can_kill && !has_worker) return;
+  const pid_t sender = sender_on(connection);
+  if (has_worker) sight.is_of_worker = sender > 0 ? is_of_worker_command(consumer, sender) : job.is_settled;
+  if (!can_kill) return;
+  sight.is_outside_pool = !is_pool_child(consumer, sender) && !source_->works_beside_reader(consumer, sender);
+  traits.further.works_in_child = traits.further.works_in_child || !sight.is_outside_pool;
+}
+
+void Injector::pass_over(const Consumer& consumer, const std::string& form, bool is_routine) {
+  constexpr std::size_t kMostForms = 2'000, kLongestForm = 200;
+  const Run& run = *consumer.run;
+  if (!run.is_baseline() || traits.unplaced_requests.size() == kMostForms) return;
+  traits.unplaced_requests[form.substr(0, kLongestForm)].insert(
+      is_routine || run.is_watched ? 0 : run.last_delivered);
+}
+
+Task<bool> Injector::at_unnamed_message(std::string destination, std::string content,
+                                        ConnectionPointer connection, MomentKind point) {
+  Sight sight = UnnamedMessages::sight_of(destination, content);
+  sight.kind = point;
+  Job* const job = connection->consumer->is_starting() ? nullptr : unnamed_messages.job_of(sight);
+  if (job == nullptr) pass_over(*connection->consumer, "a message to " + sight.operation, true);
+  co_return co_await at(point, job, connection, &sight);
+}
+
 Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection, const Sight* request,
                         std::string_view detail) {
   Consumer& consumer = *connection->consumer;
+  // A proxy has several points for one request, so it calls pass_over() itself.
+  if (job == nullptr && request != nullptr && party_at(point) == party_at(MomentKind::requested))
+    pass_over(consumer, request->operation, false);
   if (consumer.is_dead || job == nullptr || recorder.is_closed(job->id)) co_return !consumer.is_dead;
   const Skipper::Hold hold(waiter_.skipper);
   Run& run = recorder.run_of(*job);
   if (point == MomentKind::delivered) consumer.last_job = job;
   // After a fault, the steps of a start are still numbered, because the names of pairs count them.
   const bool is_of_start = is_step_of_start(point, consumer);
+  if (is_of_start && request != nullptr) pass_over(consumer, request->operation, true);
   if (is_of_start && (run.hits == 0 || !run.is_serial())) co_return true;
   if (run.pace == Pace::saturated) co_return co_await at_in_saturated_run(point, *job, connection);
   if (!run.is_serial()) co_return co_await at_in_concurrent_run(point, *job, connection);
@@ -138,7 +170,9 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   }
   const Moment moment{point, job->number, ++job->seen[point]};
   if (run.is_baseline()) learn_from_baseline(point, *job, *connection);
-  if (!is_unnamed_read(point)) {
+  // The first run cannot tell yet whether such a message is a heartbeat.
+  if (!is_unnamed_read(point) &&
+      !(run.is_baseline() && job->is_settled && point == MomentKind::unnamed_publish)) {
     job->last_seen_at = loop.now();
     job->skipped_at_step = skipped_time;
   }
@@ -148,6 +182,7 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   run.moments.push_back(moment);
   job->sights.push_back(request != nullptr ? *request : Sight{point});
   job->sights.back().is_of_start = is_of_start;
+  if (run.is_baseline() || run.starts_with(FaultAction::long_outage)) note_sender(*job, *connection);
   // Late work for an earlier run meets no fault.
   const bool hits = &run == consumer.run && run.hits_at(moment) && (!is_of_start || !options.fault.empty());
   trace(run, moment, *connection, request, detail, !hits || lets_event_arrive(run.faults[run.hits].action));

@@ -4,6 +4,7 @@
 #include "try/core/kind.hpp"
 #include "try/live/long_outage.hpp"
 #include "try/live/probe.hpp"
+#include "try/live/unnamed_messages.hpp"
 #include "try/live/waiter.hpp"
 
 namespace ackboard::trial {
@@ -26,6 +27,13 @@ class Injector : private TrialContext {
   // One event that covers several jobs, such as a cumulative acknowledgment.
   Task<bool> at_each(MomentKind point, const std::vector<Job*>& jobs, ConnectionPointer connection);
 
+  // The injection point of a published message that names no payment.
+  Task<bool> at_unnamed_message(std::string destination, std::string content, ConnectionPointer connection,
+                                MomentKind point = MomentKind::unnamed_publish);
+  // Counts a request that gets no injection point under "Not tested". `form` must hold no values. A routine
+  // request is part of a session or of a library's upkeep.
+  void pass_over(const Consumer& consumer, const std::string& form, bool is_routine);
+
   // Call this for a request or a mail that names no payment. Returns true if it is part of the process's
   // start. `is_usual` tells that payments have such an effect, so that a restart may be recovering one.
   bool is_effect_of_start(Consumer& consumer, const std::string& form, bool is_usual);
@@ -37,6 +45,7 @@ class Injector : private TrialContext {
   [[nodiscard]] Elapsed last_hit_at() const { return last_hit_at_; }
   [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
 
+  UnnamedMessages unnamed_messages{static_cast<const TrialContext&>(*this)};
   // Receives the trace's line for each event, before any fault is applied.
   std::function<void(StoryLine&, const Connection&)> on_event = [](StoryLine&, const Connection&) {};
   // If this is set, it runs next, while the event is held. The line is the last one of the run.
@@ -45,6 +54,7 @@ class Injector : private TrialContext {
  private:
   bool is_step_of_start(MomentKind point, Consumer& consumer);
   void learn_from_baseline(MomentKind point, const Job& job, const Connection& connection);
+  void note_sender(Job& job, const Connection& connection);
   void trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
              std::string_view detail, bool arrives);
   Task<bool> at_in_concurrent_run(MomentKind point, Job& job, ConnectionPointer connection);
@@ -54,6 +64,7 @@ class Injector : private TrialContext {
   // These are in moves.cpp. The first two return what at() returns.
   Task<bool> apply_next_fault(Job& job, ConnectionPointer connection);
   Task<bool> make(Move move, TrialFault fault, Job& job, ConnectionPointer connection);
+  Task<> kill_child(Run& run, ConnectionPointer connection);
   void announce(Run& run, std::string_view text);
   void fail(const TrialFault& fault, Job& job, Connection& connection);
   [[nodiscard]] const ServiceError* spread_error(const Moment& moment, const Job& job) const;
@@ -70,6 +81,7 @@ class Injector : private TrialContext {
   Task<> duplicate(TrialFault fault, Job& job, ConsumerPointer consumer);
 
   const SourceKind& kind_ = source_of(options);
+  const bool hides_deliveries_ = source_has(options, SourceProperty::hides_deliveries);
   Supervisor& supervisor_;
   Waiter& waiter_;
   EffectProbe& probe_;
@@ -85,11 +97,11 @@ class Injector : private TrialContext {
   struct LastingError {
     const ServiceError* error = nullptr;
     Spread spread{};
-    MomentKind point{};
-    std::string operation;
+    Sight request;  // the first one
     std::uint32_t delivery = 0;
     Elapsed end{0};
     std::uint32_t first_request = 0;  // its number among the events at the point
+    std::uint32_t exits = 0;
   };
   std::map<JobId, LastingError> lasting_;
 };

@@ -1,5 +1,6 @@
 #include "try/live/long_outage.hpp"
 
+#include "try/core/fault_features.hpp"
 #include "try/core/plan/points.hpp"
 #include "try/live/option_values.hpp"
 
@@ -29,7 +30,8 @@ void LongOutage::begin(Job& job) {
 // The limits of a broker, and of whatever restarts a process, are not under test.
 bool LongOutage::has_left_consumer() const {
   return history.runs[job_->run].exits != exits_ ||
-         (!source_of(options).consumer_redelivers && job_->attempts != delivery_);
+         (!source_has(options, SourceProperty::retries_in_consumer) &&
+          job_->attempts != delivery_ + history.runs[job_->run].outage.republished);
 }
 
 // Only a skip shows that this consumer allows one.
@@ -46,15 +48,14 @@ bool LongOutage::is_on_for(const Job& job) const {
 const ServiceError* LongOutage::error_for(Job& job) {
   const Sight& request = job.sights.back();
   if (&job != job_ || is_unnamed_step(request.kind) || request.queue.is_of_library ||
-      dependency_of(request) != dependency_of(request_))
+      request.is_of_worker != request_.is_of_worker || dependency_of(request) != dependency_of(request_))
     return nullptr;
   Run& run = recorder.run_of(job);
-  const ServiceError* const error =
-      point_of(request.kind, source_of(options)).error_of(ErrorKind::unavailable);
-  if (error == nullptr || !error->can_last) return nullptr;
+  const ServiceError* const error = error_at(request, kind_of(FaultAction::long_outage), source_of(options));
+  if (error == nullptr) return nullptr;
   lengthen_if_skipped();
   // A topic from which the payment has come back is for retries.
-  if (source_of(options).consumer_redelivers && request.operation == request_.operation)
+  if (source_has(options, SourceProperty::retries_in_consumer) && request.operation == request_.operation)
     job.put_aside.clear();
   if (is_on_for(job)) {
     // Any other request may be the one that records the failure.

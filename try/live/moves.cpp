@@ -1,11 +1,27 @@
 // The part of the injector that makes moves. The consumer stays paused at its point until a move returns.
 #include <csignal>
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/plan/points.hpp"
 #include "try/live/injector.hpp"
 #include "try/live/source.hpp"
+#include "try/process/processes.hpp"
+#include "try/process/worker_pool.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+// A library's bookkeeping is spared, so only the retries of a refused job get its error.
+bool meets_server_state(const ServiceError& state, Spread spread, const Sight& first, const Sight& request) {
+  if (request.service != first.service || dependency_of(request) != dependency_of(first) ||
+      !state.fits(request.operation, {}))
+    return false;
+  return spread == Spread::none || first.queue.is_of_library ? request.form == first.form
+                                                             : !request.queue.is_of_library;
+}
+
+}  // namespace
 
 bool is_copy_in_loop(const History& history, const Job& job,
                      const std::map<MomentKind, std::uint32_t>& before) {
@@ -44,10 +60,7 @@ Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPoint
       supervisor_.kill(*consumer);
       break;
     case Move::kill_child:
-      announce(run,
-               "Ackboard kills the child process that is doing this work. The other processes keep running.");
-      if (const pid_t child = connection->process(); child > 0) ::kill(child, SIGKILL);
-      connection->close();
+      co_await kill_child(run, connection);
       co_return false;
     case Move::cut:
       announce(run, "Ackboard resets this connection.");
@@ -92,17 +105,58 @@ Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPoint
   co_return !consumer->is_dead;
 }
 
+// A launcher such as a file watcher neither replaces its child nor exits. A health check would restart it.
+Task<> Injector::kill_child(Run& run, ConnectionPointer connection) {
+  Consumer& consumer = *connection->consumer;
+  const pid_t child = sender_on(*connection);
+  const bool has_reader = source_->works_beside_reader(consumer, child);
+  if (!has_reader && !is_pool_child(consumer, child)) {
+    announce(run, "No child process sent this request, so Ackboard kills your consumer and restarts it.");
+    supervisor_.kill(consumer);
+    co_return;
+  }
+  announce(run,
+           "Ackboard kills the child process that is doing this work. The other processes keep running.");
+  const bool is_supervised = has_reader || has_working_ancestor(consumer, child);
+  const std::vector<pid_t> before = processes_of(consumer.group);
+  ::kill(child, SIGKILL);
+  connection->close();
+  const auto can_go_on = [&] {
+    return is_supervised || consumer.is_dead ||
+           std::ranges::any_of(processes_of(consumer.group), [&](pid_t each) {
+             return std::ranges::count(before, each) == 0 && is_pool_child(consumer, each);
+           });
+  };
+  for (const Elapsed end = loop.now() + Timeouts::kGrace; loop.now() < end;) {
+    if (can_go_on()) co_return;
+    co_await loop.sleep(Timeouts::kFastPoll);
+  }
+  recorder.trace(run, "No process takes the child's place, so Ackboard restarts your consumer.");
+  supervisor_.kill(consumer);
+}
+
 void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
+  constexpr Millis kServerState{2'000};  // Celery sends a refused command three more times within 1 s
   const FaultKind& kind = kind_of(fault.action);
-  connection.error = point_of(fault.moment.kind, kind_).error_of(kind.error);
-  if (connection.error == nullptr) throw std::logic_error("the injection point does not have this error");
-  announce(recorder.run_of(job), connection.error->trace);
+  Run& run = recorder.run_of(job);
+  const Sight& request = sight_at(run, fault.moment);
+  connection.error = error_at(request, kind, kind_);
+  if (connection.error == nullptr) {
+    if (!request.service) throw std::logic_error("the injection point does not have this error");
+    run.gap = "some errors of Redis (your consumer sent its requests in another order)";
+    return;
+  }
+  announce(run, connection.error->trace);
   if (kind.spread == Spread::dependency) outage_.begin(job);
-  if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts)
-    lasting_[job.id] = {connection.error,         kind.spread,
-                        fault.moment.kind,        job.sights.back().operation,
-                        job.attempts - job.seeks, loop.now_with_skips() + Timeouts::kOutage,
-                        fault.moment.count};
+  const bool is_state = kind.spread == Spread::none && connection.error->state_of;
+  if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts || is_state)
+    lasting_[job.id] = {connection.error,
+                        kind.spread,
+                        request,
+                        job.attempts - job.seeks,
+                        loop.now_with_skips() + (is_state ? kServerState : Timeouts::kOutage),
+                        fault.moment.count,
+                        run.exits};
 }
 
 bool Injector::has_lasting_error(const Job& job) const {
@@ -111,8 +165,9 @@ bool Injector::has_lasting_error(const Job& job) const {
   const auto found = lasting_.find(job.id);
   if (found == lasting_.end()) return outage_.is_on_for(job);
   const LastingError& error = found->second;
+  if (error.error->state_of && error.exits != history.runs[job.run].exits) return false;
   const bool is_in_sdk = error.error->kind == ErrorKind::rate_limited &&
-                         count_of(job.seen, error.point) < error.first_request + kMostSdkAttempts;
+                         count_of(job.seen, error.request.kind) < error.first_request + kMostSdkAttempts;
   return error.spread == Spread::all_attempts ||
          (error.delivery == job.attempts - job.seeks && job.seeks <= kMostSeeks &&
           loop.now_with_skips() < error.end + (is_in_sdk ? Timeouts::kLease : Millis(0)));
@@ -121,15 +176,19 @@ bool Injector::has_lasting_error(const Job& job) const {
 const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) const {
   if (lasting_.contains(job.id) && has_lasting_error(job)) {
     const LastingError& lasting = lasting_.at(job.id);
-    const bool fits =
-        lasting.error->kind == ErrorKind::unavailable || lasting.operation == job.sights.back().operation;
-    return fits && lasting.point == moment.kind ? lasting.error : nullptr;
+    const Sight &first = lasting.request, &request = job.sights.back();
+    const bool fits = lasting.error->state_of
+                          ? meets_server_state(*lasting.error, lasting.spread, first, request) &&
+                                !point_of(moment.kind, kind_).errors.empty()
+                          : first.kind == moment.kind && (lasting.error->kind == ErrorKind::unavailable ||
+                                                          first.operation == request.operation);
+    return fits ? lasting.error : nullptr;
   }
   // The payments of a batch can reach the point in any order.
   for (const auto& [action, at, order] : history.runs[job.run].faults) {
     if (kind_of(action).spread == Spread::next_payment && job.attempts == 1 &&
         moment == Moment{at.kind, at.job + 1})
-      return point_of(at.kind, kind_).error_of(kind_of(action).error);
+      return error_at(job.sights.back(), kind_of(action), kind_);
   }
   return nullptr;
 }
@@ -186,7 +245,7 @@ Task<> Injector::race(Job& job, ConsumerPointer paused) {
 bool Injector::takes_over_in_race(const Job& job, const Consumer& consumer) const {
   const Run& run = history.runs[job.run];
   return run.account && run.has_race() && run.is_stalled && run.has_two_processes && !consumer.is_paused &&
-         job.number == 1 && !run.jobs.at(1).seen.empty() && !options.setting("enqueue").empty();
+         job.number == 1 && !run.jobs.at(1).seen.empty() && hides_deliveries_;
 }
 
 // The paused worker finishes first. Otherwise its stale write would be dropped as a duplicate.
@@ -247,7 +306,7 @@ Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer)
   }
   run.is_duplicating = false;
   if (run.hits_at(fault.moment)) co_return;
-  recorder.trace(run, fault.moment.kind == MomentKind::published
+  recorder.trace(run, is_publish(fault.moment.kind)
                           ? "The message that the first copy published is lost with its connection."
                       : consumer->is_dead ? "The first process has exited, but its request still arrives."
                                           : "The first copy continues.");

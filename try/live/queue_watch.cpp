@@ -28,6 +28,15 @@ void mark_move(std::vector<Sight>& sights, std::size_t response) {
   }
 }
 
+// A script may also name the payment when it finishes a job.
+void unmark_addition(std::vector<Sight>& sights, std::size_t response) {
+  for (std::size_t index = response; index-- > 0;) {
+    if (is_response(sights[index].kind) || sights[index].form != sights[response].form) continue;
+    sights[index].queue.adds_job = false;
+    return;
+  }
+}
+
 }  // namespace
 
 QueueWatch::QueueWatch(const TrialContext& context, StoreWatch& stores)
@@ -109,7 +118,9 @@ Task<> QueueWatch::at_step(Job& job) {
   const Sight sight = job.sights[index];
   const bool may_have_changed = is_response(sight.kind) && !sight.queue.is_deferred;
   if (index > 0) job.sights[index].queue.holds_job = job.sights[index - 1].queue.holds_job;
-  if (index > 0 && !may_have_changed && sight.queue.is_of_library) co_return;
+  const bool may_add =
+      sight.queue.adds_job && (sight.operation.starts_with("EVAL") || sight.operation.starts_with("FCALL"));
+  if (index > 0 && !may_have_changed && sight.queue.is_of_library && !may_add) co_return;
   const Elapsed start = loop.now();
   bool is_read = false;
   if (spent_ < Timeouts::kProbes) is_read = co_await read();
@@ -120,6 +131,10 @@ Task<> QueueWatch::at_step(Job& job) {
   if (is_read) {
     state_.learn_step(job.id, rows_);
     job.sights[index].queue.holds_job = std::ranges::any_of(entries_of(job), &QueueEntry::is_open);
+    if (may_add && !is_response(sight.kind)) entries_before_script_[job.id] = entries_of(job).size();
+    if (may_add && is_response(sight.kind) && entries_of(job).size() <= entries_before_script_[job.id])
+      unmark_addition(job.sights, index);
+    if (index > 0 && !may_have_changed && may_add) co_return;
     has_moved = std::exchange(summaries_[job.id], summary_of(job)) != summary_of(job);
   }
   if (may_have_changed && (has_moved || index == 0)) mark_move(job.sights, index);

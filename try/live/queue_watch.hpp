@@ -54,6 +54,7 @@ class QueueWatch : private TrialContext {
   RowChanges rows_;
   std::map<JobId, std::size_t> enqueues_;
   std::map<JobId, std::multiset<std::string>> summaries_;  // at the job's last step
+  std::map<JobId, std::size_t> entries_before_script_;
   std::set<std::string> guessed_places_;
   std::string guess_;  // their entry in Traits::assumptions
   Elapsed spent_{0};

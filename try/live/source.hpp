@@ -2,6 +2,7 @@
 // fails the trial on a bad option.
 #pragma once
 
+#include "try/core/fault_features.hpp"
 #include "try/live/service.hpp"
 
 namespace ackboard::trial {
@@ -32,7 +33,7 @@ class Source {
     co_await waiter.until_ready(consumer, is_subscribed);
   }
   // Returns when the wave's messages are settled, or a Referee has stopped the run.
-  // The constructor declares in Traits::further which messages the source can send.
+  // The table of faults says which messages a source can send. Its constructor may narrow Traits::further.
   virtual Task<> send(Run& run, const Wave& wave) = 0;
   // Delivers the job again while `paused` holds its first copy. Returns when that is done or blocked.
   virtual Task<> redeliver(Job& job, ConsumerPointer paused) = 0;
@@ -71,8 +72,10 @@ class Source {
   [[nodiscard]] virtual bool invokes_processes() const { return false; }
   // Removes what a run has left behind.
   virtual void reset() {}
-  // Whether the connection belongs to a child process whose death the source would not notice.
-  [[nodiscard]] virtual bool is_from_child(const Connection& /*connection*/) const { return false; }
+  // Whether another process than this one reads the queue. Any pool's child counts without this.
+  [[nodiscard]] virtual bool works_beside_reader(const Consumer& /*consumer*/, pid_t /*process*/) const {
+    return false;
+  }
 };
 
 // The messages that a queue receives together. Each group follows when the one before is done.
@@ -94,6 +97,7 @@ inline std::vector<Job*> jobs_of(Run& run, const std::vector<Message>& messages)
 
 template <class Implementation>
 std::unique_ptr<Source> make_source(const SourceContext& context) {
+  context.traits.further = faults_supported_by(source_id(context.options));
   return std::make_unique<Implementation>(context);
 }
 

@@ -172,7 +172,7 @@ class PlaceFinder {
                  [](const StoryLine& line) { return is_of_kind(line, MomentKind::mailing); });
     if (has_any({Harm::missing_message}))
       add_effect(row, Role::missing, [](const StoryLine& line) {
-        return is_of_kind(line, MomentKind::published) ||
+        return is_of_kind(line, MomentKind::published) || is_of_kind(line, MomentKind::unnamed_publish) ||
                (is_of_kind(line, MomentKind::calling) &&
                 is_among(line.request.substr(0, line.request.find(' ')),
                          " Publish PublishBatch PutEvents SendMessage SendMessageBatch "));
@@ -226,7 +226,7 @@ class PlaceFinder {
 bool is_own_request(const StoryLine& line, const SourceKind& source) {
   const MomentKind point = step_key(line).first;
   return line.moment && !point_of(point, source).is_inbound && point != MomentKind::connecting &&
-         (party_at(point) != Party::source || point == MomentKind::published);
+         (party_at(point) != Party::source || is_publish(point));
 }
 
 // Each step gets its index as its line, and add_places() chooses among them. A request that a payment sends

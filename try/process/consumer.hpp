@@ -72,6 +72,7 @@ struct Connection {
   bool is_logging_in = false;
   bool has_tls = false;                 // to a mocked host
   pid_t server_process = 0;             // if it is on this machine, and serves only this connection
+  pid_t file_writer = -1;               // the process of a step at SQLite, which has no socket
   const ServiceError* error = nullptr;  // set by the injector: the service must fail the current request
 };
 

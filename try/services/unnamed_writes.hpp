@@ -39,8 +39,8 @@ class UnnamedWrites {
 
   UnnamedWrites(const TrialOptions& options, Traits& traits)
       : traits_(traits),
-        has_stored_queue_(!options.setting("enqueue").empty()),
-        has_worker_(!options.setting("worker").empty()) {}
+        has_stored_queue_(source_has(options, SourceProperty::hides_deliveries)),
+        has_worker_(source_has(options, SourceProperty::hands_to_worker)) {}
 
   [[nodiscard]] bool has_stored_queue() const { return has_stored_queue_; }
   [[nodiscard]] bool has_worker() const { return has_worker_; }

@@ -86,6 +86,27 @@ def retries(attempts, pause):
                      "--", "python3", "guests/outages/consumer.py", "kafka", attempts, pause, "drop")
 
 
+def member(handler, *options):
+    return temporary("members.sql", *options, "--webhook", "/hook", "--", "python3", "members.py", handler)
+
+
+def announcer(broker, option):
+    return temporary("members.sql", "--horizon", "1min", option, "payments", "--", "python3", "announcer.py", broker)
+
+
+def celery_task(arguments, *options):
+    return temporary("members.sql", *options, *CELERY_REDIS, "--skip", "pop",
+                     "--enqueue", "python3 tasks.py " + arguments, "--", *POOL)
+
+
+def celery_worker(*options):
+    return member("defer", *options, *CELERY_REDIS, "--worker", " ".join(POOL))
+
+
+def variants(name, words, bugs, **output):
+    return {name: Case(words, PASS), **{f"{name}:{bug}": Case(words, FAIL, **output) for bug in bugs}}
+
+
 def pair(name, words, is_quick=True, **output):
     return {name: Case(words, PASS, is_quick=is_quick), name + ":bug": Case(words, FAIL, is_quick=is_quick, **output)}
 
@@ -113,6 +134,9 @@ OUTAGE, STRICT = ("--fault", "long outage at the query of job 1"), ("--contract"
 LOCAL_TIMES = temporary("local_times.sql", "--env", "TZ=JST-9", "--fault", "kill before the commit of job 1",
                         "--enqueue", """psql -qc "insert into jobs (payment) values ('{id}')" """,
                         "--horizon", "15min", "--", "python3", "local_times.py")
+POOL = tuple("python3 -m celery -A tasks worker -c 1 --without-mingle --without-gossip".split())
+CELERY_REDIS = ("--proxy", "redis=temporary", "--horizon", "10min")
+REFUSED_JOB = ("--fault", "fail before the 3rd request of job 1")
 
 CASES = {
     "counted": Case(("--webhook", "/w", "--jobs", "1", "--", "python3", "counted.py"), PASS,
@@ -185,6 +209,24 @@ CASES = {
                                             "--proxy", REDIS)),
     **pair("worker_claim", beside_endpoint("lasting_claim", "replica before the unnamed write of job 1",
                                            "--database", "jobs.sql"), says=("written to ledger twice",)),
+    # Faults that each source and service must have.
+    **pair("unnamed_record", announcer("kafka", "--kafka"), says=("a lost message",)),
+    **pair("unnamed_publish", announcer("rabbitmq", "--queue"), says=("a lost message",)),
+    **pair("unnamed_mail", member("extend", "--smtp", "--setup", "insert into purchases values ('{id}', 'one')"),
+           says=("accounts.days changed too little",)),
+    **pair("swallowed_setting", member("price"), says=("fail at the 4th unnamed query",)),
+    **variants("redis_error", ("--jobs", "1", "--proxy", REDIS, "--webhook", "/hook", "--", "python3", "members.py",
+                               "store"), ("maxmemory", "ReadOnly", "Loading", "ExecAbort")),
+    **variants("redis_read", celery_task("reward {id}", "--fault", "fail at the unnamed read of job 1"), ["bonus"]),
+    **variants("pool", celery_task("pay {id}"), ["child"], says=("task_reject_on_worker_lost",)),
+    "refused_job": Case(celery_task("ship {id}", *REFUSED_JOB), PASS, says=("OOM",)),
+    "refused_job:link": Case(celery_task("ship {id} shipments"), FAIL, says=("LPUSH", "shipments")),
+    **variants("endpoint_job", celery_worker("--fault", "fail before the request of job 1"), ["unqueued"]),
+    "worker_outage": Case(celery_worker(*OUTAGE), PASS, says=("outlasted",)),
+    "worker_outage:limit": Case(celery_worker("--skip", "pop,kill,cut,twin,replica,race,cross,rel,second,late,early"),
+                                FAIL, says=("retries run out",)),
+    **variants("max_retries", temporary("members.sql", *OUTAGE, "--horizon", "3min", "--queue", "celery",
+                                        "--task", "pay", "--", *POOL), ["limit"], says=("max_retries",)),
     # Mail that is repeated avoidably.
     **pair("mail_then_call", mailer("then_call", "--mock", "analytics.test"), says=("mailed",)),
     **pair("mail_then_error",

@@ -191,7 +191,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   limit(true,
         std::string("records that expire after more than a day or by a server's own timer, ") +
             (traits.further.has_long_outage ? "a broker's delivery limit and longer outages (raise --outage)"
-                                            : "retry limits and long outages"));
+                                            : "and retry limits"));
   limit(!answer.source->not_tested.empty(), answer.source->not_tested);
   std::set<std::string> gaps = traits.gaps;
   for (const Run& run : finished_runs(history)) gaps.insert(gap_of(options, history, run));
@@ -200,7 +200,8 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   limit(commits, "refused database connections of a background task or a prefilled pool");
   gap(options.jobs == 1 && passes && !answer.is_one_fault, "faults on later payments (use --jobs 2 or more)");
   gap(!traits.charges_name_jobs && passes,
-      "different payments at once (include the payment ID in each provider request and mail)");
+      "different payments at once, except in races (include the payment ID in each provider request and "
+      "mail)");
 }
 
 }  // namespace ackboard::trial

@@ -15,8 +15,8 @@ constexpr int kRoundsOfSelectedBurst = 5;
 std::uint32_t burst_size(Pace pace, const Choices& choices) {
   constexpr std::uint32_t kFewestJobs = kEventsBeforeFault + 2;
   if (pace != Pace::concurrent) return pace == Pace::overtaken ? kOvertakenJobs : kSaturatingJobs;
-  // --enqueue starts a program for each job.
-  if (choices.options.is_quick && !choices.options.setting("enqueue").empty()) return kFewestJobs;
+  if (choices.options.is_quick && source_has(choices.options, SourceProperty::adds_by_command))
+    return kFewestJobs;
   const auto jobs = Timeouts::kConcurrentRun / std::max(choices.history.traits.longest_step, Millis(1));
   return std::clamp(static_cast<std::uint32_t>(jobs), kFewestJobs, kMostConcurrentJobs);
 }
@@ -26,7 +26,7 @@ std::uint32_t burst_size(Pace pace, const Choices& choices) {
 std::vector<Candidate> bursts(const Choices& choices, Stage stage) {
   const History& history = choices.history;
   std::vector<Candidate> found;
-  if (choices.source.is_scheduled) return found;
+  if (!supports(choices.column, Feature::burst)) return found;
   const auto add = [&](Pace pace, std::vector<TrialFault> faults) {
     found.push_back(
         {{burst_of(pace, burst_size(pace, choices)), std::move(faults)}, choices.options.tries_many_at_once});

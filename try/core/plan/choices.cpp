@@ -15,11 +15,18 @@ bool can_pause_at(const InjectionPoint& point) {
          point.kind == MomentKind::looked_up;
 }
 
-// A scheduled job gets no messages, and may rightly repeat its work on the next day.
-bool fits_scheduled_job(const FaultKind& kind) {
-  return kind.workload == WorkloadKind::plain || kind.workload == WorkloadKind::second_run ||
-         kind.workload == WorkloadKind::backlog || kind.workload == WorkloadKind::missed_run ||
-         kind.workload == WorkloadKind::new_work;
+// The point whose --skip also covers this one.
+std::optional<MomentKind> named_form_of(MomentKind point) {
+  constexpr std::array kForms{std::pair(MomentKind::unnamed_read, MomentKind::queried),
+                              std::pair(MomentKind::unnamed_lookup, MomentKind::looked_up),
+                              std::pair(MomentKind::unnamed_publish, MomentKind::published),
+                              std::pair(MomentKind::unnamed_entry, MomentKind::batch_entry),
+                              std::pair(MomentKind::unnamed_http, MomentKind::http_requested),
+                              std::pair(MomentKind::unnamed_redis_read, MomentKind::calling)};
+  for (const auto& [unnamed, named] : kForms) {
+    if (unnamed == point) return named;
+  }
+  return std::nullopt;
 }
 
 bool is_in_skip_list(const TrialOptions& options, const std::string& fault) {
@@ -43,16 +50,14 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
           options, source,
           {*kind.form_of, is_extra(*kind.form_of) ? Moment{kind_of(*kind.form_of).named_at} : fault.moment}))
     return true;
-  if (const auto [point, job, count] = fault.moment; is_unnamed_read(point)) {
-    const MomentKind named = point == MomentKind::unnamed_read ? MomentKind::queried : MomentKind::looked_up;
-    return skips_fault(options, source, {fault.action, {named, job}});
-  }
+  if (const std::optional<MomentKind> named = named_form_of(fault.moment.kind))
+    return skips_fault(options, source, {fault.action, {*named, fault.moment.job}});
   // A rival is both a duplicate and a race.
   if (kind.makes(Move::send_rival))
     return skips(FaultAction::twin) || skips(source.has_queue ? FaultAction::cross_race : FaultAction::race);
   // The natural order is needed for as long as another order is compared with it.
   return fault.action == FaultAction::early_event && skips(FaultAction::late_event) &&
-         (source.has_queue || skips(FaultAction::replay));
+         (!supports(source_id(options), Feature::replay) || skips(FaultAction::replay));
 }
 
 }  // namespace
@@ -118,8 +123,9 @@ bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
     return false;
   if (kind.error == ErrorKind::deadlock && (!can_.deadlocks || point.durability == Durability::read))
     return false;
-  const ServiceError* const error = point_of(point.moment.kind, source).error_of(kind.error);
-  return error != nullptr && (kind.spread == Spread::none || error->can_last) &&
+  const ServiceError* const error = error_at(
+      {.kind = point.moment.kind, .operation = point.operation, .service = point.service}, kind, source);
+  return error != nullptr &&
          (error->fits == nullptr || error->fits(point.operation, history.baseline.operations) ||
           (kind.error == ErrorKind::declined &&
            history.traits.declinable_operations.contains(point.operation))) &&
@@ -135,12 +141,11 @@ bool Choices::can_send_rival(const FaultKind& kind) const {
 
 // A worker that has selected a job takes it with its first write. A library's claim is atomic.
 bool Choices::is_claim(const Point& point) const {
-  // Any write of a scheduled job may take its lock.
-  if (source.is_scheduled)
+  if (source_has(options, SourceProperty::claims_with_any_write))
     return point.moment.job == 1 && point.durability != Durability::read &&
            (point.moment.kind == MomentKind::queried || point.moment.kind == MomentKind::writing ||
             point.moment.kind == MomentKind::calling);
-  if (!is_enqueued_ || !runs_twice_ || point.moment.job != 1 || !history.stores.queue_libraries.empty())
+  if (!hides_deliveries_ || !runs_twice_ || point.moment.job != 1 || !history.stores.queue_libraries.empty())
     return false;
   for (const Point& each : points_of(history.fault_free())) {
     if (each.moment.kind == MomentKind::connecting || each.durability == Durability::read) continue;
@@ -166,19 +171,20 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
       return at.kind == MomentKind::charged && options.wait > Millis(0);
     case Move::redeliver:  // a queue always redelivers to a second process
       if (kind.interleaves && !is_claim(point)) return false;
-      if (is_enqueued_ && is_popped_at(history, point.moment)) return false;  // no second worker can get it
+      if (hides_deliveries_ && is_popped_at(history, point.moment))
+        return false;  // no second worker can get it
       return can_pause_at(at) && can_.redelivers && (kind.processes == Processes::one || can_.has_replica);
     case Move::send_rival:
       return can_pause_at(at) && can_send_rival(kind);
     case Move::overtake:
       return (can_pause_at(at) || (is_unnamed_read(at.kind) && kind.processes == Processes::one)) &&
-             can_.overtakes && history.traits.charges_name_jobs &&
-             (kind.processes != Processes::one || can_.races_within) &&
-             (kind.processes != Processes::two || runs_twice_);
+             can_.overtakes && (kind.processes != Processes::two || runs_twice_);
     case Move::terminate:
       // Only a request shows that the work on one message of a batch has begun.
       if (kind.workload == WorkloadKind::batch)
-        return can_.gets_sigterm && std::ranges::any_of(at.errors, &ServiceError::can_last);
+        return can_.gets_sigterm && std::ranges::any_of(at.errors, [](const ServiceError& each) {
+                 return each.can_last && !each.state_of;
+               });
       // After a SQLite commit, the signal would make the paused system call fail.
       return can_.gets_sigterm &&
              (can_pause_at(at) || (at.faults >= PointFaults::kill && at.kind != MomentKind::written));
@@ -190,23 +196,27 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
       return at.faults >= PointFaults::duplicate && can_.commits_on_timer;
     case Move::shift_clock:
       return (at.kind == MomentKind::charged || at.kind == MomentKind::acknowledged) && can_.shifts_clock &&
-             can_.redelivers && !(is_enqueued_ && is_popped_at(history, point.moment));
+             can_.redelivers && !(hides_deliveries_ && is_popped_at(history, point.moment));
   }
   return false;
 }
 
 bool Choices::allows(const FaultKind& kind) const {
-  if (source.is_scheduled && (!fits_scheduled_job(kind) || (kind.makes(Move::redeliver) && !runs_twice_)))
-    return false;
+  if (source.is_scheduled && kind.makes(Move::redeliver) && !runs_twice_) return false;
   if (kind.is_in_same_second &&
       !(kind.workload == WorkloadKind::listed ? can_.dates_sequence : can_.dates_older_event))
     return false;
-  return can_send(kind.workload) && !(kind.action == FaultAction::replay && source.has_queue);
+  return can_send(kind.workload) &&
+         std::ranges::all_of(features_of(kind), [this](Feature each) { return supports(column, each); });
 }
 
 bool Choices::allows(const FaultKind& kind, const Point& point) const {
-  return allows(kind) &&
-         std::ranges::all_of(kind.moves, [&](Move move) { return can_make(move, kind, point); });
+  if (!allows(kind) ||
+      !std::ranges::all_of(kind.moves, [&](Move move) { return can_make(move, kind, point); }))
+    return false;
+  const std::optional<ServiceId> service = service_of(options, point.moment.kind, point.service);
+  return std::ranges::all_of(features_of(kind),
+                             [&](Feature each) { return !service || supports(*service, each); });
 }
 
 FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
@@ -239,9 +249,9 @@ bool Choices::is_skipped(const FaultSchedule& schedule) const {
 }
 
 bool Choices::merges_faults() const {
-  return options.setting("exhaustive").empty() && options.setting("enqueue").empty() &&
-         !may_miss_writes(history) && !may_have_relay(history) && !can_.commits_on_timer &&
-         !history.traits.auto_ack && history.traits.doubts.empty();
+  return options.setting("exhaustive").empty() && !hides_deliveries_ && !may_miss_writes(history) &&
+         !may_have_relay(history) && !can_.commits_on_timer && !history.traits.auto_ack &&
+         history.traits.doubts.empty();
 }
 
 const Run* Choices::run_of(const TrialFault& fault) const {

@@ -2,9 +2,28 @@
 // workload and all its moves are.
 #pragma once
 
+#include "try/core/fault_features.hpp"
 #include "try/core/plan/points.hpp"
 
 namespace ackboard::trial {
+
+// A statement that one delivery repeats more often gets errors only at some of its rounds.
+inline constexpr std::size_t kMostUnsampledRepeats = 20;
+
+// Why a fault did not run. Of several reasons at one step, the first in this list is reported.
+enum class Omission : std::uint8_t {
+  none,
+  equivalent,
+  unreached,
+  quick,
+  sampled,
+  library,
+  later_payment,
+  skipped,
+  no_new_case,
+  one_time,
+  unsupported
+};
 
 // A schedule that --fault can select. A trial without that option runs it only if it is a default.
 struct Candidate {
@@ -12,6 +31,7 @@ struct Candidate {
   bool is_default = true;
   bool is_quick = !schedule.needs_restart();  // --quick runs it too, if it is a default
   std::optional<TrialFault> substitute{};     // the equivalent fault that runs in its place
+  Omission omission = Omission::none;         // why any other single fault is no default
 };
 
 class Choices {
@@ -34,6 +54,7 @@ class Choices {
   const TrialOptions& options;
   const History& history;
   const SourceKind& source;
+  const SourceId column = source_id(options);
 
  private:
   // Whether the source can send a message again that the consumer has acknowledged.
@@ -44,7 +65,7 @@ class Choices {
   [[nodiscard]] bool can_send_rival(const FaultKind& kind) const;
 
   const FurtherFaults& can_;
-  bool runs_twice_, is_enqueued_ = !options.setting("enqueue").empty();
+  bool runs_twice_, hides_deliveries_ = source_has(options, SourceProperty::hides_deliveries);
 };
 
 // The sources of candidates.

@@ -20,7 +20,7 @@ TableNames tables_in(const std::string& statement, const TableNames& tables) {
 
 // A kill before the next event cannot stop these requests, and no later event confirms them.
 bool is_unconfirmed_write(MomentKind kind) {
-  return kind == MomentKind::published || kind == MomentKind::batch_entry ||
+  return is_publish(kind) || kind == MomentKind::unnamed_entry || kind == MomentKind::batch_entry ||
          kind == MomentKind::broker_commit;
 }
 

@@ -33,7 +33,7 @@ bool relies_on_first_copy(const Run& run) {
   const auto& copy = run.jobs[paused.job - 1].seen_of_copy;
   const MomentKind work = paused.kind == MomentKind::committing ? MomentKind::committed : paused.kind;
   const bool is_before_work = paused.kind == MomentKind::requested || paused.kind == MomentKind::committing ||
-                              paused.kind == MomentKind::published;
+                              is_publish(paused.kind);
   return is_before_work && copy.contains(MomentKind::acknowledged) && !copy.contains(work);
 }
 
@@ -142,6 +142,10 @@ class Pairs {
     FaultSchedule schedule = choices_.schedule_of({first, second});
     if (choices_.is_skipped(schedule)) return;
     const std::size_t index = found_.size();
+    const bool fails_bookkeeping = kind.makes(Move::fail) && point.service == ServiceId::redis &&
+                                   sight_at(run, point.moment).queue.is_of_library &&
+                                   choices_.options.setting("exhaustive").empty();
+    if (fails_bookkeeping) return found_.push_back({std::move(schedule), false});
     const bool is_slow = kind.makes(Move::outlast_commit_timer) && !slowed_.insert(run.index).second;
     found_.push_back(
         {std::move(schedule), (choices_.options.most_faults > 1 && !is_slow && !point.is_of_start) ||
@@ -193,7 +197,8 @@ class Pairs {
     const InjectionPoint& at = point_of(fault.moment.kind, choices_.source);
     const bool is_request = !at.is_inbound && at.faults >= PointFaults::duplicate;
     if (fault.action == FaultAction::kill) return follows_write(at) || (is_new_point && is_request);
-    if (fault.action == FaultAction::cut) return is_request && at.errors.empty();
+    if (fault.action == FaultAction::cut)
+      return is_request && (at.errors.empty() || at.errors.front().state_of);
     return fault.action == FaultAction::fail && !at.is_inbound && at.kind != MomentKind::connecting;
   }
 

@@ -32,7 +32,8 @@ std::vector<Point> points_of(const Run& run) {
     const bool is_optional = moment.kind == MomentKind::connecting || is_unnamed_read(moment.kind);
     if (!is_optional && (!operation.empty() || moment.kind == MomentKind::delivered)) path.clear();
     if (!is_optional && path != step && !path.ends_with("\n" + step)) path += step;
-    points.push_back({moment, operation, is_optional ? step : path, sight.durability, sight.is_of_start});
+    points.push_back(
+        {moment, operation, is_optional ? step : path, sight.durability, sight.is_of_start, sight.service});
   }
   return points;
 }
@@ -72,6 +73,7 @@ bool is_left_to_library(const History& history, const TrialFault& fault) {
   // A delayed pop can only time out in the client. The race at the next step pauses the same work.
   if (kind.makes(Move::overtake) && at == sights.begin() && is_destructive_pop(at->operation)) return true;
   if (!at->queue.is_of_library) return at->queue.is_deferred;  // the faults at its EXEC stand for it
+  if (kind.makes(Move::fail) && at->service == ServiceId::redis) return !at->queue.adds_job;
   // The application may be the one that adds a job, between two of its own steps.
   const auto is_own = [](const Sight& each) {
     return !each.queue.is_of_library && party_at(each.kind) != Party::source;

@@ -13,6 +13,7 @@ struct Point {
   std::string identity{};
   Durability durability = Durability::lasting;
   bool is_of_start = false;
+  std::optional<ServiceId> service{};  // see Sight
 };
 
 // One point for each of the run's moments.

@@ -73,30 +73,52 @@ class Singles {
         continue;
       // In a batch, a write that names no payment could belong to any message.
       if (kind.hits_first_point_only && is_unnamed_step(point.moment.kind)) continue;
+      // An error of Redis comes besides that of another service. The next payment gets it at its first
+      // request.
+      const bool fails_redis = kind.makes(Move::fail) && point.service == ServiceId::redis;
+      if (kind.hits_first_point_only && fails_redis &&
+          (point.moment.count > 1 || source_has(choices_.options, SourceProperty::hides_deliveries)))
+        continue;
       if (kind.spread == Spread::next_payment) ++fault.moment.job;  // good messages surround the failed ones
-      if (placed_.insert(kind.action).second || !kind.hits_first_point_only) add(fault);
+      if (fails_redis || placed_.insert(kind.action).second || !kind.hits_first_point_only) add(fault);
     }
   }
 
   void add(const TrialFault& fault) {
-    Candidate candidate{choices_.schedule_of({fault}), is_wanted(fault)};
+    const Omission omission = omission_of(fault);
+    Candidate candidate{.schedule = choices_.schedule_of({fault}),
+                        .is_default = omission == Omission::none,
+                        .omission = omission};
+    // One death shows what the pool does with the job. The kills cover the other points.
+    if (fault.action == FaultAction::kill_child && candidate.is_default &&
+        !choices_.is_skipped(candidate.schedule))
+      candidate.is_quick = !std::exchange(has_quick_child_, true);
     if (fault.action == FaultAction::kill)
       candidate.is_quick = !repeats_earlier_payment(choices_.history.fault_free(), fault.moment.job) &&
                            equivalents_.follows_durable_step(fault.moment);
     // A cooperative member, as with group.protocol=consumer, sees a revocation only if its partition leaves.
     if (kind_of(fault.action).ownership == Ownership::lost) candidate.is_quick = false;
     const std::optional<TrialFault> other = equivalents_.substitute_for(fault);
-    if (candidate.is_default && other && is_wanted(*other)) {
+    if (candidate.is_default && other && omission_of(*other) == Omission::none) {
       candidate.is_default = false;
       candidate.substitute = other;
     }
     found_.push_back(std::move(candidate));
   }
 
-  [[nodiscard]] bool is_wanted(const TrialFault& fault) const {
-    if (choices_.options.setting("exhaustive").empty() && is_left_to_library(choices_.history, fault))
-      return false;
-    return has_reference(kind_of(fault.action)) && is_new_case(fault) && !is_thinned(fault);
+  [[nodiscard]] Omission omission_of(const TrialFault& fault) const {
+    const bool selects = choices_.options.setting("exhaustive").empty();
+    if (fault.action == FaultAction::kill_child && usual_sight(fault.moment).is_outside_pool)
+      return Omission::no_new_case;
+    if (selects && is_left_to_library(choices_.history, fault)) return Omission::library;
+    if (is_thinned(fault)) return Omission::later_payment;
+    if (selects && is_sampled_out(fault)) return Omission::sampled;
+    return has_reference(kind_of(fault.action)) && is_new_case(fault) ? Omission::none
+                                                                      : Omission::no_new_case;
+  }
+
+  [[nodiscard]] const Sight& usual_sight(const Moment& moment) const {
+    return sight_at(choices_.history.fault_free(), moment);
   }
 
   [[nodiscard]] bool is_error_after_write(const TrialFault& fault) const {
@@ -124,12 +146,12 @@ class Singles {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.interleaves || kind.workload == WorkloadKind::backlog) return true;
     if (kind.spread == Spread::dependency) return is_first_request_to_dependency(kind, fault.moment);
-    if (is_unnamed_read(fault.moment.kind) && is_read_in_loop(fault.moment)) return false;
     if (rival_of(fault) == Form::older) return !older_points_.empty();
     if (rival_of(fault) == Form::siblings) return !sibling_steps_.empty();
     if (kind.points_from == FaultAction::siblings_first) return sibling_steps_.contains(fault.moment);
     if (kind.spread == Spread::retries)
-      return retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
+      return has_other_error_in_outage(fault) ||
+             retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
     // At its commit, the first copy has the row locks that it lacks between a read and the next query.
     if (is_duplicate_at_query(fault))
       return choices_.options.adds_second_job && follows_read(choices_.history.fault_free(), fault.moment) &&
@@ -143,8 +165,11 @@ class Singles {
 
   [[nodiscard]] bool is_first_request_to_dependency(const FaultKind& kind, const Moment& moment) const {
     const Run& run = choices_.history.fault_free();
+    // The sender retries for an endpoint, so only its worker can run out of retries.
+    const bool needs_worker = source_has(choices_.options, SourceProperty::hands_to_worker);
     for (const Point& point : points_of(run)) {
       const Sight& sight = sight_at(run, point.moment);
+      if (needs_worker && !sight.is_of_worker) continue;
       if (dependency_of(sight) == dependency_of(sight_at(run, moment)) && !sight.queue.is_of_library &&
           choices_.allows(kind, point) && !is_one_time_point(choices_.history, point.moment))
         return point.moment == moment;
@@ -152,15 +177,29 @@ class Singles {
     return false;
   }
 
-  [[nodiscard]] bool is_read_in_loop(const Moment& moment) const {
-    constexpr int kRoundsWithFaults = 2;
-    const Run& run = choices_.history.fault_free();
-    const std::string& form = sight_at(run, moment).operation;
-    int rounds = 0;
-    for (Moment earlier{moment.kind, moment.job}; earlier.count < moment.count && rounds < kRoundsWithFaults;
-         ++earlier.count)
-      rounds += sight_at(run, earlier).operation == form ? 1 : 0;
-    return rounds == kRoundsWithFaults && choices_.options.setting("exhaustive").empty();
+  // One function may read many different settings, so each round needs its error, except in a long loop. A
+  // pause shows the same in every round.
+  [[nodiscard]] bool is_sampled_out(const TrialFault& fault) const {
+    constexpr std::size_t kFirstRounds = 2;
+    const FaultKind& kind = kind_of(fault.action);
+    if (!is_unnamed_read(fault.moment.kind) || kind.points_from) return false;
+    const Sight& read = usual_sight(fault.moment);
+    std::size_t rounds = 0, round = 0;
+    for (const Sight& each : choices_.history.fault_free().jobs.at(fault.moment.job - 1).sights) {
+      if (each.kind == read.kind && each.operation == read.operation) ++rounds;
+      if (&each == &read) round = rounds;
+    }
+    if (!kind.makes(Move::fail) && !kind.makes(Move::add_work)) return round > kFirstRounds;
+    return rounds > kMostUnsampledRepeats && round > kFirstRounds && round < rounds;
+  }
+
+  // A client has one exception for Redis's OOM and another for its READONLY.
+  [[nodiscard]] bool has_other_error_in_outage(const TrialFault& fault) const {
+    const FaultKind& kind = kind_of(fault.action);
+    const FaultKind& single = kind_of(kind.form_of.value_or(FaultAction::fail));
+    const Sight& request = usual_sight(fault.moment);
+    return fault.moment.job == 1 && choices_.run_of({single.action, fault.moment}) != nullptr &&
+           error_at(request, kind, choices_.source) != error_at(request, single, choices_.source);
   }
 
   // Such a retry hides what the consumer does with an error, so the retries must fail too.
@@ -197,6 +236,7 @@ class Singles {
                      sibling_points_ = points_of_first_wave(FaultAction::siblings_first);
   std::set<Moment> sibling_steps_ = own_steps_of_siblings();
   std::set<FaultAction> placed_;
+  bool has_quick_child_ = false;
   std::vector<Candidate> found_;
 };
 

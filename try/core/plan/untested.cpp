@@ -3,35 +3,53 @@
 #include "io/text/unit_text.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/plan/accounting.hpp"
 #include "try/core/plan/order.hpp"
 #include "try/core/plan/planner.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// What a workload that cannot be sent leaves untested. A text is empty if the source has no such messages.
-struct MissingWorkload {
-  WorkloadKind workload;
-  std::string_view of_endpoint, of_queue;
-};
+bool is_untested(Support support) { return support == Support::limit || support == Support::gap; }
 
-constexpr std::string_view kNoAccount =
-    "two payments of one customer (that needs a payload with {id} both in a payment's field and in a "
-    "customer's; --account names the latter)";
-constexpr std::array kMissingWorkloads{
-    MissingWorkload{WorkloadKind::related, kNoAccount, kNoAccount},
-    MissingWorkload{WorkloadKind::second_event,
-                    "a second event for one payment (the payload has no event ID to change)", ""},
-    MissingWorkload{
-        WorkloadKind::with_older,
-        "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)",
-        "messages that arrive out of order (add --older)"},
-    MissingWorkload{WorkloadKind::batch, "", "several messages in one batch"},
-    MissingWorkload{WorkloadKind::unreadable, "an unreadable event",
-                    "an unreadable message between good ones"}};
+void add_untested_cell(Support support, const std::string& text, TrialAnswer& answer) {
+  if (support == Support::gap) answer.not_tested.push_back(text);
+  if (support == Support::limit) answer.add_standing_limit(text);
+}
+
+// Lists what the table of faults lacks for this source, and for the services that the consumer used.
+void add_unsupported(const Choices& choices, TrialAnswer& answer) {
+  std::set<ServiceId> services;
+  for (const Point& point : points_of(choices.history.fault_free())) {
+    if (const auto service = service_of(choices.options, point.moment.kind, point.service))
+      services.insert(*service);
+  }
+  for (const FeatureRow& row : kFaultTable)
+    add_untested_cell(cell_in(row.sources, choices.column), std::string(row.untested), answer);
+  for (const ServiceId service : services) {
+    std::map<Support, std::vector<std::string>> phrases;
+    for (const FeatureRow& row : kFaultTable) {
+      const Support support = cell_in(row.services, service);
+      if (supports(choices.column, row.feature) && is_untested(support))
+        phrases[support].emplace_back(row.untested);
+    }
+    for (const auto& [support, list] : phrases)
+      add_untested_cell(
+          support,
+          alternatives(list).append(" at ").append(kServiceTitles.at(static_cast<std::size_t>(service))),
+          answer);
+  }
+}
+
+// Lists a fault that the source supports, and that this trial did not have.
+void add_missing(const Choices& choices, Feature feature, TrialAnswer& answer, const std::string& need = "") {
+  if (supports(choices.column, feature))
+    answer.not_tested.push_back(std::string(feature_row(feature).untested) +
+                                (need.empty() ? "" : " (" + need + ")"));
+}
 
 struct Omissions {
-  std::size_t pairs = 0, all_pairs = 0, on_later_payments = 0, of_library = 0;
+  std::size_t pairs = 0, all_pairs = 0, on_later_payments = 0, in_loops = 0, of_library = 0;
   std::vector<std::string> kinds;  // that were due and got no run
 };
 
@@ -45,20 +63,17 @@ Omissions omissions_of(const Choices& choices) {
   }
   Omissions omitted;
   for (const Stage stage : kStages) {
-    for (const auto& [schedule, is_default, is_quick, substitute] : candidates_of(choices, stage)) {
+    for (const auto& [schedule, is_default, is_quick, substitute, omission] : candidates_of(choices, stage)) {
       if (stage == Stage::pairs) ++omitted.all_pairs;
       if (schedule.pace != Pace::serial || done.contains(schedule.faults)) continue;
       if (substitute || (choices.options.is_quick && !is_quick && stage != Stage::pairs)) continue;
       const FaultKind& kind = kind_of(schedule.faults.front().action);
       if (stage == Stage::pairs) ++omitted.pairs;
-      if (stage != Stage::pairs && !is_default &&
-          is_left_to_library(choices.history, schedule.faults.front())) {
-        ++omitted.of_library;
-        continue;
-      }
-      if ((stage == Stage::singles || kind.action == FaultAction::rate_limit ||
-           kind.error == ErrorKind::deadlock) &&
-          stage != Stage::pairs && !is_default)
+      if (omission == Omission::library) ++omitted.of_library;
+      if (omission == Omission::sampled) ++omitted.in_loops;
+      if (omission == Omission::later_payment &&
+          (stage == Stage::singles || kind.action == FaultAction::rate_limit ||
+           kind.error == ErrorKind::deadlock))
         ++omitted.on_later_payments;
       if (is_default && !kind.form_of && actions.insert(kind.action).second)
         omitted.kinds.emplace_back(action_words(kind.action == FaultAction::unrelated_event
@@ -78,12 +93,15 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   };
   std::vector<std::string>& gaps = answer.not_tested;
   if (choices.options.is_quick)
-    gaps.emplace_back(choices.source.is_scheduled
+    gaps.emplace_back(supports(choices.column, Feature::schedule)
                           ? "crashes at other points and in a backlog (remove --quick)"
                           : "crashes at other points and among many payments, and SIGTERM (remove --quick)");
   if (omitted.of_library > 0)
     answer.add_standing_limit(counted(omitted.of_library, "fault") +
                               " among the queue library's own requests (add --exhaustive)");
+  if (omitted.in_loops > 0)
+    answer.add_standing_limit(counted(omitted.in_loops, "fault") +
+                              " at later rounds of a repeated read (add --exhaustive)");
   if (omitted.on_later_payments > 0)
     answer.add_standing_limit(counted(omitted.on_later_payments, "fault") +
                               " on payments that repeat the steps of an earlier one (add --exhaustive)");
@@ -109,26 +127,29 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   if (has_failed && choices.options.fails_fast)
     gaps.push_back(std::string("the faults after the first failure (remove ") +
                    (choices.options.is_quick ? "--quick)" : "--fail-fast)"));
-  if (has_failed || choices.source.is_scheduled) return;
+  if (has_failed) return;
   if (has_made(Move::overtake)) {
     answer.add_standing_limit("races that need three payments, or a pause where Ackboard sees no request");
   } else {
-    gaps.emplace_back("races between payments, except by chance");
+    add_missing(choices, Feature::race, answer);
   }
-  if (!has_made(Move::send_rival))
-    gaps.emplace_back("two different messages for one payment at the same time");
+  if (!has_made(Move::send_rival)) add_missing(choices, Feature::rival, answer);
   if (choices.history.traits.further.shifts_clock && !has_made(Move::shift_clock))
-    gaps.emplace_back("a redelivery on the next day");
+    add_missing(choices, Feature::next_day, answer);
   const auto runs = finished_runs(choices.history);
   if (!choices.history.baseline.operations.empty() && choices.options.setting("skip").empty() &&
       !choices.source.calls_api &&
       std::ranges::none_of(runs, [](const Run& run) { return run.target_role == JobRole::declined; }))
-    gaps.emplace_back(
-        "a declined card (that needs a request to a path such as /charges, /payments or /capture)");
+    add_missing(choices, Feature::decline, answer,
+                "that needs a request to a path such as /charges, /payments or /capture");
   if (std::ranges::any_of(runs, [](const Run& run) { return run.account && run.has_race(); }))
     answer.add_standing_limit(
         "races in steps that only a returning customer takes, unless --setup creates the customer");
-  if (!has_concurrent_run(choices.history)) gaps.emplace_back("many payments at once");
+  if (!has_concurrent_run(choices.history)) add_missing(choices, Feature::burst, answer);
+  if (choices.options.setting("skip").empty() &&
+      std::ranges::none_of(runs, [](const Run& run) { return run.outage.errors > 0; }) &&
+      supports(choices.column, Feature::long_outage))
+    answer.add_standing_limit(std::string(feature_row(Feature::long_outage).untested));
 }
 
 // Returns an empty string if no built-in sequence fits the event.
@@ -139,6 +160,29 @@ std::string gap_of_sequence(const TrialOptions& options) {
   return options.setting("event") == "charge.refunded"
              ? "a second partial refund (add --sequence stripe-refunds)"
              : "";
+}
+
+void add_unsent_workloads(const Choices& choices, TrialAnswer& answer) {
+  std::vector<std::string>& gaps = answer.not_tested;
+  const bool has_sequence = choices.can_send(WorkloadKind::listed), sends_events = !choices.source.has_queue;
+  const std::string of_sequence = has_sequence ? "" : gap_of_sequence(choices.options);
+  if (!of_sequence.empty()) gaps.insert(gaps.begin(), of_sequence);
+  if (!choices.can_send(WorkloadKind::related))
+    add_missing(choices, Feature::related, answer,
+                "that needs a payload with {id} both in a payment's field and in a customer's; --account "
+                "names the latter");
+  if (sends_events && !choices.can_send(WorkloadKind::second_event))
+    add_missing(choices, Feature::second_event, answer, "the payload has no event ID to change");
+  if (!has_sequence && of_sequence.empty() && !choices.can_send(WorkloadKind::with_older)) {
+    if (sends_events) {
+      gaps.emplace_back(
+          "an older event that arrives late (Ackboard knows no earlier state of this event; add --older)");
+    } else {
+      add_missing(choices, Feature::older_event, answer, "add --older");
+    }
+  }
+  if (!choices.can_send(WorkloadKind::batch)) add_missing(choices, Feature::batch, answer);
+  if (!choices.can_send(WorkloadKind::unreadable)) add_missing(choices, Feature::unreadable, answer);
 }
 
 void arrange_rows(const Choices& choices, TrialAnswer& answer) {
@@ -172,17 +216,9 @@ void add_untested(const TrialOptions& options, const History& history, TrialAnsw
     answer.add_standing_limit(counted(answer.equivalents.size(), "fault") +
                               " for which an equivalent one ran (add --exhaustive)");
   add_omitted_runs(choices, answer);
-  if (choices.source.is_scheduled) return;
-  const bool has_sequence = choices.can_send(WorkloadKind::listed);
-  const std::string of_sequence = has_sequence ? "" : gap_of_sequence(options);
-  if (!of_sequence.empty()) gaps.insert(gaps.begin(), of_sequence);
-  for (const auto& [workload, of_endpoint, of_queue] : kMissingWorkloads) {
-    if (workload == WorkloadKind::with_older && (has_sequence || !of_sequence.empty())) continue;
-    const std::string_view text = choices.source.has_queue ? of_queue : of_endpoint;
-    if (!text.empty() && !choices.can_send(workload)) gaps.emplace_back(text);
-    if (workload == WorkloadKind::unreadable && !choices.source.has_queue)
-      answer.standing_limits.emplace(text);
-  }
+  add_unsent_workloads(choices, answer);
+  add_unsupported(choices, answer);
+  add_untested_requests(choices, answer);
 }
 
 }  // namespace ackboard::trial

@@ -18,8 +18,6 @@ constexpr const char* kUnusedEmulator =
     "Your consumer sent no request to --emulator through Ackboard's proxy. Let its SDK read "
     "AWS_ENDPOINT_URL, or pass the address with --env NAME={emulator}.";
 
-constexpr const char* kUnnamedMessage = "its message names no payment";
-
 bool is_dynamo_transaction(const AwsCall& call) {
   return is_among(call.action, " TransactWriteItems ExecuteTransaction ");
 }
@@ -117,9 +115,6 @@ void AwsProxy::find_job(Step& step) {
   const bool may_be_poll =
       routine_.contains(step.form) || is_among(call.action, " Scan Query ReceiveMessage ");
   if (is_in_progress && (counts_polls || !may_be_poll)) step.job = current;
-  if (is_in_progress && step.job == nullptr && call.is_read && !routine_.contains(step.form) &&
-      run.is_baseline())
-    traits.gaps.insert("faults at " + step.form + ", which names no payment and may be a poll");
   if (call.is_read) return;
   step.queued_job = unnamed_.job_of(run, {step.form, call.action == "PutItem", true}, loop.now());
   if (step.job != nullptr || step.queued_job != nullptr) return;
@@ -131,9 +126,11 @@ void AwsProxy::note_uncompared(const Step& step, const std::string& place, const
   unnamed_.record_unnamed(*step.connection->consumer->run, step.form, valid_utf8(place), reason);
 }
 
-void AwsProxy::note_unnamed_message(Run& run, const std::string& destination) {
-  unnamed_.job_of(run, {destination}, loop.now());
-  unnamed_.record_unnamed(run, destination, destination, kUnnamedMessage);
+void AwsProxy::record_unnamed_message(const std::string& destination, const std::string& body,
+                                      const std::string& deduplication_id) {
+  const Job* const job = injector.unnamed_messages.job_of(UnnamedMessages::sight_of(destination, body));
+  if (job == nullptr || fifo_.delivers(*job, destination, deduplication_id))
+    injector.unnamed_messages.record(destination, body);
 }
 
 void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
@@ -160,7 +157,7 @@ void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
     }
     for (Job* const job : jobs)
       record_message(*job, with_ids_named(valid_utf8(message.destination), job->id), message.body);
-    if (jobs.empty()) note_uncompared(step, message.destination, kUnnamedMessage);
+    if (jobs.empty()) record_unnamed_message(message.destination, message.body, message.deduplication_id);
   }
 }
 
@@ -171,8 +168,9 @@ Task<bool> AwsProxy::pass(MomentKind point, const Step& step) {
     job = step.queued_job;
     point = point == MomentKind::calling ? MomentKind::unnamed_calling : MomentKind::unnamed_called;
   }
-  const Sight sight{point, step.call.action + " to " + step.call.service, "",
-                    is_transit && !step.call.is_read ? Durability::lasting : Durability::read};
+  Sight sight{point, step.call.action + " to " + step.call.service, "",
+              is_transit && !step.call.is_read ? Durability::lasting : Durability::read};
+  sight.service = ServiceId::aws;
   const std::string detail = ": " + step.form;
   co_return co_await injector.at(point, job, step.connection, &sight, detail);
 }
@@ -244,6 +242,8 @@ Task<AwsResponse> AwsProxy::respond(HttpRequest request, ConnectionPointer conne
   const std::string name = valid_utf8(call.action + (call.targets().empty() ? "" : " " + call.targets()));
   step.form = name + " to " + valid_utf8(call.service);
   find_job(step);
+  if (step.job == nullptr && step.queued_job == nullptr)
+    injector.pass_over(*connection->consumer, step.form, false);
   traits.has_proxy = traits.has_proxy || step.job != nullptr;
   if (!call.tables.empty()) traits.last_query_at = loop.now();
   const Job* const likely = step.job != nullptr ? step.job : connection->consumer->last_job;

@@ -26,7 +26,8 @@ class AwsProxy : public Service, protected ServiceContext {
 
  protected:
   virtual Task<AwsResponse> respond(HttpRequest request, ConnectionPointer connection);
-  void note_unnamed_message(Run& run, const std::string& destination);
+  void record_unnamed_message(const std::string& destination, const std::string& body,
+                              const std::string& deduplication_id);
 
   FifoWindow fifo_{*this};
 

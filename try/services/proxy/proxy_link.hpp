@@ -29,6 +29,8 @@ struct ProxyLink {
     std::string probed_key{};   // set if the proxy itself asks for this key's lifetime
     Job* queued_job = nullptr;  // stands in for `job` in a queue worker's request that names no payment
     TranscriptEntry transcribed{};
+    Job* reader = nullptr;  // stands in for `job` in a read of Redis that names no payment
+    std::string refusal{};  // an injected error, which replaces the server's reply
   };
 
   ProxyLink(ConnectionPointer accepted, ProxiedServer& to, Loop& loop)
@@ -56,7 +58,10 @@ struct ProxyLink {
   std::deque<Request> unanswered;
   Job* uncommitted = nullptr;      // named on this connection since its last commit
   Job* queued_in_multi = nullptr;  // the job of the open transaction's unnamed writes
-  bool is_multi_of_library = false, multi_stores_job = false;
+  struct Transaction {
+    bool is_of_library = false, stores_job = false, touches_jobs = false, pushes = false, is_refused = false;
+    std::uint32_t form = 0;
+  } multi;
   std::string database = "0";
 };
 using ProxyLinkPointer = std::shared_ptr<ProxyLink>;

@@ -10,6 +10,8 @@
 #include "try/core/known_queues.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/popped_jobs.hpp"
+#include "try/core/unnamed_sends.hpp"
+#include "try/services/proxy/redis_errors.hpp"
 #include "try/services/proxy/redis_tables.hpp"
 #include "try/services/request_log.hpp"
 
@@ -86,6 +88,10 @@ void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request,
   const bool reads = is_resp_read(command) && !command.ends_with("PUBLISH");
   Sight& sight = request.sight;
   if (reads) sight.durability = Durability::read;
+  if (command == "MULTI") link.multi = {.is_of_library = true};
+  sight.form = form_of_text(bytes);
+  link.multi.form += sight.form;
+  if (command == "EXEC") sight.form = link.multi.form;
   sight.queue = queue_step_of(link, bytes, command);
   link.is_in_multi = command == "MULTI" || (link.is_in_multi && command != "EXEC" && command != "DISCARD");
   request.queued_job = follow_write(link, bytes, command, request.job != nullptr, sight.queue.is_of_library);
@@ -94,11 +100,27 @@ void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request,
     link.target.speaks_redis = true;
     link.target.reader.observe(command, words);
   }
+  if (request.job == nullptr && reads && !sight.queue.is_of_library &&
+      needs_redis_data(sight.operation, {}) && !is_default_queue_name(resp_key(words, command)))
+    request.reader = reads_.job_of(
+        *link.client->consumer, link.target.name + " " + command_form(words, command), nullptr, loop.now());
   if (request.job == nullptr || sight.queue.is_of_library) return;
   // A long script would hide its keys.
   if (command == "EVAL" && words.size() > 1) std::rotate(words.begin() + 1, words.begin() + 2, words.end());
   log_request(recorder.run_of(*request.job), *request.job,
               {reads ? Request::Kind::read : Request::Kind::write, boost::join(words, " ")});
+}
+
+// The substitute keeps the replies of a pipeline in order. An invalid one also makes its transaction fail.
+std::string RedisCommands::refuse(ProxyLink& link, ProxyLink::Request& request, const std::string& command,
+                                  const ServiceError& error) {
+  const bool commits = command == "EXEC";
+  if (request.job != nullptr && !request.sight.queue.is_of_library)
+    request.job->requests.back().error = error.message;
+  request = {.refusal = (commits ? "-EXECABORT Transaction discarded because of: " : "-") +
+                        std::string(error.message) + "\r\n"};
+  link.multi.is_refused = true;
+  return resp_encoded({commits ? "DISCARD" : "ECHO"});
 }
 
 // A script belongs to a library only if all its keys do.
@@ -107,12 +129,10 @@ QueueStep RedisCommands::queue_step_of(ProxyLink& link, std::string_view request
   if (history.stores.queue_libraries.empty())
     return {.is_deferred = unnamed_.has_stored_queue() && link.is_in_multi && command != "EXEC"};
   if (command == "EXEC")
-    return {.is_of_library = link.is_multi_of_library, .stores_job = link.multi_stores_job};
-  if (command == "MULTI") {
-    link.is_multi_of_library = true;
-    link.multi_stores_job = false;
-    return {};
-  }
+    return {.is_of_library = link.multi.is_of_library,
+            .stores_job = link.multi.stores_job,
+            .adds_job = link.multi.touches_jobs && link.multi.pushes};
+  if (command == "MULTI") return {};
   const std::vector<std::string> words = resp_words(request);
   const bool is_script = command.starts_with("EVAL") || command.starts_with("FCALL");
   const std::size_t first = is_script ? 3 : 1,
@@ -123,9 +143,20 @@ QueueStep RedisCommands::queue_step_of(ProxyLink& link, std::string_view request
       step.is_of_library = false;
   }
   step.stores_job = step.is_of_library && !is_resp_read(command) && recorder.job_named_in(request) != nullptr;
-  link.is_multi_of_library = link.is_multi_of_library && step.is_of_library;
-  link.multi_stores_job = link.multi_stores_job || step.stores_job;
-  if (step.is_deferred) step.stores_job = false;
+  link.multi.is_of_library = link.multi.is_of_library && step.is_of_library;
+  link.multi.stores_job = link.multi.stores_job || step.stores_job;
+  if (step.is_of_library && !is_script) {
+    const std::optional<LibraryPlace> place =
+        library_of(history.stores, {link.target.name, redis_key_form(words[first])});
+    const bool touches_jobs = place && place->has_jobs;
+    const bool pushes = command == "LPUSH" || command == "RPUSH" ||
+                        (command == "ZADD" && boost::contains(words[first], "schedule"));
+    step.adds_job = touches_jobs && pushes;
+    link.multi.touches_jobs = link.multi.touches_jobs || touches_jobs;
+    link.multi.pushes = link.multi.pushes || pushes;
+  }
+  if (is_script) step.adds_job = step.stores_job;  // QueueWatch checks whether it did
+  if (step.is_deferred) step.stores_job = step.adds_job = false;
   return step;
 }
 
@@ -166,7 +197,7 @@ void RedisCommands::follow_publish(ProxyLink& link, std::string_view request, co
         named != nullptr ? named : publishes_.job_of(consumer, redis_key_form(words[1]), nullptr, loop.now());
     link.unsent.push_back({words[1], words[2], job, named != nullptr});
   }
-  if (command == "DISCARD") link.unsent.clear();
+  if (command == "DISCARD" || (command == "EXEC" && link.multi.is_refused)) link.unsent.clear();
   if (link.is_in_multi) return;
   for (const Notification& each : std::exchange(link.unsent, {}))
     notifications_.record(traits, *consumer.run, each);

@@ -17,6 +17,9 @@ class RedisCommands : private ServiceContext {
   // Completes `request` before its injection points. `command` is the name in `bytes`.
   void follow_command(ProxyLink& link, ProxyLink::Request& request, std::string_view bytes,
                       const std::string& command);
+  // Returns the command that the server gets in place of one that fails with this error.
+  static std::string refuse(ProxyLink& link, ProxyLink::Request& request, const std::string& command,
+                            const ServiceError& error);
   // Call this for each command that reaches the server.
   void follow_publish(ProxyLink& link, std::string_view request, const std::string& command);
   ProxyLink::Request follow_reply(ProxyLink& link, ProxyLink::Request request, std::string_view response);
@@ -32,7 +35,7 @@ class RedisCommands : private ServiceContext {
                     bool is_of_library);
 
   UnnamedWrites& unnamed_;
-  UnnamedReads publishes_;
+  UnnamedReads publishes_, reads_;
   NotificationLog notifications_;
   bool has_blocking_pop_ = false;
 };

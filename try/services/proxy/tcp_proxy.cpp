@@ -10,6 +10,7 @@
 #include "try/services/mongodb/proxied_mongo.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/proxy/redis_commands.hpp"
+#include "try/services/proxy/redis_errors.hpp"
 #include "try/services/proxy/redis_login.hpp"
 #include "try/services/proxy/resp.hpp"
 #include "try/services/proxy/temporary_redis.hpp"
@@ -22,19 +23,30 @@ namespace {
 constexpr std::array kHttpErrors{
     ServiceError{.trace = "The service returns an error (503) and does nothing.", .can_last = true}};
 
+constexpr InjectionPoint kHttpPoint{MomentKind::http_requested,
+                                    PointFaults::none,
+                                    "at the HTTP request",
+                                    "when it sent an HTTP request for {}",
+                                    "Your consumer calls an HTTP service for {}",
+                                    "call for {}",
+                                    false,
+                                    kHttpErrors};
+
 constexpr std::array kProxyPoints{
     InjectionPoint{MomentKind::calling, PointFaults::kill_child, "before the request",
                    "while its request for {} was in flight", "Your consumer sends a request for {}",
-                   "request for {}"},
+                   "request for {}", false, kRedisErrors, "when it sent a request for {}"},
     InjectionPoint{MomentKind::called, PointFaults::kill_child, "after the request",
                    "after the server executed its request for {} but before the response arrived",
                    "The server sends its response for {}", "response for {}", true},
-    InjectionPoint{MomentKind::http_requested, PointFaults::none, "at the HTTP request",
-                   "when it sent an HTTP request for {}", "Your consumer calls an HTTP service for {}",
-                   "call for {}", false, kHttpErrors},
+    kHttpPoint,
+    kHttpPoint.unnamed(MomentKind::unnamed_http, "at the unnamed HTTP request"),
+    InjectionPoint{MomentKind::unnamed_redis_read, PointFaults::none, "at the unnamed read",
+                   "when it sent a request for {}", "Your consumer sends a request for {}", "request for {}",
+                   false, kRedisErrors},
     InjectionPoint{MomentKind::unnamed_calling, PointFaults::kill_child, "before the unnamed request",
                    "while its request for {} was in flight", "Your consumer sends a request for {}",
-                   "request for {}"},
+                   "request for {}", false, kRedisErrors, "when it sent a request for {}"},
     InjectionPoint{MomentKind::unnamed_called, PointFaults::kill_child, "after the unnamed request",
                    "after the server executed its request for {} but before the response arrived",
                    "The server sends its response for {}", "response for {}", true}};
@@ -253,15 +265,55 @@ class AnyProxy : public Service, private ServiceContext {
   }
 
   Task<bool> pass(MomentKind point, ProxyLink::Request request, ConnectionPointer client) {
-    if (request.job == nullptr && point != MomentKind::http_requested) {
-      request.job = request.queued_job;
-      point = point == MomentKind::calling ? MomentKind::unnamed_calling : MomentKind::unnamed_called;
-    }
-    request.sight.kind = point;
     if (point == MomentKind::http_requested)
       request.sight.durability = Durability::read;  // nothing is sent yet
+    if (request.reader != nullptr && point == MomentKind::calling) {
+      request.job = request.reader;
+      point = MomentKind::unnamed_redis_read;
+    } else if (request.job == nullptr) {
+      request.job = request.queued_job;
+      point = point == MomentKind::http_requested ? MomentKind::unnamed_http
+              : point == MomentKind::calling      ? MomentKind::unnamed_calling
+                                                  : MomentKind::unnamed_called;
+    }
+    request.sight.kind = point;
     const std::string detail = ": " + request.shown;
     co_return co_await injector.at(point, request.job, client, &request.sight, detail);
+  }
+
+  ProxyLink::Request describe(ProxyLink& link, const std::string& bytes, const std::string& command) {
+    // In an unknown protocol, further bytes continue the request. They may be the first that name the job.
+    const bool continues = !link.is_redis && !link.unanswered.empty();
+    ProxyLink::Request request;
+    const std::string name = link.is_redis ? command : request_name(bytes);
+    request.sight.operation = name + " to " + link.target.name;
+    request.sight.service = link.is_redis  ? ServiceId::redis
+                            : link.is_http ? ServiceId::http
+                                           : ServiceId::tcp;
+    if (!continues || link.unanswered.back().job == nullptr) request.job = job_of(link, bytes, command);
+    if (link.is_redis) {
+      redis_.follow_command(link, request, bytes, command);
+    } else if (!continues && request.job == nullptr) {
+      request.queued_job = queued_job_of(link, bytes);
+    }
+    const Job* const unnamed_job = request.queued_job != nullptr ? request.queued_job : request.reader;
+    if (const Job* const job = request.job != nullptr ? request.job : unnamed_job) {
+      request.shown = name + " " + request_target(bytes, command, job->id) + "to " + link.target.name;
+    } else if (!continues && link.client->consumer->run->is_baseline()) {
+      const bool is_routine =
+          is_signal(bytes, command) || request.sight.queue.is_of_library || !needs_redis_data(name, {});
+      const std::string target =
+          is_routine ? "" : request_target(bytes, command, history.fault_free().jobs.front().id);
+      injector.pass_over(*link.client->consumer,
+                         name + " " + redis_key_form(target) + "to " + link.target.name, is_routine);
+    }
+    // Of an unknown protocol, only the name of a request is kept, because its bytes may hold a login.
+    if (!link.is_redis && request.job != nullptr)
+      log_request(recorder.run_of(*request.job), *request.job, {Request::Kind::read, request.shown});
+    if (is_transcribed(history))
+      request.transcribed =
+          continues ? link.unanswered.back().transcribed : transcribe_request(link, request, bytes, command);
+    return request;
   }
 
   Task<bool> forward_request(ProxyLinkPointer link, std::string bytes) {
@@ -271,29 +323,11 @@ class AnyProxy : public Service, private ServiceContext {
       if (follows_hello && link->mongo_command.is_hello())
         co_return co_await write_bytes(link->server, bytes);
     }
-    // In an unknown protocol, further bytes continue the request. They may be the first that name the job.
-    const bool continues = !link->is_redis && !link->unanswered.empty();
     const std::string command = link->is_redis ? resp_command(bytes) : "";
     // A subscription is confirmed by messages that are no replies, one for each channel.
     if (command.ends_with("SUBSCRIBE")) co_return co_await write_bytes(link->server, bytes);
 
-    ProxyLink::Request request;
-    const std::string name = link->is_redis ? command : request_name(bytes);
-    request.sight.operation = name + " to " + link->target.name;
-    if (!continues || link->unanswered.back().job == nullptr) request.job = job_of(*link, bytes, command);
-    if (link->is_redis) {
-      redis_.follow_command(*link, request, bytes, command);
-    } else if (!continues && request.job == nullptr) {
-      request.queued_job = queued_job_of(*link, bytes);
-    }
-    if (const Job* const job = request.job != nullptr ? request.job : request.queued_job)
-      request.shown = name + " " + request_target(bytes, command, job->id) + "to " + link->target.name;
-    // Of an unknown protocol, only the name of a request is kept, because its bytes may hold a login.
-    if (!link->is_redis && request.job != nullptr)
-      log_request(recorder.run_of(*request.job), *request.job, {Request::Kind::read, request.shown});
-    if (is_transcribed(history))
-      request.transcribed = continues ? link->unanswered.back().transcribed
-                                      : transcribe_request(*link, request, bytes, command);
+    ProxyLink::Request request = describe(*link, bytes, command);
     if (link->is_http) co_await pass(MomentKind::http_requested, request, link->client);
     if (std::exchange(link->client->error, {})) {
       co_await refuse_http_request(link->client->socket);
@@ -301,6 +335,8 @@ class AnyProxy : public Service, private ServiceContext {
     }
     const bool may_pass = co_await pass(MomentKind::calling, request, link->client);
     if (!may_pass) co_return false;
+    if (const ServiceError* const error = std::exchange(link->client->error, {}))
+      bytes = RedisCommands::refuse(*link, request, command, *error);
     redis_.follow_publish(*link, bytes, command);
     if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
     if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
@@ -352,6 +388,7 @@ class AnyProxy : public Service, private ServiceContext {
           redis_.record_expiry(request.probed_key, bytes);
           continue;
         }
+        if (!request.refusal.empty()) bytes = request.refusal;
         co_await redis_.let_pop_go_first(request);
         const bool may_pass = co_await pass(MomentKind::called, request, link->client);
         if (!may_pass) co_return link->close();

@@ -10,6 +10,7 @@
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/local_tls.hpp"
+#include "try/core/unnamed_sends.hpp"
 #include "try/live/service.hpp"
 #include "try/live/transcript.hpp"
 #include "try/services/smtp/smtp_session.hpp"
@@ -160,16 +161,24 @@ class MailSink : public Service, private ServiceContext {
     connection->close();
   }
 
-  // A mail that names no job, or encodes the name, belongs to the job that was delivered last.
+  // A mail that names no job, or encodes the name, belongs to the job in progress.
   Job* job_of(std::string mail, std::uint32_t form, Consumer& consumer) {
     Run& run = *consumer.run;
     boost::erase_all(mail, "=\r\n");  // quoted-printable can break a line anywhere
     if (Job* const named = recorder.job_named_in(mail)) return named;
-    const bool is_usual =
-        std::ranges::count(history.fault_free().jobs.back().accepted_mails, form, &AcceptedMail::form) > 0;
-    if (injector.is_effect_of_start(consumer, std::to_string(form), is_usual)) return nullptr;
+    const auto sent_by = [form](const Job& job) {
+      return std::ranges::count(job.accepted_mails, form, &AcceptedMail::form);
+    };
+    const Job& usual = history.fault_free().jobs.back();
+    if (injector.is_effect_of_start(consumer, std::to_string(form), sent_by(usual) > 0)) {
+      injector.pass_over(consumer, "a mail", true);
+      return nullptr;
+    }
     if (run.current() != nullptr && !run.account) traits.charges_name_jobs = false;
-    return run.current();
+    if (!run.has_race()) return run.current();
+    return owner_of_send(run, [&](const Job& job) {
+      return sent_by(usual) > 0 ? sent_by(job) < sent_by(usual) : job.mails < usual.mails;
+    });
   }
 
   // The fault-free run delays the confirmation. A step in that time shows that the consumer does not wait for

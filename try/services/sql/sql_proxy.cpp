@@ -249,8 +249,8 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   }
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
   Job* const unnamed_job = job_of_unnamed_write(*link, sql, query);
-  link->has_job_step =
-      link->has_job_step || unnamed_job != nullptr || (is_event && job_of_query(*link, sql) != nullptr);
+  const bool has_point = unnamed_job != nullptr || (is_event && job_of_query(*link, sql) != nullptr);
+  link->has_job_step = link->has_job_step || has_point;
   record_outside_writes(*link, sql, query);
   SqlPassage passage;
   if (is_event) passage = co_await pass_query(link, sql);
@@ -258,6 +258,13 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
     passage = co_await pass_unnamed(MomentKind::unnamed_query, link, sql, unnamed_job);
   Job* const reader = is_event || unnamed_job != nullptr ? nullptr : job_of_unnamed_read(*link, sql, query);
   if (reader != nullptr) passage = co_await pass_unnamed(MomentKind::unnamed_read, link, sql, reader);
+  if (!has_point && reader == nullptr && !sql.empty() && !query.commits && link->run().is_baseline()) {
+    const bool is_routine = !(query.reads || query.writes || query.writes_unseen) ||
+                            link->statement.is_of_library || is_housekeeping(sql);
+    // The text of a statement such as SET may hold a secret.
+    injector.pass_over(*link->client->consumer, is_routine ? statement_name(sql) : without_values(sql),
+                       is_routine);
+  }
   passage.reader = reader;
   co_return passage;
 }

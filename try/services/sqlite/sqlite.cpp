@@ -23,12 +23,12 @@ constexpr std::array kSqliteErrors{
     ServiceError{"The database stays locked until the busy timeout of your consumer ends (SQLITE_BUSY)."}};
 
 constexpr std::array kSqlitePoints{
-    InjectionPoint{MomentKind::writing, PointFaults::duplicate, "before the SQLite write",
+    InjectionPoint{MomentKind::writing, PointFaults::kill_child, "before the SQLite write",
                    "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
                    "write {}", false, kSqliteErrors, "when it began to write to SQLite for {}", false},
     InjectionPoint{MomentKind::written, PointFaults::kill, "after the SQLite commit",
                    "right after SQLite committed {}", "SQLite commits {}", "committed {}", true},
-    InjectionPoint{MomentKind::unnamed_writing, PointFaults::duplicate, "before the unnamed SQLite write",
+    InjectionPoint{MomentKind::unnamed_writing, PointFaults::kill_child, "before the unnamed SQLite write",
                    "before it wrote to SQLite for {}", "Your consumer starts to write to SQLite for {}",
                    "write {}", false, kSqliteErrors, "when it began to write to SQLite for {}", false}};
 
@@ -234,6 +234,7 @@ class SqliteWatcher : public Service, private ServiceContext {
                Job* job, ConsumerPointer consumer, std::string change) {
     const std::string detail = change.empty() ? "" : ": " + change;
     const auto owner = std::make_shared<Connection>(loop, consumer);
+    owner->file_writer = call.process();
     if (point == MomentKind::written)
       log_request(recorder.run_of(*job), *job, {Request::Kind::commit, "a SQLite commit"});
     if (recorder.run_of(*job).has_race()) paused_[call.thread] = call;

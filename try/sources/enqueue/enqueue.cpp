@@ -48,10 +48,7 @@ bool was_hit_at_work(const Run& run) {
 class EnqueueSource : public Source, private SourceContext {
  public:
   explicit EnqueueSource(const SourceContext& context)
-      : SourceContext(context), queue_(context), last_resort_(context) {
-    traits.further.has_long_outage = true;
-    traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
-  }
+      : SourceContext(context), queue_(context), last_resort_(context) {}
 
   Task<> start() override { return queue_.check_empty(); }
 
@@ -352,7 +349,6 @@ const SourceKind Enqueue::kKind{
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<EnqueueSource>,
-    .before_duplicate = ", freezes its process until its lock on the job expires,",
-    .consumer_redelivers = true};
+    .before_duplicate = ", freezes its process until its lock on the job expires,"};
 
 }  // namespace ackboard::trial

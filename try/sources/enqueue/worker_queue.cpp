@@ -140,7 +140,8 @@ Task<> WorkerQueue::until_drained(Run& run) {
     const std::vector<QueuedJob> held = co_await held_for(run);
     if (held.empty()) co_return wait.learn_recovery();
     if (waiter.is_over_budget()) loop.fail(TrialEnd::budget_ended);
-    if (run.is_duplicating || run.is_stalled || std::exchange(hits, run.hits) != run.hits) {
+    if (run.is_duplicating || run.is_stalled || run.outage.awaits_retry ||
+        std::exchange(hits, run.hits) != run.hits) {
       last_event = loop.now();
       wait.restart();
     }

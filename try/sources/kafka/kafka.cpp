@@ -27,13 +27,21 @@ constexpr const char* kCommitHint =
 
 constexpr std::array kProduceErrors{ServiceError{"Kafka returns an error that producers do not retry."}};
 
+constexpr InjectionPoint kProducePoint{MomentKind::published,
+                                       PointFaults::kill_child,
+                                       "at the publish",
+                                       "after it produced a record for {} but before Kafka received it",
+                                       "Your consumer produces a record for {}",
+                                       "record for {}",
+                                       false,
+                                       kProduceErrors,
+                                       "when it produced a record for {}"};
+
 constexpr std::array kKafkaPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the fetch", "while it was fetching {}",
                    "Your consumer fetches {}", "{}", true},
-    InjectionPoint{MomentKind::published, PointFaults::duplicate, "at the publish",
-                   "after it produced a record for {} but before Kafka received it",
-                   "Your consumer produces a record for {}", "record for {}", false, kProduceErrors,
-                   "when it produced a record for {}"},
+    kProducePoint,
+    unnamed_publish_point(kProducePoint),
     InjectionPoint{MomentKind::broker_commit, PointFaults::duplicate, "before the transaction commit",
                    "after it sent the commit of its Kafka transaction for {} but before Kafka received it",
                    "Your consumer commits its Kafka transaction for {}", "commit transaction of {}"},
@@ -52,9 +60,6 @@ class KafkaSource : public Source, private SourceContext {
  public:
   explicit KafkaSource(const SourceContext& context)
       : SourceContext(context), broker_(context), proxy_(context, broker_) {
-    traits.further.has_long_outage = true;
-    traits.further.republishes = traits.further.repeats_in_batch = traits.further.commits_on_timer = true;
-    traits.further.overtakes = traits.further.batches = traits.further.sends_unreadable = true;
     for (const std::string& error : {kafka::Topics(options).error, message_option_error(options, {"key"}),
                                      headers_option_error(options)}) {
       if (!error.empty()) loop.refuse(error);
@@ -407,7 +412,6 @@ const SourceKind Kafka::kKind{
     .make = make_source<KafkaSource>,
     .before_duplicate = ", revokes its partitions in a rebalance",
     .retry_window = "Kafka keeps a record for 7 days by default.",
-    .retry_hours = 7 * 24,
-    .consumer_redelivers = true};
+    .retry_hours = 7 * 24};
 
 }  // namespace ackboard::trial

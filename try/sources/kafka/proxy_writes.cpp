@@ -104,6 +104,7 @@ std::vector<Job*> Proxy::jobs_in(const std::vector<Record>& records) {
 // A record on a topic that the consumer reads is a retry or a further step. Any other record is an effect.
 void Proxy::count_effect(const Produced& record) {
   const std::string destination = "the topic " + record.topic;
+  if (record.job == nullptr) return injector.unnamed_messages.record(destination, record.value);
   if (record.partition->cursors.front().reader) {
     // A dead-letter topic can have a listener that only logs. A topic that had the payment before is for
     // retries.
@@ -135,7 +136,12 @@ Task<Fields> Proxy::produce_batch(const PartitionFields& wanted, bool is_transac
   if (!key.second.empty()) key.second += " " + std::to_string(consumer.group);
   if (!stored_batches_.contains(key)) {
     const bool was_retired = consumer.is_retired;
-    const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, connection);
+    bool may_pass = co_await injector.at_each(MomentKind::published, jobs, connection);
+    const std::string destination = "the topic " + wanted.name.first;
+    for (std::size_t i = 0; may_pass && i < jobs.size(); ++i) {
+      if (jobs[i] == nullptr)
+        may_pass = co_await injector.at_unnamed_message(destination, decoded[i].value, connection);
+    }
     if (!may_pass || consumer.is_retired != was_retired) co_return Fields();
     if (std::exchange(connection->error, {})) co_return object_with("error", kTopicNotAuthorized);
   }
@@ -152,7 +158,6 @@ Task<Fields> Proxy::produce_batch(const PartitionFields& wanted, bool is_transac
   if (!key.second.empty()) stored_batches_[key] = result;
   const Partition* const partition = co_await log.partition(wanted.name);
   for (std::size_t i = 0; i < jobs.size(); ++i) {
-    if (jobs[i] == nullptr) continue;
     const Produced record{jobs[i], partition, wanted.name.first, decoded[i].value};
     if (transaction) {
       transaction->records.push_back(record);

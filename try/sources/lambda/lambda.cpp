@@ -22,7 +22,10 @@ namespace {
 constexpr std::array kLambdaPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::kill, "at the delivery",
                    "while {} was being delivered", "Lambda invokes your handler with {}", "{}", true},
-    kSqsPublishPoint, kSqsEntryPoint,
+    kSqsPublishPoint,
+    kSqsEntryPoint,
+    unnamed_publish_point(kSqsPublishPoint),
+    kSqsUnnamedEntryPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::kill, "before the acknowledgment",
                    "after it finished {} but before Lambda recorded the success",
                    "Your handler returns success for {}", "{} succeeded"},
@@ -37,8 +40,6 @@ class LambdaSource : public Source, private SourceContext {
  public:
   explicit LambdaSource(const SourceContext& context) : SourceContext(context), api_(context) {
     traits.further.has_long_outage = api_.trigger.retrier != Retrier::caller;
-    traits.further.republishes = traits.further.overtakes = true;
-    traits.further.sends_rivals = true;
     traits.further.renames_duplicates = api_.trigger.retrier != Retrier::caller;
     traits.further.sends_unreadable = api_.trigger.retrier == Retrier::queue;
     if (api_.trigger.retrier == Retrier::caller) events_ = events_of(options);
@@ -47,8 +48,6 @@ class LambdaSource : public Source, private SourceContext {
     traits.further.sends_stripe_event = events_.is_built_in;
     add_sender_notes(options, traits.notes);
     traits.further.batches = traits.further.repeats_in_batch = api_.function.batch_size > 1;
-    // An environment has one invocation at a time, and a deployment lets it finish.
-    traits.further.races_within = traits.further.gets_sigterm = false;
     if (const std::string error = trigger_error(options); !error.empty()) loop.refuse(error);
     if (!api_.function.error.empty()) loop.refuse(api_.function.error);
     if (!options.setting("emulator").empty()) aws_.emplace(context, emulator_.emplace(context));

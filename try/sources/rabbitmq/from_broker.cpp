@@ -93,6 +93,12 @@ Task<> AmqpProxy::deliver(AmqpLinkPointer link) {
     if (job != nullptr) {
       job->is_out = true;
       recorder.run_of(*job).last_delivered = job->number;
+      // Celery publishes each retry, and counts them. The delay of a retry queue cannot be skipped.
+      if (Run& run = recorder.run_of(*job);
+          run.outage.errors > 0 && job->number == run.faults.front().moment.job && !message.is_redelivered &&
+          queue_.retry_queues.empty() && std::ranges::count(job->put_aside, std::string(kRejected)) == 0 &&
+          run.outage.end == OutageEnd::gave_up)
+        ++run.outage.republished;
       ++job->attempts;
       if (!message.is_redelivered && !job->put_aside.empty()) {
         job->put_aside.erase(job->put_aside.begin());

@@ -104,7 +104,7 @@ Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
   }
 }
 
-// Forwards a message once it is complete. One that names no job, such as a heartbeat, is no injection point.
+// Forwards a message once it is complete.
 Task<bool> AmqpProxy::publish(AmqpLinkPointer link, const Frame& frame) {
   AmqpMessage& partial = link->publishing[frame.channel];
   if (method_of(frame) == methods::kPublish) {
@@ -122,16 +122,22 @@ Task<bool> AmqpProxy::publish(AmqpLinkPointer link, const Frame& frame) {
     link->to_broker.write(message.bytes, link);
     co_return true;
   }
-  const bool may_pass = co_await injector.at(MomentKind::published, job, link->connection);
+  const bool may_pass = co_await pass_publish(message, job, link->connection);
   if (!may_pass || link->is_closing) co_return may_pass;
   link->to_broker.write(message.bytes, link);
   count_message(message);
   co_return true;
 }
 
+Task<bool> AmqpProxy::pass_publish(const AmqpMessage& message, Job* job,
+                                   const ConnectionPointer& connection) {
+  if (job == nullptr) return injector.at_unnamed_message(message.destination, message.content, connection);
+  return injector.at(MomentKind::published, job, connection);
+}
+
 void AmqpProxy::count_message(const AmqpMessage& message) {
   Job* const job = recorder.job_named_in(message.content);
-  if (job == nullptr) return;
+  if (job == nullptr) return injector.unnamed_messages.record(message.destination, message.content);
   const auto has_message = [&](const Job& usual) { return usual.messages.contains(message.destination); };
   const bool is_usual = job->run == 0 || std::ranges::any_of(history.fault_free().jobs, has_message);
   if (!is_usual) job->put_aside.push_back(message.destination);
@@ -152,7 +158,7 @@ Task<bool> AmqpProxy::control_transaction(AmqpLinkPointer link, const Frame& fra
     Job* const job = recorder.job_named_in(message.content);
     if (job != nullptr) --job->uncommitted_messages;
     if (method == methods::kTxRollback) continue;
-    const bool may_pass = co_await injector.at(MomentKind::published, job, link->connection);
+    const bool may_pass = co_await pass_publish(message, job, link->connection);
     if (!may_pass || link->is_closing) co_return may_pass;
   }
   if (method == methods::kTxRollback) co_return true;

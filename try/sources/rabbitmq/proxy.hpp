@@ -50,6 +50,7 @@ class AmqpProxy : private SourceContext {
   Task<> read_consumer(AmqpLinkPointer link);
   Task<bool> publish(AmqpLinkPointer link, const Frame& frame);
   Task<bool> subscribe(AmqpLinkPointer link, const Frame& frame);
+  Task<bool> pass_publish(const AmqpMessage& message, Job* job, const ConnectionPointer& connection);
   void count_message(const AmqpMessage& message);
   Task<bool> control_transaction(AmqpLinkPointer link, const Frame& frame);
   Task<bool> settle(AmqpLinkPointer link, const AmqpWork& work, const Frame& frame);

@@ -13,12 +13,18 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr InjectionPoint kAmqpPublishPoint{
+    MomentKind::published,
+    PointFaults::kill_child,
+    "at the publish",
+    "after it published a message for {} but before the broker received it",
+    "Your consumer publishes a message for {}",
+    "message for {}"};
+
 constexpr std::array kRabbitMqPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
                    "The broker delivers {}", "{}", true},
-    InjectionPoint{MomentKind::published, PointFaults::duplicate, "at the publish",
-                   "after it published a message for {} but before the broker received it",
-                   "Your consumer publishes a message for {}", "message for {}"},
+    kAmqpPublishPoint, unnamed_publish_point(kAmqpPublishPoint),
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
                    "after it acknowledged {} but before the broker received the acknowledgment",
                    "Your consumer acknowledges {}", "acknowledge {}"},
@@ -54,9 +60,6 @@ class RabbitMqSource : public Source, private SourceContext {
  public:
   explicit RabbitMqSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
-    traits.further.has_long_outage = true;
-    traits.further.republishes = traits.further.overtakes = traits.further.batches = true;
-    traits.further.sends_rivals = traits.further.sends_unreadable = true;
     traits.further.renames_duplicates = is_celery_task(options.setting("payload"));
     waiter.skipper.on_step = [this] { proxy_.send_skipped_heartbeats(); };
   }
@@ -149,10 +152,8 @@ class RabbitMqSource : public Source, private SourceContext {
   }
 
   // In Celery's pool, for example, the parent reads the queue and a child does the work.
-  [[nodiscard]] bool is_from_child(const Connection& connection) const override {
-    const pid_t process = connection.process();
-    return process > 0 && connection.consumer->is_subscribed &&
-           !proxy_.has_subscription(*connection.consumer, process);
+  [[nodiscard]] bool works_beside_reader(const Consumer& consumer, pid_t process) const override {
+    return process > 0 && consumer.is_subscribed && !proxy_.has_subscription(consumer, process);
   }
 
  private:
@@ -223,7 +224,7 @@ class RabbitMqSource : public Source, private SourceContext {
     const Millis ack_timeout = kills_child ? Timeouts::kAcknowledgmentOfChild : Timeouts::kAcknowledgment;
     Referee referee(*this, run);
     const auto is_endless = [&](const Job& job) {
-      return referee.is_endless(job, job.attempts, kMostDeliveries);
+      return referee.is_endless(job, job.attempts, kMostDeliveries + run.outage.republished);
     };
     // Celery, for one, keeps a retry unacknowledged until it is due.
     const auto is_held_retry = [](const Job& job) { return job.is_retry && job.is_out && !job.is_settled; };
@@ -289,7 +290,7 @@ class RabbitMqSource : public Source, private SourceContext {
   }
 
   Task<> until_no_retry_is_left(Run& run) {
-    for (std::size_t round = 0; round < kMostRetries * run.jobs.size(); ++round) {
+    for (std::size_t round = 0; round < kMostRetries * run.jobs.size() + run.outage.republished; ++round) {
       co_await until_settled(run);
       if (run.is_stuck) co_return;
       if (run.is_serial() && run.current() != nullptr) co_await waiter.until_processed(*run.current());

@@ -13,7 +13,10 @@ namespace {
 constexpr std::array kSqsPoints{
     InjectionPoint{MomentKind::delivered, PointFaults::cut, "at the delivery", "while {} was being delivered",
                    "SQS delivers {}", "{}", true},
-    kSqsPublishPoint, kSqsEntryPoint,
+    kSqsPublishPoint,
+    kSqsEntryPoint,
+    unnamed_publish_point(kSqsPublishPoint),
+    kSqsUnnamedEntryPoint,
     InjectionPoint{MomentKind::acknowledged, PointFaults::cut, "before the acknowledgment",
                    "after it asked to delete the message of {} but before SQS received the request",
                    "Your consumer deletes the message of {}", "delete {}"},
@@ -24,8 +27,6 @@ class SqsSource : public Source, private SourceContext {
  public:
   explicit SqsSource(const SourceContext& context)
       : SourceContext(context), queue_(context), proxy_(context, queue_) {
-    traits.further.has_long_outage = true;
-    traits.further.overtakes = traits.further.batches = traits.further.sends_unreadable = true;
     // A FIFO queue drops a publisher's duplicate, and delivers the messages of one payment in turn.
     traits.further.republishes = traits.further.renames_duplicates = traits.further.sends_rivals =
         !queue_.is_fifo();

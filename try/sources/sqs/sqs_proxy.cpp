@@ -172,26 +172,35 @@ Task<SqsProxy::Response> SqsProxy::change_visibility(Exchange exchange) {
 Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
   const bool is_retry = exchange.queue == queue_.name;
   const std::vector<Fields*> entries = entries_in(exchange.parameters);
+  const std::string destination = "the queue " + exchange.queue;
+  std::vector<std::string> unnamed;
   std::vector<Job*> jobs;
   for (Fields* const entry : entries) {
     if (is_retry) entry->erase("DelaySeconds");
     jobs.push_back(recorder.job_named_in(json_text(*entry)));
+    if (jobs.back() == nullptr && !is_retry) unnamed.push_back(text_at(*entry, "MessageBody"));
   }
-  const bool may_pass = co_await injector.at_each(MomentKind::published, jobs, exchange.connection);
+  bool may_pass = co_await injector.at_each(MomentKind::published, jobs, exchange.connection);
+  for (const std::string& body : unnamed) {
+    if (may_pass) may_pass = co_await injector.at_unnamed_message(destination, body, exchange.connection);
+  }
   if (!may_pass) co_return std::nullopt;
   if (std::exchange(exchange.connection->error, {})) co_return access_denied(exchange.request);
-  if (exchange.parameters.contains("Entries"))
+  if (exchange.parameters.contains("Entries")) {
     co_await injector.at_each(MomentKind::batch_entry, jobs, exchange.connection);
+    for (const std::string& body : unnamed)
+      co_await injector.at_unnamed_message(destination, body, exchange.connection, MomentKind::unnamed_entry);
+  }
   if (std::exchange(exchange.connection->error, {})) co_return failed_batch(exchange.request);
   const Response response = co_await forward(exchange);
   for (std::size_t i = 0; response && i < entries.size(); ++i) {
     const Fields result = result_for(*entries[i], *response);
-    if (jobs[i] == nullptr && !is_retry)
-      note_unnamed_message(*exchange.connection->consumer->run, "the queue " + exchange.queue);
+    if (jobs[i] == nullptr && !is_retry && !result.is_null())
+      record_unnamed_message(destination, text_at(*entries[i], "MessageBody"),
+                             text_at(*entries[i], "MessageDeduplicationId"));
     if (jobs[i] == nullptr || result.is_null()) continue;
-    if (!is_retry && fifo_.delivers(*jobs[i], "the queue " + exchange.queue,
-                                    text_at(*entries[i], "MessageDeduplicationId")))
-      record_message(*jobs[i], "the queue " + exchange.queue, text_at(*entries[i], "MessageBody"));
+    if (!is_retry && fifo_.delivers(*jobs[i], destination, text_at(*entries[i], "MessageDeduplicationId")))
+      record_message(*jobs[i], destination, text_at(*entries[i], "MessageBody"));
     if (is_retry) queue_.add(text_at(result, "MessageId"), *jobs[i]);
     if (is_retry && !jobs[i]->first_rejected_at) jobs[i]->first_rejected_at = loop.now();
   }

@@ -12,7 +12,7 @@ inline constexpr std::array kSqsEntryErrors{
     ServiceError{.trace = "SQS responds with status 200, and lists the entries under Failed."}};
 
 inline constexpr InjectionPoint kSqsPublishPoint{MomentKind::published,
-                                                 PointFaults::duplicate,
+                                                 PointFaults::kill_child,
                                                  "at the publish",
                                                  "after it sent a message for {} but before SQS received it",
                                                  "Your consumer sends a message for {}",
@@ -28,6 +28,8 @@ inline constexpr InjectionPoint kSqsEntryPoint{MomentKind::batch_entry,
                                                "entry for {}",
                                                false,
                                                kSqsEntryErrors};
+inline constexpr InjectionPoint kSqsUnnamedEntryPoint =
+    kSqsEntryPoint.unnamed(MomentKind::unnamed_entry, "at the unnamed batch entry");
 inline constexpr std::string_view kSqsRetryWindow =
     "SQS can redeliver a message for 4 days by default, and for at most 14.";
 

@@ -1,0 +1,18 @@
+// Finds the payment of a mail, a message or an API call that names none.
+#pragma once
+
+#include <functional>
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+// Equal for two texts that differ only in numbers, times and generated IDs.
+std::uint32_t form_of_text(std::string_view text);
+
+// The payment in progress gets the send, unless it has its share and another one that has begun does not. So
+// the order in which concurrent payments send cannot look like a loss. Returns null before the first
+// delivery.
+Job* owner_of_send(Run& run, const std::function<bool(const Job&)>& lacks_it);
+
+}  // namespace ackboard::trial

@@ -1,0 +1,119 @@
+#include "try/live/unnamed_messages.hpp"
+
+#include "io/text/quoted_text.hpp"
+#include "try/core/compare/runs.hpp"
+#include "try/core/guess/messages.hpp"
+#include "try/core/unnamed_sends.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// Where messages with an ID go to the same destination, neither kind may make up for the loss of the other.
+std::string effect_apart(const std::string& destination) { return destination + " (no payment ID)"; }
+
+}  // namespace
+
+Sight UnnamedMessages::sight_of(const std::string& destination, std::string_view content) {
+  // AMQP's binary properties precede the body.
+  const std::size_t json = content.find("{\"");
+  return {.kind = MomentKind::unnamed_publish,
+          .operation = valid_utf8(destination),
+          .form = form_of_text(content.substr(json == content.npos ? 0 : json))};
+}
+
+Job* UnnamedMessages::job_of(const Sight& message) {
+  Run& run = history.runs.back();
+  const auto found = destinations_.find(message.operation);
+  const bool is_known = found != destinations_.end();
+  if (is_known && found->second.idle_forms.contains(message.form)) return nullptr;
+  if (is_learning_) {
+    if (run.is_watched || run.current() == nullptr) return nullptr;
+    // A producer may send its first message only after the next delivery.
+    return &*std::ranges::find_if(run.jobs, [&](const Job& job) {
+      return &job == run.current() || !is_known || found->second.forms[job.id].empty();
+    });
+  }
+  if (!is_known || found->second.effect.empty()) return nullptr;
+  auto& forms = found->second.forms;
+  const std::multiset<std::uint32_t>& usual = forms[history.fault_free().jobs.back().id];
+  return owner_of_send(run, [&](const Job& job) {
+    return forms[job.id].size() < usual.size() &&
+           (!usual.contains(message.form) || forms[job.id].count(message.form) < usual.count(message.form));
+  });
+}
+
+void UnnamedMessages::record(const std::string& destination, std::string_view content) {
+  constexpr std::size_t kMostDestinations = 200, kMostMessages = 2'000, kLongestContent = 70'000;
+  const Sight message = sight_of(destination, content);
+  Job* const job = job_of(message);
+  if (!destinations_.contains(message.operation) &&
+      (!is_learning_ || destinations_.size() == kMostDestinations))
+    return;
+  Destination& to = destinations_[message.operation];
+  content = content.substr(0, kLongestContent);
+  if (is_learning_ && to.first_run.size() < kMostMessages) {
+    to.first_run.push_back({job, history.fault_free().last_delivered == 0, message.form,
+                            std::string(job == nullptr ? "" : content)});
+    if (job == nullptr) to.idle_forms.insert(message.form);
+  }
+  if (job == nullptr) return;
+  to.forms[job->id].insert(message.form);
+  record_message(*job, is_learning_ ? effect_apart(message.operation) : to.effect, content);
+}
+
+void UnnamedMessages::decide(const std::string& name, Destination& destination) {
+  std::vector<Job>& jobs = history.runs.front().jobs;
+  std::vector<Sent> sent = std::exchange(destination.first_run, {});
+  // A timer may send one message for each payment. A heartbeat comes before them, or more often.
+  const bool may_be_late_work = sent.size() == jobs.size() && std::ranges::none_of(sent, &Sent::is_early);
+  std::erase_if(sent, [&](const Sent& each) { return destination.idle_forms.contains(each.form); });
+  destination.forms.clear();
+  for (const Sent& each : sent) destination.forms[each.job->id].insert(each.form);
+  for (Job& job : jobs) {
+    job.messages.erase(effect_apart(name));
+    job.message_terms.erase(effect_apart(name));
+    job.message_fields.erase(effect_apart(name));
+  }
+  if (destination.forms.size() < jobs.size()) {
+    if (may_be_late_work)
+      traits.uncompared.emplace(name,
+                                "its message names no payment, and comes after the payment's other work");
+    traits.unplaced_requests["a message to " + name].insert(0);
+    return;
+  }
+  const bool has_named =
+      std::ranges::any_of(jobs, [&](const Job& job) { return job.messages.contains(name); });
+  destination.effect = has_named ? effect_apart(name) : name;
+  for (const Sent& each : sent) record_message(*each.job, destination.effect, each.content);
+}
+
+// Later runs have no points at these messages, so the others must get the numbers that they have there.
+void UnnamedMessages::drop_points_of_routine() {
+  Run& run = history.runs.front();
+  const auto is_message = [](MomentKind kind) {
+    return kind == MomentKind::unnamed_publish || kind == MomentKind::unnamed_entry;
+  };
+  const auto is_routine = [&](const Sight& sight) {
+    if (!is_message(sight.kind)) return false;
+    const Destination& destination = destinations_[sight.operation];
+    return destination.effect.empty() || destination.idle_forms.contains(sight.form);
+  };
+  std::erase_if(run.moments,
+                [&](const Moment& each) { return is_message(each.kind) && is_routine(sight_at(run, each)); });
+  run.moments_of_first_wave = std::min(run.moments_of_first_wave, run.moments.size());
+  for (Job& job : run.jobs) {
+    std::erase_if(job.sights, is_routine);
+    std::erase_if(job.seen, [&](const auto& each) { return is_message(each.first); });
+  }
+  for (Moment& moment : run.moments) {
+    if (is_message(moment.kind)) moment.count = ++run.jobs.at(moment.job - 1).seen[moment.kind];
+  }
+}
+
+void UnnamedMessages::end_first_run() {
+  is_learning_ = false;
+  for (auto& [name, destination] : destinations_) decide(name, destination);
+  drop_points_of_routine();
+}
+
+}  // namespace ackboard::trial
