@@ -89,6 +89,7 @@ Task<RunEnd> Driver::execute(Run& run) {
     end = co_await send_waves(run);
   }
   if (works_late && run.is_baseline() && end == RunEnd::finished) co_await late_rows_.watch(run);
+  if (run.is_baseline()) injector.unnamed_messages.end_first_run();
   if (run.is_stuck || run.awaits_retry) co_await record_wait(run);
   co_return Referee(*this, run).conclude(end);
 }

@@ -7,6 +7,7 @@
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
 #include "try/core/net/http.hpp"
+#include "try/core/unnamed_sends.hpp"
 #include "try/live/option_values.hpp"
 #include "try/live/service.hpp"
 #include "try/live/transcript.hpp"
@@ -184,7 +185,9 @@ class MockProvider : public Service, private ServiceContext {
     }
     if (run.current() == nullptr) ++traits.unattributed_requests;
     if (run.current() != nullptr && !run.account) traits.charges_name_jobs = false;
-    return run.current();
+    if (!run.has_race()) return run.current();
+    const std::uint32_t usual = count_of(history.fault_free().jobs.back().charges, call.operation);
+    return owner_of_send(run, [&](const Job& job) { return count_of(job.charges, call.operation) < usual; });
   }
 
   // Another API's lookups seldom name a payment. One that the consumer also sends while it is idle is a poll.
