@@ -47,11 +47,15 @@ enum class MomentKind : std::uint8_t {
   unnamed_read,
   unnamed_lookup,
   broker_commit,  // the consumer asks its broker to commit a transaction with published messages
-  // Like `published`, `batch_entry` and `http_requested`, for a request that names no payment.
+  // Like `published`, `batch_entry`, `http_requested` and `aws_requested`, for a request that names no
+  // payment.
   unnamed_publish,
   unnamed_entry,
   unnamed_http,
+  unnamed_aws,
+  // Reads that name no payment and have no point above, as in a background worker.
   unnamed_redis_read,
+  unnamed_api_read,
 };
 
 inline bool is_publish(MomentKind kind) {
@@ -62,10 +66,11 @@ inline bool is_sqlite_write(MomentKind kind) {
   return kind == MomentKind::writing || kind == MomentKind::unnamed_writing;
 }
 
-// A cache may answer such a read, so no wait depends on it.
+// A cache may answer such a read, so no wait depends on it. An HTTP write has its effect at a later point.
 inline bool is_unnamed_read(MomentKind kind) {
   return kind == MomentKind::unnamed_read || kind == MomentKind::unnamed_lookup ||
-         kind == MomentKind::unnamed_http || kind == MomentKind::unnamed_redis_read;
+         kind == MomentKind::unnamed_http || kind == MomentKind::unnamed_redis_read ||
+         kind == MomentKind::unnamed_api_read || kind == MomentKind::unnamed_aws;
 }
 
 // Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.

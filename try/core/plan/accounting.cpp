@@ -27,7 +27,7 @@ std::optional<Omission> excuse_for_error(const Choices& choices, const Point& po
     return Omission::equivalent;  // to a reset
   if (kind != MomentKind::calling && kind != MomentKind::unnamed_calling) return std::nullopt;
   // Redis accepts a few commands in every state. An HTTP request has its error at the point before this one.
-  return service == ServiceId::aws && is_unnamed_step(kind) ? Omission::unsupported : Omission::equivalent;
+  return Omission::equivalent;
 }
 
 // Follows a number of steps. It is empty if nothing is left untested.
@@ -111,6 +111,7 @@ std::vector<StepAccount> account_for_steps(const Choices& choices) {
 }
 
 void add_untested_requests(const Choices& choices, TrialAnswer& answer) {
+  if (!choices.options.fault.empty()) return add_unplaced_requests(choices.history, answer);
   const std::vector<StepAccount> accounts = account_for_steps(choices);
   if (has_counted_failure(choices.options, choices.history)) return;  // a failure shortens the trial
   std::map<Omission, std::size_t> counts;

@@ -209,7 +209,7 @@ void add_untested(const TrialOptions& options, const History& history, TrialAnsw
   std::vector<std::string>& gaps = answer.not_tested;
   if (!options.fault.empty()) {
     gaps.emplace_back("all other faults (remove --fault)");
-    return;
+    return add_untested_requests(choices, answer);
   }
   arrange_rows(choices, answer);
   if (!answer.equivalents.empty())

@@ -19,10 +19,17 @@ constexpr std::array kAwsItemErrors{ServiceError{
     .trace =
         "The last item fails. A batch still gets status 200, and a transaction is canceled for a conflict."}};
 
+constexpr InjectionPoint kAwsRequestPoint{MomentKind::aws_requested,
+                                          PointFaults::none,
+                                          "at the AWS request",
+                                          "when it called an AWS service for {}",
+                                          "Your consumer calls an AWS service for {}",
+                                          "call for {}",
+                                          false,
+                                          kAwsErrors};
+
 constexpr std::array kAwsPoints{
-    InjectionPoint{MomentKind::aws_requested, PointFaults::none, "at the AWS request",
-                   "when it called an AWS service for {}", "Your consumer calls an AWS service for {}",
-                   "call for {}", false, kAwsErrors},
+    kAwsRequestPoint, kAwsRequestPoint.unnamed(MomentKind::unnamed_aws, "at the unnamed AWS request"),
     InjectionPoint{MomentKind::aws_item, PointFaults::none, "at the AWS item",
                    "for one item of a batch or transaction for {}", "The call has a list of items for {}",
                    "items for {}", false, kAwsItemErrors}};

@@ -115,6 +115,8 @@ void AwsProxy::find_job(Step& step) {
   const bool may_be_poll =
       routine_.contains(step.form) || is_among(call.action, " Scan Query ReceiveMessage ");
   if (is_in_progress && (counts_polls || !may_be_poll)) step.job = current;
+  if (call.is_read && step.job == nullptr && !is_among(call.action, " Scan ReceiveMessage "))
+    step.reader = reads_.job_of(*step.connection->consumer, step.form, nullptr, loop.now());
   if (call.is_read) return;
   step.queued_job = unnamed_.job_of(run, {step.form, call.action == "PutItem", true}, loop.now());
   if (step.job != nullptr || step.queued_job != nullptr) return;
@@ -164,7 +166,10 @@ void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
 Task<bool> AwsProxy::pass(MomentKind point, const Step& step) {
   const bool is_transit = point == MomentKind::calling || point == MomentKind::called;
   Job* job = step.job;
-  if (job == nullptr && is_transit) {
+  if (job == nullptr && point == MomentKind::aws_requested) {
+    job = step.reader != nullptr ? step.reader : step.queued_job;
+    point = MomentKind::unnamed_aws;
+  } else if (job == nullptr && is_transit) {
     job = step.queued_job;
     point = point == MomentKind::calling ? MomentKind::unnamed_calling : MomentKind::unnamed_called;
   }
@@ -242,7 +247,7 @@ Task<AwsResponse> AwsProxy::respond(HttpRequest request, ConnectionPointer conne
   const std::string name = valid_utf8(call.action + (call.targets().empty() ? "" : " " + call.targets()));
   step.form = name + " to " + valid_utf8(call.service);
   find_job(step);
-  if (step.job == nullptr && step.queued_job == nullptr)
+  if (step.job == nullptr && step.queued_job == nullptr && step.reader == nullptr)
     injector.pass_over(*connection->consumer, step.form, false);
   traits.has_proxy = traits.has_proxy || step.job != nullptr;
   if (!call.tables.empty()) traits.last_query_at = loop.now();

@@ -4,7 +4,7 @@
 #include "try/live/service.hpp"
 #include "try/services/aws/dynamo_snapshot.hpp"
 #include "try/services/aws/fifo_window.hpp"
-#include "try/services/unnamed_writes.hpp"
+#include "try/services/unnamed_reads.hpp"
 
 namespace ackboard::trial {
 
@@ -38,6 +38,7 @@ class AwsProxy : public Service, protected ServiceContext {
     AwsCall call{request};
     std::string form{};                         // "PutItem orders to dynamodb"
     Job *job = nullptr, *queued_job = nullptr;  // the latter for a worker's write that names no payment
+    Job* reader = nullptr;                      // stands in for `job` in such a read
     bool is_named = false;
   };
   struct Token {
@@ -58,6 +59,7 @@ class AwsProxy : public Service, protected ServiceContext {
   PowertoolsRecords powertools_;
   DynamoReader reader_{loop, emulator_, powertools_};
   UnnamedWrites unnamed_{options, traits};
+  UnnamedReads reads_;
   std::set<std::string> routine_;        // the forms of requests that the consumer sends while it has no job
   std::map<std::string, Token> tokens_;  // of the transactions that succeeded
   bool is_used_ = false, is_in_transaction_ = false;

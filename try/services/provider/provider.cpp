@@ -30,6 +30,15 @@
 namespace ackboard::trial {
 namespace {
 
+constexpr InjectionPoint kApiLookupPoint{MomentKind::looked_up,
+                                         PointFaults::none,
+                                         "at the lookup",
+                                         "when it looked up {} at the API",
+                                         "Your consumer looks up {} at the API",
+                                         "look up {}",
+                                         false,
+                                         kApiLookupErrors};
+
 constexpr std::array kProviderPoints{
     InjectionPoint{MomentKind::looked_up, PointFaults::none, "at the lookup",
                    "when it looked up {} at the provider", "Your consumer looks up {} at the provider",
@@ -44,13 +53,11 @@ constexpr std::array kProviderPoints{
     InjectionPoint{MomentKind::charged, PointFaults::kill_child, "after the charge",
                    "after the provider charged {} but before the response arrived",
                    "The provider sends its response for {}", "response for {}", true, kGatewayErrors,
-                   "after the provider charged {}"}};
+                   "after the provider charged {}"},
+    kApiLookupPoint.unnamed(MomentKind::unnamed_api_read, "at the unnamed API lookup")};
 
 constexpr std::array kApiPoints{
-    InjectionPoint{MomentKind::looked_up, PointFaults::none, "at the lookup",
-                   "when it looked up {} at the API", "Your consumer looks up {} at the API", "look up {}",
-                   false, kApiLookupErrors},
-    kProviderPoints[1],
+    kApiLookupPoint, kProviderPoints.back(), kProviderPoints[1],
     InjectionPoint{MomentKind::requested, PointFaults::kill_child, "before the API call",
                    "after it sent the API call for {} but before the API executed it",
                    "Your consumer calls the API for {}", "call for {}", false, kApiCallErrors,
@@ -365,10 +372,14 @@ class MockProvider : public Service, private ServiceContext {
   Task<std::optional<ProviderAnswer>> answer_with_faults(const ApiCall& call, Job* job,
                                                          ConnectionPointer connection) {
     const bool writes = call.writes();
-    const bool is_unnamed = job == nullptr && call.host.is_provider() && !writes && !call.logs_in;
+    const bool is_lookup = call.host.is_provider() ||
+                           (call.request.is_lookup() && call.host.file.rules.effect != ApiEffect::none);
+    const bool is_unnamed = job == nullptr && is_lookup && !writes && !call.logs_in;
+    const MomentKind unnamed =
+        call.host.is_provider() ? MomentKind::unnamed_lookup : MomentKind::unnamed_api_read;
     if (is_unnamed) job = reads_.job_of(*connection->consumer, call.operation, nullptr, loop.now());
     const Sight sight{writes       ? MomentKind::requested
-                      : is_unnamed ? MomentKind::unnamed_lookup
+                      : is_unnamed ? unnamed
                                    : MomentKind::looked_up,
                       call.operation, job == nullptr ? "" : with_ids_named(call.request.key, job->id)};
     const std::string detail = writes ? charge_detail(sight) : "";
