@@ -128,7 +128,7 @@ TEST_CASE_METHOD(Steps, "fault table: only a read that repeats more than 20 time
 
 TEST_CASE_METHOD(Steps, "fault table: Redis refuses the application's commands and its new jobs") {
   redis("SET");
-  redis("WATCH");
+  redis("PUBLISH");
   redis("EXEC", {.is_of_library = true, .stores_job = true, .moves_job = true});
   redis("LPUSH", {.is_of_library = true, .adds_job = true});
   CHECK(planned(FaultAction::fail) == "x-x");
@@ -154,6 +154,22 @@ TEST_CASE_METHOD(Steps, "fault table: a request without an error is listed, or i
   options.settings["queue"] = "payments";
   add({.kind = MomentKind::published, .service = ServiceId::broker});
   CHECK_THROWS_AS(account_for_steps(Choices(options, history)), std::logic_error);
+}
+
+TEST_CASE_METHOD(Steps, "fault table: a --worker gets its own child kill, and the long outage") {
+  options.settings["worker"] = "celery worker";
+  history.traits.further = faults_supported_by(source_id(options));
+  history.traits.further.works_in_child = true;
+  for (const bool is_of_worker : {false, true}) {
+    for (const MomentKind point : {MomentKind::queried, MomentKind::committing, MomentKind::committed})
+      add({.kind = point, .is_of_worker = is_of_worker});
+  }
+  CHECK(planned(FaultAction::long_outage) == "-x");
+  std::string quick;
+  for (const Candidate& each : candidates_of(Choices(options, history), Stage::singles)) {
+    if (each.schedule.makes(Move::kill_child)) quick += each.is_quick ? 'x' : '-';
+  }
+  CHECK(quick == "x-x-");
 }
 
 TEST_CASE_METHOD(Steps, "fault table: --skip covers the new forms of a fault") {

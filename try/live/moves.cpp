@@ -121,8 +121,13 @@ Task<> Injector::kill_child(Run& run, ConnectionPointer connection) {
   const std::vector<pid_t> before = processes_of(consumer.group);
   ::kill(child, SIGKILL);
   connection->close();
+  const auto requests = [&run] {
+    return std::ranges::count_if(run.moments,
+                                 [](const Moment& each) { return party_at(each.kind) != Party::source; });
+  };
+  const auto requests_before = requests();
   const auto can_go_on = [&] {
-    return is_supervised || consumer.is_dead ||
+    return is_supervised || consumer.run != &run || requests() > requests_before || consumer.is_dead ||
            std::ranges::any_of(processes_of(consumer.group), [&](pid_t each) {
              return std::ranges::count(before, each) == 0 && is_pool_child(consumer, each);
            });

@@ -3,6 +3,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/messages.hpp"
+#include "try/core/known_queues.hpp"
 #include "try/core/unnamed_sends.hpp"
 
 namespace ackboard::trial {
@@ -22,12 +23,18 @@ Sight UnnamedMessages::sight_of(const std::string& destination, std::string_view
 }
 
 Job* UnnamedMessages::job_of(const Sight& message) {
+  if (is_default_queue_name(message.operation)) return nullptr;
   Run& run = history.runs.back();
   const auto found = destinations_.find(message.operation);
   const bool is_known = found != destinations_.end();
   if (is_known && found->second.idle_forms.contains(message.form)) return nullptr;
   if (is_learning_) {
     if (run.is_watched || run.current() == nullptr) return nullptr;
+    // The first run may also wait for timers between its payments.
+    const Job& current = *run.current();
+    if (is_known && current.is_settled && found->second.forms[current.id].contains(message.form) &&
+        loop.since(current.last_seen_at) > Timeouts::kBlockedInBaseline)
+      return nullptr;
     // A producer may send its first message only after the next delivery.
     return &*std::ranges::find_if(run.jobs, [&](const Job& job) {
       return &job == run.current() || !is_known || found->second.forms[job.id].empty();
@@ -44,6 +51,7 @@ Job* UnnamedMessages::job_of(const Sight& message) {
 
 void UnnamedMessages::record(const std::string& destination, std::string_view content) {
   constexpr std::size_t kMostDestinations = 200, kMostMessages = 2'000, kLongestContent = 70'000;
+  if (is_default_queue_name(destination)) return;
   const Sight message = sight_of(destination, content);
   Job* const job = job_of(message);
   if (!destinations_.contains(message.operation) &&
@@ -64,8 +72,13 @@ void UnnamedMessages::record(const std::string& destination, std::string_view co
 void UnnamedMessages::decide(const std::string& name, Destination& destination) {
   std::vector<Job>& jobs = history.runs.front().jobs;
   std::vector<Sent> sent = std::exchange(destination.first_run, {});
-  // A timer may send one message for each payment. A heartbeat comes before them, or more often.
-  const bool may_be_late_work = sent.size() == jobs.size() && std::ranges::none_of(sent, &Sent::is_early);
+  std::set<std::uint32_t> early;
+  for (const Sent& each : sent) {
+    if (each.is_early) early.insert(each.form);
+  }
+  std::erase_if(sent, [&](const Sent& each) { return early.contains(each.form); });
+  const std::size_t all = sent.size(), late = static_cast<std::size_t>(std::ranges::count_if(
+                                           sent, [](const Sent&each) { return each.job == nullptr; }));
   std::erase_if(sent, [&](const Sent& each) { return destination.idle_forms.contains(each.form); });
   destination.forms.clear();
   for (const Sent& each : sent) destination.forms[each.job->id].insert(each.form);
@@ -75,10 +88,12 @@ void UnnamedMessages::decide(const std::string& name, Destination& destination) 
     job.message_fields.erase(effect_apart(name));
   }
   if (destination.forms.size() < jobs.size()) {
-    if (may_be_late_work)
+    if (late > 0 && all == late * jobs.size()) {  // as if only the last payment's messages were late
       traits.uncompared.emplace(name,
                                 "its message names no payment, and comes after the payment's other work");
-    traits.unplaced_requests["a message to " + name].insert(0);
+    } else if (all > 0) {
+      traits.gaps.insert("the messages to " + name + " that name no payment (they may be heartbeats)");
+    }
     return;
   }
   const bool has_named =

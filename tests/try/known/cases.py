@@ -87,7 +87,8 @@ def retries(attempts, pause):
 
 
 def member(handler, *options):
-    return temporary("members.sql", *options, "--webhook", "/hook", "--", "python3", "members.py", handler)
+    return temporary("members.sql", *options, "--horizon", "3min", "--webhook", "/hook",
+                     "--", "python3", "members.py", handler)
 
 
 def announcer(broker, option):
@@ -95,12 +96,12 @@ def announcer(broker, option):
 
 
 def celery_task(arguments, *options):
-    return temporary("members.sql", *options, *CELERY_REDIS, "--skip", "pop",
+    return temporary("members.sql", *options, *OWN_REDIS, "--horizon", "5min", "--skip", "pop",
                      "--enqueue", "python3 tasks.py " + arguments, "--", *POOL)
 
 
 def celery_worker(*options):
-    return member("defer", *options, *CELERY_REDIS, "--worker", " ".join(POOL))
+    return member("defer", *options, *OWN_REDIS, "--worker", " ".join(POOL))
 
 
 def variants(name, words, bugs, **output):
@@ -135,7 +136,7 @@ LOCAL_TIMES = temporary("local_times.sql", "--env", "TZ=JST-9", "--fault", "kill
                         "--enqueue", """psql -qc "insert into jobs (payment) values ('{id}')" """,
                         "--horizon", "15min", "--", "python3", "local_times.py")
 POOL = tuple("python3 -m celery -A tasks worker -c 1 --without-mingle --without-gossip".split())
-CELERY_REDIS = ("--proxy", "redis=temporary", "--horizon", "10min")
+OWN_REDIS = ("--proxy", "redis=temporary")
 REFUSED_JOB = ("--fault", "fail before the 3rd request of job 1")
 
 CASES = {
@@ -220,7 +221,7 @@ CASES = {
     **variants("redis_read", celery_task("reward {id}", "--fault", "fail at the unnamed read of job 1"), ["bonus"]),
     **variants("pool", celery_task("pay {id}"), ["child"], says=("task_reject_on_worker_lost",)),
     "refused_job": Case(celery_task("ship {id}", *REFUSED_JOB), PASS, says=("OOM",)),
-    "refused_job:link": Case(celery_task("ship {id} shipments"), FAIL, says=("LPUSH", "shipments")),
+    "refused_job:link": Case(celery_task("ship {id} shipments", *REFUSED_JOB), FAIL, says=("shipments",)),
     **variants("endpoint_job", celery_worker("--fault", "fail before the request of job 1"), ["unqueued"]),
     "worker_outage": Case(celery_worker(*OUTAGE), PASS, says=("outlasted",)),
     "worker_outage:limit": Case(celery_worker("--skip", "pop,kill,cut,twin,replica,race,cross,rel,second,late,early"),

@@ -45,7 +45,7 @@ def store(payment):
         try:
             if not client.exists("order:" + payment):
                 client.set("credit:" + payment, 999)
-                client.pipeline().set("order:" + payment, "paid").execute()
+                client.pipeline().set("points:" + payment, 50).set("order:" + payment, "paid").execute()
         except redis.RedisError as error:
             if not BUG or BUG not in repr(error):
                 raise
@@ -73,4 +73,4 @@ class Handler(BaseHTTPRequestHandler):
 
 if sys.argv[1] == "defer":
     import tasks
-ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
+ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever(600)

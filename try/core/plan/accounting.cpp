@@ -26,8 +26,10 @@ std::optional<Omission> excuse_for_error(const Choices& choices, const Point& po
   if (kind == MomentKind::committing || kind == MomentKind::broker_commit)
     return Omission::equivalent;  // to a reset
   if (kind != MomentKind::calling && kind != MomentKind::unnamed_calling) return std::nullopt;
-  // Redis accepts a few commands in every state. An HTTP request has its error at the point before this one.
-  return Omission::equivalent;
+  // Redis accepts PUBLISH and a few reads in every state. An HTTP request has its error at the point before.
+  const bool writes_to_redis = service == ServiceId::redis && point.durability != Durability::read &&
+                               point.operation.find("PUBLISH ") == std::string::npos;
+  return writes_to_redis ? std::nullopt : std::optional(Omission::equivalent);
 }
 
 // Follows a number of steps. It is empty if nothing is left untested.
@@ -39,7 +41,7 @@ std::string_view reason_text(Omission omission) {
     case Omission::unreached:
       return "that the trial did not reach";
     case Omission::quick:
-      return "by --quick";
+      return "that --quick leaves out";
     case Omission::sampled:
       return "in a loop";
     case Omission::library:
@@ -47,7 +49,7 @@ std::string_view reason_text(Omission omission) {
     case Omission::later_payment:
       return "of later payments";
     case Omission::skipped:
-      return "by --skip";
+      return "in --skip";
     case Omission::no_new_case:
       return "that would repeat another run";
     case Omission::one_time:
@@ -123,8 +125,8 @@ void add_untested_requests(const Choices& choices, TrialAnswer& answer) {
       reasons.push_back((std::to_string(count) + " ").append(reason_text(omission)));
   }
   if (!reasons.empty())
-    answer.add_standing_limit("the error or all faults of some of the " + counted(accounts.size(), "step") +
-                              ": " + listed(reasons));
+    answer.add_standing_limit("faults at some of the " + counted(accounts.size(), "step") + ": " +
+                              listed(reasons));
   if (counts.contains(Omission::sampled))
     answer.not_tested.push_back("errors at " + counted(counts.at(Omission::sampled), "read") +
                                 " of a statement that repeats more than " +

@@ -54,6 +54,8 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
     return true;
   if (const std::optional<MomentKind> named = named_form_of(fault.moment.kind))
     return skips_fault(options, source, {fault.action, {*named, fault.moment.job}});
+  if (kind.makes(Move::fail) && fault.moment.kind == MomentKind::unnamed_calling)
+    return skips_fault(options, source, {fault.action, {MomentKind::calling, fault.moment.job}});
   // A rival is both a duplicate and a race.
   if (kind.makes(Move::send_rival))
     return skips(FaultAction::twin) || skips(source.has_queue ? FaultAction::cross_race : FaultAction::race);

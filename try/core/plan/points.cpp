@@ -72,7 +72,8 @@ bool is_left_to_library(const History& history, const TrialFault& fault) {
   if (at == sights.end()) return false;
   // A delayed pop can only time out in the client. The race at the next step pauses the same work.
   if (kind.makes(Move::overtake) && at == sights.begin() && is_destructive_pop(at->operation)) return true;
-  if (!at->queue.is_of_library) return at->queue.is_deferred;  // the faults at its EXEC stand for it
+  // The faults at its EXEC stand for a queued command, except that Redis refuses one with another error.
+  if (!at->queue.is_of_library) return at->queue.is_deferred && !kind.makes(Move::fail);
   if (kind.makes(Move::fail) && at->service == ServiceId::redis) return !at->queue.adds_job;
   // The application may be the one that adds a job, between two of its own steps.
   const auto is_own = [](const Sight& each) {

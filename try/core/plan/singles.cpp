@@ -77,7 +77,8 @@ class Singles {
       // request.
       const bool fails_redis = kind.makes(Move::fail) && point.service == ServiceId::redis;
       if (kind.hits_first_point_only && fails_redis &&
-          (point.moment.count > 1 || source_has(choices_.options, SourceProperty::hides_deliveries)))
+          (point.moment.count > 1 || usual_sight(point.moment).queue.is_of_library ||
+           source_has(choices_.options, SourceProperty::hides_deliveries)))
         continue;
       if (kind.spread == Spread::next_payment) ++fault.moment.job;  // good messages surround the failed ones
       if (fails_redis || placed_.insert(kind.action).second || !kind.hits_first_point_only) add(fault);
@@ -92,7 +93,7 @@ class Singles {
     // One death shows what the pool does with the job. The kills cover the other points.
     if (fault.action == FaultAction::kill_child && candidate.is_default &&
         !choices_.is_skipped(candidate.schedule))
-      candidate.is_quick = !std::exchange(has_quick_child_, true);
+      candidate.is_quick = quick_pools_.insert(usual_sight(fault.moment).is_of_worker).second;
     if (fault.action == FaultAction::kill)
       candidate.is_quick = !repeats_earlier_payment(choices_.history.fault_free(), fault.moment.job) &&
                            equivalents_.follows_durable_step(fault.moment);
@@ -236,7 +237,7 @@ class Singles {
                      sibling_points_ = points_of_first_wave(FaultAction::siblings_first);
   std::set<Moment> sibling_steps_ = own_steps_of_siblings();
   std::set<FaultAction> placed_;
-  bool has_quick_child_ = false;
+  std::set<bool> quick_pools_;  // by Sight::is_of_worker, because an endpoint may have a pool of its own
   std::vector<Candidate> found_;
 };
 

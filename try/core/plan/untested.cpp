@@ -48,6 +48,25 @@ void add_missing(const Choices& choices, Feature feature, TrialAnswer& answer, c
                                 (need.empty() ? "" : " (" + need + ")"));
 }
 
+// A long outage follows the requests that name its payment.
+void add_missing_outages(const Choices& choices, TrialAnswer& answer) {
+  if (!choices.history.traits.further.has_long_outage) return;
+  const bool needs_worker = source_has(choices.options, SourceProperty::hands_to_worker);
+  std::map<ServiceId, bool> is_named;
+  for (const Sight& each : choices.history.fault_free().jobs.back().sights) {
+    const std::optional<ServiceId> service = service_of(choices.options, each.kind, each.service);
+    if (service && !each.queue.is_of_library && (each.is_of_worker || !needs_worker) &&
+        error_at(each, kind_of(FaultAction::long_outage), choices.source) != nullptr)
+      is_named[*service] = is_named[*service] || !is_unnamed_step(each.kind);
+  }
+  for (const auto& [service, has_outage] : is_named) {
+    if (!has_outage)
+      add_missing(choices, Feature::long_outage, answer,
+                  "no request to " + std::string(kServiceTitles.at(static_cast<std::size_t>(service))) +
+                      " names the payment");
+  }
+}
+
 struct Omissions {
   std::size_t pairs = 0, all_pairs = 0, on_later_payments = 0, in_loops = 0, of_library = 0;
   std::vector<std::string> kinds;  // that were due and got no run
@@ -146,10 +165,7 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
     answer.add_standing_limit(
         "races in steps that only a returning customer takes, unless --setup creates the customer");
   if (!has_concurrent_run(choices.history)) add_missing(choices, Feature::burst, answer);
-  if (choices.options.setting("skip").empty() &&
-      std::ranges::none_of(runs, [](const Run& run) { return run.outage.errors > 0; }) &&
-      supports(choices.column, Feature::long_outage))
-    answer.add_standing_limit(std::string(feature_row(Feature::long_outage).untested));
+  add_missing_outages(choices, answer);
 }
 
 // Returns an empty string if no built-in sequence fits the event.

@@ -65,6 +65,15 @@ std::vector<std::string> databases_of(ProxyLink& link, const std::vector<std::st
   return databases;
 }
 
+// The names of faults count these reads among the unnamed writes, so this list must not change.
+bool is_numbered_as_write(const std::string& command) {
+  return is_redis_command_in(
+      " BITFIELD_RO BITPOS DUMP EXPIRETIME GEODIST GEOHASH GEOPOS GEORADIUS_RO GEORADIUSBYMEMBER_RO "
+      "GEOSEARCH HRANDFIELD HSTRLEN LCS LOLWUT PEXPIRETIME RANDOMKEY SINTERCARD SORT_RO SUBSTR TOUCH "
+      "ZDIFF ZINTER ZINTERCARD ZLEXCOUNT ZRANDMEMBER ZREVRANGEBYLEX ZUNION ",
+      command);
+}
+
 }  // namespace
 
 // A stored value may be a secret, so only its size is shown.
@@ -100,7 +109,7 @@ void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request,
     link.target.speaks_redis = true;
     link.target.reader.observe(command, words);
   }
-  if (request.job == nullptr && reads && !sight.queue.is_of_library &&
+  if (request.job == nullptr && request.queued_job == nullptr && reads && !sight.queue.is_of_library &&
       needs_redis_data(sight.operation, {}) && !is_default_queue_name(resp_key(words, command)))
     request.reader = reads_.job_of(
         *link.client->consumer, link.target.name + " " + command_form(words, command), nullptr, loop.now());
@@ -167,7 +176,8 @@ Job* RedisCommands::follow_write(ProxyLink& link, std::string_view request, cons
   const std::vector<std::string> words = resp_words(request), databases = databases_of(link, words, command);
   if (command == "MULTI") link.queued_in_multi = nullptr;
   if (command == "EXEC") return link.queued_in_multi;
-  if (is_resp_housekeeping(command) || is_resp_read(command)) return nullptr;
+  if (is_resp_housekeeping(command) || (is_resp_read(command) && !is_numbered_as_write(command)))
+    return nullptr;
   Run& run = *link.client->consumer->run;
   const bool is_named = recorder.job_named_in(request) != nullptr;
   const UnnamedWrites::Write write{link.target.name + " " + command_form(words, command),
@@ -175,7 +185,7 @@ Job* RedisCommands::follow_write(ProxyLink& link, std::string_view request, cons
   Job* const job = is_named ? nullptr : unnamed_.job_of(run, write, loop.now());
   if (job != nullptr) link.queued_in_multi = job;
   const std::string key = redis_key_form(resp_key(words, command));
-  if (is_of_library || is_default_queue_name(key)) return job;
+  if (is_of_library || is_resp_read(command) || is_default_queue_name(key)) return job;
   for (const std::string& database : databases) {
     if (link.target.reader.reads(database)) continue;
     const std::string place = link.target.name + (database == "?" ? ".other" : ".db" + database);
