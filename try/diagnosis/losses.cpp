@@ -11,8 +11,9 @@ namespace {
 // Whether the consumer still works after its acknowledgment, and has stored nothing before it.
 bool acknowledges_early(const TrialAnswer& answer) {
   const auto is_write = [](const Sight& sight) {
-    constexpr std::array kWrites{MomentKind::charged, MomentKind::committed, MomentKind::written,
-                                 MomentKind::called,  MomentKind::mailed,    MomentKind::published};
+    constexpr std::array kWrites{MomentKind::charged,        MomentKind::committed, MomentKind::written,
+                                 MomentKind::called,         MomentKind::mailed,    MomentKind::published,
+                                 MomentKind::unnamed_publish};
     return std::ranges::count(kWrites, sight.kind) > 0;
   };
   const auto acknowledgment = std::ranges::find(answer.sights, MomentKind::acknowledged, &Sight::kind);
@@ -108,7 +109,14 @@ bool ends_with_error(const TrialRow& row) {
 Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   const std::string retry =
       in_own_terms(seen.answer, "retry", std::string(seen.answer.source->advice_on_error));
-  if (seen.answer.uses_celery && seen.ends_at(MomentKind::published))
+  const auto is_refused_job = [&](const Sight& each) {
+    return each.queue.adds_job && each.operation == seen.row.request;
+  };
+  if (seen.makes(Move::fail) && std::ranges::any_of(seen.answer.sights, is_refused_job))
+    return {"Redis refuses a new job, and nothing adds it again.",
+            "Add the job in your handler, not in a link or callback, and let its error lead to a retry."};
+  if (seen.answer.uses_celery &&
+      (seen.ends_at(MomentKind::published) || seen.ends_at(MomentKind::unnamed_publish)))
     return {"The task is acknowledged, although the message that it published was lost.",
             "Check that broker_transport_options has confirm_publish, which Celery leaves off by default."};
   if (seen.answer.uses_celery && !seen.shows(Clue::retried_error))
@@ -117,7 +125,7 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
     return {"A failed item of an AWS request is not sent again.",
             "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "
             "transaction is a duplicate only if its CancellationReasons say ConditionalCheckFailed."};
-  if (seen.ends_at(MomentKind::batch_entry))
+  if (seen.ends_at(MomentKind::batch_entry) || seen.ends_at(MomentKind::unnamed_entry))
     return {"A failed entry of a batch goes unnoticed.",
             "Check Failed in each response of SendMessageBatch, and send those entries again."};
   if (seen.has(FaultAction::rate_limit_outage))

@@ -221,7 +221,7 @@ CASES = {
     **variants("redis_read", celery_task("reward {id}", "--fault", "fail at the unnamed read of job 1"), ["bonus"]),
     **variants("pool", celery_task("pay {id}"), ["child"], says=("task_reject_on_worker_lost",)),
     "refused_job": Case(celery_task("ship {id}", *REFUSED_JOB), PASS, says=("OOM",)),
-    "refused_job:link": Case(celery_task("ship {id} shipments", *REFUSED_JOB), FAIL, says=("shipments",)),
+    "refused_job:link": Case(celery_task("ship {id} shipments", *REFUSED_JOB), FAIL, says=("refuses a new job",)),
     **variants("endpoint_job", celery_worker("--fault", "fail before the request of job 1"), ["unqueued"]),
     "worker_outage": Case(celery_worker(*OUTAGE), PASS, says=("outlasted",)),
     "worker_outage:limit": Case(celery_worker("--skip", "pop,kill,cut,twin,replica,race,cross,rel,second,late,early"),
