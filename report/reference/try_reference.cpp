@@ -19,7 +19,7 @@ constexpr std::string_view kNeedsCustomer =
 constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"kill", "Kills your process and restarts it."},
     {"kill the child", "Kills only the child process that does the work, as an out-of-memory kill would.",
-     "A worker pool, such as Celery's."},
+     "A pool of processes, such as that of Celery, RQ or gunicorn."},
     {"slow kill",
      "Pauses the first step for up to 6 s, or `--wait`, so that an automatic offset commit can happen. Then "
      "it kills your process.",
@@ -32,10 +32,11 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
      "Linux, and a program that reads the time through glibc."},
     {"cut", "Resets the connection. Your process keeps running."},
     {"fail",
-     "Returns 503 for an HTTP request, a [database error](try-databases.md#errors), or 451 for a mail. `fail "
+     "Returns 503 for an HTTP request, a [database error](try-databases.md#errors), an [error of "
+     "Redis](rules.md#errors-of-redis), or 451 for a mail. `fail "
      "after the charge` charges and then returns 504; it is left out if you retry a 503 with the same key."},
     {"outage", "Fails the request and each of its retries until the redelivery, for at most 5 s.",
-     "A consumer that retries within a delivery, or by a Kafka seek."},
+     "A consumer that retries within a delivery, or by a Kafka seek. A write to Redis needs no retry."},
     {"rate limit",
      "Returns 429, or [the API's own form](try-mocks.md#known-apis), once for a charge, a lookup or an AWS "
      "request. The "
@@ -43,7 +44,7 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"long outage",
      "Fails one dependency of a queue consumer until its retries run out, the message returns to the broker, "
      "or `--outage` has passed.",
-     "A queue. It runs once for each database, API and mail server."},
+     "A queue or `--worker`. It runs once for each database, Redis, API and mail server."},
     {"rate limit outage",
      "Throttles an AWS request and its retries until the redelivery, for at most 5 s or 10 attempts, "
      "whichever is longer.",
@@ -99,12 +100,30 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"sequence repeat", "Sends them in their listed order, and then one of them again.", "`--sequence`."},
     {"sequence race", "Pauses one of them, and meanwhile sends another. In `2+1`, message 2 is paused.",
      "`--sequence`, and no Kafka, FIFO queue or `--enqueue`."},
+    {"sequence kill", "Kills your process during one of them, after those that precede it.", "`--sequence`."},
+    {"sequence cut", "Resets a connection during one of them.", "`--sequence`."},
+    {"sequence fail", "Returns an error during one of them.", "`--sequence`."},
+    {"sequence outage", "Returns that error for each retry within the delivery.", "`--sequence`."},
+    {"sequence twin", "Pauses one of them, and meanwhile delivers it again.",
+     "`--sequence`, and a consumer that rejects the usual message alone."},
+    {"sequence only", "Leaves out optional messages. In `1-3`, message 2 never comes.",
+     "`--sequence` with an `optional` message."},
+    {"same second",
+     "Sends them in each order, all with the [same time](try-provider.md#events-of-one-second).",
+     "`--sequence` with events of Stripe or Shopify."},
+    {"same second early", "Like `early event`, but both events have the same time.",
+     "An older event of Stripe or Shopify."},
+    {"same second late", "Like `late event`, but both events have the same time.",
+     "An older event of Stripe or Shopify."},
     {"second run", "Starts a [scheduled job](try-sources.md#scheduled-jobs) again after it has finished.",
      "`--cron`."},
     {"backlog", "Makes two payments due in one run.", "`--cron`."},
     {"kill in a backlog", "Kills such a run.", "`--cron`."},
     {"fail in a backlog", "Returns an error in such a run.", "`--cron`."},
     {"twin in a backlog", "Pauses such a run, and meanwhile starts another.", "`--cron`."},
+    {"new work", "Pauses a run, and meanwhile makes another payment due.", "`--cron`."},
+    {"missed run", "Leaves out the run for a due payment. The next one comes a period later.",
+     "`--cron` and `--every`."},
     {"race", "Pauses the payment while another runs in the same process. Making the other wait is correct."},
     {"cross race", "Pauses the payment while another runs in a second process.",
      "No `--replicas 1`. On Kafka, a second partition."},

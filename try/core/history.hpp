@@ -69,6 +69,7 @@ struct Job {
   std::vector<std::string> put_aside;  // the destinations from which it may still return
   PlaceInQueue in_queue;
   Form newest_form = Form::usual;  // the latest message of --sequence that has been sent
+  bool is_in_same_second = false;  // its events all have the time of the last one
   std::string parked_in;           // where its message stays after a long outage
   Elapsed skipped_at_step{0};      // the offset of the trial's clock at `last_seen_at`
 
@@ -152,6 +153,7 @@ struct Outage {
   bool awaits_retry = false;  // the consumer may be silent, because it waits for its next attempt
   OutageEnd end = OutageEnd::gave_up;
   Millis length{0}, last_error{0};  // both from the first error
+  std::uint32_t republished = 0;    // the deliveries of retries that the consumer itself has published
 };
 
 // One execution of a fault schedule, with new job IDs.
@@ -232,6 +234,7 @@ struct Run : FaultSchedule {
   }
   Job& job_of(const Message& message) { return jobs.at(message.payment - 1); }
   void note_sending(const Message& message) {
+    job_of(message).is_in_same_second = !faults.empty() && kind_of(faults[0].action).is_in_same_second;
     Form& newest = job_of(message).newest_form;
     if (is_listed(message.form)) newest = std::max(newest, message.form);
   }
@@ -310,11 +313,17 @@ struct Traits {
   std::map<std::string, std::string> certain_losses;  // by place, what a service dropped without a fault
   std::set<std::string> unnamed_channels;             // their notifications name no payment
   std::size_t unattributed_requests = 0;
+  // The requests of the first run that were no injection point: by form, the numbers of the payments with
+  // which they came. 0 stands for routine, such as a request of an idle consumer.
+  std::map<std::string, std::set<std::uint32_t>> unplaced_requests;
   Millis longest_step{0}, work_after_ack{0}, longest_lease{0}, longest_retry{0};
   Millis commit_delay{0};  // the longest time from a job's last event to the commit of its offset
   Elapsed last_query_at{0};
   std::string client_library;  // the name of a broker's client in known_queues.jsonc, if it was recognized
-  std::string shared_queue, filled_retry_queue;  // on the user's broker; one that still holds a job
+  std::string shared_queue, filled_retry_queue;   // on the user's broker; one that still holds a job
+  std::map<Form, std::string> optional_messages;  // of --sequence, each with its body, headers and path
+  bool rejects_usual_alone = false;  // so the first message of --sequence has taken the usual one's place
+  bool has_recurring_work = false;   // a finished payment becomes due again within the horizon of --every
 
   // Whether the consumer keeps its state on a server that Ackboard proxies.
   [[nodiscard]] bool has_store() const { return sees_commits || has_proxy; }

@@ -47,21 +47,37 @@ enum class MomentKind : std::uint8_t {
   unnamed_read,
   unnamed_lookup,
   broker_commit,  // the consumer asks its broker to commit a transaction with published messages
+  // Like `published`, `batch_entry`, `http_requested` and `aws_requested`, for a request that names no
+  // payment.
+  unnamed_publish,
+  unnamed_entry,
+  unnamed_http,
+  unnamed_aws,
+  // Reads that name no payment and have no point above, as in a background worker.
+  unnamed_redis_read,
+  unnamed_api_read,
 };
+
+inline bool is_publish(MomentKind kind) {
+  return kind == MomentKind::published || kind == MomentKind::unnamed_publish;
+}
 
 inline bool is_sqlite_write(MomentKind kind) {
   return kind == MomentKind::writing || kind == MomentKind::unnamed_writing;
 }
 
-// A cache may answer such a read, so no wait depends on it.
+// A cache may answer such a read, so no wait depends on it. An HTTP write has its effect at a later point.
 inline bool is_unnamed_read(MomentKind kind) {
-  return kind == MomentKind::unnamed_read || kind == MomentKind::unnamed_lookup;
+  return kind == MomentKind::unnamed_read || kind == MomentKind::unnamed_lookup ||
+         kind == MomentKind::unnamed_http || kind == MomentKind::unnamed_redis_read ||
+         kind == MomentKind::unnamed_api_read || kind == MomentKind::unnamed_aws;
 }
 
 // Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.
 inline bool is_unnamed_step(MomentKind kind) {
   return kind == MomentKind::unnamed_query || kind == MomentKind::unnamed_calling ||
-         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing || is_unnamed_read(kind);
+         kind == MomentKind::unnamed_called || kind == MomentKind::unnamed_writing ||
+         kind == MomentKind::unnamed_publish || kind == MomentKind::unnamed_entry || is_unnamed_read(kind);
 }
 
 struct Moment {
@@ -129,6 +145,17 @@ enum class FaultAction : std::uint8_t {
   rebalance,
   rebalance_away,
   rebalance_timeout,
+  missed_run,
+  new_work,
+  sequence_kill,
+  sequence_cut,
+  sequence_fail,
+  sequence_outage,
+  sequence_twin,
+  sequence_only,
+  same_second,
+  same_second_early,
+  same_second_late,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.
@@ -203,7 +230,6 @@ struct FurtherFaults {
   bool batches = false;
   bool rebalances = false;  // the consumer is a member of a group, and the source implements rebalance()
   bool repeats_in_batch = false;  // a batch can have two messages for one payment
-  bool races_within = true;       // another job can reach a paused process
   bool gets_sigterm = true, has_long_outage = false;
   bool relates = false, shifts_clock = false;
   bool sends_siblings = false;                                  // the event has others of the same purchase
@@ -213,6 +239,9 @@ struct FurtherFaults {
   std::uint32_t sequence_length = 0;
   bool sums_sequence = false;  // only its totals are compared, with those of Form::sum
   bool runs_again = false;     // a scheduler starts the consumer, whether or not work is due
+  bool has_period = false;     // it does so at the times of --every
+  bool adds_work = false;      // --setup can make a payment due in the middle of a run
+  bool dates_sequence = false, dates_older_event = false;  // the messages have a time in whole seconds
 };
 
 }  // namespace ackboard::trial

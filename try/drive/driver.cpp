@@ -94,6 +94,7 @@ Task<RunEnd> Driver::execute(Run& run) {
     DeadlineWait deadlines(*this, source_, run);
     co_await deadlines.outlast();
   }
+  if (run.is_baseline()) injector.unnamed_messages.end_first_run();
   if (run.is_stuck || run.awaits_retry) co_await record_wait(run);
   co_return Referee(*this, run).conclude(end);
 }

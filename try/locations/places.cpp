@@ -4,6 +4,7 @@
 #include <boost/algorithm/string.hpp>
 
 #include "try/core/guess/evidence.hpp"
+#include "try/services/proxy/resp.hpp"
 #include "try/services/sql/sql_text.hpp"
 #include "try/verdict.hpp"
 
@@ -27,8 +28,8 @@ std::vector<StorePlace> changed_tables(const TrialRow& row) {
 
 bool writes_table(const StoryLine& line, const StorePlace& table) {
   if (is_of_kind(line, MomentKind::calling)) {
-    const bool reads = is_among(line.request.substr(0, line.request.find(' ')),
-                                " GET HGET HGETALL EXISTS WATCH GetItem BatchGetItem Query Scan find ");
+    const std::string name = line.request.substr(0, line.request.find(' '));
+    const bool reads = is_resp_read(name) || is_among(name, " GetItem BatchGetItem Query Scan find ");
     const std::string words = boost::replace_all_copy(line.request, "/", " ");  // a path may end in its table
     return !reads && writes_to({Request::Kind::write, line.request + " " + words}, table);
   }
@@ -171,7 +172,7 @@ class PlaceFinder {
                  [](const StoryLine& line) { return is_of_kind(line, MomentKind::mailing); });
     if (has_any({Harm::missing_message}))
       add_effect(row, Role::missing, [](const StoryLine& line) {
-        return is_of_kind(line, MomentKind::published) ||
+        return is_of_kind(line, MomentKind::published) || is_of_kind(line, MomentKind::unnamed_publish) ||
                (is_of_kind(line, MomentKind::calling) &&
                 is_among(line.request.substr(0, line.request.find(' ')),
                          " Publish PublishBatch PutEvents SendMessage SendMessageBatch "));
@@ -225,7 +226,7 @@ class PlaceFinder {
 bool is_own_request(const StoryLine& line, const SourceKind& source) {
   const MomentKind point = step_key(line).first;
   return line.moment && !point_of(point, source).is_inbound && point != MomentKind::connecting &&
-         (party_at(point) != Party::source || point == MomentKind::published);
+         (party_at(point) != Party::source || is_publish(point));
 }
 
 // Each step gets its index as its line, and add_places() chooses among them. A request that a payment sends
