@@ -10,6 +10,7 @@
 #include "io/text/shell_words.hpp"
 #include "report/trial/try_questions.hpp"
 #include "try/core/judge/message_effects.hpp"
+#include "try/live/option_values.hpp"
 #include "try/secrets/value_filter.hpp"
 
 namespace ackboard {
@@ -188,6 +189,23 @@ class Interview : private Review {
 
 bool ask_about_effects(const Review& review, Console& console) {
   return Interview(review, console).run_for_effects();
+}
+
+void ask_for_period(trial::TrialOptions& options, ReviewSaver& saver, Console& console) {
+  if (!trial::source_of(options).is_scheduled || !options.setting("every").empty() ||
+      !trial::may_skip_time(options))
+    return;
+  console.out << "How often does this job run? Press Enter if a failed run is repeated at once.\n";
+  for (;;) {
+    console.out << "Its period, such as 5min or 1d: " << std::flush;
+    std::string line;
+    std::getline(console.in, line);
+    options.settings["every"] = boost::trim_copy(line);
+    const std::string error = trial::period_option(options).error;
+    if (error.empty()) break;
+    console.out << printable(error) << '\n';
+  }
+  if (!options.setting("every").empty()) saver.set("every", options.setting("every"));
 }
 
 bool agrees_to(const std::string& question, Console& console) {

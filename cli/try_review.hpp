@@ -17,6 +17,8 @@ class ReviewSaver {
 
   // After an error, this prints the contract, and the next call tries again.
   void save(const std::string& contract);
+  // The next call of save() stores this option too.
+  void set(const std::string& option, const std::string& value) { given_.settings[option] = value; }
   // Gives the options the contract that the user may have edited. Returns false after reporting its errors.
   bool reload(trial::TrialOptions& options);
   // Says what was saved. Returns false if the last call of save() failed.
@@ -45,6 +47,8 @@ bool ask_about_effects(const Review& review, Console& console);
 // Without a terminal, this accepts nothing, and adds effects only to a contract that has none. At a terminal,
 // it asks about effects only if they differ from the confirmed ones.
 void ask_about_trial(const Review& review, Console& console);
+// Asks for the period of a scheduled job that has none, if the trial can skip time.
+void ask_for_period(trial::TrialOptions& options, ReviewSaver& saver, Console& console);
 // Enter and the end of the input mean no.
 bool agrees_to(const std::string& question, Console& console);
 

@@ -188,6 +188,7 @@ class ReviewTrials {
   // Returns an answer if the review ends here.
   std::optional<trial::TrialAnswer> confirm_effects() {
     if (!has_terminal_) return std::nullopt;
+    ask_for_period(options_, saver_, questions());
     trial::EffectsShare share;
     trial::History history;
     trial::TrialAnswer answer = run(&share, history);

@@ -122,6 +122,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("scheduled jobs: Locks and Effects" long try/cron.py $<TARGET_FILE:ackboard> Locks Effects)
   ackboard_script_test("sequences: BuiltIn" extended-try try/sequences.py $<TARGET_FILE:ackboard> BuiltIn)
   ackboard_script_test("sequences: Rules" long try/sequences.py $<TARGET_FILE:ackboard> Rules)
+  ackboard_script_test("sequences: Customers" long try/sequences.py $<TARGET_FILE:ackboard> Customers)
   ackboard_script_test("sequences: Queues" long try/sequences.py $<TARGET_FILE:ackboard> Queues)
   foreach(part Starts Limits FewerStarts)
     ackboard_script_test("starts: ${part}" extended-try try/starts.py $<TARGET_FILE:ackboard> ${part})
@@ -159,7 +160,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
                        $<TARGET_FILE:ackboard> --plain --no-contract 140 1524 7372)
   ackboard_script_test("try judges a sample of known consumers" extended-try try/known_trials.py $<TARGET_FILE:ackboard>
                        wrong_amount wrong_amount:bug two_events_at_once:bug ledger_named_events:bug
-                       retry_limit retry_limit:bug local_times:no_rescue)
+                       retry_limit retry_limit:bug local_times:no_rescue monthly:today one_second_listed:bug)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")

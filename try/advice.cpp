@@ -33,7 +33,8 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
              "no lease, treat this as a failure: your consumer will never accept the payment. Respond to a "
              "duplicate with 2xx.";
     case Doubt::still_waits:
-      if (!row.faults.empty() && !row.faults.front().order.empty())
+      if (!row.faults.empty() && !row.faults.front().order.empty() &&
+          (is_extra(row.faults.front().action) || makes_copy(row.faults.front().action)))
         return "If your consumer rightly retries a message until an earlier one has come, add --skip "
                "\"sequence order\".";
       if (!row.faults.empty() && row.faults.front().action == FaultAction::decline)

@@ -42,7 +42,10 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
     return Diagnosis{"Each new process of your consumer exits before it takes a message.",
                      "Look for what a killed process leaves behind, such as a lock file or a socket."};
   if (seen.has_siblings()) return diagnosis_of_siblings(seen);
-  if (!seen.row.faults.empty() && !seen.row.faults.front().order.empty()) return diagnosis_of_sequence(seen);
+  if (!seen.row.faults.empty() && kind_of(seen.row.faults.front().action).is_in_same_second)
+    return diagnosis_of_same_second();
+  if (!seen.row.faults.empty() && !seen.row.faults.front().order.empty() && !seen.was_interrupted())
+    return diagnosis_of_sequence(seen);
   if (MaybeDiagnosis known = diagnosis_of_deadlock(seen)) return known;
   if (MaybeDiagnosis known = diagnosis_of_scheduled_job(seen)) return known;
   if (seen.harm == Harm::unpaid_effect && seen.shows(Clue::unlike_success))

@@ -5,6 +5,7 @@
 
 #include "try/core/guess/account_fields.hpp"
 #include "try/services/mock/mocked_host.hpp"
+#include "try/sources/message/same_second.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
@@ -35,7 +36,8 @@ TrialOptions options_for(TrialOptions options, Form form) {
 
 std::string payload_of(const TrialOptions& options, const Job& job, Form form) {
   if (form == Form::unreadable) return fill_template(R"({"truncated": "{id})", job.id);
-  return with_account(payload_of(options_for(options, form), job.id), job, options.setting("account"));
+  return with_account(with_shared_second(payload_of(options_for(options, form), job.id), options, job, form),
+                      job, options.setting("account"));
 }
 
 Party party_at(MomentKind point) {

@@ -72,9 +72,10 @@ inline constexpr std::array kCommonOptions{
         "Correct which tables, columns and keys are compared: \"credit_log, not orders.visits\"",
         "Tables, columns, Redis keys and provider operations to compare, separated by commas. A name after "
         "`not` is ignored instead."},
-    OptionSpec{
-        "setup", "COMMAND", "SQL or shell command that creates the rows for payment {id} before it is sent",
-        "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} substituted."},
+    OptionSpec{"setup", "COMMAND",
+               "SQL or shell command that creates the rows for payment {id} before it is sent",
+               "A shell command that runs before each payment is sent, with {id}, {number} and {uuid} "
+               "substituted. {customer_id} is the same for the payments of one customer."},
     OptionSpec{"ready", "PATH|TEXT", "Your consumer is ready when this path responds, or it prints this text",
                "The end of a start: a path such as /health that responds with 2xx or 3xx on $PORT, or a text "
                "in your consumer's output."},
@@ -82,7 +83,7 @@ inline constexpr std::array kCommonOptions{
                "The time limit for each start of your consumer, such as 3min. The default is 75 s."},
     OptionSpec{"horizon", "TIME", "Skipped time in which work must recover (default: 2 h; --cron: 25 h)",
                "How long work may take to recover after a fault, in a trial that skips idle time. The "
-               "default is 2 h, or 25 h with --cron."},
+               "default is 2 h, or 25 h with --cron. It covers at least three periods of --every."},
     OptionSpec{"outage", "TIME", "How long a long outage lasts (default: 60 s, or 15 s in real time)",
                "How long the fault `long outage` fails a dependency of a queue consumer. The default is 60 s "
                "where time is skipped, and otherwise 15 s."},

@@ -18,8 +18,8 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array<std::pair<const char*, const char*>, 3> kOptionsOfOneSource{
-    {{"function", "lambda"}, {"trigger", "lambda"}, {"topics", "kafka"}}};
+constexpr std::array<std::pair<const char*, const char*>, 4> kOptionsOfOneSource{
+    {{"function", "lambda"}, {"trigger", "lambda"}, {"topics", "kafka"}, {"every", "cron"}}};
 
 std::string plain_sql_error(const TrialOptions& options) {
   for (const EffectCommand& command : sql_options(options)) {

@@ -35,7 +35,8 @@ void set_try_help(CLI::App& app) {
         "--webhook --queue --payload --database --migrate --provider --env --probe --review --quick --fault "
         "--verbose"},
        {"Send messages",
-        "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --cron --id --secret "
+        "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --cron --every --id "
+        "--secret "
         "--headers --signed "
         "--sequence --older --account --message --broker --task --topics --trigger --function --unfinished"},
        {"Start your consumer",

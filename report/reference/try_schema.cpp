@@ -25,13 +25,15 @@ Json try_schema() {
                               {"type", "object"},
                               {"additionalProperties", {{"type", {"string", "integer", "boolean"}}}}};
   }
-  const Json message = {{"body",
-                         {{"description", "JSON, a text or @FILE. The default is the usual message."},
-                          {"type", {"object", "array", "string"}}}},
-                        {"event", words_schema("The type of a built-in Stripe event, instead of a body.")},
-                        {"headers", {{"description", "Headers beside the usual ones."}, {"type", "object"}}},
-                        {"path", words_schema("The path of the request, instead of the usual one.")},
-                        {"method", words_schema("The method of the request. The default is POST.")}};
+  const Json message = {
+      {"body",
+       {{"description", "JSON, a text or @FILE. The default is the usual message."},
+        {"type", {"object", "array", "string"}}}},
+      {"event", words_schema("The type of a built-in Stripe event, instead of a body.")},
+      {"headers", {{"description", "Headers beside the usual ones."}, {"type", "object"}}},
+      {"optional", {{"description", "Whether the message may never come."}, {"type", "boolean"}}},
+      {"path", words_schema("The path of the request, instead of the usual one.")},
+      {"method", words_schema("The method of the request. The default is POST.")}};
   members["sequence"].update(
       {{"type", {"array", "string"}},
        {"minItems", 2},

@@ -55,6 +55,8 @@ class Runs(Trials):
     def test_bad_input(self):
         self.new_folder()
         self.assertIn("needs --setup", self.run_try(2, "--cron", "--", "true"))
+        self.assertIn("1s to 31d", self.run_try(2, "--cron", "--every", "40d", "--setup", "true {id}", "--", "true"))
+        self.assertIn("needs --cron", self.run_try(2, "--webhook", "/", "--every", "1d", "--", "true"))
         for command, error in (("true", "did nothing"), ("exit 4", "status 4"), ("sleep 60", "did not exit")):
             output = self.run_try(2, "--cron", "--setup", "true {id}", "--startup", "3s", "--", "sh", "-c", command)
             self.assertIn(error, output)
@@ -73,6 +75,10 @@ class Locks(Trials):
     def test_a_lock_beyond_the_horizon_is_inconclusive(self):
         self.trial(0, "lease", *LEASED_CRASH, "--env", "LEASE=86400")
         self.assertIn("locks.until", self.trial(3, "lease", *LEASED_CRASH, "--env", "LEASE=200000"))
+
+    def test_the_horizon_covers_three_periods(self):
+        lease = (*LEASED_CRASH, "--env", "LEASE=200000")
+        self.assertIn("within 3 days", self.trial(0, "lease", *lease, "--every", "1d"))
 
     def test_real_time_fails_only_a_lock_that_cannot_expire(self):
         self.trial(1, "lock_row", *CRASH, "--real-time")

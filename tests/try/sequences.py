@@ -34,11 +34,13 @@ class BuiltIn(Trials):
 
     def test_refunds_must_add_up(self):
         self.assertIn("300 instead of 700", self.trial(1, "refunds books_once", *REFUNDS, "--quick"))
-        self.assertIn("crashes and errors in the other messages", self.trial(0, "refunds", *REFUNDS, *STRICT))
+        self.assertIn("refunds 30%", self.trial(0, "refunds", *REFUNDS, *STRICT))
+        self.assertFalse([each for each in self.faults("holds") if "kill" in each], "--skip covers the sequence")
 
     def test_bad_input(self):
         for sequence, error in (("stripe-refund", '"stripe-refunds"?'), ("shopify-order", "--shopify"),
-                                ("[{}]", "2 to 4"),
+                                ("[{}]", "2 to 4"), ('[{},{"optional":1}]', "true or false"),
+                                ('[{"optional":true},{"optional":true}]', "not optional"),
                                 ("[{},{},{},{},{}]", "2 to 4"), ("[{},", "JSON"), ("[{},1]", "message 2"),
                                 ('[{},{"header":{}}]', '"headers"?'), ('[{},{"body":{}}]', "no payment ID"),
                                 ('[{},{"path":"x"}]', "start with /"), ('[{},{"body":"@none"}]', "cannot read none"),
@@ -54,6 +56,10 @@ class Rules(Trials):
 
     def test_the_time_in_a_header_orders_the_topics(self):
         self.trial(0, "shopify by_header", *SHOPIFY, *STRICT)
+
+    def test_the_time_in_the_body_does_not(self):
+        self.trial(1, "shopify by_body", *SHOPIFY)
+        self.assertEqual(self.faults("lost"), {"same second 1-2"})
 
     def test_the_provider_knows_the_refunds_so_far(self):
         self.trial(0, "refunds fetches", *REFUNDS, *STRICT)
@@ -97,6 +103,21 @@ class Rules(Trials):
         self.trial(1, "versions overwrites", *versions("new", "paid"), *state, *SWAP)
 
 
+@suite.needs("/usr/bin/python3 -c 'import psycopg2'")
+class Customers(FolderTrials):
+    def test_a_pass_says_if_related_payments_shared_no_row(self):
+        known = GUESTS.parent / "known"
+        for account in "{id}", "{customer_id}", "everyone":
+            self.new_folder()
+            (self.folder / "seed.sql").write_text(f"insert into accounts values ('{account}') on conflict do nothing;"
+                                                  f"insert into purchases values ('{{id}}', '{account}');")
+            output = self.run_try(0, "--webhook", "/", "--payload", '{"id": "{id}", "user": "{id}"}', "--jobs", "1",
+                                  "--database", "temporary", "--migrate", known / "purchases.sql",
+                                  "--setup", "seed.sql", "--fault", "related after the answer of job 1",
+                                  "--verbose", "--", "/usr/bin/python3", known / "purchases.py", "extension")
+            self.assertEqual("shared no row" in output, account == "{id}", output)
+
+
 @suite.needs("/usr/bin/python3 -c 'import confluent_kafka, pika, psycopg2' && which rabbitmq-server")
 class Queues(FolderTrials):
     def check(self, source, *options):
@@ -112,6 +133,9 @@ class Queues(FolderTrials):
                          "--", "/usr/bin/python3", GUESTS / "order_worker.py", source, habit)
             self.assertLessEqual({"sequence order 2-1", "sequence repeat 1-2-1"},
                                  self.faults("lost", "twice") if status else self.faults("holds"))
+        self.run_try(0, *options, "--database", "temporary", "--migrate", tables, "--jobs", "1", *STRICT,
+                     "--sequence", json.dumps(messages), "--fault", "sequence kill 1-2 before the 2nd commit of job 1",
+                     "--", "/usr/bin/python3", GUESTS / "order_worker.py", source, "checks")
 
     def test_kafka(self):
         self.check("kafka", "--kafka", "orders")

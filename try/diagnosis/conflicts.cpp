@@ -42,13 +42,23 @@ MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
         "Another event for the payment comes between the check of its state and the write.",
         "Put the check into the write, as in UPDATE ... WHERE, or hold a lock from one to the other."};
   return Diagnosis{"An older event is applied after a newer one.",
-                   "Do not assume that events arrive in order. Check each event's type, and ignore one that "
-                   "is older than the stored state, or fetch the current object from the provider."};
+                   "Do not assume that events arrive in order. Check each event's type, and let the status "
+                   "only move forward, or fetch the current object from the provider."};
 }
 
 }  // namespace
 
+Diagnosis diagnosis_of_same_second() {
+  return {"The result is wrong when two events have the same time.",
+          "Stripe's created and Shopify's updated_at have whole seconds, so they cannot order or identify "
+          "events. Fetch the current object while you hold a lock on its row, or let the status only move "
+          "forward."};
+}
+
 Diagnosis diagnosis_of_sequence(const Symptom& seen) {
+  if (seen.has(FaultAction::sequence_only))
+    return {"The result needs a message that may never come.",
+            "Do all the work in the messages that always come. Let an optional one only do it sooner."};
   const bool fails_in_order =
       seen.has(FaultAction::sequence) || std::ranges::any_of(seen.answer.rows, [](const TrialRow& each) {
         return each.faults.front().action == FaultAction::sequence && is_break(each.outcome);
@@ -65,10 +75,11 @@ Diagnosis diagnosis_of_sequence(const Symptom& seen) {
             "other. Use the same lock for every message and path."};
   if (seen.has(FaultAction::sequence_repeat))
     return {"A message that comes again is applied again.",
-            "Deduplicate each message, and ignore one that is older than the stored state."};
+            "Deduplicate each message, and let the status only move forward."};
   return {"The result depends on the order of the messages.",
-          "Do not let an older message overwrite a newer one: compare their versions or times, or fetch the "
-          "current object. Store or reject a message that comes too early, and do not drop it."};
+          "Do not let an older message overwrite a newer one: compare their versions, let the status only "
+          "move forward, or fetch the current object. Store or reject a message that comes too early, and do "
+          "not drop it."};
 }
 
 MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {

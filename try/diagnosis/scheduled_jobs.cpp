@@ -2,6 +2,25 @@
 #include "try/diagnosis/symptom.hpp"
 
 namespace ackboard::trial {
+namespace {
+
+// Whether the first run with a fault made no lasting write, and the next one came much later.
+bool has_left_nothing(const TrialRow& row) {
+  constexpr std::array kWrites{MomentKind::committed, MomentKind::written, MomentKind::called,
+                               MomentKind::unnamed_called};
+  const StoryLine* fault = nullptr;
+  bool has_written = false;
+  for (const StoryLine& line : row.story) {
+    if (line.kind == StoryLine::Kind::fault) fault = &line;
+    if (!line.moment) continue;
+    const bool is_start = line.moment->kind == MomentKind::delivered;
+    if (is_start && fault != nullptr) return !has_written && line.at - fault->at >= std::chrono::minutes(1);
+    has_written = !is_start && (has_written || std::ranges::count(kWrites, line.moment->kind) > 0);
+  }
+  return false;
+}
+
+}  // namespace
 
 MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
   const SourceKind& source = *seen.answer.source;
@@ -13,6 +32,15 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
         "A run leaves a lock or unfinished work behind, which stops all later runs.",
         "Use a lock that ends with its process, such as flock or pg_try_advisory_lock, or one that expires. "
         "Go on after a payment that fails. Remove the lock before the next trial."};
+  const std::string catch_up =
+      "Select all unfinished work that is due by now, as in due <= current_date, and not only that of the "
+      "present period.";
+  if (seen.has(FaultAction::missed_run) && !seen.is_duplicate())
+    return Diagnosis{"The next run does not make up for a missed one.", catch_up};
+  if (seen.has(FaultAction::new_work))
+    return Diagnosis{"The steps of a run disagree about work that became due between them.",
+                     "Select the due rows once, and change only those, by their IDs. Move a cursor to the "
+                     "last row that you have read, and not to the present."};
   if (seen.has_two_copies() && !seen.was_interrupted())
     return Diagnosis{
         "Two overlapping runs both take the same due work.",
@@ -27,6 +55,9 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
                      seen.is_in_store()
                          ? "Commit " + seen.effect() + " and the mark that it is done in one transaction."
                          : "Record each mail before any other call or mail."};
+  if (has_left_nothing(seen.row))
+    return Diagnosis{"Later runs no longer select the work, although the interrupted run committed nothing.",
+                     catch_up};
   return Diagnosis{"Later runs do not finish the work of the interrupted run.",
                    std::string(seen.makes(Move::kill) ? source.advice_on_loss : source.advice_on_error)};
 }

@@ -89,6 +89,7 @@ using MaybeDiagnosis = std::optional<Diagnosis>;
 MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen);
 Diagnosis diagnosis_of_siblings(const Symptom& seen);
 Diagnosis diagnosis_of_sequence(const Symptom& seen);
+Diagnosis diagnosis_of_same_second();
 // Returns nothing where the causes of a redelivery apply to the next run too.
 MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen);
 // For an effect that is missing or wrong although no delivery was interrupted.

@@ -13,6 +13,7 @@
 #include "try/drive/version_check.hpp"
 #include "try/kinds.hpp"
 #include "try/live/erased_tables.hpp"
+#include "try/live/option_values.hpp"
 #include "try/live/ready_sign.hpp"
 #include "try/locations/locator.hpp"
 #include "try/process/files/old_files.hpp"
@@ -24,6 +25,8 @@
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/sources/message/same_second.hpp"
+#include "try/sources/message/sequence.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
@@ -36,6 +39,8 @@ struct Foreknowledge {
   bool has_late_rows = false;
   bool may_have_slow_relay = true;
   bool may_lack_tables = true;
+  bool may_have_old_work = true;
+  bool rejects_usual_alone = false;
   bool separates_api_objects = false;
 
   friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
@@ -48,6 +53,9 @@ class Runner {
     history_.traits.privileged_program = known_.privileged_program;
     waiter_.may_have_slow_relay = known_.may_have_slow_relay && !options.probes;
     supervisor_.may_lack_tables = known_.may_lack_tables;
+    supervisor_.may_have_old_work = known_.may_have_old_work;
+    history_.traits.rejects_usual_alone = known_.rejects_usual_alone;
+    history_.traits.optional_messages = optional_messages(options);
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
@@ -67,13 +75,16 @@ class Runner {
                                 : given.empty() ? std::string(source_of(options).payload)
                                                 : given;
     if (const std::string error = account_error(payload, account); !error.empty()) loop_.refuse(error);
-    further.relates = can_relate(payload, !has_queue && !events.second.empty(), account);
+    further.relates =
+        can_relate(payload, !has_queue && !events.second.empty(), account) || setup_names_customer(options);
     further.may_reject_related = events.may_reject_related;
     further.may_ignore_related = events.may_ignore_related && account.empty();
     // Without a known format, no message is surely unreadable.
     further.sends_unreadable =
         further.sends_unreadable && Fields::parse(fill_template(payload, 1), nullptr, false).is_structured();
     if (has_queue) further.sends_older_event = !options.setting("older").empty();
+    further.dates_sequence = can_share_second(options, Form::listed_1);
+    further.dates_older_event = can_share_second(options, Form::older);
     further.sums_sequence = options.sequence.contains(Form::sum);
     further.sequence_length =
         static_cast<std::uint32_t>(options.sequence.size() - options.sequence.count(Form::sum));
@@ -118,6 +129,7 @@ class Runner {
     known.privileged_commands = supervisor_.command_watch.privileged;
     known.may_have_slow_relay = waiter_.may_have_slow_relay;
     known.may_lack_tables = supervisor_.may_lack_tables;
+    known.may_have_old_work = supervisor_.may_have_old_work;
     return known;
   }
   // Why the trial must begin again with new servers and in real time, or an empty string.
@@ -266,6 +278,9 @@ class Runner {
       if (run.exits > 0 && service->is_bypassed())
         reject_consumer(service->baseline_error() + " It also exited without a fault.");
     }
+    if (loop_.is_ok() && run.is_stuck && !run.moments.empty() && !run.jobs.front().is_settled &&
+        !options_.probes && has_message_before_usual(options_))
+      known_.rejects_usual_alone = true;
     if (loop_.is_ok() && (run.is_stuck || run.exits > 0))
       reject_consumer("your consumer fails even without a fault: " + run.trouble + "." +
                       first_run_.hints_for(run, is_start_overdue_));
@@ -329,13 +344,13 @@ class Runner {
   Task<> set_up(Run& run) {
     // A scheduled job would find all payments at once, so its source creates each in turn.
     const std::string script = source_of(options_).is_scheduled ? "" : options_.setting("setup");
-    std::vector<JobId> ids;
-    if (run.account) ids.push_back(run.account->id);
-    for (const Job& job : run.jobs) ids.push_back(job.id);
-    for (const JobId id : ids) {
+    std::vector<const Job*> jobs;
+    if (run.account) jobs.push_back(&*run.account);
+    for (const Job& job : run.jobs) jobs.push_back(&job);
+    for (const Job* const job : jobs) {
       if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
-      const std::string filled = setup_script(options_, id, guard_.folder());
-      const bool may_lack_tables = run.is_baseline() && id == ids.front() && supervisor_.may_lack_tables;
+      const std::string filled = setup_script(options_, *job, guard_.folder());
+      const bool may_lack_tables = run.is_baseline() && job == jobs.front() && supervisor_.may_lack_tables;
       const std::optional<std::string> output =
           co_await supervisor_.run_command("setup", filled, run.is_reused || may_lack_tables);
       if (!output && may_lack_tables && loop_.is_ok()) co_await start_before_setup(run);
@@ -481,6 +496,7 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
     TrialOptions attempt = with_time_left(database.options(), start);
     attempt.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
     attempt.separates_api_objects = known.separates_api_objects;
+    if (known.rejects_usual_alone) make_first_message_usual(attempt);
     Runner runner(attempt, known);
     known = runner.knowledge();
     TrialAnswer answer = runner.execute(record);
@@ -506,8 +522,7 @@ TrialAnswer run_attempts(TrialOptions options, History* record) {
 TrialAnswer run_trial(const TrialOptions& given, History* record) {
   try {
     const auto run = [&](const TrialOptions& options) { return run_attempts(options, record); };
-    const bool may_skip = given.setting("real-time").empty() && obstacle_to_skipping(given).empty();
-    return may_skip || has_temporary_server(given) ? with_old_files(given, run) : run(given);
+    return may_skip_time(given) || has_temporary_server(given) ? with_old_files(given, run) : run(given);
   } catch (const std::exception& error) {
     TrialAnswer answer;
     answer.end = TrialEnd::harness_fault;

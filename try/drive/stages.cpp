@@ -5,6 +5,7 @@
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/recovery.hpp"
+#include "try/core/judge/scheduled_work.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/order.hpp"
@@ -76,6 +77,8 @@ std::chrono::seconds time_since_midnight() {
 }  // namespace
 
 Task<> Stages::run_all() {
+  if (traits.further.has_period) co_await control_period();
+  if (!loop.is_ok()) co_return;
   Share* const share = options.share;
   if (share != nullptr) share->begin(options, history);
   for (const Stage stage : kStages) {
@@ -237,7 +240,8 @@ Task<> Stages::repeat_if_taken_over(std::size_t& run) {
 // run without a fault skips at least as long between two payments.
 Task<> Stages::control_skipping(const Run& run) {
   Millis skipped = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
-  if (!loop.is_ok() || skipped <= Timeouts::kLateEffect) co_return;
+  if (!loop.is_ok() || skipped <= Timeouts::kLateEffect || run.starts_with(FaultAction::missed_run))
+    co_return;
   // A new date can make the work of a scheduled job due again, so the control must reach one too.
   if (source_of(options).is_scheduled && time_since_midnight() <= skipped + loop.since(run.start))
     skipped = waiter.skipper.horizon();
@@ -248,18 +252,46 @@ Task<> Stages::control_skipping(const Run& run) {
     if (!has_failed || !each.is_reused) controlled = std::max(controlled, each.idle_time);
   }
   if (skipped <= controlled) co_return;
+  const Millis time = std::min(skipped + skipped / 2, waiter.skipper.horizon());
+  const std::string damage =
+      co_await damage_of_idling(time, trusts_reuse_ && controlled > Millis(0) && !has_failed);
+  if (!damage.empty())
+    waiter.skipper.use_real_time("skipping " + recovery_text(time) +
+                                 " changed the result of a run without faults (" + damage + ")");
+}
+
+Task<std::string> Stages::damage_of_idling(Millis time, bool may_reuse) {
   FaultSchedule schedule{workload_of(WorkloadKind::plain, 1)};
   add_fresh_payment(schedule);
-  const bool may_reuse = trusts_reuse_ && controlled > Millis(0) && !has_failed;
-  schedule.idle_time = std::min(skipped + skipped / 2, waiter.skipper.horizon());
+  schedule.idle_time = time;
   co_await execute_(schedule, may_reuse);
   co_await count();
-  if (!loop.is_ok()) co_return;
+  if (!loop.is_ok()) co_return "";
   leave_out_periodic_changes(history, history.runs.back());
-  if (const std::string damage = damage_of_time(history, history.runs.back()); !damage.empty())
-    waiter.skipper.use_real_time("skipping " + recovery_text(schedule.idle_time) +
-                                 " changed the result of a run without faults (" +
-                                 without_secrets(options, damage) + ")");
+  co_return without_secrets(options, damage_of_time(history, history.runs.back()));
+}
+
+// If a finished payment becomes due again, the work of the next period would look like a duplicate.
+Task<> Stages::control_period() {
+  if (!waiter.skipper.is_on()) {
+    const std::string& obstacle = waiter.skipper.obstacle();
+    traits.further.has_period = false;
+    traits.doubts["Ackboard could not skip the period of --every"] =
+        obstacle.empty() ? "Remove --real-time or --every."
+                         : "Remove --every, or let Ackboard skip time. It did not, because " + obstacle + ".";
+    co_return;
+  }
+  const Millis horizon = waiter.skipper.horizon();
+  const std::string damage = co_await damage_of_idling(horizon, false);
+  if (damage.empty()) co_return;
+  history.runs.back().idle_time = Millis(0);  // a shorter skip needs a control of its own
+  for (const Job& job : history.runs.back().jobs) recorder.close(job);
+  traits.has_recurring_work = true;
+  traits.conditions[kImmediateRerun] =
+      "Even without a fault, your job returned to a finished payment within " + recovery_text(horizon) +
+      " (" + damage +
+      "). So each run after a fault came at once, and a missed run only had to be followed by some work. To "
+      "test the period, let --setup create work that is due only once.";
 }
 
 // A value may depend on the number of earlier payments, as an early-bird price does. Returns whether the run

@@ -33,6 +33,8 @@ class Stages : private SourceContext {
   Task<> repeat_if_lease_was_unknown(std::size_t& run);
   Task<> count();
   Task<> review(std::size_t& run);
+  Task<std::string> damage_of_idling(Millis time, bool may_reuse);
+  Task<> control_period();
   Task<> control_skipping(const Run& run);
   Task<bool> control_values(const Run& run);
   Task<> sample_sequence();

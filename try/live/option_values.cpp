@@ -4,6 +4,7 @@
 
 #include "io/text/unit_text.hpp"
 #include "try/core/net/address.hpp"
+#include "try/live/skipper.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -20,8 +21,17 @@ TimeOption time_option(const TrialOptions& options, const std::string& name, Mil
 }  // namespace
 
 TimeOption horizon_option(const TrialOptions& options) {
-  return time_option(options, "horizon", std::chrono::seconds(1), Timeouts::kLongestHorizon,
-                     "give a time from 1s to 7d, such as 6h");
+  constexpr int kMostPeriods = 12;
+  const Millis most =
+      std::max(Timeouts::kLongestHorizon, kMostPeriods * period_option(options).time.value_or(Millis(0)));
+  return time_option(
+      options, "horizon", std::chrono::seconds(1), most,
+      "give a time from 1s to " + std::to_string(most / std::chrono::days(1)) + "d, such as 6h");
+}
+
+TimeOption period_option(const TrialOptions& options) {
+  return time_option(options, "every", std::chrono::seconds(1), std::chrono::days(31),
+                     "give a time from 1s to 31d, such as 1d");
 }
 
 TimeOption outage_option(const TrialOptions& options) {
@@ -31,6 +41,10 @@ TimeOption outage_option(const TrialOptions& options) {
 
 TimeOption startup_option(const TrialOptions& options) {
   return time_option(options, "startup", Millis(1), Millis::max(), "give a time such as 3min");
+}
+
+bool may_skip_time(const TrialOptions& options) {
+  return options.setting("real-time").empty() && obstacle_to_skipping(options).empty();
 }
 
 Url webhook_url(const TrialOptions& options) {

@@ -13,8 +13,11 @@ struct TimeOption {
   std::string error;
 };
 TimeOption horizon_option(const TrialOptions& options);
+TimeOption period_option(const TrialOptions& options);
 TimeOption outage_option(const TrialOptions& options);
 TimeOption startup_option(const TrialOptions& options);
+// Whether the options let a trial skip time. Its consumer may still prevent that.
+bool may_skip_time(const TrialOptions& options);
 
 Url webhook_url(const TrialOptions& options);
 std::string webhook_error(const TrialOptions& options);

@@ -125,7 +125,7 @@ Task<> StoreWatch::update() {
   if (run_ == nullptr) co_return;
   last_ = co_await read();
   if (run_ == nullptr) co_return;
-  run_->stores = {{}, trial_unix_time(), 0, consumer_utc_offset(options)};
+  run_->stores = {{}, trial_unix_time(), run_->stores.late_payments, consumer_utc_offset(options)};
   late_.clear();
   skipped_.clear();
   for (RowChange& change : changes_of_run()) {
@@ -222,7 +222,7 @@ void StoreWatch::record_late_changes() {
       if (is_awaited) finished_late.insert(change.owner);
     }
   }
-  run_->stores.late_payments = static_cast<std::uint32_t>(finished_late.size());
+  run_->stores.late_payments += static_cast<std::uint32_t>(finished_late.size());
 }
 
 }  // namespace ackboard::trial

@@ -245,11 +245,11 @@ Task<bool> Supervisor::count_effects(bool may_fail, Millis limit) {
   co_return true;
 }
 
-Task<bool> Supervisor::set_up_within_run(std::string script, bool may_fail) {
+Task<bool> Supervisor::set_up_within_run(std::string script, bool may_fail, Millis limit) {
   if (totals_run_ != nullptr) co_await count_effects(true);
   std::map<std::string, double> before = totals_;
   co_await stores.keep_changes();
-  const std::optional<std::string> output = co_await run_command("setup", script, may_fail);
+  const std::optional<std::string> output = co_await run_command("setup", script, may_fail, limit);
   co_await stores.drop_new_changes();
   if (totals_run_ != nullptr) co_await count_effects(true);
   for (const auto& [name, total] : totals_) totals_at_start_[name] += total - before[name];

@@ -65,7 +65,7 @@ class Supervisor : private TrialContext {
   Task<std::optional<std::string>> run_command(std::string option, std::string script, bool may_fail = false,
                                                Millis limit = Timeouts::kEffectsCommand);
   // Runs --setup in the middle of a run. Its changes do not count as those of the consumer.
-  Task<bool> set_up_within_run(std::string script, bool may_fail);
+  Task<bool> set_up_within_run(std::string script, bool may_fail, Millis limit = Timeouts::kEffectsCommand);
   // Updates each job's counts. A failure ends the trial unless `may_fail`: a running consumer can hold a
   // lock.
   Task<bool> count_effects(bool may_fail = false, Millis limit = Timeouts::kEffectsCommand);
@@ -81,6 +81,7 @@ class Supervisor : private TrialContext {
   std::function<Variables(const Variables&)> redirect = [](const Variables&) { return Variables(); };
   CommandWatch command_watch{*this};
   bool may_lack_tables = true;      // no start has followed a failed --setup yet
+  bool may_have_old_work = true;    // no run has finished the work that was due before the trial
   StoreWatch stores{*this};         // read together with the effects and the totals
   bool has_exited_cleanly = false;  // the last process that ended by itself had status 0
   std::size_t closed_runs = 0;      // this many runs keep the counts that they have

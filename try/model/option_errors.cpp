@@ -51,6 +51,7 @@ class OptionChecker {
 
   void check_single_values() {
     check("horizon", horizon_option(options_).error);
+    check("every", period_option(options_).error);
     check("outage", outage_option(options_).error);
     check("startup", startup_option(options_).error);
     check("provider", provider_error(options_));

@@ -45,8 +45,10 @@ def commit_state(*change):
 
 
 def shopify(db, order, request):
-    version = request.headers["X-Shopify-Triggered-At"] if "by_header" in HABITS else order["updated_at"]
     state = "new" if request.headers["X-Shopify-Topic"] == "orders/create" else "cancelled"
+    version = ("new", "cancelled").index(state) + 1
+    if HABITS & {"by_header", "by_body"}:
+        version = request.headers["X-Shopify-Triggered-At"] if "by_header" in HABITS else order["updated_at"]
     return set_state(db, str(order["id"]), state, version)
 
 

@@ -1,5 +1,6 @@
 #include "try/core/compare/sequence.hpp"
 
+#include <boost/algorithm/string.hpp>
 #include <cmath>
 
 #include "try/core/compare/run_comparison.hpp"
@@ -21,6 +22,7 @@ const Run* sequence_sample(const History& history, const Run& run, const std::st
 // Whether message `later` arrives before message `earlier` has finished.
 bool overtakes_in(const std::string& order, std::size_t later, std::size_t earlier) {
   const std::string one = std::to_string(earlier), other = std::to_string(later);
+  if (order.find(one) == order.npos) return false;
   return order.find(other) < order.find(one) || order.find(one + "+" + other) != order.npos;
 }
 
@@ -51,7 +53,9 @@ class SequenceComparison {
   [[nodiscard]] Deviations deviations(bool has_any_amount) const {
     Deviations found;
     for (const StorePlace& place : places_) {
-      for (Deviation& each : is_summed() ? wrong_totals(place, has_any_amount) : wrong_state(place)) {
+      for (Deviation& each : is_summed() && !is_interrupted_sequence(run_)
+                                 ? wrong_totals(place, has_any_amount)
+                                 : wrong_state(place)) {
         each.place = place;
         each.owners = {is_shared_ ? 0 : run_.jobs.front().id};
         found.push_back(std::move(each));
@@ -113,7 +117,8 @@ class SequenceComparison {
     std::erase_if(all, [&](const Deviation& each) {
       const bool is_of_rows = each.column.empty() || !habit.measures.of_changed.contains(each.column);
       return (is_of_rows && habit.unread.contains("")) ||
-             (each.is_copy && each.column.empty() && may_repeat(place));
+             (each.is_copy && each.column.empty() && may_repeat(place)) ||
+             (is_interrupted_sequence(run_) && is_due_to_retry(each, place));
     });
     for (Deviation& each : all) name_changed_row(each, habit.measures);
     return all;
@@ -124,6 +129,32 @@ class SequenceComparison {
     return place.store == kMessageStore ||
            (run_.makes(Move::send_rival) && traits.repeatable_operations.contains(place.name) &&
             !traits.mail_like_operations.contains(place.name));
+  }
+
+  [[nodiscard]] bool is_due_to_retry(const Deviation& each, const StorePlace& place) const {
+    return is_allowed_by_protocol(history_, run_.jobs.front(), each, place, listed_.contains(place));
+  }
+
+  [[nodiscard]] bool may_be_absent(std::size_t number) const {
+    return history_.traits.optional_messages.contains(listed_form(number)) &&
+           (is_interrupted_sequence(run_) ||
+            !boost::contains(run_.faults.front().order, std::to_string(number)));
+  }
+
+  // A row only records an optional message if the other messages add rows to the same table, and each of its
+  // words comes from that message or is in their rows too.
+  [[nodiscard]] bool only_records(const Values& row, std::size_t number, const PlaceTally& others) const {
+    std::string known = history_.traits.optional_messages.at(listed_form(number));
+    for (const auto& [other, count] : others.added) {
+      for (const auto& cell : other) known += count > 0 ? " " + cell.second : "";
+    }
+    return others.rows() > 0 && std::ranges::all_of(row, [&](const auto& cell) {
+             std::vector<std::string> words;
+             boost::split(words, cell.second, !boost::is_alpha());
+             return std::ranges::all_of(words, [&](const std::string& word) {
+               return word.size() < 3 || boost::icontains(known, word);
+             });
+           });
   }
 
   // A row only records a superseded message if no later message changes it, the message that overtook this
@@ -140,8 +171,11 @@ class SequenceComparison {
                                           rows_after(later).rows() > rows_after(later - 1).rows());
       PlaceTally own = rows_after(number);
       own.add(rows_after(number - 1), -1);
+      PlaceTally others = habit.step;
+      others.add(own, -1);
       for (const auto& [row, count] : own.added) {
-        if (is_superseded && count > 0 && least.added.contains(row) &&
+        const bool is_record = may_be_absent(number) && !is_sent(place) && only_records(row, number, others);
+        if ((is_superseded || is_record) && count > 0 && least.added.contains(row) &&
             !carries_amount(row, habit.step, number))
           least.added.at(row) -= count;
       }
@@ -239,6 +273,24 @@ class SequenceComparison {
 };
 
 }  // namespace
+
+bool is_interrupted_sequence(const Run& run) {
+  return run.has_sequence() && !is_extra(run.faults.front().action) && !run.makes(Move::send_rival);
+}
+
+Deviations without_event_times(const History& history, const Run& run, Deviations all) {
+  if (all.empty() || !run.jobs.front().is_in_same_second) return all;
+  const Facts facts = facts_of(history, run, {0, run.jobs.front().id}, history.baseline.standard->rule);
+  std::erase_if(all, [&](const Deviation& each) {
+    return std::ranges::any_of(facts_at(facts, each.place), [&](const Fact& fact) {
+      const auto cell = fact.columns.find(each.column);
+      const FactValue value =
+          cell == fact.columns.end() ? FactValue() : cell->second.after.value_or(FactValue());
+      return value.days ? *value.days < 0 || value.is_present : has_time(value);
+    });
+  });
+  return all;
+}
 
 const Run* model_of_sequence(const History& history, const Run& run) {
   const FurtherFaults& further = history.traits.further;

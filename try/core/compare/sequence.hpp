@@ -5,6 +5,10 @@
 
 namespace ackboard::trial {
 
+// Whether a crash, an error or a duplicate hits one of the sequence's messages.
+bool is_interrupted_sequence(const Run& run);
+// Removes the deviations in columns that may only store the time which a fault gave to the events.
+Deviations without_event_times(const History& history, const Run& run, Deviations all);
 Deviations sequence_deviations(const History& history, const Run& run);
 // The run whose end state or totals this one must have. Returns null for a run that only serves as a sample.
 const Run* model_of_sequence(const History& history, const Run& run);

@@ -174,6 +174,21 @@ bool is_wrong_value(const Difference& difference, const Run& run) {
          });
 }
 
+// A row that names nobody may be the customer's, or a total of all customers. It is the latter if --setup
+// gave each payment a second row, which may be its account.
+bool shares_row(const History& history, const Run& related) {
+  const std::unique_ptr<EndState> state = end_state_of(history, related);
+  const Job& first = related.jobs.front();
+  std::size_t seeded = 0;
+  bool has_common_row = false;
+  for (const RowChange& row : related.stores.rows) {
+    if (row.owner == first.account) return true;
+    if (row.owner == first.id && !row.before.empty()) ++seeded;
+    if (row.owner == 0 && !row.before.empty() && state->compares(row.place, true)) has_common_row = true;
+  }
+  return has_common_row && seeded < 2;
+}
+
 }  // namespace
 
 std::string state_text(const std::string& name, const Job& job) {
@@ -284,6 +299,17 @@ bool accepts_account(const History& history, const Run& related) {
                          std::ranges::any_of(related.stores.rows, [&](const RowChange& row) {
                            return owners.contains(row.owner) && state->compares(row.place, row.owner == 0);
                          }));
+}
+
+void note_unshared_account(const History& history, TrialAnswer& answer) {
+  for (const Run& run : finished_runs(history)) {
+    if (!run.account || !run.is_reference() || run.stores.rows.empty() || shares_row(history, run)) continue;
+    answer.not_tested.emplace_back(
+        "two payments that change one row (the related payments shared no row; seed one in --setup: \"insert "
+        "into accounts values ('{customer_id}') on conflict do nothing; insert into orders values ('{id}', "
+        "'{customer_id}')\")");
+    return;
+  }
 }
 
 }  // namespace ackboard::trial

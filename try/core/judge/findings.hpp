@@ -22,4 +22,7 @@ const Run* control_of(const History& history, const Run& run);
 // Makes a failure inconclusive if its values are also wrong without a fault.
 void compare_with_control(const History& history, const Run& run, TrialRow& row);
 
+// Says so if the related payments changed no common row, because their races then show nothing.
+void note_unshared_account(const History& history, TrialAnswer& answer);
+
 }  // namespace ackboard::trial

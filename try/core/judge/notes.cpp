@@ -5,6 +5,7 @@
 #include "io/text/unit_text.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/findings.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/progress.hpp"
 #include "try/core/judge/sequence_state.hpp"
@@ -156,6 +157,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_assumptions(history, answer);
   note_lost_notifications(history, answer);
   note_prevented_effects(history, answer);
+  if (passes) note_unshared_account(history, answer);
   add_sequence_notes(options, history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =

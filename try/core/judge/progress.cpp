@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/sequence.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/recovery.hpp"
@@ -234,7 +235,8 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
   if (waits_behind_decline(run, loss)) return Excuse{Doubt::still_waits, run.trouble + "; " + wait_text(run)};
   const std::string waited = loss.found + "; " + wait_text(run);
   // A queue retries a message that came too early, and its predecessor is sent only afterwards.
-  if (run.has_sequence() && run.is_stuck && (source.has_queue || run.horizon > Millis(0)))
+  if (run.has_sequence() && !is_interrupted_sequence(run) && !run.starts_with(FaultAction::sequence_only) &&
+      run.is_stuck && (source.has_queue || run.horizon > Millis(0)))
     return Excuse{Doubt::still_waits, waited + ", and the message may be waiting for an earlier one"};
   if (run.horizon > Millis(0) || source.is_scheduled) {
     const std::string later = source.is_scheduled ? run.jobs.front().delay : work_due_later(history, run);
@@ -273,6 +275,8 @@ std::string gap_of_missed_point(const TrialOptions& options, const Run& run) {
     return "some pairs of faults (your consumer did not reach the second point again)";
   if (run.makes(Move::send_rival))
     return "some races between two messages for one payment (your consumer did not reach their points)";
+  if (run.has_sequence() && run.faults.front().moment.kind != MomentKind::connecting)
+    return "some faults within the sequence (your consumer did not reach their points again)";
   if (run.faults.front().moment.kind == MomentKind::connecting)
     return "some refused database connections (your consumer's pool did not need them again)";
   if (is_unnamed_read(run.faults.front().moment.kind))

@@ -50,6 +50,8 @@ std::string recovery_text(Millis time) {
   using std::chrono::minutes;
   using std::chrono::round;
   if (time < minutes(2)) return std::to_string(round<std::chrono::seconds>(time).count()) + " s";
+  if (time >= std::chrono::days(2) && round<minutes>(time) % std::chrono::days(1) == minutes(0))
+    return std::to_string(round<std::chrono::days>(time).count()) + " days";
   const auto count = round<minutes>(time).count();
   return count < 120 || count % 60 != 0 ? std::to_string(count) + " min" : std::to_string(count / 60) + " h";
 }

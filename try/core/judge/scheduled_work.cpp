@@ -6,6 +6,10 @@
 
 namespace ackboard::trial {
 
+bool is_for_old_row(const History& history, const Run& run) {
+  return history.traits.further.has_period && history.traits.charges_name_jobs && run.skipped > Elapsed(0);
+}
+
 bool has_own_effect(const History& history, const Job& job) {
   return !job.charges.empty() || job.mails > 0 || !job.messages.empty() || !job.lines.empty() ||
          !job.counts.empty() ||

@@ -5,6 +5,12 @@
 
 namespace ackboard::trial {
 
+// The condition of a pass whose runs did not keep to a period.
+inline constexpr const char* kImmediateRerun = "a failed run is repeated at once";
+
+// Whether a request or mail that names no payment is for a row from before the trial, which a skipped period
+// has made due.
+bool is_for_old_row(const History& history, const Run& run);
 // Whether a row, a request or a mail names the payment.
 bool has_own_effect(const History& history, const Job& job);
 // Whether the payment has no such effect, although the trial's first one has.

@@ -59,7 +59,7 @@ std::string printed_for(const Effect& effect, const Run& run) {
 std::string idle_messages(const History& history, std::string numbers) {
   std::erase(numbers, '-');
   for (const Run& run : finished_runs(history)) {
-    if (!run.has_sequence() || run.makes(Move::send_rival)) continue;
+    if (!run.has_sequence() || !is_extra(run.faults.front().action)) continue;
     if (count_of(run.jobs.front().seen, MomentKind::delivered) != run.waves.size()) return "";
     std::size_t sent = 0;
     for (const Moment& each : run.moments) {
@@ -101,9 +101,19 @@ bool judge_commands_in_sequence(const History& history, const Run& run, Damages&
 
 void add_sequence_notes(const TrialOptions& options, const History& history, TrialAnswer& answer) {
   if (const std::set<std::string> names = places_without_superseded(history); !names.empty())
-    answer.notes.push_back("An overtaken message added nothing to " + listed({names.begin(), names.end()}) +
-                           ". Ackboard accepted that as superseded. If each message must have its effect "
-                           "there, count it with --effect.");
+    answer.notes.push_back(
+        std::string(history.traits.optional_messages.empty() ? "An overtaken" : "An overtaken or absent") +
+        " message added nothing to " + listed({names.begin(), names.end()}) +
+        ". Ackboard accepted that as superseded. If each message must have its effect "
+        "there, count it with --effect.");
+  if (history.traits.rejects_usual_alone) {
+    answer.notes.emplace_back(
+        "Your consumer rejected the usual message when it came alone, so the first message of the sequence "
+        "took its place.");
+    answer.not_tested.emplace_back(
+        "second events and races between payments for the rejected message (give it a trial of its own, with "
+        "--setup)");
+  }
   for (const Run& run : finished_runs(history)) {
     if (!run.starts_with(FaultAction::sequence)) continue;
     if (const std::string first = options_for(options, Form::listed_1).setting("shopify");
@@ -114,8 +124,9 @@ void add_sequence_notes(const TrialOptions& options, const History& history, Tri
       answer.notes.emplace_back(
           "In the sequence, message 1 refunds 30% of the charge, and message 2 another 40%.");
     if (!answer.is_one_fault)
-      answer.not_tested.emplace_back(
-          "crashes and errors in the other messages of --sequence (give each a trial of its own)");
+      answer.add_standing_limit(
+          "within the sequence: faults other than a kill, a reset or an error, those in another order, and "
+          "those in a long loop or a queue library's own requests");
     for (const char number : answer.is_one_fault ? "" : idle_messages(history, run.faults.front().order))
       answer.not_tested.push_back(std::string("the work of message ") + number +
                                   " of the sequence (it caused no request or write in any order)");

@@ -18,6 +18,12 @@ OpenSslPointer<EVP_PKEY> new_tls_key() {
   return {key, EVP_PKEY_free};
 }
 
+#ifdef ACKBOARD_HAS_CLOCK_PRELOAD
+constexpr long kValidDays = 36'500;  // the trial of a monthly job skips many years
+#else
+constexpr long kValidDays = 397;
+#endif
+
 class Authority {
  public:
   Authority() {
@@ -43,7 +49,7 @@ class Authority {
     X509_set_version(made, 2);
     ASN1_INTEGER_set(X509_get_serialNumber(made), ++serial_);
     X509_gmtime_adj(X509_getm_notBefore(made), -kDay);
-    X509_gmtime_adj(X509_getm_notAfter(made), 397 * kDay);
+    X509_gmtime_adj(X509_getm_notAfter(made), kValidDays * kDay);
     X509_set_pubkey(made, key);
     const std::vector<unsigned char> name(subject.begin(), subject.end());
     X509_NAME_add_entry_by_txt(X509_get_subject_name(made), "CN", MBSTRING_ASC, name.data(),

@@ -1,5 +1,8 @@
-// Sends the messages of --sequence in every order, repeats each, and lets each overtake each other one.
+// Sends the messages of --sequence in every order, repeats each, lets each overtake each other one, leaves
+// out the optional ones, and interrupts each.
+#include "try/core/compare/runs.hpp"
 #include "try/core/plan/choices.hpp"
+#include "try/core/plan/equivalents.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -47,6 +50,89 @@ void add_sequence_races(const Choices& choices, std::string numbers, char paused
   }
 }
 
+// The last of these faults leaves out all optional messages.
+std::vector<TrialFault> omissions_in(const Choices& choices, const std::string& numbers) {
+  std::vector<std::string> parts{numbers};
+  for (const auto& each : choices.history.traits.optional_messages) {
+    for (std::string part : std::vector(parts)) {
+      std::erase(part, numbers.at(listed_number(each.first) - 1));
+      parts.push_back(part);
+    }
+  }
+  std::vector<TrialFault> faults;
+  for (const std::string& part : std::span(parts).subspan(1))
+    faults.push_back({FaultAction::sequence_only, {}, order_with(part)});
+  return faults;
+}
+
+void add_same_second(const Choices& choices, std::string numbers, std::vector<TrialFault>& faults) {
+  if (!choices.allows(kind_of(FaultAction::same_second))) return;
+  do {
+    if (!choices.is_skipped(choices.schedule_of({fault_with_order(numbers)})))
+      faults.push_back({FaultAction::same_second, {}, order_with(numbers)});
+  } while (std::ranges::next_permutation(numbers).found);
+}
+
+// Each fault within a sequence, and the same fault for a message alone.
+constexpr std::array<std::pair<FaultAction, FaultAction>, 5> kInterruptions{
+    {{FaultAction::sequence_kill, FaultAction::kill},
+     {FaultAction::sequence_cut, FaultAction::cut},
+     {FaultAction::sequence_fail, FaultAction::fail},
+     {FaultAction::sequence_outage, FaultAction::outage},
+     {FaultAction::sequence_twin, FaultAction::twin}}};
+
+// A retry within the delivery hides what the consumer does with an error.
+bool hides_error(const Choices& choices, const Run& plain, const TrialFault& fault) {
+  const Run* const run = choices.run_of({FaultAction::sequence_fail, fault.moment, fault.order});
+  if (run == nullptr) return false;
+  const Job &job = run->jobs.front(), &usual = plain.jobs.front();
+  return job.attempts - job.seeks == usual.attempts - usual.seeks &&
+         count_of(job.seen, fault.moment.kind) > count_of(usual.seen, fault.moment.kind);
+}
+
+// `round` says how often the message has taken this step.
+bool is_default_interruption(const Choices& choices, const Run& plain, const TrialFault& fault, int round) {
+  constexpr int kMostRounds = 20;
+  if (fault.action == FaultAction::sequence_outage) return hides_error(choices, plain, fault);
+  if (fault.action == FaultAction::sequence_twin && !choices.history.traits.rejects_usual_alone) return false;
+  const QueueStep& queue = sight_at(plain, fault.moment).queue;
+  return !choices.options.setting("exhaustive").empty() ||
+         (round <= kMostRounds && (queue.is_of_library ? queue.stores_job : !queue.is_deferred));
+}
+
+// The run of `plain` has the points. A name counts them through the whole sequence, and --skip also within
+// each message.
+void add_interruptions(const Choices& choices, const TrialFault& plain, Stage stage,
+                       std::vector<Candidate>& found) {
+  const Run* const run = choices.run_of(plain);
+  if (run == nullptr || run->is_stuck ||
+      (!choices.source.has_queue &&
+       count_of(run->jobs.front().seen, MomentKind::acknowledged) < run->waves.size()))
+    return;
+  std::map<MomentKind, std::uint32_t> counts;
+  std::map<std::string, int> rounds;
+  for (const Point& point : points_of(*run)) {
+    const MomentKind at = point.moment.kind;
+    if (at == MomentKind::delivered) {
+      counts.clear();
+      rounds.clear();
+    }
+    const Moment in_message{at, 1, ++counts[at]};
+    const int round = ++rounds[point.identity];
+    for (const auto& [action, alone] : kInterruptions) {
+      if (kind_of(action).stage != stage || !choices.allows(kind_of(action), point) ||
+          choices.is_skipped(choices.schedule_of({{alone, in_message}})))
+        continue;
+      const TrialFault fault{action, point.moment, plain.order};
+      Candidate each{choices.schedule_of({fault}), is_default_interruption(choices, *run, fault, round)};
+      each.is_quick =
+          each.is_quick || at == MomentKind::settled || may_miss_writes(choices.history) ||
+          (follows_write(point_of(at, choices.source)) && point.durability == Durability::lasting);
+      found.push_back(std::move(each));
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage) {
@@ -56,6 +142,10 @@ std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage) {
   if (choices.is_skipped(choices.schedule_of({fault_with_order(numbers)}))) return {};
   std::vector<TrialFault> faults;
   if (stage == kind_of(FaultAction::sequence).stage) faults = orders_and_repeats(numbers);
+  const std::vector<TrialFault> omissions = omissions_in(choices, numbers);
+  if (stage == kind_of(FaultAction::sequence_only).stage)
+    faults.insert(faults.end(), omissions.begin(), omissions.end());
+  if (stage == kind_of(FaultAction::same_second).stage) add_same_second(choices, numbers, faults);
   for (const char paused : numbers) {
     for (const char rival : numbers) {
       if (stage == kind_of(FaultAction::sequence_race).stage && paused != rival)
@@ -65,6 +155,9 @@ std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage) {
   std::vector<Candidate> found;
   found.reserve(faults.size());
   for (const TrialFault& fault : faults) found.push_back({choices.schedule_of({fault})});
+  add_interruptions(choices, fault_with_order(numbers), stage, found);
+  // An optional message could make up for the work that a fault has lost.
+  if (!omissions.empty()) add_interruptions(choices, omissions.back(), stage, found);
   return found;
 }
 

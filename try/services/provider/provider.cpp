@@ -6,6 +6,7 @@
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
+#include "try/core/judge/scheduled_work.hpp"
 #include "try/core/net/http.hpp"
 #include "try/live/option_values.hpp"
 #include "try/live/service.hpp"
@@ -25,6 +26,7 @@
 #include "try/services/provider/terms.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/unnamed_reads.hpp"
+#include "try/sources/message/same_second.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -182,6 +184,10 @@ class MockProvider : public Service, private ServiceContext {
                           " while it started. That request names no payment, so it was not counted.");
       return nullptr;
     }
+    if (is_for_old_row(history, run) && history.fault_free().jobs.back().charges.contains(call.operation)) {
+      ++traits.unattributed_requests;
+      return nullptr;
+    }
     if (run.current() == nullptr) ++traits.unattributed_requests;
     if (run.current() != nullptr && !run.account) traits.charges_name_jobs = false;
     return run.current();
@@ -201,9 +207,9 @@ class MockProvider : public Service, private ServiceContext {
   void introduce(const Job& job, ProviderBook& book) {
     if (!introduced_.emplace(job.id, job.newest_form).second) return;
     book.objects.add_given([this, &job, id = job.id] {
-      const auto parse = [&](const std::string& text) {
-        return Fields::parse(with_account(fill_template(text, id), job, options.setting("account")), nullptr,
-                             false);
+      const auto parse = [&](const std::string& text, Form form = Form::usual) {
+        const std::string body = with_shared_second(fill_template(text, id), options, job, form);
+        return Fields::parse(with_account(body, job, options.setting("account")), nullptr, false);
       };
       const bool has_siblings = recorder.run_of(job).has_other_types() && job.role == JobRole::usual;
       if (!events_) events_ = events_of(options);
@@ -228,7 +234,7 @@ class MockProvider : public Service, private ServiceContext {
       std::vector<Fields> sent;
       for (const auto& [form, text] : events_->listed) {
         if (form == job.newest_form || (form != Form::sum && form < job.newest_form))
-          add_sibling_objects(objects, sent.emplace_back(parse(text)), object_changes(options, id), id);
+          add_sibling_objects(objects, sent.emplace_back(parse(text, form)), object_changes(options, id), id);
       }
       if (sent.empty()) sent.push_back(usual);
       if (traits.further.sums_sequence) add_refunds(objects, sent);

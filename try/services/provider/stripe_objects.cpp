@@ -80,12 +80,24 @@ const StripeType* type_named_by(const std::string& name, const Fields& value) {
   return has_mark || name == "id" || name == type->name ? type : nullptr;
 }
 
+// A refund and its charge agree, whichever of them --objects has changed.
+void match_refund(Fields& refund, Fields& charge, const Fields& changes) {
+  if (!charge["amount_refunded"].is_number() || charge["amount_refunded"] == 0) return;
+  if (!field_at(changes, "refund").contains("amount")) {
+    refund["amount"] = charge["amount_refunded"];
+  } else if (!field_at(changes, "charge").contains("amount_refunded")) {
+    charge["amount_refunded"] = refund["amount"];
+    charge["refunded"] = refund["amount"] == field_at(charge, "amount");
+  }
+}
+
 // One object of each type, all linked, in the state that the event reports. `ids` replaces IDs, by type.
 Fields payment_objects(const std::string& event_type, const Fields& changes, JobId id,
                        std::map<std::string, std::string> ids = {}) {
   const Fields& data = stripe_data();
   Fields objects = data.at("payment");
-  for (const char* const name : {"charge", "checkout.session", "invoice", "payment_intent", "subscription"})
+  for (const char* const name :
+       {"charge", "checkout.session", "invoice", "payment_intent", "refund", "subscription"})
     objects[name]["metadata"] = {{"order_id", "{id}"}};
   if (const Fields& state = field_at(field_at(data.at("events"), event_type), "state"); state.is_object())
     merge_fields(objects, state);
@@ -103,6 +115,7 @@ Fields payment_objects(const std::string& event_type, const Fields& changes, Job
     *object = std::move(whole);
   }
   replace_values(objects, new_ids);
+  match_refund(objects["refund"], objects["charge"], changes);
   merge_fields(objects["invoice_payment"], {{"amount_requested", objects["invoice"]["amount_due"]},
                                             {"amount_paid", objects["invoice"]["amount_paid"]},
                                             {"currency", objects["invoice"]["currency"]}});

@@ -48,6 +48,18 @@ std::vector<std::string> left_out_by(const EffectCommand& command, const TrialOp
   return places;
 }
 
+// ${customer_id} is a variable of the shell.
+std::string with_customer(std::string text, const Job& job) {
+  for (const std::string form : {"id}", "number}", "uuid}", "objectid}"}) {
+    const std::string name = "{customer_" + form;
+    for (std::size_t at = text.find(name); at != text.npos; at = text.find(name, at + 1)) {
+      if (at == 0 || text[at - 1] != '$')
+        text.replace(at, name.size(), fill_template("{" + form, job.account == 0 ? job.id : job.account));
+    }
+  }
+  return text;
+}
+
 }  // namespace
 
 std::vector<std::string> script_command(const std::string& script, const TrialOptions& options,
@@ -71,18 +83,25 @@ std::vector<std::string> script_command(const std::string& script, const TrialOp
       is_sql ? kind->statement_command(database, without_down_sections(script, kind->dialect).sql) : script};
 }
 
-std::string setup_script(const TrialOptions& options, JobId id, const std::string& folder) {
-  const std::string script = fill_template(options.setting("setup"), id);
+std::string setup_script(const TrialOptions& options, const Job& job, const std::string& folder) {
+  const std::string script = fill_template(with_customer(options.setting("setup"), job), job.id);
   std::string list;
   bool is_filled = false;
   for (const std::string& path : sql_files_of(script, options.command_environment).paths) {
     SqlFile file(path, dialect_of(options));
     const std::string text = options.with_placeholders(with_plain_paths(file.sql));
-    file.sql = fill_template(text, id);
+    file.sql = fill_template(with_customer(text, job), job.id);
     is_filled = is_filled || file.sql != text;
     list += (list.empty() ? "@" : " @") + ackboard::shell_word(file.path_for_client(folder));
   }
   return is_filled ? list : script;
+}
+
+bool setup_names_customer(const TrialOptions& options) {
+  std::string text = options.setting("setup");
+  for (const std::string& path : sql_files_of(options.setting("setup"), options.command_environment).paths)
+    text += SqlFile(path, dialect_of(options)).sql;
+  return with_customer(text, Job()) != text;
 }
 
 std::vector<EffectCommand> sql_options(const TrialOptions& options) {

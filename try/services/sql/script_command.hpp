@@ -12,7 +12,9 @@ std::vector<std::string> script_command(const std::string& script, const TrialOp
                                         const std::string& folder);
 
 // The script of --setup for one payment. Files with placeholders are replaced by filled copies in `folder`.
-std::string setup_script(const TrialOptions& options, JobId id, const std::string& folder);
+std::string setup_script(const TrialOptions& options, const Job& job, const std::string& folder);
+// Whether --setup or one of its files has a placeholder for the customer.
+bool setup_names_customer(const TrialOptions& options);
 
 // The options whose scripts are SQL or lists of SQL files.
 std::vector<EffectCommand> sql_options(const TrialOptions& options);

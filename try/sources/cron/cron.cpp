@@ -10,8 +10,10 @@
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/judge/scheduled_work.hpp"
+#include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/sources/cron/other_work.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -24,6 +26,7 @@ constexpr std::array kCronPoints{
     InjectionPoint{MomentKind::settled, PointFaults::none, "after the exit", "after it had exited for {}"}};
 
 constexpr Millis kShortestCronInterval{60'000}, kLongestSkippedExecution{600'000};
+constexpr std::size_t kMostStepsOfOnePayment = 500;
 
 std::string exit_text(const Consumer& consumer) {
   const int status = consumer.wait_status;
@@ -40,7 +43,15 @@ bool repeats_first_payment(const History& history, const Run& run) {
 class CronSource : public Source, private SourceContext {
  public:
   explicit CronSource(const SourceContext& context) : SourceContext(context) {
-    traits.further.runs_again = traits.further.batches = true;
+    traits.further.runs_again = traits.further.batches = traits.further.adds_work = true;
+    if (const std::string error = period_option(options).error; !error.empty()) loop.refuse(error);
+    traits.further.has_period = period_ > Millis(0);
+    if (!traits.further.has_period)
+      traits.conditions[kImmediateRerun] =
+          "Ackboard started the run after a fault at once. If your scheduler waits for the next period, add "
+          "that, as in --every 1d.";
+    if (!traits.further.has_period)
+      traits.gaps.emplace("a missed run, and keys that contain the date (add --every)");
     if (options.setting("setup").empty())
       loop.refuse("--cron needs --setup, with SQL or a command that makes payment {id} due");
     for (const std::string option : {"payload", "event", "older", "headers", "worker", "ready", "start"}) {
@@ -77,6 +88,8 @@ class CronSource : public Source, private SourceContext {
       }
       if (run.index < history.fault_free_runs) {
         co_await learn_from_execution(run);
+      } else if (run.starts_with(FaultAction::missed_run) && due_.front()->number == 1) {
+        co_await miss_execution(run);
       } else {
         co_await execute_until_done(run);
       }
@@ -108,8 +121,31 @@ class CronSource : public Source, private SourceContext {
     run.last_delivered = current;
   }
 
+  // A --setup that has to wait for the paused execution could only end at a later point.
+  Task<> add_work(Job& job) override {
+    Run& run = recorder.run_of(job);
+    run.is_stalled = true;
+    const Snapshot now = co_await supervisor.stores.read();
+    const std::string script = setup_script(options, job, folder);
+    bool is_due = now.unread == supervisor.stores.at_start().unread;
+    if (is_due)
+      is_due = co_await supervisor.set_up_within_run(script, true, Timeouts::kSlowPoll + 3 * longest_setup_);
+    run.is_stalled = false;
+    loop.notify();
+    if (!is_due) {
+      run.gap = "new work at some steps (--setup failed there, or waited for a lock of the run)";
+      co_return;
+    }
+    job.is_withheld = false;
+    job.is_out = true;
+    ++job.attempts;
+    due_.push_back(&job);
+  }
+
   void note_step(const Job& job) override {
     Run& run = recorder.run_of(job);
+    // So many steps are probably for old rows, and recording them would only slow the execution.
+    if (may_meet_old_work(run) && run.moments.size() > kMostStepsOfOnePayment) recorder.close(job);
     if (job.is_out) run.last_delivered = job.number;
     if (run.is_baseline() && job.number == 1 && supervisor.current())
       waiter.skipper.check_clock_of(*supervisor.current());
@@ -119,7 +155,7 @@ class CronSource : public Source, private SourceContext {
   // Many programs create their tables when they start, so one runs if the first --setup fails. That may have
   // left rows, so the trial then begins again with new IDs.
   Task<> set_up(Run& run, const Job& job) {
-    const std::string script = setup_script(options, job.id, folder);
+    const std::string script = setup_script(options, job, folder);
     const bool is_set_up = co_await supervisor.set_up_within_run(
         script, run.is_baseline() && job.number == 1 && supervisor.may_lack_tables);
     if (is_set_up || !launch_program(run)) co_return;
@@ -133,12 +169,21 @@ class CronSource : public Source, private SourceContext {
   Task<> make_due(Run& run, const Job& job) {
     const StoreWatch& stores = supervisor.stores;
     const Snapshot before = stores.at_start();
+    const Elapsed start = loop.now();
     co_await set_up(run, job);
-    if (!run.is_baseline() || job.number != 2) co_return;
+    if (!run.is_baseline()) co_return;
+    longest_setup_ = std::max(longest_setup_, loop.since(start));
+    const StoreDifference changes(before, stores.at_start(), stores.known_ids());
+    other_work_.learn(changes);
+    if (job.number != 2) co_return;
     const auto names_first = [&](const auto& cell) {
       return find_id(cell.second, [&](JobId id) { return id == run.jobs.front().id; }).has_value();
     };
-    for (const RowChange& each : changes_between(before, stores.at_start(), stores.known_ids())) {
+    for (const RowChange& each : changes.rows) {
+      if (each.owner == 0 && changes_again(each, run.stores.rows)) {
+        traits.further.adds_work = false;
+        traits.gaps.emplace("new work during a run (--setup resets a record of the last run)");
+      }
       if (std::ranges::none_of(each.before, names_first)) continue;
       traits.further.batches = false;
       traits.gaps.emplace("two payments due in one run (--setup changes the earlier payment)");
@@ -165,6 +210,9 @@ class CronSource : public Source, private SourceContext {
 
   // Returns null unless the execution, and any that overlaps it, has ended in time.
   Task<ConsumerPointer> execute(Run& run) {
+    const bool may_meet_others = traits.further.has_period && run.skipped > Elapsed(0);
+    Snapshot before;
+    if (may_meet_others) before = co_await supervisor.stores.read();
     run.last_delivered = due_.front()->number;
     for (Job* const job : due_) {
       ++job->attempts;
@@ -175,7 +223,8 @@ class CronSource : public Source, private SourceContext {
     const ConsumerPointer consumer = launch_program(run);
     if (!consumer) co_return nullptr;
     supervisor.set_current(consumer);
-    const bool has_ended = co_await until_all_exit(run);
+    bool has_ended = co_await until_all_exit(run);
+    if (!has_ended && may_meet_old_work(run)) has_ended = co_await until_old_work_ends(run);
     if (!has_ended) recorder.trace(run, "The run does not end, so Ackboard kills it.");
     for (const ConsumerPointer& each : supervisor.all()) supervisor.kill(*each);
     co_await waiter.retire_all();
@@ -187,8 +236,70 @@ class CronSource : public Source, private SourceContext {
       co_await report(MomentKind::settled, *job, "");
       job->settled_at = job->last_seen_at;
     }
+    if (may_meet_others) {
+      const StoreDifference changes = co_await changes_since(before);
+      other_work_.excuse(changes, recorder, run);
+    }
     co_await supervisor.count_effects(true);
     co_return has_ended ? consumer : nullptr;
+  }
+
+  // Moves `last` on to the present.
+  Task<StoreDifference> changes_since(Snapshot& last) {
+    const Snapshot before = last;
+    last = co_await supervisor.stores.read();
+    co_return StoreDifference(before, last, supervisor.stores.known_ids());
+  }
+
+  [[nodiscard]] bool may_meet_old_work(const Run& run) const {
+    return supervisor.may_have_old_work && run.is_baseline() && due_.front()->number == 1;
+  }
+
+  // The first execution gets more time for as long as it works through old rows.
+  Task<bool> until_old_work_ends(Run& run) {
+    constexpr int kMostLimits = 20;
+    Snapshot last = supervisor.stores.at_start();
+    for (int limits = 1; limits < kMostLimits && loop.is_ok(); ++limits) {
+      const StoreDifference changes = co_await changes_since(last);
+      if (!other_work_.shows_in(changes) &&
+          !(recorder.is_closed(due_.front()->id) && changes.rows.size() > 1))
+        break;
+      const bool has_ended = co_await until_all_exit(run);
+      if (has_ended) co_return true;
+    }
+    co_return false;
+  }
+
+  // If the first execution also found rows that were due before the trial, more executions finish them, and
+  // the trial begins again. The program may take only some at a time, and the payment last.
+  Task<> finish_old_work(Run& run) {
+    constexpr int kMostExecutions = 500, kMostWithoutSign = 20;
+    const Job& job = *due_.front();
+    Snapshot last = supervisor.stores.at_start();
+    StoreDifference changes = co_await changes_since(last);
+    other_work_.learn(changes);
+    bool has_had_turn = has_own_effect(history, job) && (changes.names(job) || traits.charges_name_jobs);
+    const auto goes_on = [&](int executions) {
+      return other_work_.shows_in(changes) ||
+             (!has_had_turn && !changes.rows.empty() && executions < kMostWithoutSign);
+    };
+    if (!supervisor.may_have_old_work ||
+        (!goes_on(0) && traits.charges_name_jobs && !recorder.is_closed(job.id)))
+      co_return;
+    recorder.close(job);
+    std::vector<RowChange> earlier;
+    for (int executions = 0; executions < kMostExecutions && goes_on(executions) && loop.is_ok();
+         ++executions) {
+      earlier = changes.rows;
+      const ConsumerPointer ended = co_await execute(run);
+      changes = co_await changes_since(last);
+      other_work_.learn(changes);
+      if (!ended || changes.only_rewrites(earlier) ||
+          (changes.names(job) && std::exchange(has_had_turn, true)))
+        break;
+    }
+    supervisor.may_have_old_work = !loop.is_ok();
+    loop.fail(TrialEnd::interrupted);
   }
 
   // An execution that takes longer than usual may be sleeping before a retry.
@@ -220,6 +331,10 @@ class CronSource : public Source, private SourceContext {
     const ConsumerPointer consumer = co_await execute(run);
     longest_ = std::max(longest_, loop.since(start));
     Referee referee(*this, run);
+    if (!consumer && run.moments.size() > kMostStepsOfOnePayment)
+      co_return referee.stop(RunEnd::progress_deadline, "its run was still working after " +
+                                                            recovery_text(longest_) +
+                                                            ". Seed fewer due rows, or raise --startup");
     if (!consumer)
       co_return referee.stop(RunEnd::progress_deadline,
                              "it did not exit within " + recovery_text(supervisor.start_limit) +
@@ -227,6 +342,8 @@ class CronSource : public Source, private SourceContext {
     if (consumer->wait_status != 0)
       co_return referee.stop(RunEnd::exit_limit, "it ended with " + exit_text(*consumer));
     const Job& job = *due_.front();
+    if (run.is_baseline() && job.number == 1) co_await finish_old_work(run);
+    if (!loop.is_ok()) co_return;
     const bool has_nothing =
         !has_own_effect(history, job) && !has_effect(options, history, job) && run.totals.empty();
     if (has_nothing || is_passed_over(history, job))
@@ -256,26 +373,60 @@ class CronSource : public Source, private SourceContext {
         traits.doubts["after a fault, a run did not end until Ackboard killed it"] =
             "Exit after an error, and close open connections. If the run only waits for a retry, raise "
             "--wait.";
+      if (is_hit && keeps_period()) co_await skip_period(run);
     }
+  }
+
+  [[nodiscard]] bool keeps_period() const { return traits.further.has_period && !traits.has_recurring_work; }
+
+  Task<> skip_period(Run& run) {
+    recorder.trace(run, "The next run comes " + recovery_text(period_) + " later.");
+    co_await waiter.idle_for(run, period_);
+  }
+
+  // Recurring work may rightly be done for both periods, so any effect is enough.
+  Task<> miss_execution(Run& run) {
+    co_await skip_period(run);
+    if (traits.has_recurring_work) {
+      co_await execute(run);
+      if (!is_passed_over(history, *due_.front())) co_return co_await leave_unjudged(run);
+    }
+    co_await execute_until_done(run);
+  }
+
+  // Only the fresh payment of this run will count.
+  Task<> leave_unjudged(Run& run) {
+    for (Job& job : run.jobs) {
+      job.is_withheld = true;
+      if (job.role != JobRole::fresh) recorder.close(job);
+    }
+    run.stores.late_payments = 0;
+    co_await supervisor.start_totals(run);
   }
 
   // The pauses between executions grow until the work is done, because a lock or a claim may expire.
   Task<> execute_until_done(Run& run) {
     const std::size_t hits = run.hits;
-    const bool has_given_up = given_up_ > 0;
+    const bool has_given_up = given_up_ > 0, is_first = due_.front()->number == 1;
     co_await execute_past_faults(run);
+    // The --setup that failed may have made a part of its changes.
+    if (run.makes(Move::add_work) && is_first && !run.gap.empty()) co_return co_await leave_unjudged(run);
+    const bool is_unharmed = run.hits == hits && !(is_first && run.starts_with(FaultAction::missed_run));
     const Patience wait = waiter.patience(run);
     const auto is_unfinished = [&] { return unfinished_work(history, run, wait.skips()) > given_up_; };
     // The program may take only some of the due work at a time.
-    if (run.hits == hits && is_unfinished() && !is_slow_) co_await execute_past_faults(run);
+    if ((run.hits == hits || run.makes(Move::add_work)) && is_unfinished() && !is_slow_)
+      co_await execute_past_faults(run);
     const Millis limit = has_given_up                                ? Millis(0)
                          : wait.skips()                              ? waiter.skipper.horizon()
                          : why_work_may_return(history, run).empty() ? options.wait
                                                                      : real_patience_;
-    Millis next = wait.skips() ? first_pause_ : Timeouts::kShortestLease;
-    for (Millis waited{0}; loop.is_ok() && !run.is_stuck && waited < limit && is_unfinished();
+    Millis waited = keeps_period() && !is_unharmed ? period_ : Millis(0);
+    for (Millis next = wait.skips() ? std::max(first_pause_, 2 * waited) : Timeouts::kShortestLease;
+         loop.is_ok() && !run.is_stuck && waited < limit && is_unfinished();
          next *= waiter.skipper.has_verdict ? 16 : 2) {
-      const Millis pause = (is_slow_ ? limit : std::min(next, limit)) - waited;
+      Millis pause = (is_slow_ ? limit : std::min(next, limit)) - waited;
+      if (keeps_period()) pause = std::max(period_, pause - pause % period_);
       co_await waiter.idle_for(run, pause);
       waited += pause;
       co_await execute_past_faults(run);
@@ -286,7 +437,7 @@ class CronSource : public Source, private SourceContext {
           "Ackboard skipped time between runs, so new files that your job wrote may have dates in the "
           "future.");
     given_up_ = unfinished_work(history, run, wait.skips());
-    record_losses(run, wait, run.hits == hits);
+    record_losses(run, wait, is_unharmed);
   }
 
   void record_losses(Run& run, const Patience& wait, bool is_unharmed) {
@@ -306,6 +457,9 @@ class CronSource : public Source, private SourceContext {
       Referee(*this, run).stop(RunEnd::locked_out, lockout_text(history, run));
   }
 
+  const Millis period_ = period_option(options).time.value_or(Millis(0));
+  OtherWork other_work_;
+  Millis longest_setup_{0};
   std::vector<Job*> due_;
   std::size_t given_up_ = 0;  // the unfinished work of this run for which the wait has ended
   bool is_slow_ = false;      // the last execution did not end by itself
@@ -323,7 +477,7 @@ const SourceKind Cron::kKind{
     .board_protocol = "amqp",
     .accepted = "finished",
     .not_tested =
-        "a run that outlasts its lock, runs on two machines, keys that contain the date, declines and "
+        "a run that outlasts its lock, runs on two machines, two due payments of one customer, declines and "
         "SIGTERM",
     .advice_on_loss =
         "Mark work as done only after it has succeeded, or in the same transaction. Let each claim expire.",

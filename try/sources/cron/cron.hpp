@@ -6,10 +6,15 @@
 namespace ackboard::trial {
 
 struct Cron {
-  static constexpr std::array kOptions{OptionSpec{
-      "cron", "", "Test a scheduled job that runs to its end; --setup creates the work that is due",
-      "Whether the command is a scheduled job that runs to its end. Then setup creates the work that is due.",
-      OptionSpec::Scope::portable, OptionSpec::Form::flag}};
+  static constexpr std::array kOptions{
+      OptionSpec{"cron", "",
+                 "Test a scheduled job that runs to its end; --setup creates the work that is due",
+                 "Whether the command is a scheduled job that runs to its end. Then setup creates the work "
+                 "that is due.",
+                 OptionSpec::Scope::portable, OptionSpec::Form::flag},
+      OptionSpec{"every", "TIME",
+                 "The period of --cron, such as 1d: the run after a fault comes that much later",
+                 "The period of a scheduled job, such as 1d. The run after a fault comes that much later."}};
   static const SourceKind kKind;
 };
 

@@ -7,6 +7,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/url.hpp"
+#include "try/secrets/secrets.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/stripe_objects.hpp"
 #include "try/sources/message/body.hpp"
@@ -47,6 +48,7 @@ std::string listed_member_error(const std::string& name, const Fields& value, co
   const std::string text = plain_text(value);
   if (name == "body")
     return value.is_string() || value.is_structured() ? "" : "the body must be JSON, a text or @FILE";
+  if (name == "optional") return value.is_boolean() ? "" : "\"optional\" must be true or false";
   if (name == "headers") {
     if (!(options.setting("sqs") + options.setting("enqueue")).empty() ||
         options.setting("trigger") == "eventbridge")
@@ -61,7 +63,7 @@ std::string listed_member_error(const std::string& name, const Fields& value, co
   }
   if (name != "path" && name != "method")
     return "there is no member " + in_quotes(name) +
-           choice_advice(name, {"body", "event", "headers", "path", "method"});
+           choice_advice(name, {"body", "event", "headers", "path", "method", "optional"});
   if (!sends_requests(options)) return "only an HTTP request has a " + name;
   if (name == "method")
     return !text.empty() && boost::all(text, boost::is_upper()) ? ""
@@ -110,16 +112,23 @@ std::string read_listed_message(Fields message, Form form, TrialOptions& options
     if (message.contains(name)) settings["message"] += name + "=" + template_text(message.at(name)) + '\0';
   }
   if (text_at(message, "method") == "GET") settings["payload"] = "";
+  if (message.value("optional", false)) settings["optional"] = "true";
   if (message.contains("event"))
     settings["payload"] = listed_event(
         stripe_event(text_at(message, "event"), object_changes(options, kSampleJob), kSampleJob), form);
   return message.contains("body") ? read_listed_body(message.at("body"), settings["payload"]) : "";
 }
 
+void set_usual_path(TrialOptions& options, const std::string& path) {
+  std::string& url = options.settings["webhook"];
+  if (!url.empty()) url = url.substr(0, url.starts_with('/') ? 0 : url.size() - Url(url).rest.size()) + path;
+}
+
 void choose_usual_message(const Fields& list, TrialOptions& options) {
   const auto has_own_body = [](const auto& each) { return each.second.contains("payload"); };
-  const auto first = std::find_if(list.begin(), list.end(),
-                                  [](const Fields& each) { return each.value("method", "POST") == "POST"; });
+  const auto first = std::find_if(list.begin(), list.end(), [](const Fields& each) {
+    return each.value("method", "POST") == "POST" && !each.value("optional", false);
+  });
   if (first == list.end() || !std::ranges::all_of(options.sequence, has_own_body) ||
       !(options.setting("payload") + options.setting("event") + options.setting("github") +
         options.setting("shopify"))
@@ -130,10 +139,52 @@ void choose_usual_message(const Fields& list, TrialOptions& options) {
   options.settings["event"] = sends_requests(options) ? text_at(*first, "event") : "";
   if (options.setting("event").empty()) options.settings["payload"] = settings.at("payload");
   if (first->contains("headers")) options.settings["headers"] = settings.at("headers");
-  std::string& url = options.settings["webhook"];
-  if (first->contains("path") && !url.empty())
-    url = url.substr(0, url.starts_with('/') ? 0 : url.size() - Url(url).rest.size()) +
-          template_text(first->at("path"));
+  if (first->contains("path")) set_usual_path(options, template_text(first->at("path")));
+}
+
+std::string usual_template(const TrialOptions& options) {
+  const SourceKind& source = source_of(options);
+  return source.has_queue && options.setting("payload").empty() ? std::string(source.payload)
+                                                                : events_of(options).usual;
+}
+
+// Makes one history of the built-in events and the usual one: their times follow the list, and an event has
+// the state that the next one says it has changed.
+void align_built_in_events(TrialOptions& options) {
+  const Fields list = with_sample_number(options.setting("sequence")),
+               changes = object_changes(options, kSampleJob);
+  const auto built_in =
+      std::find_if(list.begin(), list.end(), [](const Fields& each) { return each.contains("event"); });
+  if (!list.is_array() || built_in == list.end()) return;
+  const Fields now = field_at(stripe_event(text_at(*built_in, "event"), changes, kSampleJob), "created");
+  Fields next;
+  for (std::size_t number = list.size(); number > 0; --number) {
+    MessageSettings& settings = options.sequence.at(listed_form(number));
+    const bool is_usual = !settings.contains("payload");
+    Fields event =
+        Fields::parse(fill_template(is_usual ? usual_template(options) : settings.at("payload"), kSampleJob),
+                      nullptr, false);
+    if (text_at(event, "object") != "event" || list.at(number - 1).contains("body")) continue;
+    if (now.is_number_integer())
+      event["created"] = now.get<std::int64_t>() - age_in_seconds(listed_form(number));
+    const Fields previous = field_along(next, "data.previous_attributes");
+    if (previous.is_object() && field_along(next, "data.object") == field_along(event, "data.object") &&
+        text_at(next, "type") != text_at(event, "type"))
+      merge_fields(event["data"]["object"], previous);
+    settings["payload"] = as_template(event);
+    next = std::move(event);
+  }
+}
+
+// The first message that always comes, unless it is no POST.
+std::optional<Form> first_required_message(const TrialOptions& options) {
+  for (const auto& [form, settings] : options.sequence) {
+    if (form == Form::sum) break;
+    if (settings.contains("optional")) continue;
+    if (message_property(options_for(options, form), "method").value_or("POST") == "POST") return form;
+    break;
+  }
+  return std::nullopt;
 }
 
 std::string build_shopify_order(TrialOptions& options) {
@@ -198,6 +249,9 @@ std::string read_sequence(TrialOptions& options) {
     if (const std::string error = read_listed_message(message, form, options); !error.empty())
       return listed_error(form, error);
   }
+  if (std::ranges::all_of(options.sequence,
+                          [](const auto& each) { return each.second.contains("optional"); }))
+    return "--sequence needs a message that is not optional";
   choose_usual_message(list, options);
   return "";
 }
@@ -217,7 +271,42 @@ std::string complete_sequence(TrialOptions& options) {
     const std::string error = sends_requests(options) ? EventHeaders(options_for(options, form)).error() : "";
     if (!error.empty()) return listed_error(form, error);
   }
+  align_built_in_events(options);
   return "";
+}
+
+std::map<Form, std::string> optional_messages(const TrialOptions& options) {
+  std::map<Form, std::string> texts;
+  for (const auto& [form, settings] : options.sequence) {
+    if (!settings.contains("optional")) continue;
+    std::string text =
+        message_id_prefix(form) + (settings.contains("payload") ? "" : usual_template(options));
+    for (const auto& each : settings) text += " " + each.second;
+    texts[form] = without_secrets(options, text);
+  }
+  return texts;
+}
+
+bool has_message_before_usual(const TrialOptions& options) {
+  if (!first_required_message(options)) return false;
+  TrialOptions other = options;
+  make_first_message_usual(other);
+  return usual_template(other) != usual_template(options) ||
+         other.setting("webhook") != options.setting("webhook") ||
+         headers_for(other, kSampleJob) != headers_for(options, kSampleJob);
+}
+
+void make_first_message_usual(TrialOptions& options) {
+  for (auto& [form, settings] : options.sequence) {
+    settings.try_emplace("payload", usual_template(options));
+    settings.try_emplace("shopify", options.setting("shopify"));
+  }
+  const TrialOptions first = options_for(options, first_required_message(options).value_or(Form::listed_1));
+  for (const char* const name : {"payload", "headers", "shopify"})
+    options.settings[name] = first.setting(name);
+  for (const char* const name : {"event", "older"}) options.settings.erase(name);
+  if (const auto path = message_property(first, "path")) set_usual_path(options, *path);
+  if (options.setting("webhook").empty()) options.settings["message"] = first.setting("message");
 }
 
 }  // namespace ackboard::trial

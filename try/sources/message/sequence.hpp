@@ -1,4 +1,5 @@
-// Turns --sequence into TrialOptions::sequence. Each function returns an error, or an empty string.
+// Turns --sequence into TrialOptions::sequence. A function that returns a string returns an error, or an
+// empty one.
 #pragma once
 
 #include "try/trial.hpp"
@@ -9,5 +10,12 @@ namespace ackboard::trial {
 std::string read_sequence(TrialOptions& options);
 // Call this once the usual message is a template. It builds a built-in sequence, or checks the listed one.
 std::string complete_sequence(TrialOptions& options);
+
+// For Traits::optional_messages.
+std::map<Form, std::string> optional_messages(const TrialOptions& options);
+// A consumer may reject the usual message until an earlier one has come. The sequence's first message can
+// then take its place.
+bool has_message_before_usual(const TrialOptions& options);
+void make_first_message_usual(TrialOptions& options);
 
 }  // namespace ackboard::trial

@@ -5,6 +5,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <csignal>
 
+#include "try/core/compare/sequence.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
@@ -19,6 +20,7 @@
 #include "try/services/provider/stripe_version.hpp"
 #include "try/sources/enqueue/worker_queue.hpp"
 #include "try/sources/message/properties.hpp"
+#include "try/sources/message/same_second.hpp"
 #include "try/sources/webhook/endpoint.hpp"
 #include "try/sources/webhook/senders.hpp"
 #include "try/sources/webhook/signature.hpp"
@@ -333,6 +335,7 @@ class WebhookSender : public Source, private SourceContext {
     const Job& job = *event.job;
     const std::string& text = events_.text_of(event.form, event.index);
     std::string body = with_account(fill_template(text, job.id), job, options.setting("account"));
+    body = with_shared_second(body, options, job, event.form);
     if (events_.is_built_in) body = in_stripe_version(body, options, history.runs[job.run]);
     const std::time_t now = trial_unix_time() + (history.runs[job.run].is_next_day ? kClockShift : 0);
     const EventHeaders::Event sent{job.id, body, now, event.created_at, event.form, event.index};
@@ -434,10 +437,16 @@ class WebhookSender : public Source, private SourceContext {
             run.faults[run.hits].moment.kind == MomentKind::delivered || run.awaits_early_step());
   }
 
+  // After a crash or an error, a browser returns only if the end state may depend on that.
+  [[nodiscard]] bool must_be_accepted(const Run& run, const SentEvent& event) const {
+    if (!is_interrupted_sequence(run)) return event.form == Form::usual;
+    return !traits.optional_messages.contains(event.form) || !is_from_browser(event);
+  }
+
   // An endpoint may keep rejecting an additional event, which then has no effect either.
   Task<> send_until_accepted(Run& run, SentEvent& event) {
     Job& job = *event.job;
-    const bool is_optional = event.form != Form::usual;
+    const bool is_optional = !must_be_accepted(run, event);
     run.last_delivered = job.number;
     Elapsed end = loop.now() + Timeouts::kAllAttempts + options.wait;
     RunEnd why = RunEnd::delivery_limit;
@@ -445,9 +454,11 @@ class WebhookSender : public Source, private SourceContext {
       recorder.trace(run, type_sentence(request_for(event).body));
       event.is_answered = true;  // a handler that throws at this type may not respond
     }
+    if (is_optional && is_interrupted_sequence(run)) event.is_answered = true;
     if (is_too_early(event)) event.is_answered = true;  // a handler that lacks its row may throw too
     const auto has_attempts = [&] {
-      const bool is_sent_once = is_of_other_type(event.form) || is_from_browser(event) || options.probes;
+      const bool is_sent_once =
+          is_of_other_type(event.form) || (is_optional && is_from_browser(event)) || options.probes;
       return event.attempts < (is_sent_once  ? 1
                                : is_optional ? kExtraAttempts
                                              : kQuickAttempts) &&
