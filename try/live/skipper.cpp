@@ -96,6 +96,7 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
 Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
     : TrialContext(context), supervisor_(supervisor) {
   if (source_of(options).is_scheduled) horizon_ = Timeouts::kCronHorizon;
+  periods_ = 3 * period_option(options).time.value_or(Millis(0));
   const TimeOption given = horizon_option(options);
   if (!given.error.empty()) loop.refuse(given.error);
   horizon_ = std::max(given.time.value_or(horizon_), options.wait);

@@ -43,7 +43,9 @@ class Skipper : private TrialContext {
   // Empty if time is skipped, or if the user has asked for real time.
   [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
   [[nodiscard]] bool must_restart() const { return must_restart_; }
-  [[nodiscard]] Millis horizon() const { return horizon_; }
+  [[nodiscard]] Millis horizon() const {
+    return traits.has_recurring_work ? horizon_ : std::max(horizon_, periods_);
+  }
   // The real time since then, or since the clock's last step if that is later.
   [[nodiscard]] Millis unskipped_since(Elapsed time) const {
     return loop.since(std::max(time, last_step_at_));
@@ -76,6 +78,7 @@ class Skipper : private TrialContext {
   int holds_ = 0;
   Elapsed last_step_at_{0};
   Millis horizon_ = Timeouts::kHorizon;
+  Millis periods_{0};                                 // three times --every
   std::pair<std::size_t, std::size_t> last_event_{};  // a run and its progress
   Elapsed last_event_at_{0};                          // on the trial's clock
 };

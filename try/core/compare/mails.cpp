@@ -146,7 +146,7 @@ bool repeats_avoidably(const History& history, const Job& job, const std::vector
                        const std::map<std::uint32_t, std::uint32_t>& usual, SendPoints points) {
   const Run& run = history.runs[job.run];
   // A burst has no order of steps, and another workload can have other mails.
-  if (!run.is_serial() || run.reference != 0) return false;
+  if (!run.is_serial() || (run.reference != 0 && !run.has_sequence())) return false;
   std::vector<TrialFault> faults = run.faults;
   std::erase_if(faults, [&](const TrialFault& each) { return only_adds_copy(history, job, each, points); });
   if (works_beside_mail(history, points) && may_hit_parallel_gap(run, job, faults)) return false;
@@ -182,7 +182,10 @@ bool may_repeat_request(const History& history, const Job& job, const std::strin
   const std::set<std::string>& repeatable = history.traits.repeatable_operations;
   if (!repeatable.contains(operation) || repeats_finished_job(history, run)) return false;
   if (!history.traits.mail_like_operations.contains(operation)) return true;
-  const std::uint32_t usual = count_of(fault_free_job(history, job.number).charges, operation);
+  const std::uint32_t usual = count_of(
+      (run.has_sequence() ? history.runs[run.reference].jobs.front() : fault_free_job(history, job.number))
+          .charges,
+      operation);
   // Of several requests to one operation, a fault at one point excuses only the latest.
   const bool is_single_fault = run.faults.size() == 1 && run.is_serial() && run.reference == 0 &&
                                (run.makes(Move::kill) || run.makes(Move::cut));
@@ -195,7 +198,7 @@ bool may_repeat_request(const History& history, const Job& job, const std::strin
 
 bool repeats_mail_avoidably(const History& history, const Job& job) {
   std::map<std::uint32_t, std::uint32_t> usual;
-  for (const Job& each : history.fault_free().jobs) {
+  for (const Job& each : history.runs[history.runs[job.run].reference].jobs) {
     std::map<std::uint32_t, std::uint32_t> sent;
     for (const AcceptedMail& mail : each.accepted_mails)
       usual[mail.form] = std::max(count_of(usual, mail.form), ++sent[mail.form]);

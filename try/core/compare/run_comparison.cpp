@@ -111,7 +111,8 @@ class RunComparison {
         const bool is_of_rows =
             each.column.empty() || (each.is_new_value && !habit.measures.of_changed.contains(each.column));
         name_changed_row(each, measures);
-        if (!(is_of_rows && habit.unread.contains("")) && !is_allowed_by_protocol(each, is_known))
+        if (!(is_of_rows && habit.unread.contains("")) &&
+            !is_allowed_by_protocol(history_, job_, each, place, is_known))
           found_.push_back(std::move(each));
       }
     }
@@ -181,23 +182,6 @@ class RunComparison {
     const auto& unread = history_.stores.unread;
     return is_sent(place) ||
            (run_.stores.unix_time_s != 0 && !unread.contains(place) && !unread.contains({place.store, ""}));
-  }
-
-  [[nodiscard]] bool is_allowed_by_protocol(const Deviation& each, bool is_known) const {
-    const StorePlace& place = each.place;
-    const bool is_row = each.column.empty(),
-               is_repeat = is_row && is_known && each.kind == Allowance::extra && !each.is_unusual;
-    if (place.store == kMessageStore) return is_repeat;
-    if (place.store == kMailStore)
-      return is_repeat && !repeats_finished_job(history_, run_) && !repeats_mail_avoidably(history_, job_);
-    if (place.store == kRequestStore) {
-      if (is_preparation(place.name, history_.baseline.operations)) return !is_row || !each.lacks_usual;
-      return is_repeat && may_repeat_request(history_, job_, place.name);
-    }
-    // A lock may be left behind, and may have expired.
-    const bool expires = info_at(history_, place).lifetime_s > 0;
-    if (expires && (!is_known || each.action == kDeletedRow)) return true;
-    return is_short_lived(history_, place) && (is_row || each.lacks_usual);
   }
 
   [[nodiscard]] Deviations against_steps(const Habit& habit, const PlaceTally& actual, PaymentRange payments,
@@ -328,6 +312,24 @@ class RunComparison {
 
 }  // namespace
 
+bool is_allowed_by_protocol(const History& history, const Job& job, const Deviation& each,
+                            const StorePlace& place, bool is_known) {
+  const bool is_row = each.column.empty(),
+             is_repeat = is_row && is_known && each.kind == Allowance::extra && !each.is_unusual;
+  if (place.store == kMessageStore) return is_repeat;
+  if (place.store == kMailStore)
+    return is_repeat && !repeats_finished_job(history, history.runs.at(job.run)) &&
+           !repeats_mail_avoidably(history, job);
+  if (place.store == kRequestStore) {
+    if (is_preparation(place.name, history.baseline.operations)) return !is_row || !each.lacks_usual;
+    return is_repeat && may_repeat_request(history, job, place.name);
+  }
+  // A lock may be left behind, and may have expired.
+  const bool expires = info_at(history, place).lifetime_s > 0;
+  if (expires && (!is_known || each.action == kDeletedRow)) return true;
+  return is_short_lived(history, place) && (is_row || each.lacks_usual);
+}
+
 double net_change(const std::vector<Fact>& facts, const std::string& column) {
   double sum = 0;
   for (const Fact& fact : facts) {
@@ -346,7 +348,9 @@ Deviations deviations_of(const History& history, const Job& job) {
       std::ranges::count(history.finished, run.index) > 0 &&
       std::ranges::all_of(run.jobs, [](const Job& each) { return each.is_settled && each.missed.empty(); });
   const auto compare = [&] {
-    return run.has_sequence() ? sequence_deviations(history, run) : RunComparison(history, job).deviations();
+    return without_event_times(
+        history, run,
+        run.has_sequence() ? sequence_deviations(history, run) : RunComparison(history, job).deviations());
   };
   if (!is_final) return compare();
   const std::size_t size = recorded_size(run) + recorded_size(history.runs.at(run.reference));

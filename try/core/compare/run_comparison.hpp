@@ -12,4 +12,9 @@ Deviations deviations_of(const History& history, const Run& run);
 // By how much the facts changed a number, in old and new rows together.
 double net_change(const std::vector<Fact>& facts, const std::string& column);
 
+// Whether no consumer can avoid the deviation after a fault. `is_known` says that the place also changes
+// without one.
+bool is_allowed_by_protocol(const History& history, const Job& job, const Deviation& each,
+                            const StorePlace& place, bool is_known);
+
 }  // namespace ackboard::trial

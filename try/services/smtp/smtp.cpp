@@ -8,6 +8,7 @@
 
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
+#include "try/core/judge/scheduled_work.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/live/service.hpp"
@@ -165,6 +166,7 @@ class MailSink : public Service, private ServiceContext {
     Run& run = *consumer.run;
     boost::erase_all(mail, "=\r\n");  // quoted-printable can break a line anywhere
     if (Job* const named = recorder.job_named_in(mail)) return named;
+    if (is_for_old_row(history, run) && history.fault_free().jobs.back().mails > 0) return nullptr;
     const bool is_usual =
         std::ranges::count(history.fault_free().jobs.back().accepted_mails, form, &AcceptedMail::form) > 0;
     if (injector.is_effect_of_start(consumer, std::to_string(form), is_usual)) return nullptr;
