@@ -68,7 +68,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, 
                                                 account, seeks, is_answered, accepted_mails, charge_fields,
                                                 message_fields, requests, is_out, due_later, notifications,
                                                 parked_in, in_queue, newest_form, is_sent_early, settled_at,
-                                                last_seen_at, first_rejected_at)
+                                                last_seen_at, first_rejected_at, is_in_same_second)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Outage, errors, end, length, last_error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)
@@ -87,7 +87,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     republishes, redelivers, overtakes, batches, rebalances, relates, shifts_clock, sends_rivals,
     sends_unreadable, repeats_in_batch, sends_siblings, may_reject_related, may_ignore_related, deadlocks,
     sequence_length, sums_sequence, runs_again, has_long_outage, commits_on_timer, renames_duplicates,
-    races_within, gets_sigterm, sends_stripe_event)
+    races_within, gets_sigterm, sends_stripe_event, has_period, adds_work, dates_sequence, dates_older_event)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,
@@ -97,7 +97,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     uncompared, doubts, unchanged_states, declinable_operations, assumptions, splits_transactions,
     names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server, mail_like_operations,
     certain_losses, unnamed_channels, conditions, client_library, privileged_program, has_abandoned_login,
-    longest_start, commit_delay)
+    longest_start, commit_delay, optional_messages, rejects_usual_alone, has_recurring_work)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

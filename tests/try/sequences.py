@@ -115,7 +115,7 @@ class Customers(FolderTrials):
                                   "--database", "temporary", "--migrate", known / "purchases.sql",
                                   "--setup", "seed.sql", "--fault", "related after the answer of job 1",
                                   "--verbose", "--", "/usr/bin/python3", known / "purchases.py", "extension")
-            self.assertEqual("shared no row" in output, account == "{id}", output)
+            self.assertEqual("shared no row;" in output, account == "{id}", output)
 
 
 @suite.needs("/usr/bin/python3 -c 'import confluent_kafka, pika, psycopg2' && which rabbitmq-server")

@@ -506,7 +506,9 @@ bool prepares(const TrialFault& fault, std::string_view name) {
   if (action == FaultAction::sequence_order && in_turn.find(fault.order) == in_turn.npos) return false;
   if (action == FaultAction::sequence_only && name.find(" " + fault.order + " ") == name.npos) return false;
   return std::ranges::any_of(kFaultKinds, [&](const FaultKind& kind) {
-    return kind.action != action && (kind.reference == action || kind.points_from == action) &&
+    const bool has_points = kind.points_from == action || (action == FaultAction::sequence_order &&
+                                                           kind.points_from == FaultAction::sequence_only);
+    return kind.action != action && (kind.reference == action || has_points) &&
            name.starts_with(kind.words.name);
   });
 }

@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "try/core/compare/sequence.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/live/referee.hpp"
 
@@ -114,7 +115,8 @@ Task<RunEnd> Driver::send_waves(Run& run) {
     const bool awaits_work =
         !is_prelude && !source_of(options).is_scheduled && (run.is_serial() || traits.charges_name_jobs);
     bool is_complete = true;
-    if (awaits_work) is_complete = co_await late_work_.wait(source_, run, run.hits > hits);
+    if (awaits_work)
+      is_complete = co_await late_work_.wait(source_, run, run.hits > hits || is_interrupted_sequence(run));
     if (run.is_stuck) co_return RunEnd::stopped;
     co_await late_rows_.until_due(run);
     if (index == 0) co_await waiter.idle_for(run, run.idle_time);

@@ -247,7 +247,11 @@ class Runner {
   }
 
   void reject_consumer(const std::string& error) {
-    if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error, supervisor_.last_output());
+    const char* const context = history_.traits.rejects_usual_alone
+                                    ? " This was the first message of --sequence, because your consumer had "
+                                      "rejected the usual one alone."
+                                    : "";
+    if (!error.empty()) loop_.fail(TrialEnd::guest_failed, error + context, supervisor_.last_output());
   }
 
   // Effects that break the contract are a verdict, also if they leave nothing to inject faults into.

@@ -240,7 +240,10 @@ Task<> Stages::repeat_if_taken_over(std::size_t& run) {
 // run without a fault skips at least as long between two payments.
 Task<> Stages::control_skipping(const Run& run) {
   Millis skipped = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
-  if (!loop.is_ok() || skipped <= Timeouts::kLateEffect || run.starts_with(FaultAction::missed_run))
+  if (!loop.is_ok() || skipped <= Timeouts::kLateEffect) co_return;
+  // control_period() has shown what a skipped period does to recurring work.
+  if (traits.has_recurring_work &&
+      (run.starts_with(FaultAction::missed_run) || recorder.is_closed(run.jobs.front().id)))
     co_return;
   // A new date can make the work of a scheduled job due again, so the control must reach one too.
   if (source_of(options).is_scheduled && time_since_midnight() <= skipped + loop.since(run.start))
@@ -288,10 +291,9 @@ Task<> Stages::control_period() {
   for (const Job& job : history.runs.back().jobs) recorder.close(job);
   traits.has_recurring_work = true;
   traits.conditions[kImmediateRerun] =
-      "Even without a fault, your job returned to a finished payment within " + recovery_text(horizon) +
-      " (" + damage +
-      "). So each run after a fault came at once, and a missed run only had to be followed by some work. To "
-      "test the period, let --setup create work that is due only once.";
+      "Even without a fault, a payment's result changed within " + recovery_text(horizon) + " (" + damage +
+      "). So Ackboard kept the period only for a missed run and a kill after a charge. For all faults, let "
+      "--setup create work that is due only once.";
 }
 
 // A value may depend on the number of earlier payments, as an early-bird price does. Returns whether the run

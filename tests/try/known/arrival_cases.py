@@ -29,7 +29,8 @@ def account(name):
 
 DAY, MONTH, MISSED = ("--every", "1d"), ("--every", "30d"), fault("missed run at the start")
 RERUN = (*STRICT, *fault("second run after the exit"))
-PAID = (*STRICT, "--payload", '{"id": "{id}", "type": "paid"}',
+WEEKLY_CHARGE = daily("weekly charges", "--every", "7d", *fault("kill after the charge"))
+PAID = ("--payload", '{"id": "{id}", "type": "paid"}',
         "--sequence", '[{"body": {"id": "{id}", "type": "created"}}, {}]')
 TAB = ("--quick", "--payload", '{"id": "{id}", "from": "provider"}',
        "--sequence", '[{}, {"method": "GET", "path": "/browser/{id}", "optional": true}]')
@@ -49,15 +50,21 @@ CASES = {
     "monthly:dated_key": Case(daily("charges", *MONTH, *fault("kill after the charge")), FAIL, says=("charged twice",)),
     "weekly": Case(daily("weekly sums", "--every", "7d", "--quick"), PASS, says=AT_ONCE),
     "weekly:today": Case(daily("weekly", "--every", "7d", *MISSED), FAIL),
+    "weekly_charge": Case(WEEKLY_CHARGE, PASS),
+    "weekly_charge:dated_key": Case(WEEKLY_CHARGE, FAIL, says=("charged twice",)),
     "old_rows": Case(daily("takes_two charges sums", *RERUN, seed=old_rows(7)), PASS),
     "old_rows:blanket": Case(daily("", "--quick", seed=old_rows(3)), FAIL, says=("new work",)),
     "old_rows_slow": Case(daily("slow", *RERUN, "--startup", "8s", seed=old_rows(50)), PASS),
-    "old_rows_due_again": Case(daily("weekly charges sums", *STRICT, *DAY, "--quick",
-                                     seed=old_rows(5, "current_date + g - 2")), PASS, never_says=AT_ONCE),
-    **pair("paid_after_created", purchase("paid_after_created", *PAID), says=("sequence (kill|cut|fail) 1-2",)),
-    **pair("paid_rejected_early", purchase("paid_after_created rejects_early mails", *PAID, "--smtp", "--quick")),
+    "old_rows_due_again": Case(daily("weekly takes_two charges sums", *STRICT, *DAY, "--quick",
+                                     "--skip", "cut,fail,twin,overlap", seed=old_rows(9, "current_date + g / 3")),
+                               PASS, never_says=AT_ONCE),
+    **pair("paid_after_created", purchase("paid_after_created", *STRICT, *PAID),
+           says=("sequence (kill|cut|fail) 1-2",)),
+    **pair("paid_rejected_early", purchase("paid_after_created rejects_early mails", *PAID, "--smtp", "--quick",
+                                           "--contract", '{"effects": {"mail": 0}}')),
     **pair("closed_tab", purchase("closed_tab", *STRICT, *TAB), says=("sequence only 1 ", "may never come")),
     "closed_tab:early_commit": Case(purchase("closed_tab", *TAB, *fault("sequence kill 1 after the commit")), FAIL),
+    "closed_tab:browser_claims": Case(purchase("closed_tab", *TAB, *fault("sequence kill 2-1 after the commit")), FAIL),
     **pair("one_second", purchase("subscription", *UPDATED, "--quick"), says=("same second early", "whole seconds")),
     **pair("one_second_listed", purchase("subscription", *UPDATED, *SAME_SECOND, "--sequence",
                                          '[{"event": "customer.subscription.created"}, {}]'), says=("incomplete",)),
@@ -69,6 +76,6 @@ CASES = {
     **pair("refund_types", purchase("refund", "--quick", "--event", "charge.refunded"), says=("second event type",)),
     **pair("refund_created", purchase("refund", "--event", "refund.created",
                                       *fault("second event type after the answer"))),
-    **pair("seeded_account", purchase("extension", "--quick", "--payload", '{"id": "{id}"}', *account("{customer_id}")),
-           says=("related race",)),
+    **pair("seeded_account", purchase("extension", *STRICT, "--quick", "--payload", '{"id": "{id}"}',
+                                      *account("{customer_id}")), says=("related race",)),
 }

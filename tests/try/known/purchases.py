@@ -43,8 +43,9 @@ def closed_tab(db, event):
     """Only the browser completes the order, or makes up for the webhook's crash."""
     if not is_new(db, "received", event["id"], event["from"]):
         return
-    is_new(db, "payments", event["id"], 999)
-    if BUG == "early_commit":
+    if not is_new(db, "payments", event["id"], 999) and BUG == "browser_claims":
+        return
+    if BUG == "early_commit" or (BUG == "browser_claims" and event["from"] == "browser"):
         db.connection.commit()
     if BUG != "bug" or event["from"] == "browser":
         is_new(db, "orders", event["id"], "paid")

@@ -34,6 +34,14 @@ bool has_number_in(const std::vector<Fact>& facts, const std::string& column, do
   });
 }
 
+// Shorter words are marks in IDs.
+std::set<std::string> long_words_in(const std::string& text) {
+  std::set<std::string> words;
+  boost::split(words, boost::to_lower_copy(text), !boost::is_alpha());
+  std::erase_if(words, [](const std::string& word) { return word.size() < 3; });
+  return words;
+}
+
 // Compares the payment's own facts, or the shared rows.
 class SequenceComparison {
  public:
@@ -148,12 +156,9 @@ class SequenceComparison {
     for (const auto& [other, count] : others.added) {
       for (const auto& cell : other) known += count > 0 ? " " + cell.second : "";
     }
+    const std::set<std::string> words = long_words_in(known);
     return others.rows() > 0 && std::ranges::all_of(row, [&](const auto& cell) {
-             std::vector<std::string> words;
-             boost::split(words, cell.second, !boost::is_alpha());
-             return std::ranges::all_of(words, [&](const std::string& word) {
-               return word.size() < 3 || boost::icontains(known, word);
-             });
+             return std::ranges::includes(words, long_words_in(cell.second));
            });
   }
 
@@ -280,14 +285,18 @@ bool is_interrupted_sequence(const Run& run) {
 
 Deviations without_event_times(const History& history, const Run& run, Deviations all) {
   if (all.empty() || !run.jobs.front().is_in_same_second) return all;
-  const Facts facts = facts_of(history, run, {0, run.jobs.front().id}, history.baseline.standard->rule);
-  std::erase_if(all, [&](const Deviation& each) {
-    return std::ranges::any_of(facts_at(facts, each.place), [&](const Fact& fact) {
+  const auto times_in = [&](const Run& one, const Deviation& each) {
+    const Facts facts = facts_of(history, one, {0, one.jobs.front().id}, history.baseline.standard->rule);
+    return std::ranges::count_if(facts_at(facts, each.place), [&](const Fact& fact) {
       const auto cell = fact.columns.find(each.column);
       const FactValue value =
           cell == fact.columns.end() ? FactValue() : cell->second.after.value_or(FactValue());
       return value.days ? *value.days < 0 || value.is_present : has_time(value);
     });
+  };
+  std::erase_if(all, [&](const Deviation& each) {
+    const auto times = times_in(run, each);
+    return times > 0 && times <= times_in(history.runs.at(run.reference), each);
   });
   return all;
 }

@@ -5,6 +5,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/sequence.hpp"
 #include "try/core/guess/coverage.hpp"
 #include "try/core/guess/evidence.hpp"
 #include "try/core/judge/contract_coverage.hpp"
@@ -45,6 +46,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   judge_progress(history, run, source, row);
   compare_with_control(history, run, row);
   row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
+    if (run.has_sequence()) return count_of(job.seen, MomentKind::delivered) > run.waves.size();
     return job.attempts > history.fault_free().jobs.back().attempts &&
            (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);
   });
@@ -136,7 +138,8 @@ bool is_stalled_fresh_payment(const History& history, const Job& job) {
 
 bool has_late_rows(const History& history, const Run& run) {
   return history.baseline.counts_rows &&
-         (history.traits.has_relay || works_after_ack(history) || run.absorbed_error || run.awaits_rows);
+         (history.traits.has_relay || works_after_ack(history) || run.absorbed_error || run.awaits_rows ||
+          is_interrupted_sequence(run));
 }
 
 bool has_failure(const History& history) {

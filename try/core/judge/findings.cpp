@@ -174,19 +174,15 @@ bool is_wrong_value(const Difference& difference, const Run& run) {
          });
 }
 
-// A row that names nobody may be the customer's, or a total of all customers. It is the latter if --setup
-// gave each payment a second row, which may be its account.
-bool shares_row(const History& history, const Run& related) {
-  const std::unique_ptr<EndState> state = end_state_of(history, related);
-  const Job& first = related.jobs.front();
-  std::size_t seeded = 0;
-  bool has_common_row = false;
+// Whether both payments can have changed one row of this owner. Two new rows in a table are one for each.
+bool has_common_row(const Run& related, JobId owner) {
+  std::map<StorePlace, int> added;
   for (const RowChange& row : related.stores.rows) {
-    if (row.owner == first.account) return true;
-    if (row.owner == first.id && !row.before.empty()) ++seeded;
-    if (row.owner == 0 && !row.before.empty() && state->compares(row.place, true)) has_common_row = true;
+    if (row.owner != owner) continue;
+    if (!row.before.empty()) return true;
+    ++added[row.place];
   }
-  return has_common_row && seeded < 2;
+  return std::ranges::any_of(added, [](const auto& each) { return each.second == 1; });
 }
 
 }  // namespace
@@ -303,11 +299,14 @@ bool accepts_account(const History& history, const Run& related) {
 
 void note_unshared_account(const History& history, TrialAnswer& answer) {
   for (const Run& run : finished_runs(history)) {
-    if (!run.account || !run.is_reference() || run.stores.rows.empty() || shares_row(history, run)) continue;
+    if (!run.account || !run.is_reference() || run.stores.rows.empty() ||
+        has_common_row(run, run.account->id))
+      continue;
     answer.not_tested.emplace_back(
-        "two payments that change one row (the related payments shared no row; seed one in --setup: \"insert "
-        "into accounts values ('{customer_id}') on conflict do nothing; insert into orders values ('{id}', "
-        "'{customer_id}')\")");
+        std::string("races on a customer's row (the related payments shared no row") +
+        (has_common_row(run, 0) ? " that names their customer" : "") +
+        "; seed one in --setup, as in \"insert into accounts values ('{customer_id}') on conflict do "
+        "nothing\", and refer to it in each payment's row)");
     return;
   }
 }

@@ -96,6 +96,9 @@ bool is_default_interruption(const Choices& choices, const Run& plain, const Tri
   if (fault.action == FaultAction::sequence_outage) return hides_error(choices, plain, fault);
   if (fault.action == FaultAction::sequence_twin && !choices.history.traits.rejects_usual_alone) return false;
   const QueueStep& queue = sight_at(plain, fault.moment).queue;
+  if (queue.is_of_library && is_error(fault.action) &&
+      party_at(fault.moment.kind) == party_at(MomentKind::calling))
+    return false;
   return !choices.options.setting("exhaustive").empty() ||
          (round <= kMostRounds && (queue.is_of_library ? queue.stores_job : !queue.is_deferred));
 }
@@ -109,11 +112,15 @@ void add_interruptions(const Choices& choices, const TrialFault& plain, Stage st
       (!choices.source.has_queue &&
        count_of(run->jobs.front().seen, MomentKind::acknowledged) < run->waves.size()))
     return;
+  // In another order, only an early message is new, and only if the consumer accepts it.
+  const bool is_reordered = plain.action == FaultAction::sequence_order;
+  if (is_reordered && count_of(run->jobs.front().seen, MomentKind::delivered) != run->waves.size()) return;
   std::map<MomentKind, std::uint32_t> counts;
   std::map<std::string, int> rounds;
   for (const Point& point : points_of(*run)) {
     const MomentKind at = point.moment.kind;
     if (at == MomentKind::delivered) {
+      if (is_reordered && point.moment.count > 1) break;
       counts.clear();
       rounds.clear();
     }
@@ -158,6 +165,13 @@ std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage) {
   add_interruptions(choices, fault_with_order(numbers), stage, found);
   // An optional message could make up for the work that a fault has lost.
   if (!omissions.empty()) add_interruptions(choices, omissions.back(), stage, found);
+  // An optional message may find work to do only when it comes first.
+  for (const auto& each : choices.history.traits.optional_messages) {
+    const std::size_t at = listed_number(each.first) - 1;
+    if (at > 0)
+      add_interruptions(choices, fault_with_order(numbers.at(at) + std::string(numbers).erase(at, 1)), stage,
+                        found);
+  }
   return found;
 }
 

@@ -166,7 +166,10 @@ class MailSink : public Service, private ServiceContext {
     Run& run = *consumer.run;
     boost::erase_all(mail, "=\r\n");  // quoted-printable can break a line anywhere
     if (Job* const named = recorder.job_named_in(mail)) return named;
-    if (is_for_old_row(history, run) && history.fault_free().jobs.back().mails > 0) return nullptr;
+    if (is_for_old_row(history, run) && history.fault_free().jobs.back().mails > 0) {
+      traits.gaps.emplace("mail without a payment ID after a skipped period (it may be for a seeded row)");
+      return nullptr;
+    }
     const bool is_usual =
         std::ranges::count(history.fault_free().jobs.back().accepted_mails, form, &AcceptedMail::form) > 0;
     if (injector.is_effect_of_start(consumer, std::to_string(form), is_usual)) return nullptr;

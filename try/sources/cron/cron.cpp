@@ -10,6 +10,7 @@
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/judge/scheduled_work.hpp"
+#include "try/core/net/trial_time.hpp"
 #include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
 #include "try/services/sql/script_command.hpp"
@@ -236,9 +237,10 @@ class CronSource : public Source, private SourceContext {
       co_await report(MomentKind::settled, *job, "");
       job->settled_at = job->last_seen_at;
     }
+    has_met_others_ = false;
     if (may_meet_others) {
       const StoreDifference changes = co_await changes_since(before);
-      other_work_.excuse(changes, recorder, run);
+      has_met_others_ = other_work_.excuse(changes, recorder, run);
     }
     co_await supervisor.count_effects(true);
     co_return has_ended ? consumer : nullptr;
@@ -280,7 +282,7 @@ class CronSource : public Source, private SourceContext {
     other_work_.learn(changes);
     bool has_had_turn = has_own_effect(history, job) && (changes.names(job) || traits.charges_name_jobs);
     const auto goes_on = [&](int executions) {
-      return other_work_.shows_in(changes) ||
+      return (other_work_.shows_in(changes) && (executions < kMostWithoutSign || changes.uses_up_rows())) ||
              (!has_had_turn && !changes.rows.empty() && executions < kMostWithoutSign);
     };
     if (!supervisor.may_have_old_work ||
@@ -288,8 +290,11 @@ class CronSource : public Source, private SourceContext {
       co_return;
     recorder.close(job);
     std::vector<RowChange> earlier;
-    for (int executions = 0; executions < kMostExecutions && goes_on(executions) && loop.is_ok();
-         ++executions) {
+    for (int executions = 0; goes_on(executions) && loop.is_ok(); ++executions) {
+      if (executions == kMostExecutions)
+        co_return loop.refuse(
+            "after " + std::to_string(executions) +
+            " runs, your job was still working on rows from before the trial. Seed fewer due rows");
       earlier = changes.rows;
       const ConsumerPointer ended = co_await execute(run);
       changes = co_await changes_since(last);
@@ -373,11 +378,46 @@ class CronSource : public Source, private SourceContext {
         traits.doubts["after a fault, a run did not end until Ackboard killed it"] =
             "Exit after an error, and close open connections. If the run only waits for a retry, raise "
             "--wait.";
+      if (is_hit && has_unrecorded_charge(run)) co_return co_await retry_charge_next_period(run);
       if (is_hit && keeps_period()) co_await skip_period(run);
     }
+    // Older work must not remain for the next payment, whose steps it would shift.
+    constexpr int kMostExecutions = 20;
+    for (int left = kMostExecutions; left > 0 && has_met_others_ && run.has_hit() && loop.is_ok(); --left)
+      co_await execute(run);
   }
 
-  [[nodiscard]] bool keeps_period() const { return traits.further.has_period && !traits.has_recurring_work; }
+  // A correct job may store times in 32 bits, so the skips stop a year before those end.
+  bool keeps_period() {
+    constexpr std::time_t kStartOf2037 = 2'114'380'800;
+    if (!traits.further.has_period || traits.has_recurring_work) return false;
+    if (trial_unix_time() < kStartOf2037 || skipped_time < std::chrono::years(1)) return true;
+    traits.gaps.emplace(
+        "the period after the last faults (the trial's clock had reached 2037; use --jobs 1 or --quick)");
+    return false;
+  }
+
+  // Whether a crash has left recurring work with nothing but a charge.
+  [[nodiscard]] bool has_unrecorded_charge(const Run& run) const {
+    const Job& job = run.jobs.front();
+    return traits.has_recurring_work && run.faults.size() == 1 && run.starts_with(FaultAction::kill) &&
+           run.faults.front().moment.kind == MomentKind::charged && due_.front() == &job &&
+           std::ranges::count(run.stores.rows, job.id, &RowChange::owner) == 0 &&
+           unfinished_work(history, run, true) > 0;
+  }
+
+  // A second charge is surely a duplicate only if the stores show the work of one period.
+  Task<> retry_charge_next_period(Run& run) {
+    co_await skip_period(run);
+    co_await execute(run);
+    TrialRow row;
+    if (!judge_end_state(history, run, row).empty()) {
+      run.gap = "a kill after the charge (the next period's work hides its result; remove --every)";
+      co_return co_await leave_unjudged(run);
+    }
+    co_await supervisor.stores.keep_changes();
+    recorder.close(run.jobs.front());
+  }
 
   Task<> skip_period(Run& run) {
     recorder.trace(run, "The next run comes " + recovery_text(period_) + " later.");
@@ -394,11 +434,11 @@ class CronSource : public Source, private SourceContext {
     co_await execute_until_done(run);
   }
 
-  // Only the fresh payment of this run will count.
+  // Only the later payments of this run will count.
   Task<> leave_unjudged(Run& run) {
     for (Job& job : run.jobs) {
       job.is_withheld = true;
-      if (job.role != JobRole::fresh) recorder.close(job);
+      if (job.attempts > 0 || (job.number == 2 && run.makes(Move::add_work))) recorder.close(job);
     }
     run.stores.late_payments = 0;
     co_await supervisor.start_totals(run);
@@ -459,6 +499,7 @@ class CronSource : public Source, private SourceContext {
 
   const Millis period_ = period_option(options).time.value_or(Millis(0));
   OtherWork other_work_;
+  bool has_met_others_ = false;  // the last execution also did such work
   Millis longest_setup_{0};
   std::vector<Job*> due_;
   std::size_t given_up_ = 0;  // the unfinished work of this run for which the wait has ended
@@ -476,9 +517,7 @@ const SourceKind Cron::kKind{
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "finished",
-    .not_tested =
-        "a run that outlasts its lock, runs on two machines, two due payments of one customer, declines and "
-        "SIGTERM",
+    .not_tested = "a run that outlasts its lock, runs on two machines, and two due payments of one customer",
     .advice_on_loss =
         "Mark work as done only after it has succeeded, or in the same transaction. Let each claim expire.",
     .advice_on_error = "Leave the work due after an error, so that the next run takes it.",

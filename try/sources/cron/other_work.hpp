@@ -15,6 +15,10 @@ struct StoreDifference {
   [[nodiscard]] bool names(const Job& job) const {
     return std::ranges::count(rows, job.id, &RowChange::owner) > 0;
   }
+  // New rows alone may be a log that each execution writes.
+  [[nodiscard]] bool uses_up_rows() const {
+    return !overflowed.empty() || !std::ranges::all_of(rows, &RowValues::empty, &RowChange::before);
+  }
   // Whether only the rows of these earlier changes have changed again, as when one of them keeps failing.
   [[nodiscard]] bool only_rewrites(const std::vector<RowChange>& earlier) const;
 
@@ -30,8 +34,9 @@ class OtherWork {
   void learn(const StoreDifference& changes);
   // Whether rows without a payment have changed in those places.
   [[nodiscard]] bool shows_in(const StoreDifference& changes) const;
-  // Keeps the work for such rows, and for closed payments, out of the run's result.
-  void excuse(const StoreDifference& changes, Recorder& recorder, Run& run) const;
+  // Keeps the work for such rows, and for closed payments, out of the run's result. Returns whether there was
+  // any.
+  bool excuse(const StoreDifference& changes, Recorder& recorder, Run& run) const;
 
  private:
   std::set<StorePlace> places_;

@@ -413,7 +413,9 @@ class WebhookSender : public Source, private SourceContext {
 
   // The first attempt of an additional event is no redelivery of its payment.
   static void count_attempt(SentEvent& event) {
-    if (++event.attempts > 1 || event.form == Form::usual) ++event.job->attempts;
+    if (++event.attempts > 1 || event.form == Form::usual ||
+        (is_listed(event.form) && event.job->attempts == 0))
+      ++event.job->attempts;
   }
 
   // Before a redelivery, the rival gets its chance to take over the payment.
