@@ -174,6 +174,17 @@ bool is_wrong_value(const Difference& difference, const Run& run) {
          });
 }
 
+// Whether both payments can have changed one row of this owner. Two new rows in a table are one for each.
+bool has_common_row(const Run& related, JobId owner) {
+  std::map<StorePlace, int> added;
+  for (const RowChange& row : related.stores.rows) {
+    if (row.owner != owner) continue;
+    if (!row.before.empty()) return true;
+    ++added[row.place];
+  }
+  return std::ranges::any_of(added, [](const auto& each) { return each.second == 1; });
+}
+
 }  // namespace
 
 std::string state_text(const std::string& name, const Job& job) {
@@ -284,6 +295,20 @@ bool accepts_account(const History& history, const Run& related) {
                          std::ranges::any_of(related.stores.rows, [&](const RowChange& row) {
                            return owners.contains(row.owner) && state->compares(row.place, row.owner == 0);
                          }));
+}
+
+void note_unshared_account(const History& history, TrialAnswer& answer) {
+  for (const Run& run : finished_runs(history)) {
+    if (!run.account || !run.is_reference() || run.stores.rows.empty() ||
+        has_common_row(run, run.account->id))
+      continue;
+    answer.not_tested.emplace_back(
+        std::string("races on a customer's row (the related payments shared no row") +
+        (has_common_row(run, 0) ? " that names their customer" : "") +
+        "; seed one in --setup, as in \"insert into accounts values ('{customer_id}') on conflict do "
+        "nothing\", and refer to it in each payment's row)");
+    return;
+  }
 }
 
 }  // namespace ackboard::trial

@@ -8,6 +8,7 @@
 
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/sent_fields.hpp"
+#include "try/core/judge/scheduled_work.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/local_tls.hpp"
 #include "try/core/unnamed_sends.hpp"
@@ -199,6 +200,10 @@ class MailSink : public Service, private ServiceContext {
     Run& run = *consumer.run;
     boost::erase_all(mail, "=\r\n");  // quoted-printable can break a line anywhere
     if (Job* const named = recorder.job_named_in(mail)) return named;
+    if (is_for_old_row(history, run) && history.fault_free().jobs.back().mails > 0) {
+      traits.gaps.emplace("mail without a payment ID after a skipped period (it may be for a seeded row)");
+      return nullptr;
+    }
     const auto sent_by = [form](const Job& job) {
       return std::ranges::count(job.accepted_mails, form, &AcceptedMail::form);
     };
