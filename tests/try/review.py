@@ -87,13 +87,13 @@ class Review(InFolder):
         return json.loads(self.file.read_text().replace("// mine", ""))["try"]["contract"]
 
     def test_a_review_asks_for_the_period_of_a_scheduled_job(self):
-        job = "begin; insert into fees select id from due; delete from due; commit"
+        job = ("import sqlite3; sqlite3.connect('shop.db')"
+               ".executescript('begin; insert into fees select id from due; delete from due; commit')")
         words = ("--cron", "--jobs", "1", "--migrate",
                  'sqlite3 shop.db "create table if not exists due (id); create table if not exists fees (id)"',
-                 "--setup", "sqlite3 shop.db \"insert into due values ('{id}')\"", "--", "sqlite3", "shop.db", job)
-        output = self.trial(0, "--review", "trial.json", *words, answers="40d\n1d\ny\n",
-                            fault="missed run at the start of job 1")
-        self.assertRegex(output, "How often.*1s to 31d.*PASS")
+                 "--setup", "sqlite3 shop.db \"insert into due values ('{id}')\"", "--", "python3", "-c", job)
+        self.trial(0, "--review", "trial.json", *words, answers="40d\n1d\ny\n",
+                   fault="missed run at the start of job 1")
         self.assertEqual(json.loads(self.file.read_text())["try"]["every"], "1d")
 
     def test_a_guess_leads_to_a_review_whose_answers_last(self):

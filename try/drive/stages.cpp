@@ -279,9 +279,12 @@ Task<> Stages::control_period() {
   if (!waiter.skipper.is_on()) {
     const std::string& obstacle = waiter.skipper.obstacle();
     traits.further.has_period = false;
-    traits.doubts["Ackboard could not skip the period of --every"] =
+    const std::string doubt = "Ackboard could not skip the period of --every";
+    traits.doubts[doubt] =
         obstacle.empty() ? "Remove --real-time or --every."
                          : "Remove --every, or let Ackboard skip time. It did not, because " + obstacle + ".";
+    if (options.fault.starts_with(action_words(FaultAction::missed_run).name))
+      loop.refuse(doubt + ". " + traits.doubts[doubt]);
     co_return;
   }
   const Millis horizon = waiter.skipper.horizon();
@@ -353,10 +356,11 @@ Task<> Stages::review(std::size_t& run) {
     const std::string cause = fails ? cause_of_failure(check_history(options, history), *row).text : "";
     if (causes_.contains(cause)) co_return;
     // A sweeper that only acts after a crash shows in no other run.
-    const bool awaits_rows = !has_awaited_rows_ && row->outcome == Outcome::lost && seen.is_serial() &&
-                             seen.horizon == Millis(0) && !seen.is_stuck &&
-                             seen.starts_with(FaultAction::kill) && !has_wrong_effects(history, seen) &&
-                             !has_late_rows(history, seen);
+    const bool awaits_rows =
+        !has_awaited_rows_ && row->outcome == Outcome::lost && seen.is_serial() &&
+        seen.horizon == Millis(0) && !seen.is_stuck &&
+        (seen.starts_with(FaultAction::kill) || seen.starts_with(FaultAction::sequence_kill)) &&
+        !has_wrong_effects(history, seen) && !has_late_rows(history, seen);
     const bool is_stuck_burst =
         fails && seen.is_stuck && !seen.is_serial() && !std::exchange(has_repeated_burst_, true);
     // A value such as a duration can look constant.

@@ -50,6 +50,7 @@ CASES = {
     "monthly:dated_key": Case(daily("charges", *MONTH, *fault("kill after the charge")), FAIL, says=("charged twice",)),
     "weekly": Case(daily("weekly sums", "--every", "7d", "--quick"), PASS, says=AT_ONCE),
     "weekly:today": Case(daily("weekly", "--every", "7d", *MISSED), FAIL),
+    "weekly:from_today": Case(daily("", "--every", "7d", *MISSED), PASS, never_says=AT_ONCE),
     "weekly_charge": Case(WEEKLY_CHARGE, PASS),
     "weekly_charge:dated_key": Case(WEEKLY_CHARGE, FAIL, says=("charged twice",)),
     "old_rows": Case(daily("takes_two charges sums", *RERUN, seed=old_rows(7)), PASS),

@@ -9,6 +9,8 @@ import psycopg2
 HABITS = {*sys.argv[1:], os.environ.get("BUG")}
 DUE = f"billed_on is null and due {'=' if 'today' in HABITS else '<='} current_date"
 MARK = "due = due + 7" if "weekly" in HABITS else "billed_on = current_date"
+if "from_today" in HABITS:
+    MARK = "due = current_date + 30"
 db = psycopg2.connect(os.environ["DATABASE_URL"])
 sql = db.cursor()
 sql.execute("lock invoices in exclusive mode" if "locks_table" in HABITS else "select pg_advisory_lock(1)")

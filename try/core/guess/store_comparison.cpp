@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/series.hpp"
 
 namespace ackboard::trial {
@@ -39,6 +40,11 @@ class StoreComparison {
   [[nodiscard]] bool is_due_to_clock(const Difference& difference, const ExpectedPlace& expected) const {
     constexpr double kShortestPeriodDays = 7;
     const ColumnSum& usual = expected.step.column(difference.column);
+    // After a skipped period, only the exact comparison knows how far a date may move.
+    if (history_.traits.further.has_period && run_.skipped > Elapsed(0) && usual.has_time)
+      return std::ranges::none_of(deviations_of(history_, run_), [&](const Deviation& each) {
+        return each.place == difference.place && (each.column.empty() || each.column == difference.column);
+      });
     return run_.is_next_day && (!difference.is_clear || (usual.has_time && usual.days < kShortestPeriodDays));
   }
 

@@ -137,9 +137,11 @@ bool is_stalled_fresh_payment(const History& history, const Job& job) {
 }
 
 bool has_late_rows(const History& history, const Run& run) {
-  return history.baseline.counts_rows &&
-         (history.traits.has_relay || works_after_ack(history) || run.absorbed_error || run.awaits_rows ||
-          is_interrupted_sequence(run));
+  const bool may_retry_in_sequence =
+      is_interrupted_sequence(run) && !run.needs_restart() &&
+      count_of(run.jobs.front().seen, MomentKind::delivered) <= run.waves.size();
+  return history.baseline.counts_rows && (history.traits.has_relay || works_after_ack(history) ||
+                                          run.absorbed_error || run.awaits_rows || may_retry_in_sequence);
 }
 
 bool has_failure(const History& history) {

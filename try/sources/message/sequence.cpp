@@ -155,7 +155,8 @@ void align_built_in_events(TrialOptions& options) {
                changes = object_changes(options, kSampleJob);
   const auto built_in =
       std::find_if(list.begin(), list.end(), [](const Fields& each) { return each.contains("event"); });
-  if (!list.is_array() || built_in == list.end()) return;
+  // After an error in the list, some of its messages are missing.
+  if (!list.is_array() || built_in == list.end() || options.sequence.size() != list.size()) return;
   const Fields now = field_at(stripe_event(text_at(*built_in, "event"), changes, kSampleJob), "created");
   Fields next;
   for (std::size_t number = list.size(); number > 0; --number) {
