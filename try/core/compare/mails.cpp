@@ -23,8 +23,8 @@ std::string service_at(const Run& run, const Moment& step) {
 // record.
 bool leaves_mail_behind(const Run& run, const Moment& step, const std::set<std::string>& consulted) {
   const std::string service = service_at(run, step);
-  return step.kind == MomentKind::mailing || step.kind == MomentKind::published ||
-         step.kind == MomentKind::charged || (!service.empty() && !consulted.contains(service));
+  return step.kind == MomentKind::mailing || is_publish(step.kind) || step.kind == MomentKind::charged ||
+         (!service.empty() && !consulted.contains(service));
 }
 
 // The points before and after a mail or a request.
