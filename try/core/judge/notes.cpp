@@ -157,7 +157,11 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_assumptions(history, answer);
   note_lost_notifications(history, answer);
   note_prevented_effects(history, answer);
+  const std::size_t known_gaps = answer.not_tested.size();
   if (passes) note_unshared_account(history, answer);
+  // Without --setup, no seeded row can lead from a payment to its customer.
+  if (options.setting("setup").empty() && answer.not_tested.size() > known_gaps)
+    answer.standing_limits.insert(answer.not_tested.back());
   add_sequence_notes(options, history, answer);
   answer.notes.insert(answer.notes.end(), traits.notes.begin(), traits.notes.end());
   answer.repeats_mails =
