@@ -324,6 +324,7 @@ Task<bool> trusts_own_batch(ScriptedTrial& trial, Job& job, Form form) {
 
 TEST_CASE("driver: a batch can have one payment twice") {
   ScriptedTrial trial(trusts_own_batch);
+  trial.options.settings = {{"lambda", "shop.handler"}};
   trial.history.traits.further.repeats_in_batch = true;
   const TrialAnswer answer = trial.run();
   REQUIRE(first_failure(answer) != nullptr);
