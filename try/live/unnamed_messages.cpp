@@ -77,7 +77,8 @@ void UnnamedMessages::decide(const std::string& name, Destination& destination) 
     if (each.is_early) early.insert(each.form);
   }
   std::erase_if(sent, [&](const Sent& each) { return early.contains(each.form); });
-  const bool may_be_work = !sent.empty();
+  const std::size_t all = sent.size(), late = static_cast<std::size_t>(std::ranges::count_if(
+                                           sent, [](const Sent&each) { return each.job == nullptr; }));
   std::erase_if(sent, [&](const Sent& each) { return destination.idle_forms.contains(each.form); });
   destination.forms.clear();
   for (const Sent& each : sent) destination.forms[each.job->id].insert(each.form);
@@ -87,8 +88,12 @@ void UnnamedMessages::decide(const std::string& name, Destination& destination) 
     job.message_fields.erase(effect_apart(name));
   }
   if (destination.forms.size() < jobs.size()) {
-    if (may_be_work)
+    if (late > 0 && all == late * jobs.size()) {  // as if only the last payment's messages were late
+      traits.uncompared.emplace(name,
+                                "its message names no payment, and comes after the payment's other work");
+    } else if (all > 0) {
       traits.gaps.insert("the messages to " + name + " that name no payment (they may be heartbeats)");
+    }
     return;
   }
   const bool has_named =
