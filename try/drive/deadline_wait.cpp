@@ -55,12 +55,17 @@ Task<bool> DeadlineWait::skip_to(const LeftWork& work) {
 
 // A retry may schedule the next one, so the stores are read again after each wait.
 Task<> DeadlineWait::outlast() {
-  if (!run_.is_serial() || run_.hits == 0 || run_.has_hopeless_job() || run_.is_next_day) co_return;
+  if (!run_.is_serial() || run_.faults.empty() || run_.hits == 0 || run_.has_hopeless_job() ||
+      run_.is_next_day)
+    co_return;
+  // Other runs are compared with these, and would not wait for the same rows.
+  if (run_.is_reference() || (run_.has_sequence() && is_extra(run_.faults.front().action))) co_return;
   const Elapsed skipped_before = run_.skipped;
   for (bool goes_on = wait_.skips(); goes_on && loop.is_ok();) {
     co_await supervisor.stores.update();
     const LeftWork work = latest_work();
     if (work.due_in <= wait_.elapsed() || has_wrong_effects(history, run_)) co_return;
+    if (run_.has_sequence()) co_return leave_untested(work, "a sequence does not wait for them");
     if (!waiter.outlasts_deadlines) co_return leave_untested(work, "time alone changes your results");
     goes_on = co_await skip_to(work);
     run_.skipped_after_end = run_.skipped - skipped_before;

@@ -252,7 +252,7 @@ Task<> Stages::control_skipping(const Run& run) {
   Millis skipped = std::min(std::chrono::ceil<Millis>(run.skipped), waiter.skipper.horizon());
   if (!loop.is_ok() || skipped <= Timeouts::kLateEffect) co_return;
   // control_period() has shown what a skipped period does to recurring work.
-  if (traits.has_recurring_work &&
+  if (traits.has_recurring_work && run.skipped_after_end == Elapsed(0) &&
       (run.starts_with(FaultAction::missed_run) || recorder.is_closed(run.jobs.front().id)))
     co_return;
   // A new date can make the work of a scheduled job due again, so the control must reach one too.
@@ -271,7 +271,8 @@ Task<> Stages::control_skipping(const Run& run) {
   if (damage.empty()) co_return;
   if (run.skipped_after_end > Elapsed(0)) {
     // A purge of rows does not explain a second charge, but it would spoil the later runs.
-    if (has_extra_charge(history, run) && !has_extra_charge(history, history.runs.back())) {
+    if (row_of(options, history, run).value_or(TrialRow()).harms.contains(Harm::duplicate_charge) &&
+        !has_extra_charge(history, history.runs.back())) {
       can_start_ = false;
       co_return;
     }

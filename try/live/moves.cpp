@@ -121,9 +121,11 @@ Task<> Injector::kill_child(Run& run, ConnectionPointer connection) {
   const std::vector<pid_t> before = processes_of(consumer.group);
   ::kill(child, SIGKILL);
   connection->close();
-  const auto requests = [&run] {
-    return std::ranges::count_if(run.moments,
-                                 [](const Moment& each) { return party_at(each.kind) != Party::source; });
+  // Responses to the dead child can still arrive.
+  const auto requests = [&] {
+    return std::ranges::count_if(run.moments, [this](const Moment& each) {
+      return party_at(each.kind) != Party::source && !point_of(each.kind, kind_).is_inbound;
+    });
   };
   const auto requests_before = requests();
   const auto can_go_on = [&] {
