@@ -197,6 +197,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   limit(true,
         std::string("records that expire after more than a day or by a server's own timer, ") +
             (traits.further.has_long_outage ? "a broker's delivery limit and longer outages (raise --outage)"
+             : answer.is_one_fault          ? "retry limits and long outages"
                                             : "and retry limits"));
   limit(!answer.source->not_tested.empty(), answer.source->not_tested);
   std::set<std::string> gaps = traits.gaps;
