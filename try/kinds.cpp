@@ -5,7 +5,7 @@
 
 #include "try/core/guess/account_fields.hpp"
 #include "try/services/mock/mocked_host.hpp"
-#include "try/sources/message/same_second.hpp"
+#include "try/services/provider/same_second.hpp"
 #include "try/trial.hpp"
 
 namespace ackboard::trial {

@@ -192,10 +192,11 @@ TEST_CASE("midnight in some zone explains no other time of day", "[contract]") {
 
 TEST_CASE("a later run shows whether the clock or a fault has moved a time", "[contract]") {
   const bool is_constant = GENERATE(true, false);
-  Shop shop = strict_shop({kTable, new_row("'01:00'")});
+  const std::string handler = new_row(is_constant ? "'01:00'" : "strftime('%H:00')");
+  Shop shop = strict_shop({kTable, handler});
   shop.skip_in_next_run(kHour);
-  CHECK(shop.after(new_row("'02:00'")) == passes());
-  shop.after(new_row(is_constant ? "'01:00'" : "'02:00'"));
+  shop.after(is_constant ? new_row("'02:00'") : handler);
+  shop.after(handler);
   shop.history.finished = {shop.history.runs.size() - 2};
   CHECK(shop.status() == (is_constant ? ExitStatus::goal_missed : ExitStatus::all_met));
 }

@@ -23,10 +23,10 @@
 #include "try/services/inherited/redirection.hpp"
 #include "try/services/inherited/replaced_servers.hpp"
 #include "try/services/provider/events.hpp"
+#include "try/services/provider/same_second.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
 #include "try/services/sql/script_command.hpp"
-#include "try/sources/message/same_second.hpp"
 #include "try/sources/message/sequence.hpp"
 #include "try/verdict.hpp"
 

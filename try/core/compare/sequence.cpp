@@ -35,7 +35,7 @@ bool has_number_in(const std::vector<Fact>& facts, const std::string& column, do
 }
 
 // Shorter words are marks in IDs.
-std::set<std::string> long_words_in(const std::string& text) {
+std::set<std::string> vocabulary_of(const std::string& text) {
   std::set<std::string> words;
   boost::split(words, boost::to_lower_copy(text), !boost::is_alpha());
   std::erase_if(words, [](const std::string& word) { return word.size() < 3; });
@@ -156,9 +156,9 @@ class SequenceComparison {
     for (const auto& [other, count] : others.added) {
       for (const auto& cell : other) known += count > 0 ? " " + cell.second : "";
     }
-    const std::set<std::string> words = long_words_in(known);
+    const std::set<std::string> words = vocabulary_of(known);
     return others.rows() > 0 && std::ranges::all_of(row, [&](const auto& cell) {
-             return std::ranges::includes(words, long_words_in(cell.second));
+             return std::ranges::includes(words, vocabulary_of(cell.second));
            });
   }
 

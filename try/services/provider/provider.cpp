@@ -23,11 +23,11 @@
 #include "try/services/provider/provider_book.hpp"
 #include "try/services/provider/provider_errors.hpp"
 #include "try/services/provider/provider_files.hpp"
+#include "try/services/provider/same_second.hpp"
 #include "try/services/provider/stripe_version.hpp"
 #include "try/services/provider/terms.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/unnamed_reads.hpp"
-#include "try/sources/message/same_second.hpp"
 
 namespace ackboard::trial {
 namespace {

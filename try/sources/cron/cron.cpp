@@ -89,7 +89,7 @@ class CronSource : public Source, private SourceContext {
       }
       if (run.index < history.fault_free_runs) {
         co_await learn_from_execution(run);
-      } else if (run.starts_with(FaultAction::missed_run) && due_.front()->number == 1) {
+      } else if (misses_a_run(run) && due_.front()->number == 1) {
         co_await miss_execution(run);
       } else {
         co_await execute_until_done(run);
@@ -400,7 +400,7 @@ class CronSource : public Source, private SourceContext {
   // Whether a crash has left recurring work with nothing but a charge.
   [[nodiscard]] bool has_unrecorded_charge(const Run& run) const {
     const Job& job = run.jobs.front();
-    return traits.has_recurring_work && run.faults.size() == 1 && run.starts_with(FaultAction::kill) &&
+    return traits.has_recurring_work && run.faults.size() == 1 && run.makes(Move::kill) &&
            run.faults.front().moment.kind == MomentKind::charged && due_.front() == &job &&
            std::ranges::count(run.stores.rows, job.id, &RowChange::owner) == 0 &&
            unfinished_work(history, run, true) > 0;
@@ -451,7 +451,7 @@ class CronSource : public Source, private SourceContext {
     co_await execute_past_faults(run);
     // The --setup that failed may have made a part of its changes.
     if (run.makes(Move::add_work) && is_first && !run.gap.empty()) co_return co_await leave_unjudged(run);
-    const bool is_unharmed = run.hits == hits && !(is_first && run.starts_with(FaultAction::missed_run));
+    const bool is_unharmed = run.hits == hits && !(is_first && misses_a_run(run));
     const Patience wait = waiter.patience(run);
     const auto is_unfinished = [&] { return unfinished_work(history, run, wait.skips()) > given_up_; };
     // The program may take only some of the due work at a time.

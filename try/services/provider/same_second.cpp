@@ -1,4 +1,4 @@
-#include "try/sources/message/same_second.hpp"
+#include "try/services/provider/same_second.hpp"
 
 #include <boost/algorithm/string/predicate.hpp>
 
