@@ -55,6 +55,25 @@ function(ackboard_library name)
   endif()
 endfunction()
 
+# ackboard_unity_groups(TARGET PATTERN...)
+#
+# Replaces the target's batches with one unit for each regular expression, which matches the start of a path in this folder.
+function(ackboard_unity_groups target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source IN LISTS sources)
+    file(RELATIVE_PATH path "${CMAKE_CURRENT_SOURCE_DIR}" "${source}")
+    set(group others)
+    foreach(pattern IN LISTS ARGN)
+      if(path MATCHES "^(${pattern})")
+        string(MAKE_C_IDENTIFIER "${pattern}" group)
+        break()
+      endif()
+    endforeach()
+    set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+endfunction()
+
 # ackboard_embed(TARGET FUNCTION GLOB...)
 #
 # Compiles files into a library, where FUNCTION returns them (io/files/embedded.hpp).
