@@ -66,7 +66,7 @@ class Sleepers {
     [[nodiscard]] std::string any_obstacle() const {
       return !obstacle.empty() || is_tested || has_children
                  ? obstacle
-                 : program + " is none of Python, Node, Ruby, Go and Java";
+                 : program + " is none of Python, Node, Ruby, PHP, Go and Java";
     }
   };
   struct Thread {
