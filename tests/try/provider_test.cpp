@@ -67,6 +67,9 @@ TEST_CASE("a Stripe version has only its own fields") {
   CHECK(!in_version(invoice, "2025-03-31").contains("subscription"));
   CHECK(!in_version(invoice, "2025-03-31")["lines"]["data"][0].contains("price"));
   CHECK(in_version(invoice, "2025-03-31", "2024-06-20").contains("subscription"));
+  const Fields checkout = stripe_event("checkout.session.completed", Fields::object(), 123'456'789);
+  CHECK(field_along(in_version(checkout, "2026-02-25"), "data.object.ui_mode") == "hosted");
+  CHECK(field_along(in_version(checkout, "2026-03-25"), "data.object.ui_mode") == "hosted_page");
   for (const char* const bad : {"basil", "2025-13-01", "2025-03-31.", "2025-3-31", "2020-08-27"})
     CHECK(!stripe_version_error(bad).empty());
 }

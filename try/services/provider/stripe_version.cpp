@@ -55,6 +55,17 @@ void erase_stripe_fields(Fields& value, const std::set<std::string>& absent) {
   for (Fields& member : value) erase_stripe_fields(member, absent);
 }
 
+void rename_stripe_values(Fields& value, const std::string& version) {
+  if (!value.is_structured()) return;
+  for (const Fields& change : stripe_versions().at("renamed_values")) {
+    const std::string field = text_at(change, "field");
+    if (text_at(change, "version") <= version && field_at(value, "object") == change.at("object") &&
+        field_at(value, field) == change.at("old"))
+      value[field] = change.at("new");
+  }
+  for (Fields& member : value) rename_stripe_values(member, version);
+}
+
 }  // namespace
 
 std::string stripe_version_error(const std::string& version) {
@@ -89,6 +100,7 @@ std::string in_stripe_version(const std::string& json, const TrialOptions& optio
   if (chosen.empty())
     std::erase_if(absent, [&](const std::string& each) { return !workload.omitted_fields.contains(each); });
   erase_stripe_fields(body, absent);
+  if (!chosen.empty()) rename_stripe_values(body, version);
   if (is_event && !chosen.empty()) body["api_version"] = with_release_name(chosen);
   return json_text(body);
 }
