@@ -15,4 +15,9 @@ TEST_CASE("each Celery message for a payment has its own task ID") {
   CHECK(with_task_id(R"({"id": 7})", kJob, 1) == R"({"id": 7})");
 }
 
+TEST_CASE("a Celery task for SQS names its content type in its body") {
+  CHECK(with_own_content_type(R"({"task": "shop.charge"})") ==
+        R"({"content-type": "application/json", "content-encoding": "utf-8", "task": "shop.charge"})");
+}
+
 }  // namespace ackboard::trial::celery_task_test

@@ -17,6 +17,10 @@ std::string celery_task(const std::string& name, const std::string& arguments, b
          (are_positional ? R"(", "kwargs": {}, "args": )" : R"(", "args": [], "kwargs": )") + arguments + '}';
 }
 
+std::string with_own_content_type(const std::string& task) {
+  return R"({"content-type": "application/json", "content-encoding": "utf-8", )" + task.substr(1);
+}
+
 bool is_celery_task(const std::string& payload) {
   return payload.find(kTaskIdPlaceholder) != std::string::npos;
 }

@@ -10,6 +10,9 @@ namespace ackboard::trial {
 // Returns the payload template of a task. `arguments` is the template of a JSON array, or else of an object.
 std::string celery_task(const std::string& name, const std::string& arguments, bool are_positional);
 
+// SQS has no content type, so Celery's transport looks for it among the members of the JSON body.
+std::string with_own_content_type(const std::string& task);
+
 bool is_celery_task(const std::string& payload);
 
 // Each call of delay() makes a new task ID, so each `message` number gives another one. The ID ends with the

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "try/live/referee.hpp"
+#include "try/sources/rabbitmq/celery_task.hpp"
 #include "try/sources/sqs/sqs_proxy.hpp"
 
 namespace ackboard::trial {
@@ -44,6 +45,9 @@ class SqsSource : public Source, private SourceContext {
     lead_to_aws_proxy(*consumer, port, options);
     variables["SQS_QUEUE_URL"] = variables["QUEUE_URL"] =
         variables["AWS_ENDPOINT_URL"] + Url(queue_.url).rest;
+    if (is_celery_task(options.setting("payload")))
+      variables["CELERY_BROKER_URL"] =
+          "sqs://" + Url(variables["AWS_ENDPOINT_URL"]).host + ":" + std::to_string(port);
   }
 
   Task<> open(Run& run) override {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/live/option_values.hpp"
+#include "try/sources/rabbitmq/celery_task.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -71,7 +72,9 @@ Task<bool> SqsQueue::send(Run& run, std::vector<Message> group) {
   for (std::size_t start = 0; start < jobs.size(); start += kLargestBatch) {
     Fields parameters;
     for (std::size_t i = start; i < std::min(jobs.size(), start + kLargestBatch); ++i) {
-      Fields entry{{"Id", std::to_string(i)}, {"MessageBody", payload_of(options, *jobs[i], group[i].form)}};
+      const std::string body =
+          with_task_id(payload_of(options, *jobs[i], group[i].form), jobs[i]->id, ++published_);
+      Fields entry{{"Id", std::to_string(i)}, {"MessageBody", body}};
       if (is_fifo()) entry["MessageGroupId"] = id_text(jobs[i]->id);
       if (is_fifo())
         entry["MessageDeduplicationId"] = message_id_prefix(group[i].form) + id_text(jobs[i]->id);

@@ -50,6 +50,7 @@ class SqsQueue : private SourceContext {
   std::string checked_name();
 
   std::string last_error_;
+  std::uint32_t published_ = 0;
 };
 
 }  // namespace ackboard::trial
