@@ -9,6 +9,7 @@ target_include_directories(ackboard_try SYSTEM PRIVATE ${ackboard_codec_headers}
 ackboard_embed(ackboard_try own_worker_files model/steps_worker.py)
 ackboard_embed(ackboard_try source_files sources/*/*.py sources/*/*.cjs)
 ackboard_embed(ackboard_try node_location_files locations/preloads/locate.cjs)
+ackboard_embed(ackboard_try ruby_location_files locations/preloads/locate.rb)
 ackboard_embed(ackboard_try python_location_files locations/preloads/locate.py)
 ackboard_embed(ackboard_try node_statement_files services/sqlite/preloads/log_statements.cjs)
 ackboard_embed(ackboard_try python_statement_files services/sqlite/preloads/log_statements.py)

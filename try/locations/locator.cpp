@@ -6,8 +6,10 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
 #include "try/locations/frames.hpp"
+#include "try/locations/php_stack.hpp"
 #include "try/process/preloads.hpp"
 #include "try/services/sql/sql_text.hpp"
+#include "try/services/sqlite/statement_log.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard {
@@ -15,16 +17,18 @@ namespace ackboard {
 // Each has one file of try/locations/preloads.
 std::span<const EmbeddedFile> node_location_files();
 std::span<const EmbeddedFile> python_location_files();
+std::span<const EmbeddedFile> ruby_location_files();
 
 namespace trial {
 namespace {
 
-bool runs_node_or_python(pid_t process) {
+bool takes_location_preload(pid_t process) {
   std::error_code unknown;
   const std::string program =
       std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe", unknown).filename();
   if (!std::filesystem::exists("/proc/self/exe", unknown)) return true;  // this system does not tell
-  return program.starts_with("node") || program.starts_with("python") || program.starts_with("uwsgi");
+  return program.starts_with("node") || program.starts_with("python") || program.starts_with("uwsgi") ||
+         program.starts_with("ruby");
 }
 
 class SourceLines {
@@ -66,7 +70,7 @@ Locator::Locator(const SourceContext& context) : SourceContext(context) {
 std::vector<FaultSchedule> Locator::schedules(const History& judged) {
   constexpr std::size_t kMostRuns = 3;
   std::vector<FaultSchedule> schedules;
-  if (!has_preload_ && runtime_ == Runtime::other) return schedules;
+  if (!has_preload_ && !has_php_ && runtime_ == Runtime::other) return schedules;
   TrialAnswer answer = check_history(options, judged);
   add_untested(options, judged, answer);  // for the report's order of rows
   if (runtime_ == Runtime::go && !has_preload_) {
@@ -94,7 +98,8 @@ void Locator::begin_run() {
   file_ = std::ifstream(path, std::ios::binary | std::ios::ate);
   log_.emplace(std::filesystem::current_path());
   dumps_ = 0;
-  if (!has_preload_) injector.while_held = std::bind_front(&Locator::locate_by_dump, this);
+  if (!has_preload_ && runtime_ != Runtime::other)
+    injector.while_held = std::bind_front(&Locator::locate_by_dump, this);
   loop.spawn(end_when_silent(runs_.size()));
 }
 
@@ -114,12 +119,11 @@ void Locator::end_run() {
 
 std::string Locator::advice_on_missing_lines() const {
   if (!options.locates) return "";
-  if (!has_preload_ && runtime_ == Runtime::other)
+  if (!has_preload_ && !has_php_ && runtime_ == Runtime::other)
     return inspected_points_.empty() && options.setting("start").empty()
                ? ""
-               : "A failure gets its line of code only if the command after -- runs Node, Python, Go or a "
-                 "JVM. Search "
-                 "your code for the request instead.";
+               : "A failure gets its line of code only if the command after -- runs Node, Python, Ruby, Go, "
+                 "a JVM or a PHP without thread safety. Search your code for the request instead.";
   std::set<MomentKind> seen, located;
   for (const LocatedRun& run : runs_) {
     for (const StoryLine& line : run.story) {
@@ -127,18 +131,23 @@ std::string Locator::advice_on_missing_lines() const {
       if (line.moment && !line.location.empty()) located.insert(line.moment->kind);
     }
   }
+  if (has_php_ && located.empty())
+    return seen.empty()
+               ? ""
+               : "No line of code was found. PHP must wait for each response, as the user who runs Ackboard.";
   if (!has_preload_)
     return runtime_ == Runtime::jvm && !seen.empty() && located.empty()
                ? "No thread of your code was waiting for these requests, so they have no line. For a JVM, "
-                 "run "
-                 "Ackboard in a folder that contains the sources."
+                 "run Ackboard in a folder that contains the sources."
                : "";
-  if (!seen.empty() && located.empty())
-    return "No line of code was found. Your command must pass NODE_OPTIONS and PYTHONPATH on to your "
-           "consumer, and its clients must not send from native code.";
+  if (!has_records_)
+    return seen.empty()
+               ? ""
+               : "No line of code was found. Your command must pass NODE_OPTIONS, PYTHONPATH, RUBYOPT and "
+                 "RUBYLIB on to your consumer, and its clients must not send from native code.";
   if (seen.contains(MomentKind::queried) && !located.contains(MomentKind::queried))
     return "The SQL has no line of code, because native code or another process sends it. A driver in "
-           "JavaScript or Python gives one, such as a driver adapter of Prisma.";
+           "JavaScript, Python or Ruby gives one, such as a driver adapter of Prisma.";
   return "";
 }
 
@@ -184,6 +193,8 @@ void Locator::add_preloads(Consumer& consumer) const {
   if (!log_) return;
   if (!options.setting("webhook").empty() && options.setting("worker").empty())
     consumer.variables["ACKBOARD_IS_ENDPOINT"] = "1";
+  add_sqlite_patches(consumer, folder);
+  add_preload(consumer, folder, "locate.rb", ruby_location_files().front().text);
   add_preload(consumer, folder, "locate.cjs", node_location_files().front().text);
   add_preload(consumer, folder, "locate.py", python_location_files().front().text);
 }
@@ -193,6 +204,7 @@ void Locator::read_log() {
   for (file_.clear(); log_ && file_;) {
     file_.read(bytes.data(), bytes.size());
     log_->add({bytes.data(), static_cast<std::size_t>(file_.gcount())});
+    has_records_ = has_records_ || file_.gcount() > 0;
   }
 }
 
@@ -206,9 +218,13 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
       inspected_points_.insert(point).second) {
     const pid_t process = connection.process();
     if (runtime_ == Runtime::other) runtime_ = runtime_of(process);
-    has_preload_ = runs_node_or_python(process) ||
-                   (runtime_ == Runtime::other &&
-                    std::ranges::any_of(main_processes(connection.consumer->group), runs_node_or_python));
+    const std::vector<pid_t> senders =
+        process > 0 ? std::vector{process} : processes_of(connection.consumer->group);
+    has_php_ =
+        has_php_ || std::ranges::any_of(senders, [](pid_t each) { return PhpStack::of(each).has_value(); });
+    has_preload_ = takes_location_preload(process) ||
+                   (runtime_ == Runtime::other && !has_php_ &&
+                    std::ranges::any_of(main_processes(connection.consumer->group), takes_location_preload));
   }
   if (!log_) return;
   read_log();
@@ -221,6 +237,26 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
     // The request of a commit lists earlier statements, whose words would mislead the search.
     line.location = log_->take(sender, point == MomentKind::committing ? "commit" : line.request);
   }
+  if (has_php_ && line.location.empty()) line.location = locate_in_php(line, connection);
+}
+
+// The request is held, so its sender is still in the call. SQLite has no socket that would tell which process
+// that is.
+CodeLocation Locator::locate_in_php(const StoryLine& line, const Connection& connection) const {
+  const bool has_socket = connection.socket.is_open();
+  if (has_socket && !is_own_request(line, source_of(options))) return {};
+  std::vector<PhpStack> stacks;
+  for (const pid_t process :
+       has_socket ? std::vector{connection.process()} : processes_of(connection.consumer->group)) {
+    if (const std::optional<PhpStack> stack = PhpStack::of(process)) stacks.push_back(*stack);
+  }
+  CodeLocation only;
+  for (const PhpStack& stack : stacks) {
+    CodeLocation lines = stack.read();
+    if (!only.empty() && !lines.empty()) return {};
+    if (!lines.empty()) only = std::move(lines);
+  }
+  return only;
 }
 
 Task<> Locator::locate_by_dump(Run& run, ConnectionPointer connection) {

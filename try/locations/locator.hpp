@@ -1,6 +1,7 @@
 // Finds the lines of the consumer's code behind its failures. After the verdict, the first failure of each
-// cause runs again. In Node and Python, a preloaded script logs the call stack of each write to a socket, and
-// a JVM gives a thread dump at each request. A dump ends a Go program, so each of its lines takes a run.
+// cause runs again. In Node, Python and Ruby, a preloaded script logs the call stack of each write to a
+// socket. PHP's stack is read from its memory, and a JVM gives a thread dump at each request. A dump ends a
+// Go program, so each of its lines takes a run.
 #pragma once
 
 #include <fstream>
@@ -32,10 +33,13 @@ class Locator : private SourceContext {
   [[nodiscard]] std::string advice_on_missing_lines() const;
   void read_log();
   void locate(StoryLine& line, const Connection& connection);
+  [[nodiscard]] CodeLocation locate_in_php(const StoryLine& line, const Connection& connection) const;
   Task<> locate_by_dump(Run& run, ConnectionPointer connection);
   Task<> end_when_silent(std::size_t located_runs);
 
-  bool has_preload_ = false;  // the fault-free run has shown a process of Node or Python
+  bool has_preload_ = false;  // the fault-free run has shown a process of Node, Python or Ruby
+  bool has_php_ = false;
+  bool has_records_ = false;  // a preload has logged a request
   Runtime runtime_ = Runtime::other;
   StackReader stacks_{*this};
   std::vector<StoryLine> wanted_;  // in a Go program, one step for each run

@@ -238,28 +238,14 @@ function rememberStatement(_, statement) {
   if (queued.push({ text, stack: stackOf() }) > 100) queued.shift();
 }
 
-/** @param {unknown} sql */
-function logSqlite(sql) {
-  if (typeof sql === "string") writeRecord([0, 0], sql, stackOf());
-}
-
 /**
  * SQLite uses no socket, so its statements are logged when they are run.
- * @param {any} prototype Of the class for a database in node:sqlite, better-sqlite3 or sqlite3.
+ * @param {unknown} sql
  */
-function watchSqlite(prototype) {
-  const methods = ["exec", "run", "get", "all", "each", "iterate"];
-  for (const method of methods) before(prototype, method, (_, sql) => logSqlite(sql));
-  const { prepare } = prototype;
-  /** @param {any[]} values */
-  prototype.prepare = function (...values) {
-    const statement = Reflect.apply(prepare, this, values);
-    for (const method of methods) ignoringErrors(() => before(statement, method, () => logSqlite(values[0])));
-    return statement;
-  };
+function logSqlite(sql) {
+  if (typeof sql === "string") ignoringErrors(() => writeRecord([0, 0], sql, stackOf()));
 }
 
-const SQLITE_CLIENTS = /\/(better-sqlite3\/lib\/database|sqlite3\/lib\/sqlite3)\.js$/;
 /** The files of clients whose exported class queues statements. */
 const QUEUING_CLIENTS = /\/node_modules\/(pg-pool\/index|pg\/lib\/client|mysql2?\/lib\/(base\/)?(pool|connection))\.js$/i;
 
@@ -273,10 +259,8 @@ function watchClients() {
     const result = Reflect.apply(load, this, [file]);
     for (const method of QUEUING_CLIENTS.test(file) ? ["query", "execute"] : [])
       before(this.exports?.prototype, method, rememberStatement);
-    if (SQLITE_CLIENTS.test(file)) ignoringErrors(() => watchSqlite((this.exports.Database ?? this.exports).prototype));
     return result;
   };
-  ignoringErrors(() => watchSqlite(module.require("node:sqlite").DatabaseSync.prototype));
 }
 
 const hook = createHook({
@@ -290,6 +274,7 @@ if ("setSourceMapsSupport" in Module && typeof Module.setSourceMapsSupport === "
   Module.setSourceMapsSupport(true, { nodeModules: WORKING_FOLDER.includes("/node_modules/"), generatedCode: true });
 else process.setSourceMapsEnabled(true);
 watchClients();
+module.require(path.join(__dirname, "ackboard_log_statements.cjs")).listeners.push(logSqlite);
 // The hook slows down every promise, so it stays off while the consumer starts.
 before(net.Server.prototype, "emit", (_, event) => event === "connection" && hook.enable());
 if (!process.env.ACKBOARD_IS_ENDPOINT) {

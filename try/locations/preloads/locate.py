@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import _socket
+import contextlib
 import contextvars
 import functools
 import json
@@ -20,7 +21,6 @@ RUNTIME = (TRIAL_FOLDER + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
 # The code that started one of these loops did not cause the requests within it.
 LOOPS = {"serve_forever", "run_forever", "_run_once", "start_consuming", "execute_from_command_line", "main"}
 MOST_FRAMES, MOST_LIBRARY_FRAMES = 80, 60
-SQLITE = -1  # stands for a file descriptor
 
 task_origin: contextvars.ContextVar[Stack] = contextvars.ContextVar("task_origin", default=[])
 
@@ -45,8 +45,6 @@ def current_stack() -> Stack:
 
 
 def ports_of(descriptor: int) -> list[int]:
-    if descriptor == SQLITE:
-        return [0, 0]
     # A default timeout makes the descriptor of each new socket object nonblocking.
     was_blocking = os.get_blocking(descriptor)
     borrowed: Any = _socket.socket(fileno=descriptor)
@@ -57,18 +55,24 @@ def ports_of(descriptor: int) -> list[int]:
         os.set_blocking(descriptor, was_blocking)
 
 
+def write_record(ports: list[int], data: Any) -> None:
+    text = bytes(data[:400]).decode("latin-1") if isinstance(data, (bytes, bytearray, memoryview)) else data
+    os.write(LOG, (json.dumps({"ports": ports, "text": text[:2000], "stack": current_stack()}) + "\n").encode())
+
+
+def log_sqlite(sql: str) -> None:
+    with contextlib.suppress(Exception):
+        write_record([0, 0], sql)
+
+
 def logging_call(method: Callable[..., Any], describe: Describe) -> Callable[..., Any]:
     """`describe` takes the method's arguments, and returns the descriptor and the data that is sent."""
 
     @functools.wraps(method)
     def log_and_call(*values: Any, **named: Any) -> Any:
-        try:
+        with contextlib.suppress(Exception):  # A missing location must not disturb the consumer.
             descriptor, data = describe(*values)
-            text = bytes(data[:400]).decode("latin-1") if isinstance(data, (bytes, bytearray, memoryview)) else data
-            record = {"ports": ports_of(descriptor), "text": text[:2000], "stack": current_stack()}
-            os.write(LOG, (json.dumps(record) + "\n").encode())
-        except Exception:  # A missing location must not disturb the consumer.
-            pass
+            write_record(ports_of(descriptor), data)
         return method(*values, **named)
 
     return log_and_call
@@ -85,28 +89,18 @@ def statement(values: tuple[Any, ...]) -> Any:
 
 
 @functools.lru_cache(maxsize=None)
-def logging_cursor(base: type, descriptor_of: Callable[[Any], int]) -> type:
+def logging_cursor(base: type) -> type:
     cursor = type(base.__name__, (base,), {})
-    log_methods(cursor, "execute executemany executescript callproc copy_expert",
-                lambda self, *rest: (descriptor_of(self.connection), statement(rest)))
+    log_methods(cursor, "execute executemany callproc copy_expert",
+                lambda self, *rest: (self.connection.fileno(), statement(rest)))
     return cursor
 
 
-def logging_connection(base: type, descriptor_of: Callable[[Any], int], cursor: Callable[..., Any]) -> type:
+def logging_connection(base: type, cursor: Callable[..., Any]) -> type:
     """The classes of a C extension cannot be changed, so its connections and cursors get subclasses."""
     connection = type(base.__name__, (base,), {"cursor": cursor})
-    log_methods(connection, "execute executemany executescript",
-                lambda self, *rest: (descriptor_of(self), statement(rest)))
-    log_methods(connection, "commit __exit__", lambda self, *_: (descriptor_of(self), "commit"))
+    log_methods(connection, "commit __exit__", lambda self, *_: (self.fileno(), "commit"))
     return connection
-
-
-def descriptor_of_client(connection: Any) -> int:
-    return int(connection.fileno())
-
-
-def descriptor_of_sqlite(_: Any) -> int:
-    return SQLITE
 
 
 def patch_psycopg2(module: Any) -> None:
@@ -118,30 +112,13 @@ def patch_psycopg2(module: Any) -> None:
         def cursor(self: Any, name: Any = None, cursor_factory: Any = None, *rest: Any, **more: Any) -> Any:
             wanted = cursor_factory or self.cursor_factory
             if isinstance(wanted, type) or (wanted is None and connection_factory is None):
-                cursor_factory = logging_cursor(wanted or module.extensions.cursor, descriptor_of_client)
+                cursor_factory = logging_cursor(wanted or module.extensions.cursor)
             return base.cursor(self, name, *((cursor_factory,) if cursor_factory else ()), *rest, **more)
 
-        factory = logging_connection(base, descriptor_of_client, cursor) if isinstance(base, type) else base
+        factory = logging_connection(base, cursor) if isinstance(base, type) else base
         return connect(dsn, connection_factory=factory, **named)
 
     module._connect = connect_with_log
-
-
-def patch_sqlite(module: Any) -> None:
-    connect = module.connect
-
-    def connect_with_log(*values: Any, **named: Any) -> Any:
-        base = named.get("factory", module.Connection)
-
-        def cursor(self: Any, factory: Any = module.Cursor) -> Any:
-            return base.cursor(self, logging_cursor(factory, descriptor_of_sqlite) if isinstance(factory, type)
-                               else factory)
-
-        if isinstance(base, type) and len(values) < 6:
-            named["factory"] = logging_connection(base, descriptor_of_sqlite, cursor)
-        return connect(*values, **named)
-
-    module.connect = connect_with_log
 
 
 def patch_psycopg(module: Any) -> None:
@@ -178,7 +155,8 @@ def patch_socket(module: Any) -> None:
     log_methods(socket_class, "sendmsg", lambda self, *_: (self.fileno(), ""))
 
 
-# Database clients that write to their sockets or files in C need patches of their own.
+sys.modules["ackboard_log_statements"].listeners.append(log_sqlite)
+# Database clients that write to their sockets in C need patches of their own.
 PATCHES = {("socket", "ssl"): patch_socket, ("asyncio.base_events",): remember_task_origins,
-           ("psycopg2",): patch_psycopg2, ("psycopg",): patch_psycopg, ("sqlite3.dbapi2",): patch_sqlite,
+           ("psycopg2",): patch_psycopg2, ("psycopg",): patch_psycopg,
            ("MySQLdb.connections",): patch_mysqlclient, ("uvloop",): replace_uvloop}

@@ -49,11 +49,15 @@ bool has_named_parameter(std::string_view sql) {
 
 }  // namespace
 
+void add_sqlite_patches(Consumer& consumer, const std::string& folder) {
+  add_preload(consumer, folder, "log_statements.cjs", node_statement_files().front().text);
+  add_preload(consumer, folder, "log_statements.py", python_statement_files().front().text);
+}
+
 void StatementLog::attach(Consumer& consumer) {
   if (!context_.options.probes || !is_transcribed(context_.history)) return;
   if (!file_.is_open()) file_.open(write_trial_file(context_.folder + "/sqlite-statements.log", ""));
-  add_preload(consumer, context_.folder, "log_statements.cjs", node_statement_files().front().text);
-  add_preload(consumer, context_.folder, "log_statements.py", python_statement_files().front().text);
+  add_sqlite_patches(consumer, context_.folder);
 }
 
 void StatementLog::read() {

@@ -13,6 +13,9 @@
 
 namespace ackboard::trial {
 
+// Has the consumer load those scripts. The preloads for source lines can then take their statements.
+void add_sqlite_patches(Consumer& consumer, const std::string& folder);
+
 class StatementLog {
  public:
   explicit StatementLog(const ServiceContext& context) : context_(context) {}

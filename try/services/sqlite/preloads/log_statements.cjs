@@ -1,4 +1,4 @@
-// Preloaded by `ackboard try --probe`. Logs each statement of node:sqlite and better-sqlite3 in the format of
+// Patches node:sqlite, better-sqlite3 and sqlite3 for `ackboard try`. A probe logs each statement in the format of
 // statement_log.hpp.
 "use strict";
 const { randomUUID } = require("node:crypto");
@@ -13,6 +13,13 @@ const ROWS = {
   all: (rows) => rows.length,
   iterate: () => null,
 };
+
+/** @type {typeof ROWS} The client sqlite3 gives its results to callbacks. */
+const LATER_ROWS = { run: () => null, get: () => null, all: () => null, each: () => null };
+
+/** @type {((sql: unknown) => void)[]} Each gets a statement before it runs. With a listener, as for source lines, there is no log. */
+const listeners = [];
+module.exports = { listeners };
 
 /** @param {object} record */
 function log(record) {
@@ -30,8 +37,10 @@ function log(record) {
  * @param {(result: unknown) => number | null} rowsOf
  */
 function logged(sql, values, run, rowsOf = () => null) {
+  for (const listener of listeners) listener(sql);
+  if (listeners.length > 0) return run();
   const id = randomUUID();
-  const parameters = values.flat().slice(0, 100).map((each) => (typeof each === "object" ? "" : String(each).slice(0, 100)));
+  const parameters = values.flat().slice(0, 100).map((each) => (typeof each === "object" || typeof each === "function" ? "" : String(each).slice(0, 100)));
   log({ id, sql: String(sql).slice(0, 20_000), parameters });
   log({});
   try {
@@ -44,13 +53,20 @@ function logged(sql, values, run, rowsOf = () => null) {
   }
 }
 
-/** @param {any} prototype The prototype of a client's class for a database. */
-function logStatements(prototype) {
-  const { exec, prepare } = prototype;
-  /** @param {unknown} sql */
-  prototype.exec = function (sql) {
-    return logged(sql, [], () => exec.call(this, sql));
-  };
+/**
+ * @param {any} prototype The prototype of a client's class for a database.
+ * @param {typeof ROWS} methods
+ */
+function logStatements(prototype, methods = ROWS) {
+  for (const name of ["exec", ...Object.keys(methods)]) {
+    const method = prototype[name];
+    if (!method) continue;
+    /** @param {unknown[]} values */
+    prototype[name] = function (...values) {
+      return logged(values[0], values.slice(1), () => method.apply(this, values));
+    };
+  }
+  const { prepare } = prototype;
   /** @param {unknown[]} source */
   prototype.prepare = function (...source) {
     /** @type {any} */
@@ -62,7 +78,7 @@ function logStatements(prototype) {
         throw error;
       });
     }
-    for (const [name, rowsOf] of Object.entries(ROWS)) {
+    for (const [name, rowsOf] of Object.entries(methods)) {
       const method = statement[name];
       if (!method) continue;
       /** @param {unknown[]} values */
@@ -79,6 +95,7 @@ const { load } = prototype;
 prototype.load = function (file) {
   const result = load.call(this, file);
   if (file.endsWith("/better-sqlite3/lib/database.js") && this.exports.prototype?.prepare) logStatements(this.exports.prototype);
+  if (file.endsWith("/sqlite3/lib/sqlite3.js") && this.exports.Database) logStatements(this.exports.Database.prototype, LATER_ROWS);
   return result;
 };
 

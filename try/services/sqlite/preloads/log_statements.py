@@ -1,4 +1,4 @@
-"""Loaded by `ackboard try --probe`. Logs each statement of sqlite3 in the format of statement_log.hpp."""
+"""Patches sqlite3 for `ackboard try`. A probe logs each statement in the format of statement_log.hpp."""
 from __future__ import annotations
 
 import contextlib
@@ -9,9 +9,18 @@ from typing import Any, Callable
 
 LOG = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "sqlite-statements.log")
 numbers = itertools.count()
+# Each listener gets a statement before it runs. With a listener, as for source lines, there is no log.
+listeners: list[Callable[[str], None]] = []
+
+
+def announce(sql: str) -> None:
+    for listener in listeners:
+        listener(sql)
 
 
 def log(**record: Any) -> None:
+    if listeners:
+        return
     with contextlib.suppress(OSError):  # A missing line must not disturb the consumer.
         with open(LOG, "ab", buffering=0) as file:
             file.write(json.dumps(record).encode() + b"\n")
@@ -19,6 +28,7 @@ def log(**record: Any) -> None:
 
 def logging_statement(execute: Callable[..., Any]) -> Callable[..., Any]:
     def run(cursor: Any, sql: str, *rest: Any) -> Any:
+        announce(sql)
         values = rest[0] if rest and isinstance(rest[0], (list, tuple)) else ()
         cursor.logged_id, cursor.logged_rows = f"{os.getpid()}-{next(numbers)}", 0
         log(id=cursor.logged_id, sql=str(sql)[:20_000],
@@ -76,6 +86,13 @@ def patch_sqlite(module: Any) -> None:
     def with_new_cursor(name: str) -> Callable[..., Any]:
         return lambda self, *values: getattr(connection.cursor(self, module.Cursor), name)(*values)
 
+    def announcing_commit(name: str) -> Callable[..., Any]:
+        def run(self: Any, *values: Any) -> Any:
+            announce("commit")
+            return getattr(connection, name)(self, *values)
+
+        return run
+
     def connect_with_log(*values: Any, **named: Any) -> Any:
         if len(values) < 6:
             named.setdefault("factory", module.Connection)
@@ -87,6 +104,7 @@ def patch_sqlite(module: Any) -> None:
         **{name: logging_statement(getattr(cursor, name)) for name in statements}})
     module.Connection = type("Connection", (connection,), {
         "__module__": "sqlite3", "cursor": lambda self, factory=module.Cursor: connection.cursor(self, factory),
+        **{name: announcing_commit(name) for name in ("commit", "__exit__")},
         **{name: with_new_cursor(name) for name in statements}})
     module.connect = connect_with_log
 
