@@ -246,7 +246,7 @@ class ReviewTrials {
     trial::TrialOptions options = options_;
     options.share = share;
     // A migration may fail if it runs twice, and only a temporary server is new in each trial.
-    const bool has_new_server = options.setting("database") == trial::kTemporaryDatabase ||
+    const bool has_new_server = trial::is_temporary_database(options.setting("database")) ||
                                 (options.setting("database").empty() && trial::has_temporary_server(options));
     if (std::exchange(has_migrated_, true) && !has_new_server) options.settings.erase("migrate");
     return with_trial_progress(options, console_, [&](const trial::TrialOptions& shown) {

@@ -135,6 +135,18 @@ class Runtimes(Trials):
     def test_ruby(self):
         self.check("ruby", "-e", "t = Time.now; Thread.new { sleep 600 }.join; exit Time.now > t + 599")
 
+    def test_php(self):
+        self.check("php", str(WORKER.with_name("waits.php")), "php")
+        self.assertEqual([each.read_text() for each in self.folder.glob("wrong_waits")], [])
+
+    def test_a_library_is_still_found_beside_its_caller(self):
+        """The preload replaces dlopen() for PHP, and the loader searches the RUNPATH of that function's caller."""
+        (self.folder / "lib").mkdir()
+        (self.folder / "load.c").write_text('#include <dlfcn.h>\nint main(void) { return !dlopen("libown.so", 1); }')
+        subprocess.run("cc -shared -o lib/libown.so -xc /dev/null && cc -o load load.c -ldl '-Wl,-rpath,$ORIGIN/lib'",
+                       shell=True, cwd=self.folder, check=True)
+        self.check("sh", "-c", "./load && sleep 600")
+
     def test_java(self):
         (self.folder / "Wait.java").write_text("""class Wait { public static void main(String[] a) throws Exception {
             long t = System.currentTimeMillis();
@@ -155,6 +167,28 @@ class Runtimes(Trials):
             }""")
         subprocess.run(["go", "build", "wait.go"], cwd=self.folder, check=True, env={**os.environ, "CGO_ENABLED": "0"})
         self.check("./wait")
+
+
+class Mysql(Trials):
+    def test_every_kind_of_wait_takes_its_time(self):
+        """After a crash, the worker takes its job over only when waits.php has ended."""
+        (self.folder / "worker.sh").write_text(f"""
+            sql() {{ mariadb --no-defaults -BN -uroot -h127.0.0.1 -P"$MYSQL_PORT" ackboard_test -e "$1"; }}
+            test -z "$(sql 'select id from jobs where taken')" || php {WORKER.with_name("waits.php")} mysql
+            while sleep 1; do
+              for id in $(sql 'select id from jobs'); do
+                sql "update jobs set taken = true where id = '$id'"
+                sql "begin; insert into ledger values ('$id'); delete from jobs where id = '$id'; commit"
+              done
+            done""")
+        result = subprocess.run(
+            [ACKBOARD, "try", "--database", "temporary:mysql", "--jobs", "1", "--watch", "0s", "--compare", "ledger",
+             "--migrate", "create table jobs (id text, taken bool); create table ledger (payment text)",
+             "--enqueue", """mariadb -uroot ackboard_test -e "insert into jobs values ('{id}', false)" """,
+             "--fault", "kill before the 2nd commit of job 1", "--", "sh", "worker.sh"],
+            cwd=self.folder, text=True, timeout=900, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        self.assertRegex(" ".join(result.stdout.split()), r"PASS.* the job ran again 1[01] min later")
+        self.assertEqual([each.read_text() for each in self.folder.glob("wrong_waits")], [])
 
 
 if __name__ == "__main__":

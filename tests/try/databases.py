@@ -25,13 +25,17 @@ os.environ["PYTHONDONTWRITEBYTECODE"] = "1"
 
 
 def shop(client, design):
+    if client == "php":
+        return "--", "php", "-S", "127.0.0.1:{port}", GUESTS / "sql_shop.php"
+    if client == "ruby":
+        return "--", "ruby", GUESTS / "sql_shop.rb"
     if client == "node":
         return "--", "node", GUESTS / "sdk/sql_shop.js", design
     return "--", sys.executable, GUESTS / "sql_shop.py", client, design
 
 
 def line_of(client, name):
-    lines = shop(client, "")[2].read_text().splitlines()
+    lines = next(word for word in shop(client, "") if isinstance(word, Path)).read_text().splitlines()
     return 1 + next(number for number, line in enumerate(lines) if line.endswith("place: " + name))
 
 
@@ -69,7 +73,8 @@ class Migrations(Trials):
         closed = servers.reserve_port(self.site)
         for database, message in {f"postgres://127.0.0.1:{closed}/shop": "does not look like a test database",
                                   f"mysql://127.0.0.1:{closed}/shop_test?socket=s": "would bypass Ackboard's proxy",
-                                  "temprary": "Did you mean --database temporary?"}.items():
+                                  "temprary": "Did you mean --database temporary?",
+                                  "temporary:msql": "Did you mean --database temporary:mysql?"}.items():
             report = self.trial(2, "", "--database", database, "--migrate", "touch ran", "--", "true")
             self.assertIn(message, report["answer"])
         self.assertFalse((self.folder / "ran").exists())
@@ -102,6 +107,13 @@ class Temporary(Trials):
                             "--", "sh", "-c", "kill -QUIT $(head -1 state); sleep 600", PGPORT="none")
         self.assertIn("exited during the trial", report["text"])
         self.assertIn("immediate shutdown", report["text"])
+
+    def test_the_server_takes_settings_but_not_another_address(self):
+        report = self.trial(2, "", "--database", "temporary", "--database-setting", "work_mem=7MB",
+                            "--migrate", "psql -Atc 'show work_mem'; exit 1", "--", "true")
+        self.assertIn("7MB", report["output"])
+        report = self.trial(2, "", "--database", "temporary", "--database-setting", "listen_addresses=*", "--", "true")
+        self.assertIn("cannot set listen_addresses", report["text"] + report["answer"])
 
 
 def rows_of(url, query):
@@ -492,6 +504,38 @@ class MysqlTrials(Trials):
 class Mysql(MysqlTrials):
     def test_a_kill_between_two_commits_loses_a_payment(self):
         self.check_lines("pymysql", "kill after the commit", *self.database)
+
+
+@NEEDS_MYSQL
+class TemporaryMysql(Trials):
+    def test_it_takes_settings_runs_files_and_is_removed(self):
+        (self.folder / "schema.sql").write_text(TABLES)
+        setup = """mariadb -BN -uroot -e 'select @@max_connections, @@datadir' >server"""
+        self.check_lines("pymysql", "kill after the commit", "--database", "temporary:mysql", "--migrate", "schema.sql",
+                         "--database-setting", "max_connections=77", "--setup", setup)
+        connections, data = (self.folder / "server").read_text().split()
+        self.assertEqual(connections, "77")
+        self.assertFalse(Path(data).exists())
+
+    def test_an_unknown_setting_is_named(self):
+        report = self.trial(2, "", "--database", "temporary:mysql", "--database-setting", "colour=red", "--", "true")
+        self.assertIn("unknown variable 'colour=red'", report["output"])
+
+
+@needs("ruby -rpg -rmysql2 -rsqlite3 -rwebrick -e '' && "
+       "php --ri pdo_mysql && php --ri pdo_pgsql && php --ri pdo_sqlite")
+class PhpAndRuby(Trials):
+    def test_each_database_gives_lines(self):
+        for client in "php", "ruby":
+            for database in "temporary", "temporary:mysql":
+                with self.subTest(client=client, database=database):
+                    self.check_lines(client, "kill after the commit", "--database", database, "--migrate", TABLES)
+
+    def test_sqlite_gives_lines(self):
+        for client in "php", "ruby":
+            places = self.trial(1, "kill after the SQLite commit", "--env", f"SHOP_DB={client}.db", "--migrate",
+                                f"sqlite3 $SHOP_DB '{TABLES}'", *shop(client, ""))["causes"][0]["places"]
+            self.assertEqual(places[-1].get("line"), line_of(client, "first commit"), client)
 
 
 @needs("which mariadb-install-db")

@@ -9,6 +9,7 @@ import re
 import shlex
 import subprocess
 import sys
+import tempfile
 import time
 import unittest
 from pathlib import Path
@@ -118,6 +119,20 @@ class PgBoss(Library, Installed):
 @needs("which sidekiq && ruby -rpg -e ''")
 class Sidekiq(Library, Trials):
     repeat = "cut after the commit of job 1"
+
+
+@needs("""which mariadb-install-db && php -r 'require "Illuminate/Queue/autoload.php"; PDO::MYSQL_ATTR_FOUND_ROWS;'""")
+class Laravel(Library, Trials):
+    repeat = "kill after the 2nd commit of job 1"
+
+    def test_a_correct_worker_passes(self):
+        with tempfile.TemporaryDirectory() as folder:
+            starts = Path(folder, "starts")
+            Path(folder, "count.php").write_text(
+                f"<?php if ($argc === 1) file_put_contents('{starts}', '.', FILE_APPEND);")
+            Path(folder, "count.ini").write_text(f"auto_prepend_file={folder}/count.php")
+            self.trial("Laravel", PASS, "PASS: ", "--quick", PHP_INI_SCAN_DIR=":" + folder)
+            self.assertLessEqual(len(starts.read_text()), 20)
 
 
 if __name__ == "__main__":

@@ -87,7 +87,10 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
   for (const char* const name : {"database", "emulator"}) {
     if (!options.setting(name).empty()) servers.emplace_back(name, options.setting(name));
   }
-  const auto is_temporary = [](const auto& server) { return server.second == "temporary"; };
+  const auto is_temporary = [](const auto& server) {
+    return server.second == "temporary" ||
+           (server.first == "database" && server.second.starts_with("temporary:"));
+  };
   // The lock of a scheduled job can be a file, and only time shows whether it expires.
   if ((!servers.empty() || source == "cron") && std::ranges::all_of(servers, is_temporary)) return "";
   return "it can skip the waits for leases and retries only on servers of its own (--database temporary, "

@@ -64,6 +64,7 @@ class OptionChecker {
   void check_addresses() {
     if (!check("", unsupported_address_error(options_))) return;
     if (has("database")) check("database", database_option_error(options_));
+    check("database-setting", database_setting_error(options_));
     for (const auto& [name, address] : options_.pairs("proxy"))
       check("proxy", proxy_address_error(name, address));
     for (const auto& [name, port] : options_.pairs("listen")) check("listen", listen_error(name, port));

@@ -15,6 +15,7 @@
 #include "try/core/timeouts.hpp"
 #include "try/process/blocking_command.hpp"
 #include "try/process/own_server.hpp"
+#include "try/services/sql/database.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -24,7 +25,7 @@ constexpr Millis kServerStart{90'000};
 }  // namespace
 
 bool has_temporary_server(const TrialOptions& options) {
-  return options.setting("database") == kTemporary ||
+  return is_temporary_database(options.setting("database")) ||
          std::ranges::any_of(options.pairs("proxy"),
                              [](const auto& each) { return each.second == kTemporary; });
 }
@@ -94,11 +95,12 @@ Ending TemporaryServer::exit_ending() const {
           end_of_file(log_)};
 }
 
-// At SIGINT a server saves its data, which can take long.
+// At SIGINT or SIGTERM a server saves its data, which can take long.
 void TemporaryServer::stop(int signal) {
   if (server_ <= 0) return;
   ::kill(server_, signal);
-  const auto end = std::chrono::steady_clock::now() + (signal == SIGINT ? kServerStart : Timeouts::kExit);
+  const bool saves = signal == SIGINT || signal == SIGTERM;
+  const auto end = std::chrono::steady_clock::now() + (saves ? kServerStart : Timeouts::kExit);
   while (waitpid(server_, nullptr, WNOHANG) == 0) {
     if (std::chrono::steady_clock::now() > end) kill_group(server_);
     std::this_thread::sleep_for(Timeouts::kRetirePoll);

@@ -7,7 +7,7 @@
 
 namespace ackboard::trial {
 
-// The value of --database or --proxy that asks for such a server.
+// The value of --proxy that asks for such a server.
 inline constexpr std::string_view kTemporary = "temporary";
 
 // Whether --database or a --proxy is temporary. This is false once the servers have started.
@@ -47,6 +47,22 @@ class TemporaryServer {
  private:
   std::optional<std::pair<uid_t, gid_t>> owner_;  // set if Ackboard runs as root
   pid_t server_ = -1;
+};
+
+// The server of `--database temporary`. Its constructor creates the data.
+class TemporaryDatabase : public TemporaryServer {
+ public:
+  using Settings = std::vector<std::pair<std::string, std::string>>;  // of --database-setting
+
+  virtual ~TemporaryDatabase() = default;
+
+  // Waits until the server accepts connections on this port. A running server moves there. After a failure,
+  // this does nothing.
+  virtual void start(std::uint16_t port) = 0;
+  [[nodiscard]] virtual std::string url() const = 0;
+
+ protected:
+  using TemporaryServer::TemporaryServer;
 };
 
 }  // namespace ackboard::trial

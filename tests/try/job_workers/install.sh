@@ -1,5 +1,5 @@
 #!/bin/sh
-# install.sh FOLDER: installs the libraries of job_workers.py, and builds its Go workers. Sidekiq comes from Debian.
+# install.sh FOLDER: installs the libraries of job_workers.py, and builds its Go workers. Sidekiq and Laravel come from Debian.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 mkdir -p "$1"

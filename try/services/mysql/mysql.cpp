@@ -10,8 +10,9 @@ constexpr std::array<std::string_view, 2> kMysqlSchemes{"mysql", "mariadb"};
 constexpr std::array<std::string_view, 7> kMysqlBypasses{"host",       "port",     "socket", "unix_socket",
                                                          "socketPath", "database", "db"};
 constexpr std::array<std::string_view, 2> kMysqlPrefixes{"MYSQL_", "MARIADB_"};
-constexpr std::array<std::string_view, 6> kMysqlVariables{"DATABASE_URL", "MYSQL_URL",      "MYSQL_HOST",
-                                                          "MYSQL_PORT",   "MYSQL_TCP_PORT", "MYSQL_DATABASE"};
+constexpr std::array<std::string_view, 8> kMysqlVariables{"DATABASE_URL", "MYSQL_URL",      "MYSQL_HOST",
+                                                          "MYSQL_PORT",   "MYSQL_TCP_PORT", "MYSQL_DATABASE",
+                                                          "MYSQL_USER",   "MYSQL_PASSWORD"};
 
 std::string mysql_client() { return program_path("mariadb").empty() ? "mysql" : "mariadb"; }
 

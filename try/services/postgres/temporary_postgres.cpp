@@ -45,10 +45,11 @@ bool is_postgres_ready(const std::string& data) {
 }  // namespace
 
 TemporaryPostgres::TemporaryPostgres(std::string database, std::function<bool()> interrupted,
-                                     const std::set<std::string>& roles)
-    : TemporaryServer("PostgreSQL of " + postgres_programs(), std::move(interrupted)),
+                                     const std::set<std::string>& roles, Settings settings)
+    : TemporaryDatabase("PostgreSQL of " + postgres_programs(), std::move(interrupted)),
       database_(std::move(database)),
-      programs_(postgres_programs()) {
+      programs_(postgres_programs()),
+      settings_(std::move(settings)) {
   if (programs_.empty()) {
     ending_.end = TrialEnd::bad_input;
     ending_.trouble =
@@ -82,8 +83,21 @@ void TemporaryPostgres::start(std::uint16_t port) {
   if (ending_.end != TrialEnd::tried) return;
   stop(SIGINT);
   port_ = port;
-  run({programs_ + "/postgres", "-D", "data", "-F", "-h", "127.0.0.1", "-p", std::to_string(port), "-k", "",
-       "-c", "dynamic_shared_memory_type=mmap"},
+  std::vector<std::string> command{programs_ + "/postgres",
+                                   "-D",
+                                   "data",
+                                   "-F",
+                                   "-h",
+                                   "127.0.0.1",
+                                   "-p",
+                                   std::to_string(port),
+                                   "-k",
+                                   "",
+                                   "-c",
+                                   "dynamic_shared_memory_type=mmap"};
+  for (const auto& [name, value] : settings_)
+    command.insert(command.end(), {"-c", std::string(name).append("=").append(value)});
+  run(std::move(command),
       [this](const std::string& /*log*/) { return is_postgres_ready(folder_ + "/data"); });
 }
 

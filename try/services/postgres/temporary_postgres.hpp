@@ -5,19 +5,18 @@
 
 namespace ackboard::trial {
 
-class TemporaryPostgres : public TemporaryServer {
+class TemporaryPostgres : public TemporaryDatabase {
  public:
   // Creates the data. The superuser is "postgres", and any password is accepted.
   TemporaryPostgres(std::string database, std::function<bool()> interrupted,
-                    const std::set<std::string>& roles = {});
+                    const std::set<std::string>& roles = {}, Settings settings = {});
 
-  // Waits until the server accepts connections on this port. A running server moves there. After a failure,
-  // this does nothing.
-  void start(std::uint16_t port);
-  [[nodiscard]] std::string url() const;
+  void start(std::uint16_t port) override;
+  [[nodiscard]] std::string url() const override;
 
  private:
   std::string database_, programs_;
+  Settings settings_;
   std::uint16_t port_ = 0;
 };
 

@@ -1,7 +1,6 @@
 #include "try/services/sql/database.hpp"
 
-#include <boost/algorithm/string/erase.hpp>
-#include <boost/algorithm/string/predicate.hpp>
+#include <boost/algorithm/string.hpp>
 
 #include "io/text/nearest.hpp"
 #include "io/text/shell_words.hpp"
@@ -10,13 +9,24 @@
 #include "try/live/service.hpp"
 #include "try/services/mongodb/mongodb.hpp"
 #include "try/services/mysql/mysql.hpp"
+#include "try/services/mysql/temporary_mysql.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/sql/database_kind.hpp"
+#include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 constexpr std::array kDatabases{&kPostgres, &kMysql, &kMongoDb};
+
+constexpr std::array<std::string_view, 5> kTemporaryValues{
+    "temporary", "temporary:postgres", "temporary:postgresql", "temporary:mysql", "temporary:mariadb"};
+
+// These settings would lead a temporary server to other data, or hide it from Ackboard.
+constexpr std::string_view kReservedSettings =
+    " port listen_addresses unix_socket_directories data_directory config_file external_pid_file "
+    "bind_address "
+    "socket datadir pid_file init_file log_error skip_networking user defaults_file defaults_extra_file ";
 
 constexpr std::array kConnectionErrors{
     ServiceError{.trace = "The database refuses the connection: too many clients."}};
@@ -48,7 +58,9 @@ constexpr std::array kDatabasePoints{
                    "query for {}", false, kQueryErrors}};
 
 std::string unknown_database_error(const std::string& given) {
-  const std::string scheme = DatabaseAddress(given).scheme;
+  const std::string scheme = DatabaseAddress(given).scheme,
+                    nearest = given == "mysql" || given == "mariadb" ? "temporary:" + given
+                                                                     : nearest_name(given, kTemporaryValues);
   if (boost::contains(scheme.empty() ? given : scheme, "sqlite") || given.starts_with("file:") ||
       given.ends_with(".db"))
     return "SQLite needs no --database, because Ackboard watches the files that your consumer opens. Pass "
@@ -57,12 +69,14 @@ std::string unknown_database_error(const std::string& given) {
   if (scheme.empty() && boost::contains(given, "="))
     return "--database takes a URL, not keywords such as host=: write "
            "postgres://USER:PASSWORD@HOST:PORT/NAME";
-  const std::vector<std::string_view> words{kTemporaryDatabase};
-  const bool is_near = kTemporaryDatabase.starts_with(given) || !nearest_name(given, words).empty();
-  return std::string(
-             "the database URL must have the form postgres://USER:PASSWORD@127.0.0.1:PORT/NAME, "
-             "mysql://... or mongodb://..., or be the word temporary") +
-         (is_near          ? ". Did you mean --database temporary?"
+  if (is_temporary_database(given))
+    return "Ackboard can start only PostgreSQL (--database temporary) and MariaDB or MySQL (--database "
+           "temporary:mysql)" +
+           (nearest.find(':') == nearest.npos ? "" : ". Did you mean --database " + nearest + "?");
+  const std::string meant = kTemporaryValues.front().starts_with(given) ? "temporary" : nearest;
+  return "the database URL must have the form postgres://USER:PASSWORD@127.0.0.1:PORT/NAME, "
+         "mysql://... or mongodb://..., or be the word temporary" +
+         (!meant.empty()   ? ". Did you mean --database " + meant + "?"
           : scheme.empty() ? ""
                            : ". For another kind of server, use --proxy");
 }
@@ -120,13 +134,27 @@ const DatabaseKind& known_kind_of(const DatabaseAddress& address) {
 }
 
 DatabaseAddress database_of(const TrialOptions& options) {
-  const std::string given = options.setting("database");
-  DatabaseAddress address(given == kTemporaryDatabase
-                              ? "postgresql://postgres@" + stand_in_address() + "/" + kTemporaryName
-                              : given);
+  std::string given = options.setting("database");
+  if (std::ranges::count(kTemporaryValues, given) > 0)
+    given = (given.starts_with("temporary:m") ? kTemporaryMysqlLogin : "postgresql://postgres@") +
+            stand_in_address() + "/" + kTemporaryName;
+  DatabaseAddress address(given);
   if (const DatabaseKind* const kind = database_kind_of(address))
     address.port = address.port.value_or(kind->default_port);
   return address;
+}
+
+std::string database_setting_error(const TrialOptions& options) {
+  for (const auto& [name, value] : options.pairs("database-setting")) {
+    if (name.empty() || !boost::is_alpha()(name.front()) ||
+        !boost::all(name, boost::is_alnum() || boost::is_any_of("_-.")))
+      return "--database-setting takes NAME=VALUE without leading dashes, such as max_connections=200";
+    if (is_among(boost::to_lower_copy(boost::replace_all_copy(name, "-", "_")), kReservedSettings))
+      return "--database-setting cannot set " + name +
+             ", because Ackboard chooses the server's address and files" +
+             (name == "port" ? ". For a fixed port, add --listen database=" + value : "");
+  }
+  return "";
 }
 
 std::string database_option_error(const TrialOptions& options) {

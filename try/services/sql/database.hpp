@@ -6,17 +6,25 @@
 
 namespace ackboard::trial {
 
-inline constexpr std::string_view kTemporaryDatabase = "temporary";
+// Whether a value of --database asks for a temporary server. It may name a product, which can be unknown.
+inline bool is_temporary_database(std::string_view given) {
+  return given.substr(0, given.find(':')) == "temporary";
+}
 
 struct Database {
   static constexpr std::array kOptions{
+      OptionSpec{"database", "URL|temporary",
+                 "Proxy this postgres://, mysql:// or mongodb:// test database, or start one: temporary "
+                 "(PostgreSQL) or temporary:mysql",
+                 "The URL of a PostgreSQL, MySQL or MongoDB test database. `temporary` starts a PostgreSQL "
+                 "that lasts as long as the trial, and `temporary:mysql` a MariaDB or MySQL. Ackboard "
+                 "proxies it to inject faults at commits.",
+                 OptionSpec::Scope::local},
       OptionSpec{
-          "database", "URL|temporary",
-          "Proxy this postgres://, mysql:// or mongodb:// test database, or start a temporary PostgreSQL",
-          "The URL of a PostgreSQL, MySQL or MongoDB test database, or `temporary` for a PostgreSQL that "
-          "lasts as "
-          "long as the trial. Ackboard proxies it to inject faults at commits.",
-          OptionSpec::Scope::local},
+          "database-setting", "NAME=VALUE",
+          "Start the temporary database with this server setting (repeatable)",
+          "Settings of the temporary database's server, such as `shared_preload_libraries` or `sql_mode`.",
+          OptionSpec::Scope::portable, OptionSpec::Form::pairs},
       OptionSpec{
           "migrate", "COMMAND", "SQL, .sql files or shell command that creates tables and seed data, once",
           "SQL, a list of .sql files, or a shell command that runs once before the trial, such as your "

@@ -39,6 +39,7 @@ std::span<const DatabaseKind* const> database_kinds();
 // The address of --database, with a port if it has a kind. A temporary server has a stand-in until it starts.
 DatabaseAddress database_of(const TrialOptions& options);
 
+std::string database_setting_error(const TrialOptions& options);
 // The error of checked_database(), as far as it needs no lookup of the host.
 std::string database_option_error(const TrialOptions& options);
 

@@ -10,7 +10,9 @@
 #include "try/process/processes.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/aws/emulator.hpp"
+#include "try/services/mysql/temporary_mysql.hpp"
 #include "try/services/postgres/postgres.hpp"
+#include "try/services/postgres/temporary_postgres.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_kind.hpp"
@@ -68,9 +70,12 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
   start_proxied_servers();
   if (ending_.end != TrialEnd::tried) return;
   const bool migrates = !options_.setting("migrate").empty();
-  if (options_.setting("database") != kTemporaryDatabase) {
+  const std::string product = options_.setting("database");
+  if (!is_temporary_database(product) || database_kind_of(database_of(options_)) == nullptr) {
     // Options that were prepared before have been checked, and may have the URL of a temporary server.
     const bool is_checked = !options_.command_environment.empty();
+    if (!is_checked && !options_.setting("database-setting").empty())
+      options_.say("warning: --database-setting is ignored, because the database is not temporary.");
     use_database();
     if (!is_checked) refuse_other_databases();
     if (!migrates || ending_.end != TrialEnd::tried) return;
@@ -89,7 +94,7 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
   // Only a failure shows that no file creates a role. The files then run again, on a new server that has it.
   constexpr std::size_t kMostRoles = 30;
   for (std::set<std::string> roles; roles.size() <= kMostRoles;) {
-    server_.emplace(kTemporaryName, options_.interrupted, roles);
+    create_server(product, roles);
     start_server(fixed != 0 ? fixed : free_port());
     refuse_other_databases();
     if (migrates && ending_.end == TrialEnd::tried) migrate();
@@ -109,6 +114,17 @@ void PreparedDatabase::start_proxied_servers() {
     if (starts) ending_ = proxied_servers_.emplace_back(name, options_.interrupted).ending();
     if (starts) options_.started_servers.insert(name);
     options_.add_pair("proxy", name + "=" + (starts ? proxied_servers_.back().address() : address));
+  }
+}
+
+void PreparedDatabase::create_server(const std::string& product, const std::set<std::string>& roles) {
+  server_.reset();  // it may have the fixed port
+  const TemporaryDatabase::Settings settings = options_.pairs("database-setting");
+  if (database_kind_of(database_of(options_)) == &kPostgres) {
+    server_ = std::make_unique<TemporaryPostgres>(kTemporaryName, options_.interrupted, roles, settings);
+  } else {
+    server_ = std::make_unique<TemporaryMysql>(product.ends_with("mariadb") ? "mariadbd" : "mysqld",
+                                               kTemporaryName, options_.interrupted, settings);
   }
 }
 
@@ -138,7 +154,7 @@ void PreparedDatabase::use_database() {
 
 void PreparedDatabase::refuse_other_databases() {
   if (ending_.end != TrialEnd::tried) return;
-  if (const std::string error = other_database_error(options_, server_.has_value()); !error.empty())
+  if (const std::string error = other_database_error(options_, server_ != nullptr); !error.empty())
     ending_ = {TrialEnd::bad_input, error, "", ""};
 }
 

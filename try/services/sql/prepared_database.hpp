@@ -3,7 +3,6 @@
 
 #include <list>
 
-#include "try/services/postgres/temporary_postgres.hpp"
 #include "try/services/proxy/temporary_redis.hpp"
 
 namespace ackboard::trial {
@@ -23,13 +22,14 @@ class PreparedDatabase {
  private:
   [[nodiscard]] Ending server_exit() const;
   void start_proxied_servers();
+  void create_server(const std::string& product, const std::set<std::string>& roles);
   void start_server(std::uint16_t port);
   void use_database();
   void refuse_other_databases();
   void migrate();
 
   TrialOptions options_;
-  std::optional<TemporaryPostgres> server_;
+  std::unique_ptr<TemporaryDatabase> server_;
   std::list<TemporaryRedis> proxied_servers_;
   Ending ending_;
 };
