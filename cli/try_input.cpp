@@ -12,6 +12,7 @@
 #include "cli/try_option_files.hpp"
 #include "io/document/try_settings.hpp"
 #include "io/text/nearest.hpp"
+#include "report/trial/try_baseline.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/kinds.hpp"
 #include "try/model/option_errors.hpp"
@@ -206,6 +207,20 @@ std::string check_empty_options(const std::set<std::string>& empty, const trial:
   return "";
 }
 
+std::string read_trial_baseline(const TryArguments& arguments, trial::TrialOptions& options) {
+  if (!arguments.baseline)
+    return arguments.fails_on_regression ? "--fail-on regression needs a --baseline to compare with" : "";
+  // A JSON report may replace the baseline, which is how a baseline is updated.
+  std::vector<ReportTarget> others = arguments.reports;
+  std::erase_if(others, [](const ReportTarget& target) { return target.format->id == ReportKind::json; });
+  if (std::string conflict = report_file_conflict(others, {*arguments.baseline}); !conflict.empty())
+    return conflict;
+  trial::KnownFailures& known = options.known.emplace();
+  known.file = *arguments.baseline;
+  known.are_accepted = arguments.fails_on_regression;
+  return read_known_failures(trial::source_of(options).selector.name, known);
+}
+
 std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,
                                    const TrialBoard& board) {
   std::vector<std::string> errors = why_reports_are_unwritable(arguments.reports);
@@ -224,6 +239,8 @@ std::vector<std::string> errors_of(const TryArguments& arguments, const trial::T
     errors.push_back(std::move(error));
   if (const std::string level = options.setting("exercise"); !level.empty()) {
     add_once(errors, exercise_error(level));
+    if (arguments.baseline || options.keeps_going)
+      errors.emplace_back("an exercise stops at its first failure, so leave out --baseline and --keep-going");
     if (!arguments.review_file.empty())
       errors.emplace_back(
           "the contract of an exercise is its task, so leave out --review and change the consumer");

@@ -22,6 +22,8 @@ struct TryArguments {
   std::string board_file;               // --write-board
   std::string settings_file;            // --save
   std::string review_file;              // --review
+  std::optional<std::string> baseline;  // --baseline
+  bool fails_on_regression = false;     // --fail-on regression
   std::vector<std::string> all;         // --all
   std::set<std::string> empty_options;  // the names of the flags whose text is empty
 
@@ -41,6 +43,9 @@ std::optional<ExitStatus> read_try_file(trial::TrialOptions& options, std::set<s
 // error if the trial would then use a database that nobody chose.
 std::string check_empty_options(const std::set<std::string>& empty, const trial::TrialOptions& options,
                                 Console& console);
+
+// Reads --baseline into the options, which must select a source. Returns an error.
+std::string read_trial_baseline(const TryArguments& arguments, trial::TrialOptions& options);
 
 // Everything that is wrong with the command line, before anything starts.
 std::vector<std::string> errors_of(const TryArguments& arguments, const trial::TrialOptions& options,

@@ -77,12 +77,14 @@ std::optional<ExitStatus> merge_trial(const GateArguments& arguments, bool has_o
   const auto refuse = [&](const std::string& why) {
     return report_bad_input(why, "", arguments.format, plain);
   };
-  if (has_out || arguments.baseline || arguments.fails_on_regression || arguments.quiet)
-    return refuse("the shards of a trial take only --format, --report and --verbose");
+  if (has_out || arguments.quiet)
+    return refuse("the shards of a trial take only --format, --report, --verbose, --baseline and --fail-on");
   TryArguments output;
   output.reports = arguments.reports;
   output.format = arguments.format;
   output.is_verbose = arguments.is_verbose;
+  output.baseline = arguments.baseline;
+  output.fails_on_regression = arguments.fails_on_regression;
   output.add_report_of_format();
   if (const std::string conflict = report_file_conflict(output.reports, arguments.files); !conflict.empty())
     return refuse(conflict);
@@ -90,6 +92,8 @@ std::optional<ExitStatus> merge_trial(const GateArguments& arguments, bool has_o
     return worse(refuse(errors.front()), status_of_unwritable(output.reports));
   TrialShards shards;
   if (const std::string error = read_trial_shards(arguments.files, shards); !error.empty())
+    return refuse(error);
+  if (const std::string error = read_trial_baseline(output, shards.begin()->second.options); !error.empty())
     return refuse(error);
   return report_trial_shards(shards, output, plain);
 }

@@ -335,6 +335,8 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   const std::vector<std::string> errors = errors_of(arguments, options, board);
   report_errors(errors, arguments.format, console);
   if (!errors.empty()) return worse(ExitStatus::bad_input, status_of_unwritable(arguments.reports));
+  if (const std::string error = read_trial_baseline(arguments, options); !error.empty())
+    return report_bad_input(error, "", arguments.format, console);
   if (!save_options(arguments, as_given, console)) return ExitStatus::bad_input;
   if (options.settings["secret"].empty()) {
     const char* const secret = std::getenv("WEBHOOK_SECRET");

@@ -110,7 +110,7 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     add("Give each handler its own connection from BEGIN to COMMIT. A BEGIN arrived on a connection with an "
         "open transaction, so one handler can commit or roll back another's work.");
   for (const TrialRow* const row : runs_of(answer)) {
-    if (row->outcome == Outcome::inconclusive) add(advice_on_doubt(*row, answer));
+    if (is_new_doubt(*row)) add(advice_on_doubt(*row, answer));
   }
   for (const auto& doubt : answer.doubts) add(doubt.second);
   if (!answer.unseen_effects.empty()) add(advice_on_unseen_effects(answer));

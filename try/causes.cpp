@@ -114,12 +114,8 @@ Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row) {
 }
 
 std::vector<Cause> causes_of(const TrialAnswer& answer) {
-  std::vector<const TrialRow*> runs = runs_of(answer);
-  std::stable_partition(runs.begin(), runs.end(),
-                        [first = first_failure(answer)](const TrialRow* row) { return row == first; });
   std::vector<Cause> causes;
-  for (const TrialRow* const row : runs) {
-    if (!is_break(row->outcome)) continue;
+  for (const TrialRow* const row : failures_of(answer)) {
     const Cause cause = cause_of_failure(answer, *row);
     const auto same = std::ranges::find_if(
         causes, [&](const Cause& each) { return each.text == cause.text && each.fixes == cause.fixes; });

@@ -20,6 +20,7 @@
 #include "try/core/file_outcome.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
+#include "try/core/known_failures.hpp"
 #include "try/core/provider_rules.hpp"
 #include "try/core/transcript_line.hpp"
 #include "try/core/workload.hpp"
@@ -50,12 +51,14 @@ struct TrialOptions {
   std::uint32_t most_faults = 1;   // in one run; 2: after each single fault, pairs of them
   bool tries_many_at_once = true;  // where no single fault breaks anything
   bool fails_fast = false;
-  bool probes = false;            // --probe: the trial ends after its first run
-  bool is_quick = false;          // --quick, which the command combines with fails_fast
-  bool reviews = false;           // the trial goes on past differences that the user may still accept
-  std::uint32_t copies = 1;       // --parallel; run_trial() itself runs only one
-  Share* share = nullptr;         // selects the schedules, if the trial is divided
-  OldFiles* old_files = nullptr;  // set by run_trial(), if the trial protects the files from before it
+  bool keeps_going = false;            // --keep-going: no failure shortens the trial
+  std::optional<KnownFailures> known;  // --baseline: these failures do not shorten it
+  bool probes = false;                 // --probe: the trial ends after its first run
+  bool is_quick = false;               // --quick
+  bool reviews = false;                // the trial goes on past differences that the user may still accept
+  std::uint32_t copies = 1;            // --parallel; run_trial() itself runs only one
+  Share* share = nullptr;              // selects the schedules, if the trial is divided
+  OldFiles* old_files = nullptr;       // set by run_trial(), if the trial protects the files from before it
   // The servers that Ackboard has started, whose settings now have their addresses: "--database", "--broker",
   // or the name of a --proxy.
   std::set<std::string> started_servers;
@@ -67,7 +70,7 @@ struct TrialOptions {
   std::function<std::string(const std::string&)> with_placeholders = [](const std::string& text) {
     return text;
   };
-  // Receives the first failure of each cause as soon as it is confirmed.
+  // Receives the first failure of each problem as soon as it is confirmed.
   std::function<void(const std::string&)> on_failure = [](const std::string&) {};
   // Receives each note or warning that the user must see however the trial ends, as a whole line.
   std::function<void(const std::string&)> say = [](const std::string&) {};
@@ -102,6 +105,9 @@ struct TrialOptions {
     }
     return all;
   }
+
+  // Whether a failure also ends the stage in which it is found.
+  [[nodiscard]] bool stops_early() const { return (fails_fast || is_quick) && !keeps_going && !reviews; }
 
   // Faults hit the first `jobs` payments. A second payment shows what a fault does to later ones.
   [[nodiscard]] std::uint32_t jobs_per_run() const { return jobs == 1 && adds_second_job ? 2 : jobs; }
@@ -218,7 +224,21 @@ struct TrialRow {
   bool never_started = false;            // the consumer kept exiting before it met a message or a fault
   bool differs_only_in_dates = false;    // the shifted clock explains each value with Harm::wrong_state
   std::chrono::milliseconds horizon{0};  // not 0 if work was still missing after so long
+  std::set<DamagedPlace> damage{};       // all of it, worst first
+  std::set<DamagedPlace> open_places{};  // what Ackboard cannot judge, also in a run that fails
+  std::string dependency{};              // that the last fault hit; see dependency_at()
+  std::vector<std::string> families{};   // see families_of()
+  bool is_known = false;                 // it does not pass, and the baseline has all that is wrong with it
+  bool has_known_damage = false;         // it would be a known failure, but has a new open place
 };
+
+inline bool is_new_failure(const TrialRow& row) { return is_break(row.outcome) && !row.is_known; }
+inline bool is_new_doubt(const TrialRow& row) {
+  return row.outcome == Outcome::inconclusive && !row.is_known;
+}
+inline Stake stake_of(const TrialRow& row) {
+  return row.damage.empty() ? Stake::effect : row.damage.begin()->stake;
+}
 
 // What a request can leave behind if the consumer is killed right after it.
 enum class Durability : std::uint8_t {
@@ -319,6 +339,10 @@ struct TrialAnswer : Ending {
   bool compares_stores = false, is_quick = false;
   bool is_one_fault = false;                         // --fault selected a single run
   std::vector<Sight> sights;                         // of the last job
+  bool keeps_going = false;                          // --keep-going
+  TrialSummary summary;                              // it has no source if the trial ended too early
+  std::optional<BaselineComparison> comparison;      // with --baseline
+  std::set<std::string> accepted_losses;             // the places in which the contract has excused a loss
   bool counts_charges = false, counts_rows = false;  // what its effects are
   bool compares_states = false;                      // a final status is among them
   std::uint32_t jobs = 1;                            // in each run

@@ -19,8 +19,6 @@ namespace {
 
 constexpr const char* kNoRestart = "your consumer does not start again after it was killed";
 
-bool has_failed(const TrialRow& row) { return is_break(row.outcome); }
-
 bool is_crowd_run(const TrialAnswer& answer, const TrialRow& row) {
   return answer.crowd && &row == &*answer.crowd;
 }
@@ -69,7 +67,7 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
   std::vector<std::string> words;
   for (const auto& entry : phrases) {
     const auto has_it = [&](const TrialRow& row) {
-      return has_failed(row) && row.harms.contains(entry.first);
+      return is_new_failure(row) && row.harms.contains(entry.first);
     };
     if (std::any_of(rows.begin(), rows.end(), has_it)) words.emplace_back(entry.second);
   }
@@ -79,20 +77,22 @@ std::string harm_text(const TrialAnswer& answer, const std::vector<TrialRow>& ro
 // "6 of 12 single faults cause a duplicate charge".
 std::string failure_count(const TrialAnswer& answer, const std::vector<TrialRow>& rows,
                           std::string_view noun) {
-  const auto failed = std::count_if(rows.begin(), rows.end(), has_failed);
+  const auto failed = std::count_if(rows.begin(), rows.end(), is_new_failure);
   return std::to_string(failed) + " of " + counted(rows.size(), noun) +
          (failed == 1 ? " causes " : " cause ") + harm_text(answer, rows);
 }
 
 std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
   if (first.never_started) return kNoRestart;
-  if (is_crowd_run(answer, first))
-    return "many payments at once cause " + harm_text(answer, {first}) +
-           (answer.is_one_fault ? "" : ", although no single fault does");
+  const char* const alone =
+      std::ranges::any_of(answer.rows, is_new_failure) || answer.is_one_fault || answer.comparison
+          ? ""
+          : ", although no single fault does";
+  if (is_crowd_run(answer, first)) return "many payments at once cause " + harm_text(answer, {first}) + alone;
   const bool is_pair = first.faults.size() > 1;
   if (answer.is_one_fault)
     return (is_pair ? "this pair of faults causes " : "this fault causes ") + harm_text(answer, {first});
-  if (is_pair) return failure_count(answer, answer.pairs, "fault pair") + ", although no single fault does";
+  if (is_pair) return failure_count(answer, answer.pairs, "fault pair") + alone;
   return failure_count(answer, answer.rows, "single fault");
 }
 
@@ -103,9 +103,7 @@ std::string horizon_sentence(const TrialRow& row) {
 
 // "7 of 23 single faults and 4 of 6 pairs".
 std::string share_with(const TrialAnswer& answer, Doubt doubt) {
-  const auto has_it = [&](const TrialRow& row) {
-    return row.outcome == Outcome::inconclusive && row.doubt == doubt;
-  };
+  const auto has_it = [&](const TrialRow& row) { return is_new_doubt(row) && row.doubt == doubt; };
   std::vector<std::string> shares;
   const auto add = [&](const std::vector<TrialRow>& rows, std::string_view noun) {
     if (const auto count = std::ranges::count_if(rows, has_it); count > 0)
@@ -194,6 +192,31 @@ std::string guesses_text(const TrialAnswer& answer) {
   return text;
 }
 
+bool is_weakened(const TrialAnswer& answer) {
+  return answer.comparison && answer.comparison->accepts_known && !answer.comparison->weakenings.empty();
+}
+
+// "3 known failures and 1 known inconclusive result". Empty if no baseline has excused any.
+std::string known_count(const TrialAnswer& answer) {
+  if (!answer.comparison || !answer.comparison->accepts_known) return "";
+  const std::set<KnownFailure>& known = answer.comparison->known;
+  const auto open = static_cast<std::size_t>(std::ranges::count_if(known, &KnownFailure::is_inconclusive));
+  std::vector<std::string> counts;
+  if (known.size() > open) counts.push_back(counted(known.size() - open, "known failure"));
+  if (open > 0) counts.push_back(counted(open, "known inconclusive result"));
+  return listed(counts);
+}
+
+std::string known_sentence(const TrialAnswer& answer) {
+  const std::string count = known_count(answer);
+  return count.empty() ? "" : " That leaves out " + count + ".";
+}
+
+std::string gone_sentence(const TrialAnswer& answer) {
+  if (!answer.comparison || !answer.comparison->accepts_known || answer.comparison->gone.empty()) return "";
+  return " Gone since the baseline: " + known_failures_text(answer.comparison->gone) + ".";
+}
+
 // Adds the proxied request that the last fault hit, or what its SQLite commit changed.
 std::string with_request(std::string sentence, const TrialRow& row) {
   std::string request = row.request;
@@ -209,16 +232,20 @@ std::string with_request(std::string sentence, const TrialRow& row) {
 
 }  // namespace
 
-const TrialRow* first_failure(const TrialAnswer& answer) {
+std::vector<const TrialRow*> failures_of(const TrialAnswer& answer) {
   std::vector<const TrialRow*> failures = runs_of(answer);
-  std::erase_if(failures, [](const TrialRow* row) { return !has_failed(*row); });
-  if (failures.empty()) return nullptr;
-  return *std::ranges::min_element(failures, {}, [&](const TrialRow* row) {
-    const bool is_simple =
-        row->faults.size() == 1 && !is_crowd_run(answer, *row) && !makes_copy(row->faults.front().action);
-    return std::tuple(row->faults.size() != 1 || is_crowd_run(answer, *row), may_be_harmless(answer, *row),
-                      !is_simple);
+  std::erase_if(failures, [](const TrialRow* row) { return !is_new_failure(*row); });
+  std::ranges::stable_sort(failures, {}, [&](const TrialRow* row) {
+    const bool is_single = row->faults.size() == 1 && !is_crowd_run(answer, *row);
+    return std::tuple(may_be_harmless(answer, *row), stake_of(*row), !is_single,
+                      !is_single || makes_copy(row->faults.front().action));
   });
+  return failures;
+}
+
+const TrialRow* first_failure(const TrialAnswer& answer) {
+  const std::vector<const TrialRow*> failures = failures_of(answer);
+  return failures.empty() ? nullptr : failures.front();
 }
 
 const TrialRow* decisive_run(const TrialAnswer& answer) {
@@ -227,14 +254,14 @@ const TrialRow* decisive_run(const TrialAnswer& answer) {
        {Doubt::slow_start, Doubt::put_off, Doubt::still_waits, Doubt::other_call, Doubt::drift,
         Doubt::ignored, Doubt::unclear, Doubt::may_have_expired, Doubt::not_hit}) {
     for (const TrialRow* const row : runs_of(answer)) {
-      if (row->outcome == Outcome::inconclusive && row->doubt == doubt) return row;
+      if (is_new_doubt(*row) && row->doubt == doubt) return row;
     }
   }
   return nullptr;
 }
 
 bool is_failure(const TrialAnswer& answer) {
-  return !answer.wrong_effects.empty() || first_failure(answer) != nullptr;
+  return !answer.wrong_effects.empty() || is_weakened(answer) || first_failure(answer) != nullptr;
 }
 
 std::string verdict_line(const TrialAnswer& answer) {
@@ -247,8 +274,11 @@ std::string verdict_line(const TrialAnswer& answer) {
   }
   if (!wrong.empty()) return "FAIL: even without a fault, " + listed(wrong) + ".";
   if (const TrialRow* const row = first_failure(answer))
-    return "FAIL: " + failure_summary(answer, *row) + "." + horizon_sentence(*row);
-  if (const std::string doubt = doubt_summary(answer); !doubt.empty()) return "INCONCLUSIVE: " + doubt + ".";
+    return "FAIL: " + failure_summary(answer, *row) + "." + horizon_sentence(*row) + known_sentence(answer);
+  if (is_weakened(answer))
+    return "FAIL: the trial demands less than its baseline: " + listed(answer.comparison->weakenings) + ".";
+  if (const std::string doubt = doubt_summary(answer); !doubt.empty())
+    return "INCONCLUSIVE: " + doubt + "." + known_sentence(answer) + gone_sentence(answer);
   std::vector<std::string> counted_effects;
   const bool may_all_repeat =
       !answer.repeatable_operations.empty() && std::ranges::all_of(answer.sights, [&](const Sight& each) {
@@ -259,7 +289,9 @@ std::string verdict_line(const TrialAnswer& answer) {
   if (answer.compares_stores && !answer.counts_rows) counted_effects.emplace_back("change in a store");
   std::string harms =
       counted_effects.empty() ? "" : "no duplicate or missing " + alternatives(counted_effects);
-  if (std::ranges::count(answer.sights, MomentKind::mailed, &Sight::kind) > 0 || answer.repeats_mails)
+  const bool mails =
+      std::ranges::count(answer.sights, MomentKind::mailed, &Sight::kind) > 0 || answer.repeats_mails;
+  if (mails && !answer.accepted_losses.contains("mail"))
     harms += harms.empty() ? "no lost mail" : ", and no lost mail";
   if (may_all_repeat) harms += (harms.empty() ? "no lost " : ", and no lost ") + operation_noun(answer);
   if (!may_all_repeat && !answer.repeatable_operations.empty())
@@ -268,8 +300,30 @@ std::string verdict_line(const TrialAnswer& answer) {
                       (answer.pairs.empty() ? "" : " and " + counted(answer.pairs.size(), "pair"));
   if (answer.is_one_fault) tried = answer.pairs.empty() ? "this fault" : "this pair of faults";
   if (answer.is_quick) tried.insert(0, "in a quick trial, ");
-  return "PASS: " + tried + " caused " + (harms.empty() ? "no duplicate or loss" : harms) +
-         guesses_text(answer) + (answer.recovery.empty() ? "." : ". " + answer.recovery);
+  if (harms.empty()) harms = "no duplicate or loss";
+  if (const std::string known = known_count(answer); !known.empty()) harms = "no new failure, but " + known;
+  if (const std::set<std::string>& lost = answer.accepted_losses; !lost.empty())
+    harms += ", apart from the losses that the contract accepts (" + listed({lost.begin(), lost.end()}) + ")";
+  return "PASS: " + tried + " caused " + harms + guesses_text(answer) + "." + gone_sentence(answer) +
+         (answer.recovery.empty() ? "" : " " + answer.recovery);
+}
+
+std::string known_failures_text(const std::set<KnownFailure>& failures, std::size_t most) {
+  std::string text;
+  std::size_t damages = 0;
+  for (auto first = failures.begin(), next = first; first != failures.end(); first = next) {
+    std::string families;
+    for (; next != failures.end() && std::tie(next->is_inconclusive, next->place, next->kind) ==
+                                         std::tie(first->is_inconclusive, first->place, first->kind);
+         ++next)
+      families.append(families.empty() ? "" : "; ").append(next->family);
+    if (++damages > most) continue;
+    text.append(text.empty() ? "" : ", ")
+        .append(first->is_inconclusive ? "inconclusive: " : "")
+        .append(first->place);
+    if (!families.empty()) text.append(" ").append(first->kind).append(" (").append(families).append(")");
+  }
+  return damages > most ? text + ", and " + std::to_string(damages - most) + " more" : text;
 }
 
 std::string run_name(const TrialAnswer& answer, const TrialRow& row) {

@@ -8,11 +8,14 @@
 
 namespace ackboard::trial {
 
-// The failure that is easiest to understand: a crash or a connection reset, else a race, else a pair, else
-// the concurrent run. Returns nullptr if nothing failed.
+// The runs that fail, without the known failures of a baseline. The worst damage comes first. Of equally bad
+// ones, the easiest to understand does: a crash or a connection reset, then a race, a pair, and the
+// concurrent run.
+std::vector<const TrialRow*> failures_of(const TrialAnswer& answer);
+// The first of them. Returns nullptr if nothing failed.
 const TrialRow* first_failure(const TrialAnswer& answer);
 
-// Whether a run failed, or an effect of the contract is wrong.
+// Whether a run failed, an effect of the contract is wrong, or the trial demands less than its baseline.
 bool is_failure(const TrialAnswer& answer);
 
 // The run behind a verdict other than PASS: the first failure, or else an inconclusive run. May be nullptr.
@@ -20,6 +23,10 @@ const TrialRow* decisive_run(const TrialAnswer& answer);
 
 // "FAIL: 6 of 12 single faults cause a duplicate charge." It is PASS only if the trial ran to its end.
 std::string verdict_line(const TrialAnswer& answer);
+
+// "mail[subject=Receipt] missing (crash; cut of mail), ledger duplicate (concurrent)", with at most so many
+// damages.
+std::string known_failures_text(const std::set<KnownFailure>& failures, std::size_t most = SIZE_MAX);
 
 // The name that --fault accepts, or kCrowdName.
 std::string run_name(const TrialAnswer& answer, const TrialRow& row);

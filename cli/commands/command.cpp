@@ -205,21 +205,24 @@ void add_report_option(CLI::App& app, std::vector<ReportTarget>& targets,
       ->type_name(names + "=FILE");
 }
 
+void add_baseline_options(CLI::App& app, std::optional<std::string>& baseline, bool& fails_on_regression) {
+  add_optional_text(app, "--baseline", baseline, "Compare with an earlier report from --report json=FILE")
+      ->type_name("FILE");
+  app.add_option_function<std::string>(
+         "--fail-on",
+         [&fails_on_regression](const std::string& text) {
+           if (text != "regression") throw CLI::ValidationError("--fail-on", "expected regression");
+           fails_on_regression = true;
+         },
+         "Fail only if a result is worse than in the baseline")
+      ->type_name("regression");
+}
+
 void add_gate_options(CLI::App& app, GateArguments& arguments) {
   std::vector<std::string_view> formats;
   for (const ReportFormat& format : report_formats()) formats.push_back(format.name);
   add_report_option(app, arguments.reports, formats);
-  add_optional_text(app, "--baseline", arguments.baseline,
-                    "Compare with an earlier report from --report json=FILE")
-      ->type_name("FILE");
-  app.add_option_function<std::string>(
-         "--fail-on",
-         [&arguments](const std::string& text) {
-           if (text != "regression") throw CLI::ValidationError("--fail-on", "expected regression");
-           arguments.fails_on_regression = true;
-         },
-         "Fail only if a result is worse than in the baseline")
-      ->type_name("regression");
+  add_baseline_options(app, arguments.baseline, arguments.fails_on_regression);
   app.add_flag("--quiet", arguments.quiet, "Print nothing for a file that passes");
 }
 

@@ -53,6 +53,8 @@ void add_switch_options(CLI::App& app, SwitchRequest& request);
 
 // Adds --report, --baseline, --fail-on and --quiet. `arguments` must outlive the parsing.
 void add_gate_options(CLI::App& app, GateArguments& arguments);
+// --baseline and --fail-on, which are among them.
+void add_baseline_options(CLI::App& app, std::optional<std::string>& baseline, bool& fails_on_regression);
 
 // --report alone, with these of report_formats().
 void add_report_option(CLI::App& app, std::vector<ReportTarget>& targets,

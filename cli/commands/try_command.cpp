@@ -44,10 +44,12 @@ void set_try_help(CLI::App& app) {
        {"Connect stores and APIs", "--setup --proxy --emulator --mock --smtp --objects --key --allow-host"},
        {"Say what is right", "--contract --compare --effects --effect --state --strict --exercise"},
        {"Choose faults",
-        "--fail-fast --skip --faults --exhaustive --jobs --wait --watch --horizon --outage --real-time "
+        "--fail-fast --keep-going --skip --faults --exhaustive --jobs --wait --watch --horizon --outage "
+        "--real-time "
         "--fresh"},
        {"Report and run in CI",
-        "--format --report --budget --parallel --shard --save --mermaid --write-board --all"}});
+        "--format --report --baseline --fail-on --budget --parallel --shard --save --mermaid --write-board "
+        "--all"}});
   app.footer("Words in fault names such as \"kill after the charge of job 1\":\n" +
              fault_legend(Style{}.columns));
 }
@@ -154,9 +156,12 @@ CommandAction declare_try(CLI::App& app) {
   add("--faults", arguments->most_faults, "N", "Faults per run: 1 (default), or 2 to test pairs too")
       ->check(CLI::Range(1, 2));
   app.add_flag("--fail-fast", options->fails_fast, "Stop at the first confirmed failure");
-  app.add_flag_callback(
-         "--quick", [options] { options->is_quick = options->fails_fast = true; },
-         "Restart only after each write and the acknowledgment, and stop at the first failure")
+  app.add_flag("--keep-going", options->keeps_going,
+               "Run all faults despite failures, as for writing a baseline")
+      ->excludes("--fail-fast")
+      ->excludes("--all");
+  app.add_flag("--quick", options->is_quick,
+               "Restart only after each write and the acknowledgment, and stop soon after a failure")
       ->excludes("--exhaustive")
       ->excludes("--all");
   add("--save", arguments->settings_file, "FILE", "Also save these options, for `ackboard try FILE`");
@@ -193,6 +198,9 @@ CommandAction declare_try(CLI::App& app) {
       ->excludes("--review")
       ->excludes("--write-board")
       ->excludes(fault);
+  add_baseline_options(app, arguments->baseline, arguments->fails_on_regression);
+  for (const char* const other : {"--all", "--review", "--probe"})
+    app.get_option("--baseline")->excludes(other);
   app.get_option("--contract")->check(not_empty("the contract is empty; {} accepts no difference"));
   app.add_flag("--verbose", arguments->is_verbose, "Print every failure, the table of faults and all limits");
   add_format(app, arguments->format, {Format::text, Format::json});

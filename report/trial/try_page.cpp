@@ -8,13 +8,14 @@
 #include "io/text/quoted_text.hpp"
 #include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
+#include "report/trial/try_baseline.hpp"
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_text.hpp"
 #include "report/trial/try_transcript.hpp"
 #include "try/core/faults.hpp"
+#include "try/problems.hpp"
 #include "try/secrets/secrets.hpp"
-#include "try/verdict.hpp"
 
 namespace ackboard {
 namespace {
@@ -200,7 +201,7 @@ std::string run_html(const TrialReport& report, const trial::TrialRow& row, cons
 std::string runs_html(const TrialReport& report) {
   const trial::TrialAnswer& answer = report.answer;
   std::string html;
-  for (const trial::Cause& cause : trial::causes_of(answer))
+  for (const trial::Cause& cause : trial::problems_of(answer))
     html += run_html(report, *cause.runs.front(),
                      element("p", "Cause: " + cause.text) + list_html(element("h3", "Fix"), cause.fixes));
   if (!html.empty()) return html;
@@ -228,7 +229,8 @@ std::string html_of_trial(const TrialReport& report) {
     html += "<pre>" + html_text(transcript_text(answer.transcript, {})) + "</pre>\n";
   const std::string effects = list_html(element("h2", kEffectsTitle), effect_phrases(answer));
   if (!answer.has_runs()) return html + effects;
-  html += runs_html(report) + list_html(element("h2", kEntriesTitle), entry_lines(answer));
+  html += list_html(element("h2", "Baseline"), baseline_lines(answer)) + runs_html(report) +
+          list_html(element("h2", kEntriesTitle), entry_lines(answer));
   html += tested_html(report);
   return html + list_html(element("h2", "Notes"), answer.notes) + effects +
          list_html(element("h2", "Compared"), answer.compared) +

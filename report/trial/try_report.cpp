@@ -8,6 +8,7 @@
 #include "io/json/json.hpp"
 #include "io/text/shell_words.hpp"
 #include "report/ci/ci_reports.hpp"
+#include "report/trial/try_baseline.hpp"
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_table.hpp"
@@ -16,6 +17,7 @@
 #include "try/core/timeouts.hpp"
 #include "try/kinds.hpp"
 #include "try/model/section.hpp"
+#include "try/problems.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
 
@@ -27,9 +29,21 @@ std::string_view outcome_name(trial::Outcome outcome) {
   return kNames.at(static_cast<std::size_t>(outcome));
 }
 
+Json damage_json(const trial::TrialRow& row) {
+  Json damage = Json::array();
+  for (const trial::DamagedPlace& each : row.damage)
+    damage.push_back({{"place", valid_utf8(each.place)}, {"kind", each.kind}});
+  return damage;
+}
+
 Json row_json(const trial::TrialRow& row) {
   Json json = {{"fault", row.name}, {"outcome", outcome_name(row.outcome)}, {"found", row.found}};
   json["on_the_board"] = row.simulated ? Json(outcome_name(*row.simulated)) : Json();
+  json["action"] = row.faults.empty() ? Json() : Json(trial::action_words(row.faults.back().action).name);
+  json["dependency"] = text_or_null(valid_utf8(row.dependency));
+  if (!row.families.empty()) json["family"] = valid_utf8(row.families.front());
+  json["damage"] = damage_json(row);
+  if (row.is_known) json["known"] = true;
   if (!row.evidence.empty()) json["evidence"] = row.evidence;
   if (!row.places.empty()) json["places"] = places_json(row);
   return json;
@@ -78,7 +92,8 @@ Check check_of(const TrialReport& report, const trial::TrialRow& row) {
   Check check;
   check.name = trial::run_name(report.answer, row);
   check.message = printable(row.found);
-  if (row.outcome == trial::Outcome::holds) return check;
+  if (row.is_known) check.message = "Known from the baseline: " + check.message;
+  if (row.outcome == trial::Outcome::holds || row.is_known) return check;
   check.conclusion = row.outcome == trial::Outcome::inconclusive ? Conclusion::incomplete : Conclusion::fail;
   check.cause = trial::cause_of(report.answer, row);
   if (trial::is_break(row.outcome)) {
@@ -104,6 +119,12 @@ std::vector<Check> unjudged_checks(const trial::TrialAnswer& answer) {
     checks.push_back({.name = "the effect " + printable(place),
                       .conclusion = Conclusion::fail,
                       .message = printable(text)});
+  if (answer.comparison && answer.comparison->accepts_known) {
+    for (const std::string& each : answer.comparison->weakenings)
+      checks.push_back({.name = "the trial demands as much as its baseline",
+                        .conclusion = Conclusion::fail,
+                        .message = printable(each)});
+  }
   if (answer.shares_transactions)
     add("a transaction for each payment", "two handlers shared one transaction");
   for (const auto& doubt : answer.doubts) add("every result is certain", doubt.first);
@@ -120,6 +141,7 @@ std::string limits_of(const trial::TrialAnswer& answer) {
   std::string text;
   if (!answer.has_contract && !answer.questions.empty())
     text += printable(trial::verdict_line(answer)) + "\n";
+  for (const std::string& line : baseline_lines(answer)) text += printable(line) + "\n";
   for (const std::string& each : effect_phrases(answer))
     text += kEffectsTitle + (" " + printable(each)) + ".\n";
   for (const std::string& note : answer.notes) text += printable(note) + "\n";
@@ -200,7 +222,8 @@ ExitStatus status_of(const trial::TrialAnswer& answer) {
       answer.end == trial::TrialEnd::budget_ended ? ExitStatus::budget_ended : ExitStatus::all_met;
   if (trial::is_failure(answer)) return ExitStatus::goal_missed;
   if (answer.shares_transactions || !answer.doubts.empty() || !answer.unseen_effects.empty() ||
-      trial::decisive_run(answer) != nullptr)
+      trial::decisive_run(answer) != nullptr ||
+      (answer.end == trial::TrialEnd::tried && !trial::why_incomplete(answer).empty()))
     status = worse(status, ExitStatus::inconclusive);
   return status;
 }
@@ -274,6 +297,17 @@ std::string json_of_trial(const TrialReport& report) {
                               {"evidence", cause.evidence},
                               {"places", places_json(*cause.runs.front())}});
   }
+  json["problems"] = Json::array();
+  for (const trial::Cause& problem : trial::problems_of(answer)) {
+    Json entry = row_json(*problem.runs.front());
+    entry.update({{"fault", trial::run_name(answer, *problem.runs.front())},
+                  {"cause", problem.text},
+                  {"fixes", problem.fixes},
+                  {"failures", problem.runs.size()}});
+    json["problems"].push_back(std::move(entry));
+  }
+  json["for_baseline"] = trial_summary_json(answer.summary);
+  if (answer.comparison) json["baseline"] = comparison_json(*answer.comparison);
   json["effects"] = effects_json(answer);
   json["wrong_effects"] = Json::array();
   for (const auto& [place, text] : answer.wrong_effects)
@@ -308,7 +342,8 @@ std::string markdown_of_trial(const TrialReport& report) {
   const auto run_line = [&](const trial::TrialRow& row) {
     return "\n`" + trial::run_name(answer, row) + "`: " + plain_markdown(run_explanation(answer, row)) + "\n";
   };
-  for (const trial::Cause& cause : trial::causes_of(answer))
+  text += markdown_list("Baseline", baseline_lines(answer));
+  for (const trial::Cause& cause : trial::problems_of(answer))
     text += run_line(*cause.runs.front()) + plain_markdown(cause.text) + "\n" +
             markdown_list("Where", place_lines(*cause.runs.front())) +
             markdown_list("Evidence", cause.evidence) + markdown_list("Fix", cause.fixes);

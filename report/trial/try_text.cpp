@@ -6,11 +6,12 @@
 
 #include "io/text/unit_text.hpp"
 #include "report/text/result_text.hpp"
+#include "report/trial/try_baseline.hpp"
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_table.hpp"
 #include "try/core/guess/told_moment.hpp"
-#include "try/verdict.hpp"
+#include "try/problems.hpp"
 
 namespace ackboard {
 namespace {
@@ -64,19 +65,27 @@ class TrialText {
   TrialText(const TrialAnswer& answer, const Style& style, TrialDetail detail)
       : answer_(answer), style_(style), is_verbose_(detail == TrialDetail::verbose) {}
 
-  // Only evidence, the ends of long requests and the details of other causes are left out to fit the screen.
+  // To fit the screen, these go in turn: the ends of long requests and of other causes, most of the evidence,
+  // the other causes, the notes, and the last problems.
   std::string text() {
-    constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6;
+    constexpr std::size_t kLeastEvidence = 2, kMostEvidence = 6, kLinesOfProblems = 30;
     if (is_verbose_) return joined_blocks({result(), trace(), full_coverage()});
-    const std::string coverage = brief_coverage();
-    if (causes().empty() && !answer_.is_one_fault) return result() + coverage;
+    if (causes().empty() && !answer_.is_one_fault) return result() + brief_coverage();
     most_evidence_ = kMostEvidence;
     const auto is_too_long = [&] {
-      return std::ranges::count(joined_blocks({result(), coverage}), '\n') > std::ptrdiff_t{kScreenLines};
+      const std::string whole = joined_blocks({result(), brief_coverage()});
+      const bool has_more = problems_.size() > 1 || answer_.comparison;
+      return static_cast<std::size_t>(std::ranges::count(whole, '\n')) >
+             (has_more ? kLinesOfProblems : kScreenLines);
     };
     is_tight_ = is_too_long();
     while (most_evidence_ > kLeastEvidence && is_too_long()) --most_evidence_;
-    return joined_blocks({result(), trace(), coverage});
+    if (problems_.size() > 1) {
+      shows_other_causes_ = !is_too_long();
+      shows_notes_ = !is_too_long();
+      while (shown_problems_ > 2 && is_too_long()) --shown_problems_;
+    }
+    return joined_blocks({result(), trace(), brief_coverage()});
   }
 
  private:
@@ -135,13 +144,17 @@ class TrialText {
            (others == 0 ? "." : ", and " + std::to_string(others) + " with several faults or payments.");
   }
 
-  [[nodiscard]] std::string other_cause(const trial::Cause& cause) const {
-    const TrialRow& row = *cause.runs.front();
-    if (is_tight_)
-      return one_line(
-          "Also: ", cause.fixes.empty() || cause.text == causes_.front().text ? row.found : cause.text,
-          style_);
-    return paragraphs("Also: ", {row.found + " (" + trial::run_name(answer_, row) + "). " + cause.text});
+  // The damage comes first, and then the fault and the line, which are never cut.
+  [[nodiscard]] std::string other_problem(const trial::Cause& problem) const {
+    const TrialRow& row = *problem.runs.front();
+    const trial::CodeLine* const line = main_line(row);
+    const std::string indent = "      ";
+    std::string text =
+        is_tight_ ? one_line("Also: ", row.found + ".", style_) : paragraphs("Also: ", {row.found + "."});
+    text += indent + "--fault \"" + trial::run_name(answer_, row) + '"' +
+            (line == nullptr ? "" : ", at " + printable(line_text(*line))) + "\n";
+    if (!shows_other_causes_ || problem.fixes.empty() || problem.text == problems_.front().text) return text;
+    return text + (is_tight_ ? one_line(indent, problem.text, style_) : paragraphs(indent, {problem.text}));
   }
 
   [[nodiscard]] std::string failure(const trial::Cause& cause, const std::string& label) const {
@@ -150,27 +163,54 @@ class TrialText {
   }
 
   [[nodiscard]] std::string causes() const {
-    if (causes_.empty()) {
+    if (problems_.empty()) {
       const TrialRow* const row = trial::decisive_run(answer_);
       return joined_blocks({row == nullptr ? "" : run(*row, "First inconclusive run", row->evidence),
                             paragraphs("Fix: ", trial::advice_for(answer_))});
     }
-    std::string text = failure(causes_.front(), "First failure");
-    for (auto cause = causes_.begin() + 1; cause != causes_.end(); ++cause)
-      text += is_verbose_ ? "\n" + failure(*cause, "Another failure") : other_cause(*cause);
+    std::string text =
+        failure(problems_.front(),
+                problems_.size() == 1 ? "First failure" : "Worst of " + counted(problems_.size(), "problem"));
+    for (std::size_t each = 1; each < shown_problems_; ++each)
+      text +=
+          is_verbose_ ? "\n" + failure(problems_[each], "Another failure") : other_problem(problems_[each]);
+    if (shown_problems_ < problems_.size())
+      text += "Also: " + counted(problems_.size() - shown_problems_, "further problem") + ".\n";
     return text;
+  }
+
+  [[nodiscard]] std::string baseline() const {
+    constexpr std::size_t kMostDamages = 3;
+    std::string text;
+    for (const std::string& line : baseline_lines(answer_, is_verbose_ ? SIZE_MAX : kMostDamages))
+      text += is_tight_ && line.starts_with("Known") ? one_line("", line, style_) : paragraphs("", {line});
+    return text;
+  }
+
+  [[nodiscard]] std::string hint_after_failure() const {
+    const std::string more = "--verbose shows every failure, with all its evidence.";
+    if (answer_.is_one_fault || answer_.is_exercise || !answer_.wrong_effects.empty()) return more;
+    if (answer_.keeps_going)
+      return more +
+             " To accept the failures in this trial's --report json=FILE, run with --baseline FILE --fail-on "
+             "regression.";
+    if (problems_.empty())
+      return "To accept that, write the baseline again with --keep-going --report json=FILE.";
+    return "A failure shortens the trial. " + more +
+           " To run all faults and write a --baseline of known failures, add --keep-going --report "
+           "json=FILE.";
   }
 
   // These lines are not wrapped, so that they can be copied.
   [[nodiscard]] std::string review() const {
     std::string text;
     for (const std::string& line : entry_lines(answer_)) {
-      if (is_verbose_ || causes_.empty())
+      if (is_verbose_ || problems_.empty())
         text += (text.empty() ? kEntriesTitle + std::string(":\n  ") : "  ") + printable(line) + "\n";
     }
     if (!answer_.review_command.empty() && !answer_.is_exercise &&
         !(answer_.questions.empty() && answer_.wrong_effects.empty()))
-      text += (causes_.empty() ? "Review it: " : "If a difference is harmless, review it: ") +
+      text += (problems_.empty() ? "Review it: " : "If a difference is harmless, review it: ") +
               printable(answer_.review_command) + "\n";
     return text;
   }
@@ -183,8 +223,9 @@ class TrialText {
   }
 
   [[nodiscard]] std::string result() const {
-    return answer_.has_contract ? joined_blocks({verdict() + wrong_effects(), causes(), review()})
-                                : joined_blocks({verdict() + review(), causes()});
+    return answer_.has_contract
+               ? joined_blocks({verdict() + baseline() + wrong_effects(), causes(), review()})
+               : joined_blocks({verdict() + baseline() + review(), causes()});
   }
 
   [[nodiscard]] std::string trace() const {
@@ -221,11 +262,7 @@ class TrialText {
     if (!answer_.has_runs()) return effects;
     const std::string notes = paragraphs("Note: ", answer_.notes);
     if (trial::is_failure(answer_))
-      return effects + notes +
-             inked(style_, Ink::faint,
-                   std::string(answer_.is_one_fault ? "" : "A failure shortens the trial. ") +
-                       "--verbose shows every failure, with all its evidence.") +
-             "\n";
+      return (shows_notes_ ? effects + notes : "") + hint_paragraph(hint_after_failure(), style_);
     // The author of an exercise has chosen its faults.
     std::vector<std::string> gaps =
         answer_.is_exercise && !answer_.is_quick ? std::vector<std::string>() : untested(answer_);
@@ -237,9 +274,9 @@ class TrialText {
 
   const TrialAnswer& answer_;
   Style style_;
-  bool is_verbose_, is_tight_ = false;
-  std::vector<trial::Cause> causes_ = trial::causes_of(answer_);
-  std::size_t most_evidence_ = SIZE_MAX;
+  bool is_verbose_, is_tight_ = false, shows_other_causes_ = true, shows_notes_ = true;
+  std::vector<trial::Cause> problems_ = trial::problems_of(answer_);
+  std::size_t most_evidence_ = SIZE_MAX, shown_problems_ = problems_.size();
 };
 
 }  // namespace

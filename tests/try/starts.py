@@ -109,7 +109,7 @@ class FewerStarts(Trials):
         self.assertIn("PASS: in a quick trial", self.trial(0, "", "--quick"))
         self.assertEqual(self.points_of("kill "), ["after the charge", "after the SQLite commit", "after the answer"])
         self.assertTrue(self.points_of("twin ") and self.points_of("race ") and self.points_of("decline "))
-        self.trial(1, "no_key", "--quick")
+        self.trial(1, "no_key", "--quick", "--fail-fast")
         self.assertEqual((self.points_of("kill "), self.starts), ([], 4))
 
 

@@ -43,7 +43,7 @@ enum class Processes : std::uint8_t { one, two, two_if_possible };
 // Each stage is planned from the results of the stages before it. The last two leave the most behind in the
 // consumer's stores: timestamps of the future, and a payment that a relay may retry forever.
 enum class Stage : std::uint8_t {
-  samples,            // with --fail-fast, a few faults of later stages
+  samples,            // with --quick or --fail-fast, a few faults of later stages
   dependent_samples,  // those that need the run of another sample, as an outage needs a retried error
   singles,
   late_errors,

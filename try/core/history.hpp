@@ -258,6 +258,7 @@ struct Effect {
 
   // Stands for the effect in Job::missed. No operation or destination starts with a space.
   [[nodiscard]] std::string key() const { return kind == Kind::mail ? " " : " =" + name; }
+  [[nodiscard]] std::string title() const { return name.empty() ? "--effects" : name; }
 };
 
 struct ExpectedState;

@@ -15,6 +15,7 @@
 
 #include "io/fork_lock.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/plan/promising.hpp"
 #include "try/division/shard_file.hpp"
 #include "try/division/store_copies.hpp"
 
@@ -51,9 +52,18 @@ class ClaimingShard : public Shard {
 
   Plan plan(Stage stage, const TrialOptions& options, const History& history) override {
     stages_left_ = static_cast<std::size_t>(kStages.end() - std::ranges::find(kStages, stage));
-    if (options.most_faults == 1 && has_counted_failure(options, history))
+    if (options.most_faults == 1 && !options.keeps_going && has_counted_failure(options, history))
       raise_to(signals_.needless_stages, stages_left_);
-    return Shard::plan(stage, options, history);
+    Plan planned = Shard::plan(stage, options, history);
+    if (!options.fails_fast && !planned.schedules.empty() && stage < Stage::pairs)
+      promising_ = promising_faults(Choices(options, history));
+    return planned;
+  }
+
+  bool takes(const FaultSchedule& schedule) override {
+    exchange_lessons();
+    return (stages_left_ > signals_.needless_stages || is_one_of(schedule, promising_)) &&
+           Shard::takes(schedule);
   }
 
  private:
@@ -66,8 +76,6 @@ class ClaimingShard : public Shard {
 
   // Only one process can create a folder.
   bool owns(const Family& family, bool /*is_common*/) override {
-    exchange_lessons();
-    if (stages_left_ <= signals_.needless_stages) return false;
     const auto& [pace, fault] = family;
     std::string claim = folder_ + "/claim";
     for (const std::uint32_t part :
@@ -82,6 +90,7 @@ class ClaimingShard : public Shard {
   CopySignals& signals_;
   std::size_t stages_left_ = kStages.size();
   std::set<Family> own_;
+  std::set<TrialFault> promising_;  // these run also after a failure
 };
 
 std::string result_path(const TrialOptions& copy) { return copy.copy->folder + ".shard"; }
@@ -93,7 +102,7 @@ bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignal
   options.old_files = nullptr;  // a copy may change only its own files
   options.interrupted = [&] { return signals.must_stop.load(); };
   options.on_failure = [&](const std::string& /*failure*/) {
-    if (options.fails_fast) signals.needless_stages = kStages.size();
+    if (options.stops_early()) signals.needless_stages = kStages.size();
   };
   options.progress = [&](std::size_t done, std::size_t all) {
     raise_to(signals.planned, all);

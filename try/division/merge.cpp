@@ -13,6 +13,10 @@ namespace {
 constexpr const char* kDifferentPlans =
     "The shards planned different faults. Give each the same consumer and the same data, or remove --shard.";
 
+constexpr const char* kStoppedShards =
+    "Give each shard the same --baseline, so that it goes on past a known failure. It also needs the same "
+    "consumer and the same data.";
+
 // Knowledge only grows: a flag leaves its initial value, a set gains members, and a duration gets longer.
 template <class T>
 void add_knowledge(T& known, const T& more, const T& initial = {}) {
@@ -85,7 +89,7 @@ class Merger {
       if (history_.finished.size() > runs) stages_reached = index + 1;
     }
     // Other shards went on after a stage that failed. The undivided trial does not learn what they saw there.
-    const bool fails = has_counted_failure(options_, history_);
+    const bool fails = !options_.keeps_going && has_counted_failure(options_, history_);
     use_traits_before(fails ? stages_reached : kStages.size());
     if (!fails) require_other_plans();
     return std::move(merged_);
@@ -164,7 +168,7 @@ class Merger {
     // A shard may run more than the undivided trial would. A failure there must not end in a pass.
     for (const auto& [key, run] : runs_) {
       if (run.fails && run.stage == stage && !required_.contains(key) &&
-          !has_counted_failure(options_, history_))
+          (options_.keeps_going || !has_counted_failure(options_, history_)))
         require({stage, history_.runs[run.index]});
     }
   }
@@ -218,7 +222,8 @@ class Merger {
     if (!required_.insert(key).second) return;
     const auto found = runs_.find(key);
     if (found == runs_.end()) {
-      merged_.missing.push_back({planned, "was run by no shard", kDifferentPlans});
+      merged_.missing.push_back({planned, "was run by no shard",
+                                 options_.known && !options_.keeps_going ? kStoppedShards : kDifferentPlans});
     } else if (found->second.is_disputed) {
       merged_.missing.push_back({planned,
                                  "cannot be judged, because the fault-free runs of the shards differ",
@@ -266,6 +271,7 @@ TrialAnswer answer_of(const TrialOptions& options, const MergedTrial& merged, co
                                  : kCrowdName;
     answer.doubts['"' + name + "\" " + reason] = advice;
   }
+  if (!merged.missing.empty() && answer.comparison) answer.comparison->gone.clear();
   add_places(answer, merged.located_runs);
   hide_secrets(options, answer);
   return answer;

@@ -82,14 +82,15 @@ class ParallelTrial {
     constexpr int kMostReruns = 4;
     merged_ = merge_shards(options_, shards_, options_.copies);
     for (int reruns = 0; ending().end == TrialEnd::tried && !options_.interrupted(); ++reruns) {
-      const bool stops = options_.fails_fast && has_counted_failure(options_, merged_.history);
+      const bool has_failed = has_counted_failure(options_, merged_.history);
+      const bool stops = options_.fails_fast && has_failed;
       const std::vector<Runs> failures = unconfirmed_failures();
       if (stops && failures.size() < failures_by_cause().size()) break;
       Rerun rerun(merged_);
       for (const Runs& runs : failures) {
         if (!stops || rerun.is_empty()) rerun.add(*runs.front());
       }
-      if (!stops) add_open_runs(rerun);
+      if (!(has_failed && options_.stops_early())) add_open_runs(rerun);
       if (rerun.is_empty()) return doubt_of_copies();
       if (reruns == kMostReruns) return "your consumer behaves differently in each copy";
       shards_.push_back(rerun.run(with_time_left(options_, start_)));
@@ -107,7 +108,7 @@ class ParallelTrial {
     for (const Run& run : finished_runs(merged_.history)) {
       const std::optional<TrialRow> row = row_of(options_, merged_.history, run);
       if (!row && run.is_stuck && !ran_alone(run)) rerun.add(run);
-      if (!row || row->outcome != Outcome::inconclusive) continue;
+      if (!row || !is_new_doubt(*row)) continue;
       if ((doubts.insert(row->doubt).second || row->doubt == Doubt::not_hit) && !ran_alone(run))
         rerun.add(run);
     }
@@ -125,7 +126,7 @@ class ParallelTrial {
     std::map<std::string, Runs> failures;
     for (const Run& run : finished_runs(merged_.history)) {
       const std::optional<TrialRow> row = row_of(options_, merged_.history, run);
-      if (!row || !is_break(row->outcome)) continue;
+      if (!row || !is_new_failure(*row)) continue;
       Runs& runs = failures[cause_of_failure(answer, *row).text];
       runs.insert(explained.contains(row->name) ? runs.begin() : runs.end(), &run);
     }

@@ -100,7 +100,7 @@ class Archive {
     }
     transfer_all(options.command, options.provider, options.part, options.jobs, options.replicas,
                  options.most_faults, options.tries_many_at_once, options.fails_fast, options.is_quick,
-                 options.adds_second_job, options.wait, options.watch);
+                 options.keeps_going, options.adds_second_job, options.wait, options.watch);
   }
 
  private:
@@ -257,11 +257,14 @@ std::string read_shard_file(std::string_view text, std::string_view version, Sha
 }
 
 std::map<std::string, std::string> identity_of(const TrialOptions& options) {
-  std::map<std::string, std::string> identity{
-      {"--jobs", std::to_string(options.jobs)},          {"--replicas", std::to_string(options.replicas)},
-      {"--faults", std::to_string(options.most_faults)}, {"--fail-fast", options.fails_fast ? "true" : ""},
-      {"--quick", options.is_quick ? "true" : ""},       {"--wait", std::to_string(options.wait.count())},
-      {"--watch", std::to_string(options.watch.count())}};
+  std::map<std::string, std::string> identity{{"--jobs", std::to_string(options.jobs)},
+                                              {"--replicas", std::to_string(options.replicas)},
+                                              {"--faults", std::to_string(options.most_faults)},
+                                              {"--fail-fast", options.fails_fast ? "true" : ""},
+                                              {"--quick", options.is_quick ? "true" : ""},
+                                              {"--wait", std::to_string(options.wait.count())},
+                                              {"--keep-going", options.keeps_going ? "true" : ""},
+                                              {"--watch", std::to_string(options.watch.count())}};
   const Secrets secrets(options);
   for (const OptionSpec& option : text_options()) {
     const std::string value = options.setting(option.name);

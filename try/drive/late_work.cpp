@@ -65,7 +65,8 @@ Millis LateWork::time_for_timers(const Run& run) const {
   const auto& [action, moment, order] = run.faults.back();
   if (action != FaultAction::cut && action != FaultAction::stall && !is_error(action)) return Millis(0);
   const bool is_done = moment.kind == MomentKind::charged || moment.kind == MomentKind::committed;
-  const bool is_worst = is_done && moment.job == 1 && run.faults.size() == 1 && !has_failure(history);
+  const bool is_worst = is_done && moment.job == 1 && run.faults.size() == 1 &&
+                        (options.keeps_going || options.known || !has_failure(history));
   const Millis observed = is_done && !works_after_ack(history) ? longest_lateness_ * 3 / 2 : Millis(0);
   return std::max({options.wait, observed, is_worst ? Timeouts::kRetryTimer : Millis(0)});
 }

@@ -117,6 +117,7 @@ class Runner {
     if (answer.end == TrialEnd::guest_failed && history_.finished.empty())
       first_run_.add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
+    if (answer.comparison && !why_incomplete(answer).empty()) answer.comparison->gone.clear();
     locator_.add_places(answer);
     hide_secrets(options_, answer);
     first_run_.hide_tokens_of_response(answer.trouble);
@@ -280,7 +281,7 @@ class Runner {
     const auto wrong = wrong_effects(history_);
     const bool is_whole = options_.share == nullptr;
     if (wrong.empty() ||
-        (error.empty() && !(options_.fails_fast && is_whole && !needs_fault_free_run(history_))))
+        (error.empty() && !(options_.stops_early() && is_whole && !needs_fault_free_run(history_))))
       return reject_consumer(error);
     has_early_verdict_ = is_whole && loop_.is_ok();
     if (!has_early_verdict_) reject_consumer("even without a fault, " + wrong.begin()->second);

@@ -6,11 +6,14 @@
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/recovery.hpp"
+#include "try/core/judge/regressions.hpp"
 #include "try/core/judge/scheduled_work.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/order.hpp"
+#include "try/core/plan/promising.hpp"
 #include "try/drive/share.hpp"
+#include "try/problems.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
 
@@ -91,16 +94,11 @@ Task<> Stages::run_all() {
   if (!loop.is_ok()) co_return;
   Share* const share = options.share;
   if (share != nullptr) share->begin(options, history);
-  for (const Stage stage : kStages) {
-    const Plan plan =
-        share != nullptr ? share->plan(stage, options, history) : plan_stage(stage, options, history);
-    if (!plan.error.empty()) co_return loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
-    // On the next day, the consumer may rightly expire the rows of earlier runs.
-    if (stage == Stage::next_day && !plan.schedules.empty()) supervisor.closed_runs = history.runs.size();
-    if (!plan.schedules.empty()) expected_ = done_ + runs_from(stage, plan, options, history);
-    if (!plan.schedules.empty()) co_await run_plan(plan);
-    if (!goes_on()) break;
-  }
+  const bool has_plan = co_await run_stages();
+  if (!has_plan) co_return;
+  // No baseline may pass a trial that lacks its later stages.
+  if (!can_start_ && (options.keeps_going || options.known) && options.fault.empty())
+    traits.doubts[kCannotGoOn] = "Fix that failure, or leave its fault out with --skip.";
   if (loop.ending().end == TrialEnd::budget_ended && share == nullptr && expected_ > planned_)
     traits.notes.insert("Faults are planned in stages. The whole trial would have about " +
                         std::to_string(expected_) + ".");
@@ -116,6 +114,34 @@ Task<> Stages::run_all() {
   history.is_counted = counted_runs_ == history.runs.size() && has_counted_failure(options, history);
   co_await waiter.retire_all();
   if (!history.is_counted) history.is_counted = co_await supervisor.count_effects();
+}
+
+// Returns false if --fault names no fault.
+Task<bool> Stages::run_stages() {
+  Share* const share = options.share;
+  bool has_failed = false;
+  for (std::size_t next = 0; next < kStages.size() && goes_on(); ++next) {
+    const Stage stage = kStages.at(next);
+    const Plan plan =
+        share != nullptr ? share->plan(stage, options, history) : plan_stage(stage, options, history);
+    if (!plan.error.empty()) {
+      loop.fail(TrialEnd::bad_input, plan.error, "", plan.nearest);
+      co_return false;
+    }
+    if (plan.schedules.empty()) continue;
+    // On the next day, the consumer may rightly expire the rows of earlier runs.
+    if (stage == Stage::next_day) supervisor.closed_runs = history.runs.size();
+    expected_ = done_ + runs_from(stage, plan, options, history);
+    co_await run_plan(plan);
+    if (share != nullptr || stage >= Stage::pairs || !options.fault.empty() || !goes_on()) continue;
+    // A later run can take a failure back. The faults that it has kept from running are then due.
+    const bool had_failed = std::exchange(has_failed, has_counted_failure(options, history));
+    if (has_failed || (!had_failed && passed_over_ == 0)) continue;
+    planned_ -= std::exchange(passed_over_, 0);
+    problems_.clear();
+    next = 0;
+  }
+  co_return true;
 }
 
 bool Stages::may_reuse_for(const FaultSchedule& schedule) {
@@ -139,8 +165,17 @@ Task<> Stages::run_plan(const Plan& plan) {
   const std::vector<std::size_t> order = order_of(plan.schedules, options);
   if (is_serial) planned_ += order.size();
   std::vector<std::size_t> taken;
+  std::optional<std::set<TrialFault>> promising;
   for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {
-    if (!causes_.empty() && options.most_faults == 1 && !options.reviews && options.share == nullptr)
+    if (options.stops_early() && !problems_.empty()) {
+      if (!promising) promising = promising_faults(Choices(options, history));
+      if (!is_one_of(plan.schedules[*next], *promising)) {
+        if (is_serial) ++passed_over_;
+        continue;
+      }
+    }
+    if (!problems_.empty() && options.most_faults == 1 && !options.reviews && !options.keeps_going &&
+        options.share == nullptr)
       expected_ = planned_ + crashes_after(plan, options, history);
     options.progress(done_, std::max(planned_, expected_));
     if (is_serial && options.interrupted()) loop.fail(TrialEnd::interrupted);
@@ -200,9 +235,12 @@ Task<> Stages::sample_sequence() {
 // Each later fault would fail too if a scheduled job is locked out, or repeats its work in every run.
 Task<> Stages::end_if_spoiled(const Run& run) {
   if (run.end == RunEnd::locked_out) can_start_ = false;
-  if (!run.starts_with(FaultAction::second_run) || run.faults.size() > 1 || options.reviews) co_return;
+  if (!run.starts_with(FaultAction::second_run) || run.faults.size() > 1 || options.reviews ||
+      options.keeps_going)
+    co_return;
   co_await count();
-  if (row_of(options, history, run).value_or(TrialRow()).outcome == Outcome::twice) can_start_ = false;
+  const TrialRow row = row_of(options, history, run).value_or(TrialRow());
+  if (row.outcome == Outcome::twice && !row.is_known) can_start_ = false;
 }
 
 // A start may only have been slow, so the run is repeated with more time. If that does not help, the trial
@@ -371,10 +409,10 @@ Task<> Stages::review(std::size_t& run) {
        is_repeat = true) {
     Run& seen = history.runs[run];
     const std::optional<TrialRow> row = row_of(options, history, seen);
-    if (!row || row->outcome == Outcome::holds || row->doubt == Doubt::drift) co_return;
+    if (!row || row->outcome == Outcome::holds || row->doubt == Doubt::drift || row->is_known) co_return;
     const bool fails = is_break(row->outcome);
-    const std::string cause = fails ? cause_of_failure(check_history(options, history), *row).text : "";
-    if (causes_.contains(cause)) co_return;
+    Cause cause = fails ? cause_of_failure(check_history(options, history), *row) : Cause();
+    if (fails && is_confirmed(cause, *row)) co_return;
     // A sweeper that only acts after a crash shows in no other run.
     const bool awaits_rows =
         !has_awaited_rows_ && row->outcome == Outcome::lost && seen.is_serial() &&
@@ -389,11 +427,12 @@ Task<> Stages::review(std::size_t& run) {
         std::ranges::all_of(unaccepted_deviations(history, seen),
                             [](const Deviation& each) { return !each.column.empty(); });
     if (!seen.is_reused && !awaits_rows && !is_stuck_burst && !may_be_chance) {
-      const bool is_confirmed = co_await control_values(seen);
-      if (!is_confirmed) co_return;
-      causes_.insert(cause);
+      const bool still_fails = co_await control_values(seen);
+      if (!still_fails) co_return;
+      cause.runs.clear();
+      problems_.emplace_back(std::move(cause), *row);
       if (options.reviews && row->is_acceptable) co_return;
-      waiter.skipper.has_verdict = true;
+      waiter.skipper.has_verdict = !options.keeps_going;  // a baseline needs the whole waits
       options.on_failure((seen.is_serial() ? row->name : kCrowdName) + ": " +
                          without_secrets(options, row->found));
       co_return;
@@ -452,6 +491,11 @@ void Stages::compare_with_confirmation(const TrialRow& reused, Run& earlier, con
         "connection. If your consumer reads the rows of --setup only when it starts, add --fresh.";
 }
 
+bool Stages::is_confirmed(const Cause& cause, const TrialRow& row) const {
+  return std::ranges::any_of(
+      problems_, [&](const auto& each) { return is_same_problem(each.first, each.second, cause, row); });
+}
+
 // Whether one fault has different results for different payments.
 bool Stages::has_uneven_results() const {
   std::map<TrialFault, Outcome> outcomes;
@@ -503,7 +547,7 @@ Task<> Stages::end_stage() {
     done_ -= std::erase(history.finished, 0U);
   }
   // --fail-fast must not leave out stages for a failure that was taken back.
-  if (options.fails_fast && unfinished() == 0 && !has_counted_failure(options, history)) causes_.clear();
+  if (options.fails_fast && unfinished() == 0 && !has_counted_failure(options, history)) problems_.clear();
 }
 
 }  // namespace ackboard::trial

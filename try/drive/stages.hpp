@@ -1,13 +1,14 @@
 // Executes the planner's stages, likely failures first, and judges the runs as it goes.
 //
 // A run may take over the process of the run before. Its result stands only if it went as it would in a new
-// process, and the first failure of each cause is confirmed in a new one. A wrong value also needs a
+// process, and the first failure of each problem is confirmed in a new one. A wrong value also needs a
 // control run without faults. If one fault has different
 // results for different payments, the age of the process may matter, and all such runs are repeated.
 #pragma once
 
 #include "try/core/plan/planner.hpp"
 #include "try/drive/late_work.hpp"
+#include "try/verdict.hpp"
 
 namespace ackboard::trial {
 
@@ -24,6 +25,7 @@ class Stages : private SourceContext {
   [[nodiscard]] std::size_t unfinished() const { return planned_ - done_; }
 
  private:
+  Task<bool> run_stages();
   Task<> run_plan(const Plan& plan);
   [[nodiscard]] bool may_reuse_for(const FaultSchedule& schedule);
   Task<> repeat(std::size_t& run, bool awaits_rows = false);
@@ -43,9 +45,10 @@ class Stages : private SourceContext {
   Task<> end_stage();
   void doubt_replaced_run(const Run& reused, const Run& fresh);
   void compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh);
+  [[nodiscard]] bool is_confirmed(const Cause& cause, const TrialRow& row) const;
   [[nodiscard]] bool has_uneven_results() const;
   [[nodiscard]] bool goes_on() const {
-    return loop.is_ok() && can_start_ && !(options.fails_fast && !causes_.empty());
+    return loop.is_ok() && can_start_ && !(options.fails_fast && !problems_.empty());
   }
 
   LateWork& late_work_;
@@ -57,8 +60,9 @@ class Stages : private SourceContext {
   std::map<std::size_t, Millis> known_leases_;  // when each run with a duplicate ended
   bool can_start_ = true, trusts_reuse_ = true, has_awaited_rows_ = false, has_repeated_burst_ = false;
   std::set<std::size_t> reviewed_;
-  std::set<std::uint32_t> fresh_jobs_;  // their first crash has run
-  std::set<std::string> causes_;        // of confirmed failures
+  std::set<std::uint32_t> fresh_jobs_;                // their first crash has run
+  std::vector<std::pair<Cause, TrialRow>> problems_;  // the confirmed failures
+  std::size_t passed_over_ = 0;  // the planned runs that a quick trial left out after a failure
 };
 
 }  // namespace ackboard::trial

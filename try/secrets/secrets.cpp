@@ -306,6 +306,30 @@ std::string without_secret_literals(std::string code) {
   return code;
 }
 
+namespace {
+
+template <class Entry>
+void hide_in_places(std::set<Entry>& entries, const std::function<void(std::string&)>& hide) {
+  for (Entry each : std::exchange(entries, {})) {
+    hide(each.place);
+    entries.insert(std::move(each));
+  }
+}
+
+// A baseline is meant to be committed.
+void hide_in_summary(TrialAnswer& answer, const std::function<void(std::string&)>& hide) {
+  hide_in_places(answer.summary.failures, hide);
+  if (answer.comparison) hide_in_places(answer.comparison->added, hide);
+  for (std::set<std::string>* const texts : {&answer.summary.checks, &answer.summary.exemptions}) {
+    for (std::string each : std::exchange(*texts, {})) {
+      hide(each);
+      texts->insert(std::move(each));
+    }
+  }
+}
+
+}  // namespace
+
 void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   const Secrets secrets(options);
   const auto hide = [&](std::string& text) { text = secrets.mask(text, Secrets::Text::quoted); };
@@ -313,6 +337,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   const auto hide_in = [&](TrialRow& row) {
     hide_evidence(row.found);
     hide_evidence(row.request);
+    hide_in_places(row.damage, hide_evidence);
     std::ranges::for_each(row.evidence, hide_evidence);
     std::ranges::for_each(row.requests, hide_evidence);
     for (auto& clue : row.clues) hide_evidence(clue.second);
@@ -342,6 +367,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   for (Question& question : answer.questions) {
     for (Question::Case& each : question.cases) std::ranges::for_each(each.evidence, hide_evidence);
   }
+  hide_in_summary(answer, hide_evidence);
   std::ranges::for_each(answer.rows, hide_in);
   std::ranges::for_each(answer.pairs, hide_in);
   if (answer.crowd) hide_in(*answer.crowd);

@@ -44,6 +44,10 @@ const Job* job_with(const Difference& difference, const Run& run) {
 
 }  // namespace
 
+Harm harm_of(const Difference& difference, const Run& run) {
+  return damage_of(difference, run, job_with(difference, run) != nullptr).harm;
+}
+
 void add_damage(Damages& all, const Damage& damage, const Job* job) {
   auto same = std::ranges::find_if(all, [&](const Damage& each) {
     return each.verb == damage.verb && each.count == damage.count && each.values == damage.values;
@@ -62,7 +66,9 @@ void add_store_damage(Damages& all, const Differences& differences, const Run& r
     if (!each.is_clear || (lacks_charge && each.kind != Difference::Kind::repeated)) continue;
     if (!named[job].insert(each.place).second) continue;
     if (named[job].size() <= kMostPlaces) {
-      add_damage(all, damage_of(each, run, job != nullptr), job);
+      Damage damage = damage_of(each, run, job != nullptr);
+      damage.is_in_store = true;
+      add_damage(all, damage, job);
     } else {
       all.back().further_places.insert(each.place.name);
     }

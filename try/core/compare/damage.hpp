@@ -14,6 +14,7 @@ struct Difference {
   std::string values{};     // "by 1998 instead of 999"
   std::uint32_t times = 0;  // how often a payment's rows were written
   Owners owners{};
+  std::string selector{};  // of the rows, as in a contract: "type=order.paid"
 
   // As --compare accepts it.
   [[nodiscard]] std::string name() const { return column.empty() ? place.name : place.name + "." + column; }
@@ -28,11 +29,22 @@ struct Damage {
   std::vector<std::uint32_t> jobs{};       // empty for a total
   std::string values{};                    // of a state or a total: "3 instead of 2"
   std::set<std::string> further_places{};  // the differing tables beyond those that are described
+  // These are for TrialRow::damage.
+  std::string place{}, field{};
+  bool is_in_store = false;             // the run's differences have its place
+  std::set<std::string> late_places{};  // further tables, whose rows came only in a later run
 
+  [[nodiscard]] Damage at(std::string its_place, std::string its_field = "") const {
+    Damage placed = *this;
+    placed.place = std::move(its_place);
+    placed.field = std::move(its_field);
+    return placed;
+  }
   [[nodiscard]] bool is_duplicate() const { return count > 1; }
 };
 using Damages = std::vector<Damage>;
 
+Harm harm_of(const Difference& difference, const Run& run);
 // Joins equal damage of several jobs. `job` may be null.
 void add_damage(Damages& all, const Damage& damage, const Job* job);
 // Adds the clear differences in a few tables, each once for a payment.

@@ -37,7 +37,8 @@ class GuessedState : public EndState {
     const UnpaidChanges unpaid = unpaid_changes(history_, run_, job);
     unpaid_ = unpaid.in_stores;
     for (const std::string& operation : unpaid.operations)
-      add_damage(damages, {Harm::unpaid_effect, "declined, but sent to " + operation, 1}, &job);
+      add_damage(damages, Damage{Harm::unpaid_effect, "declined, but sent to " + operation, 1}.at(operation),
+                 &job);
     return unpaid.effects;
   }
 
@@ -47,12 +48,19 @@ class GuessedState : public EndState {
     std::stable_partition(differences.begin(), differences.end(),
                           [](const Difference& each) { return each.is_clear; });
     add_store_damage(damages, differences, run_);
-    if (!damages.empty()) return differences;
+    const bool is_described = !damages.empty();
     for (const Job& job : run_.jobs) {  // it may have been finished after a later restart
       for (const std::string& missed : job.missed) {
-        if (missed.starts_with(kMissedPlace))
-          add_damage(damages, {Harm::missing_effect, "written to " + missed.substr(kMissedPlace.size())},
-                     &job);
+        if (!missed.starts_with(kMissedPlace)) continue;
+        const std::string place = missed.substr(kMissedPlace.size());
+        const auto is_there = [&](const Difference& each) {
+          return each.is_clear && each.place.name == place;
+        };
+        if (!is_described) {
+          add_damage(damages, Damage{Harm::missing_effect, "written to " + place}.at(place), &job);
+        } else if (std::ranges::none_of(differences, is_there)) {
+          damages.back().late_places.insert(place);
+        }
       }
     }
     return differences;
@@ -102,26 +110,35 @@ class GuessedState : public EndState {
       if (!difference) continue;
       const std::string verb = charge_verb(history_, operation);
       if (difference->harm == Harm::wrong_charge) {
-        add_damage(damages, {Harm::wrong_charge, verb + " wrongly", 0, {}, difference->values}, &job);
+        add_damage(damages,
+                   Damage{Harm::wrong_charge, verb + " wrongly", 0, {}, difference->values}.at(operation),
+                   &job);
       } else {
-        add_damage(
-            damages,
-            {difference->harm, verb + (difference->values.empty() ? "" : " (" + difference->values + ")"),
-             difference->times},
-            &job);
+        add_damage(damages,
+                   Damage{difference->harm,
+                          verb + (difference->values.empty() ? "" : " (" + difference->values + ")"),
+                          difference->times}
+                       .at(operation),
+                   &job);
       }
     }
     for (const std::string& operation : unexpected_operations(history_, job)) {
       if (reverses_charge(operation))
-        add_damage(damages, {Harm::reversed_charge, "taken back at " + operation, 0}, &job);
+        add_damage(damages, Damage{Harm::reversed_charge, "taken back at " + operation, 0}.at(operation),
+                   &job);
     }
     for (const std::string& destination :
          history_.baseline.destinations) {  // a repeated message is only a note
       if (job.account == 0 && run_.owes(job) &&
           (job.missed.contains(destination) || count_of(job.messages, destination) == 0))
-        add_damage(damages, {Harm::missing_message, "published to " + destination, 0}, &job);
+        add_damage(
+            damages,
+            Damage{Harm::missing_message, "published to " + destination, 0}.at("message:" + destination),
+            &job);
       if (const std::string terms = wrong_message_terms(history_, job, destination); !terms.empty())
-        add_damage(damages, {Harm::wrong_state, "published to " + destination + " wrongly", 0, {}, terms},
+        add_damage(damages,
+                   Damage{Harm::wrong_state, "published to " + destination + " wrongly", 0, {}, terms}.at(
+                       "message:" + destination),
                    &job);
     }
   }

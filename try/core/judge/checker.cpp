@@ -5,16 +5,21 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/compare/effects.hpp"
+#include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/sequence.hpp"
 #include "try/core/guess/coverage.hpp"
 #include "try/core/guess/evidence.hpp"
+#include "try/core/judge/acceptance.hpp"
 #include "try/core/judge/contract_coverage.hpp"
+#include "try/core/judge/damaged_places.hpp"
+#include "try/core/judge/fault_families.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/message_effects.hpp"
 #include "try/core/judge/outages.hpp"
 #include "try/core/judge/progress.hpp"
 #include "try/core/judge/questions.hpp"
 #include "try/core/judge/recovery.hpp"
+#include "try/core/judge/regressions.hpp"
 #include "try/core/kind.hpp"
 
 namespace ackboard::trial {
@@ -125,6 +130,22 @@ bool passes_on_same_day(const TrialOptions& options, const History& history) {
          judge(options, history, last).outcome == Outcome::holds;
 }
 
+// The verdict must not deny these.
+void add_accepted_losses(const History& history, const Run& run, TrialAnswer& answer) {
+  if (!history.baseline.standard || history.baseline.standard->contract.accepted.empty() ||
+      run.has_other_types())
+    return;
+  for (const Deviation& each : deviations_of(history, run)) {
+    if (each.kind == Allowance::missing && each.column.empty() && is_accepted(history, each))
+      answer.accepted_losses.insert(each.place.name);
+  }
+}
+
+// Of the bursts, the answer has only the one with the most important result.
+int rank_of_burst(const TrialRow& row) {
+  return is_new_failure(row) ? 3 : is_new_doubt(row) ? 2 : row.outcome != Outcome::holds ? 1 : 0;
+}
+
 }  // namespace
 
 bool is_stalled_fresh_payment(const History& history, const Job& job) {
@@ -155,13 +176,19 @@ std::string gap_of(const TrialOptions& options, const History& history, const Ru
 }
 
 std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run) {
-  return reported_row(options, history, run, judge(options, history, run));
+  std::optional<TrialRow> row = reported_row(options, history, run, judge(options, history, run));
+  if (!row) return row;
+  complete_damage(*row);
+  row->families = families_of(options, run);
+  if (!run.faults.empty()) row->dependency = dependency_at(options, run, run.faults.back());
+  mark_if_known(options, *row);
+  return row;
 }
 
 bool has_counted_failure(const TrialOptions& options, const History& history) {
   return std::ranges::any_of(finished_runs(history), [&](const Run& run) {
     const std::optional<TrialRow> row = row_of(options, history, run);
-    return row && is_break(row->outcome) && !(history.is_review && row->is_acceptable);
+    return row && is_new_failure(*row) && !(history.is_review && row->is_acceptable);
   });
 }
 
@@ -170,6 +197,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   answer.source = &source_of(options);
   answer.is_one_fault = !options.fault.empty();
   answer.is_quick = options.is_quick && options.fault.empty();
+  answer.keeps_going = options.keeps_going;
   answer.jobs = options.jobs_per_run();
   answer.has_keys = options.provider.knows_keys;
   answer.sights = history.baseline.sights;
@@ -203,6 +231,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   if (history.baseline.standard) answer.effects = observed_effects(history);
   if (!history.is_counted) return answer;
   std::vector<const Run*> questioned = unconfirmed_runs(options, history, answer);
+  std::vector<TrialRow> results;
   for (const Run& run : finished_runs(history)) {
     std::optional<TrialRow> judged = row_of(options, history, run);
     if (!judged && !answer.is_one_fault) doubt_unjudged_run(run, answer);
@@ -211,19 +240,21 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
     const bool is_comparable =
         run.is_serial() ? run.account && run.is_reference() && !run.is_stuck && !answer.is_one_fault
                         : history.traits.charges_name_jobs;
-    if (judged || (!history.has_contract && is_comparable)) questioned.push_back(&run);
+    if (judged ? !judged->is_known && !judged->has_known_damage : !history.has_contract && is_comparable)
+      questioned.push_back(&run);
     if (!judged) continue;
     TrialRow& row = *judged;
+    results.push_back(row);
+    add_accepted_losses(history, run, answer);
     if (run.is_serial() || (answer.is_one_fault && row.exhausts_pool)) {
       answer.changes_keys = answer.changes_keys || changes_key(run);
       answer.asks_again = answer.asks_again || (run.faults.size() == 1 && retries_request(history, run));
       (run.faults.size() == 1 ? answer.rows : answer.pairs).push_back(std::move(row));
       continue;
     }
-    if (row.exhausts_pool && std::ranges::any_of(answer.rows, is_break, &TrialRow::outcome))
-      continue;  // no news
+    if (row.exhausts_pool && std::ranges::any_of(answer.rows, is_new_failure)) continue;  // no news
     if (!answer.crowd || answer.crowd->outcome == Outcome::holds ||
-        (is_break(row.outcome) && !is_break(answer.crowd->outcome)))
+        rank_of_burst(row) > rank_of_burst(*answer.crowd))
       answer.crowd = std::move(row);
   }
   // A board cannot explain a failure in something that it does not count.
@@ -241,9 +272,9 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
   if (!history.stores.queue_places.empty())
     answer.ignored.push_back("the queue's own state: " + boost::join(history.stores.queue_places, ", "));
   if (history.has_contract) check_compare_entries(history, answer);
-  if (history.baseline.standard &&
-      (history.has_contract || std::ranges::none_of(runs_of(answer), is_break, &TrialRow::outcome)))
+  if (history.baseline.standard && (history.has_contract || std::ranges::none_of(results, is_new_failure)))
     add_questions(options, history, questioned, answer);
+  compare_with_known(options, history, results, answer);
   return answer;
 }
 

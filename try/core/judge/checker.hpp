@@ -33,6 +33,7 @@ bool has_failure(const History& history);
 std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run);
 // The entry for "Not tested", or an empty string if the run tested its fault.
 std::string gap_of(const TrialOptions& options, const History& history, const Run& run);
+// The known failures of --baseline do not count.
 bool has_counted_failure(const TrialOptions& options, const History& history);
 
 // Fills in everything except `faults` and how the trial ended, which the runner knows.

@@ -73,7 +73,7 @@ class ContractState : public EndState {
       };
       if (is_sent(each.place) && each.owners.contains(job.id) &&
           std::ranges::none_of(run_.jobs, is_later_owner))
-        add_damage(damages, sent_damage(history_, each), &job);
+        add_damage(damages, sent_damage(history_, each).at(each.place.name, each.column), &job);
     }
   }
 
@@ -160,7 +160,8 @@ Difference difference_of(const Deviation& deviation) {
           deviation.column,
           values,
           deviation.times,
-          deviation.owners};
+          deviation.owners,
+          deviation.column.empty() || !deviation.row_key.empty() ? entry_for(deviation).selector : ""};
 }
 
 bool is_missed_message(const History& history, const std::string& key) {

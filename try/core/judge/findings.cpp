@@ -7,8 +7,10 @@
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/guess/guessed_state.hpp"
+#include "try/core/guess/operations.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/contract_state.hpp"
+#include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/dates.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/sequence_state.hpp"
@@ -68,10 +70,12 @@ bool judge_named_effect(const History& history, const Effect& effect, const Job&
       run.account->states.contains(effect.name) && number_in(effect.value)) {
     const std::string values = state_text(effect.name, *run.account) +
                                (run.has_race() ? ", unlike without the race" : ", unlike without the fault");
-    add_damage(damages, {Harm::wrong_state, "the customer's " + effect.name + " is wrong", count, {}, values},
+    add_damage(damages,
+               Damage{Harm::wrong_state, "the customer's " + effect.name + " is wrong", count, {}, values}.at(
+                   effect.title()),
                nullptr);
   } else {
-    add_damage(damages, damage_of(effect, count, run, job), is_total ? nullptr : &job);
+    add_damage(damages, damage_of(effect, count, run, job).at(effect.title()), is_total ? nullptr : &job);
   }
   return true;
 }
@@ -149,7 +153,7 @@ bool judge_outside_stores(const History& history, const Run& run, EndState& stat
   for (const Job& job : run.jobs) {
     if (job.role == JobRole::declined && run.has_hit()) {
       for (const Effect* const effect : state.judge_decline(job, damages)) {
-        add_damage(damages, unpaid_damage(*effect), &job);
+        add_damage(damages, unpaid_damage(*effect).at(effect->title()), &job);
         has_named_damage = true;
       }
     }
@@ -185,6 +189,23 @@ bool has_common_row(const Run& related, JobId owner) {
   return std::ranges::any_of(added, [](const auto& each) { return each.second == 1; });
 }
 
+// A known failure must not hide these, so a run that fails has them too.
+void add_open_places(const TrialOptions& options, const History& history, const Run& run,
+                     const Differences& differences, TrialRow& row) {
+  Differences unclear = differences;
+  std::erase_if(unclear,
+                [&](const Difference& each) { return each.is_clear || !effect_commands(options).empty(); });
+  for (const std::string& name : unclear_names(history, unclear))
+    row.open_places.insert({Stake::effect, name, kind_of_doubt(Doubt::unclear)});
+  if (history.has_contract || run.has_sequence() || unclear_request(history, run).empty()) return;
+  for (const Job& job : run.jobs) {
+    for (const std::string& operation : unexpected_operations(history, job)) {
+      if (job.can_succeed())
+        row.open_places.insert({Stake::effect, operation, kind_of_doubt(Doubt::other_call)});
+    }
+  }
+}
+
 }  // namespace
 
 std::string state_text(const std::string& name, const Job& job) {
@@ -200,6 +221,8 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
   Damages unsaid;  // the user's own names describe the damage best
   Differences differences = state->judge_stores(has_named_damage ? unsaid : damages);
   if (!damages.empty()) describe(damages, run.is_serial(), row);
+  row.damage = damaged_places(history, run, damages, differences);
+  row.damage.merge(damaged_places(history, run, unsaid, {}));
   row.is_acceptable = history.has_contract && !damages.empty() && !has_named_damage && !run.is_stuck &&
                       !has_lost_notification;
   // The comparison under a contract has already allowed for dates.
@@ -251,8 +274,9 @@ void compare_with_control(const History& history, const Run& run, TrialRow& row)
 
 void judge_open_questions(const TrialOptions& options, const History& history, const Run& run,
                           const Differences& differences, TrialRow& row) {
-  if (row.outcome != Outcome::holds) return;
   if (!run.faults.empty() && kind_of(run.faults.front().action).needs_clear_harm) return;
+  add_open_places(options, history, run, differences, row);
+  if (row.outcome != Outcome::holds) return;
   if (const std::string request =
           history.has_contract || run.has_sequence() ? "" : unclear_request(history, run);
       !request.empty())

@@ -68,9 +68,11 @@ bool judge_notifications(const History& history, const Run& run, Damages& damage
         lost.insert(key);
     }
     for (const std::string& effect : lost)
-      add_damage(damages,
-                 {Harm::missing_message, "published to the channel " + effect.substr(kChannelPrefix.size())},
-                 &job);
+      add_damage(
+          damages,
+          Damage{Harm::missing_message, "published to the channel " + effect.substr(kChannelPrefix.size())}
+              .at(effect),
+          &job);
   }
   return damages.size() > before;
 }

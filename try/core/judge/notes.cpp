@@ -145,7 +145,7 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
 void add_notes(const TrialOptions& options, const History& history, TrialAnswer& answer) {
   const Traits& traits = history.traits;
   const bool commits = std::ranges::count(answer.sights, MomentKind::committed, &Sight::kind) > 0;
-  const bool passes = std::ranges::none_of(answer.rows, is_break, &TrialRow::outcome);
+  const bool passes = std::ranges::none_of(answer.rows, is_new_failure);
   const auto blocks = [](const Run& run) { return blocked_job(run) != nullptr; };
   if (options.setting("strict").empty() && std::ranges::any_of(finished_runs(history), blocks))
     answer.notes.emplace_back(

@@ -89,11 +89,12 @@ bool judge_commands_in_sequence(const History& history, const Run& run, Damages&
         effect.kind == Effect::Kind::total || (effect.kind == Effect::Kind::state && number_in(right));
     if (actual == right || (history.traits.further.sums_sequence && !is_total)) continue;
     add_damage(damages,
-               {Harm::wrong_state,
-                "left with the wrong " + (effect.name.empty() ? "count" : effect.name),
-                0,
-                {},
-                actual.append(" instead of ").append(right)},
+               Damage{Harm::wrong_state,
+                      "left with the wrong " + (effect.name.empty() ? "count" : effect.name),
+                      0,
+                      {},
+                      actual.append(" instead of ").append(right)}
+                   .at(effect.title()),
                &run.jobs.front());
   }
   return damages.size() > known;

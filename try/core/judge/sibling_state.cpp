@@ -45,7 +45,9 @@ class SiblingState : public EndState {
     if (!history_.baseline.standard) return differences;
     for (const ContractEffect& effect : history_.baseline.standard->contract.effects) {
       if (is_prevented(history_, effect, run_))
-        add_damage(damages, {Harm::missing_effect, "given its effect on " + effect.place.text()},
+        add_damage(damages,
+                   Damage{Harm::missing_effect, "given its effect on " + effect.place.text()}.at(
+                       effect.place.text()),
                    &run_.jobs.front());
     }
     return differences;

@@ -115,7 +115,8 @@ std::vector<StepAccount> account_for_steps(const Choices& choices) {
 void add_untested_requests(const Choices& choices, TrialAnswer& answer) {
   if (!choices.options.fault.empty()) return add_unplaced_requests(choices.history, answer);
   const std::vector<StepAccount> accounts = account_for_steps(choices);
-  if (has_counted_failure(choices.options, choices.history)) return;  // a failure shortens the trial
+  if (!choices.options.keeps_going && has_counted_failure(choices.options, choices.history))
+    return;  // a failure shortens the trial
   std::map<Omission, std::size_t> counts;
   for (const StepAccount& each : accounts)
     ++counts[reason_text(each.error).empty() ? each.faults : each.error];

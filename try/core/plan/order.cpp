@@ -53,7 +53,7 @@ bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& opti
   if (schedule.faults.size() != 1) return false;
   if (schedule.starts_with(FaultAction::second_run)) return true;
   return source_of(options).has_queue
-             ? schedule.starts_with(FaultAction::republish) && options.fails_fast
+             ? schedule.starts_with(FaultAction::republish) && (options.fails_fast || options.is_quick)
              : schedule.faults[0] == TrialFault{FaultAction::cut, {MomentKind::acknowledged}};
 }
 
@@ -67,35 +67,23 @@ std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, c
   return order;
 }
 
-std::vector<Candidate> sample_faults(const Choices& choices, Stage stage) {
+std::vector<Candidate> sample_faults(const Choices& choices) {
   const bool keeps_process = !choices.source.has_queue && !may_write_later(choices.history) &&
                              choices.history.traits.charges_name_jobs;
-  const bool avoids_restarts = keeps_process && choices.options.is_quick;
   std::vector<Candidate> samples;
   std::set<FaultAction> taken;
   for (Candidate& each : all_single_faults(choices)) {
     const TrialFault fault = each.schedule.faults.front();
     if (!each.is_default || !each.is_quick) continue;
-    const bool is_likely =
-        keeps_process ? stage == Stage::dependent_samples && avoids_restarts && !each.schedule.needs_restart()
-                      : fault.action == FaultAction::kill && is_after_write(fault);
+    const bool is_likely = !keeps_process && fault.action == FaultAction::kill && is_after_write(fault);
     const bool is_telling = fault.action == FaultAction::cut ? is_after_write(fault)
                                                              : fault.moment.kind != MomentKind::connecting;
     const bool is_first_of_kind =
-        (can_be_sample(kind_of(fault.action)) || (avoids_restarts && fault.action == FaultAction::twin)) &&
-        is_telling && taken.insert(fault.action).second;
+        can_be_sample(kind_of(fault.action)) && is_telling && taken.insert(fault.action).second;
     if (is_first_of_kind || is_plain_redelivery(each.schedule, choices.options) ||
         (fault.moment.job == 1 && (is_likely || is_failed_call(fault))))
       samples.push_back(std::move(each));
   }
-  // The kinds take turns, so that no race waits for the errors of fifty queries.
-  std::map<FaultAction, std::size_t> counts;
-  std::map<TrialFault, std::size_t> turns;
-  for (const Candidate& each : samples)
-    turns[each.schedule.faults.front()] = counts[each.schedule.faults.front().action]++;
-  if (avoids_restarts)
-    std::ranges::stable_sort(samples, {},
-                             [&](const Candidate& each) { return turns.at(each.schedule.faults.front()); });
   return samples;
 }
 

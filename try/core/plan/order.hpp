@@ -12,10 +12,9 @@ bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& opti
 // The indexes of one stage's schedules, in the order in which to run them.
 std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, const TrialOptions& options);
 
-// A plain redelivery, the first payment's failed calls, and one fault of each other kind. Where one process
-// can serve many runs, --quick goes on with all faults that need no restart. Elsewhere the crashes after a
-// write are added.
-std::vector<Candidate> sample_faults(const Choices& choices, Stage stage);
+// What --fail-fast runs first: a plain redelivery, the first payment's failed calls, and one fault of each
+// other kind. Where each run needs a new process anyway, the crashes after a write are added.
+std::vector<Candidate> sample_faults(const Choices& choices);
 
 // The candidates of the stages before the pairs.
 std::vector<Candidate> all_single_faults(const Choices& choices);

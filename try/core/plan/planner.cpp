@@ -5,6 +5,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/order.hpp"
+#include "try/core/plan/promising.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -59,21 +60,32 @@ void check_fault_name(const Choices& choices, const std::string& wanted, Plan& p
                   ". Its points are " + listed(points) + ". An example is \"" + names.front() + '"';
 }
 
-// A single fault is the easiest to understand, so the trial looks further only while none has failed.
+// After a failure, a stage runs only its promising faults.
 bool looks_further(Stage stage, const TrialOptions& options, const History& history) {
   // The report and the inferred handler need the result at each point.
-  if (stage == Stage::other_crashes && !options.fails_fast) return true;
-  if (options.most_faults == 1) return !has_counted_failure(options, history);
+  if (options.keeps_going || (stage == Stage::other_crashes && !options.stops_early())) return true;
+  if (options.most_faults == 1 || options.is_quick || options.known)
+    return !has_counted_failure(options, history);
   // The many runs of --faults 2 may still produce a missing row, so rows do not count there.
   return stage == Stage::pairs || !has_failure(history);
+}
+
+void keep_promising(const Choices& choices, std::vector<Candidate>& candidates) {
+  if (candidates.empty()) return;
+  const std::set<TrialFault> promising = promising_faults(choices);
+  std::erase_if(candidates, [&](const Candidate& each) { return !is_one_of(each.schedule, promising); });
 }
 
 // The quick faults of all stages come before the other crashes. A shard cannot know whether another one has
 // failed, so it keeps the crashes together.
 std::vector<Candidate> due_candidates(const Choices& choices, Stage stage) {
   const TrialOptions& options = choices.options;
-  if (stage < Stage::singles)
-    return options.fails_fast ? sample_faults(choices, stage) : std::vector<Candidate>();
+  if (stage < Stage::singles && options.is_quick) {
+    std::vector<Candidate> first = all_single_faults(choices);
+    keep_promising(choices, first);
+    return first;
+  }
+  if (stage < Stage::singles) return options.fails_fast ? sample_faults(choices) : std::vector<Candidate>();
   if (stage == Stage::other_crashes && options.share != nullptr) return {};
   std::vector<Candidate> due = candidates_of(choices, stage == Stage::other_crashes ? Stage::singles : stage);
   if (options.is_quick || (stage == Stage::singles && options.share == nullptr))
@@ -87,8 +99,12 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
   const Choices choices(options, history);
   const std::string wanted = canonical_fault(options.fault);
   Plan plan;
-  if (wanted.empty() && !looks_further(stage, options, history)) return plan;
-  for (Candidate& each : wanted.empty() ? due_candidates(choices, stage) : candidates_of(choices, stage)) {
+  const bool is_shortened = wanted.empty() && !looks_further(stage, options, history);
+  if (is_shortened && (options.fails_fast || stage >= Stage::pairs)) return plan;
+  std::vector<Candidate> candidates =
+      wanted.empty() ? due_candidates(choices, stage) : candidates_of(choices, stage);
+  if (is_shortened) keep_promising(choices, candidates);
+  for (Candidate& each : candidates) {
     const bool has_run = stage < Stage::pairs && choices.run_of(each.schedule.faults.front()) != nullptr;
     if (wanted.empty() ? each.is_default && !has_run : leads_to(choices, each.schedule, wanted))
       plan.schedules.push_back(std::move(each.schedule));

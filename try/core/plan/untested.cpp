@@ -138,14 +138,16 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
     answer.add_standing_limit(
         std::string("more than two faults in one run, and a second fault after a declined ") +
         (choices.source.calls_api ? "payment" : "charge") + ", an unreadable message or a day");
-  const bool has_failed = has_counted_failure(choices.options, choices.history);
+  const bool has_failed =
+      !choices.options.keeps_going && has_counted_failure(choices.options, choices.history);
   if (!omitted.kinds.empty())
     gaps.push_back(std::string("further kinds of fault") +
                    (has_failed ? ", which follow when these failures are fixed: " : ": ") +
                    listed(omitted.kinds));
   if (has_failed && choices.options.fails_fast)
-    gaps.push_back(std::string("the faults after the first failure (remove ") +
-                   (choices.options.is_quick ? "--quick)" : "--fail-fast)"));
+    gaps.emplace_back("the faults after the first failure (remove --fail-fast)");
+  if (has_failed && !choices.options.fails_fast)
+    gaps.emplace_back("the less promising faults after the first failure (add --keep-going)");
   if (has_failed) return;
   if (has_made(Move::overtake)) {
     answer.add_standing_limit("races that need three payments, or a pause where Ackboard sees no request");

@@ -1,0 +1,112 @@
+#include "report/trial/try_baseline.hpp"
+
+#include "io/document/strict_json.hpp"
+#include "io/files/whole_file.hpp"
+#include "io/text/encoding.hpp"
+#include "io/text/quoted_text.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard {
+namespace {
+
+Json known_failures_json(const std::set<trial::KnownFailure>& failures) {
+  Json list = Json::array();
+  for (const trial::KnownFailure& each : failures) {
+    list.push_back(
+        {{"place", valid_utf8(each.place)}, {"kind", each.kind}, {"family", valid_utf8(each.family)}});
+    if (each.is_inconclusive) list.back()["inconclusive"] = true;
+  }
+  return list;
+}
+
+bool read_summary_text(const Json& object, const char* name, std::string& text) {
+  if (!object.is_object() || !object.contains(name) || !object.at(name).is_string()) return false;
+  text = object.at(name).get<std::string>();
+  return true;
+}
+
+// Returns the name of the first member that is not as Ackboard writes it.
+std::string read_summary(const Json& json, trial::TrialSummary& summary) {
+  if (!read_summary_text(json, "source", summary.source)) return "source";
+  for (const char* const name : {"failures", "checks", "exemptions"}) {
+    if (!json.contains(name) || !json.at(name).is_array()) return name;
+  }
+  for (const Json& each : json.at("failures")) {
+    trial::KnownFailure failure;
+    if (!read_summary_text(each, "place", failure.place) || !read_summary_text(each, "kind", failure.kind) ||
+        !read_summary_text(each, "family", failure.family))
+      return "failures";
+    failure.is_inconclusive = each.contains("inconclusive") && each.at("inconclusive") != false;
+    summary.failures.insert(std::move(failure));
+  }
+  for (const auto& [name, texts] :
+       {std::pair("checks", &summary.checks), std::pair("exemptions", &summary.exemptions)}) {
+    for (const Json& each : json.at(name)) {
+      if (!each.is_string()) return name;
+      texts->insert(each.get<std::string>());
+    }
+  }
+  return "";
+}
+
+}  // namespace
+
+Json trial_summary_json(const trial::TrialSummary& summary) {
+  if (summary.source.empty()) return {};
+  return {{"source", summary.source},
+          {"failures", known_failures_json(summary.failures)},
+          {"checks", summary.checks},
+          {"exemptions", summary.exemptions}};
+}
+
+Json comparison_json(const trial::BaselineComparison& comparison) {
+  return {{"file", valid_utf8(comparison.file)},
+          {"known", known_failures_json(comparison.known)},
+          {"new", known_failures_json(comparison.added)},
+          {"gone", known_failures_json(comparison.gone)},
+          {"weakenings", comparison.weakenings}};
+}
+
+std::string read_known_failures(std::string_view source, trial::KnownFailures& known) {
+  const std::string name = "the baseline " + in_quotes(known.file),
+                    advice = "; write one with ackboard try --keep-going --report json=FILE";
+  const std::optional<std::string> text = read_whole_file(known.file);
+  if (!text) return name + " cannot be read" + advice;
+  const Json report = parsed_json(strict_json(as_utf8(*text)), true);
+  std::string engine;
+  if (!read_summary_text(report, "engine", engine))
+    return name + " is not a JSON report of Ackboard" + advice;
+  if (!report.contains("for_baseline"))
+    return name +
+           (report.contains("many_at_once") ? " is from an earlier version of Ackboard"
+                                            : " is not a report of `ackboard try`") +
+           advice;
+  if (report.value("schema_version", Json()) != kSchemaVersion)
+    return name + " has a different schema version, from " + printable(engine) + advice;
+  if (report.at("for_baseline").is_null()) return name + " is from a trial that tested no fault" + advice;
+  if (const std::string member = read_summary(report.at("for_baseline"), known); !member.empty())
+    return name + " is damaged in for_baseline." + member + advice;
+  if (known.source == source) return "";
+  return name + " is from a trial with --" + printable(known.source) + ", but this one has --" +
+         std::string(source) + advice;
+}
+
+std::vector<std::string> baseline_lines(const trial::TrialAnswer& answer, std::size_t most) {
+  std::vector<std::string> lines;
+  if (!answer.comparison) return lines;
+  const trial::BaselineComparison& comparison = *answer.comparison;
+  const auto add = [&](const char* label, const std::set<trial::KnownFailure>& failures) {
+    if (!failures.empty()) lines.push_back(label + trial::known_failures_text(failures, most) + ".");
+  };
+  add("New: ", comparison.added);
+  add("Known: ", comparison.known);
+  // A verdict without a failure has said these.
+  if (trial::first_failure(answer) == nullptr && answer.wrong_effects.empty() && comparison.accepts_known)
+    return lines;
+  add("Gone: ", comparison.gone);
+  if (!comparison.weakenings.empty())
+    lines.push_back("The trial demands less than its baseline: " + listed(comparison.weakenings) + ".");
+  return lines;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,21 @@
+// The parts of a trial's report that --baseline writes and reads, and the comparison in words.
+#pragma once
+
+#include "io/json/json.hpp"
+#include "try/trial.hpp"
+
+namespace ackboard {
+
+// The members "for_baseline" and "baseline" of the JSON report.
+Json trial_summary_json(const trial::TrialSummary& summary);
+Json comparison_json(const trial::BaselineComparison& comparison);
+
+// Reads the file that `known` names. `source` is the option that selects this trial's source. Returns an
+// error.
+std::string read_known_failures(std::string_view source, trial::KnownFailures& known);
+
+// "New: mail[subject=Receipt] missing (crash; cut of mail)", and the like for the known ones. Each line names
+// at most so many damages.
+std::vector<std::string> baseline_lines(const trial::TrialAnswer& answer, std::size_t most = SIZE_MAX);
+
+}  // namespace ackboard

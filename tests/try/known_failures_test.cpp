@@ -1,0 +1,120 @@
+// Tests the order of problems and --baseline, with scripts and a fake clock.
+#include "report/trial/try_report.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/try/scripted_trial.hpp"
+#include "try/core/judge/regressions.hpp"
+#include "try/problems.hpp"
+
+namespace ackboard::trial::known_failures_test {
+
+Task<bool> send_mail(ScriptedTrial& trial, Job& job, const char* subject) {
+  const bool arrives = co_await trial.reach(MomentKind::mailing, job);
+  if (!arrives) co_return false;
+  ++job.mails;
+  AcceptedMail& mail = job.accepted_mails.emplace_back();
+  mail.form = static_cast<std::uint32_t>(subject[0]);
+  mail.moments_before = trial.recorder.run_of(job).moments.size();
+  mail.fields["subject"] = subject + (" " + std::to_string(job.run));
+  co_return co_await trial.reach(MomentKind::mailed, job);
+}
+
+enum class Bug : std::uint8_t { none, fixed, second_mail, drops_rate_limit };
+
+// It claims its mail before it sends it, so a crash in between loses the mail.
+template <Bug Which>
+Task<bool> at_most_once(ScriptedTrial& trial, Job& job, Form form) {
+  if (form == Form::unreadable) co_return true;
+  const int status = co_await trial.post(job);
+  if (status != 200) co_return status == 402 || (status == 429 && Which == Bug::drops_rate_limit);
+  if (Which == Bug::fixed ? job.mails > 0 : job.seen.contains(MomentKind::mailing)) co_return true;
+  bool is_sent = co_await send_mail(trial, job, "Receipt");
+  if (is_sent && Which == Bug::second_mail) is_sent = co_await send_mail(trial, job, "Voucher");
+  co_return is_sent;
+}
+
+TrialAnswer judged(ScriptedTrial::Script script, const std::function<void(TrialOptions&)>& change) {
+  ScriptedTrial trial(script);
+  trial.options.jobs = 1;
+  trial.options.is_quick = true;
+  change(trial.options);
+  return trial.run();
+}
+
+TrialAnswer against_baseline(ScriptedTrial::Script script, const std::string& skip = "") {
+  static const TrialSummary summary =
+      judged(at_most_once<Bug::none>, [](TrialOptions& options) { options.keeps_going = true; }).summary;
+  return judged(script, [&](TrialOptions& options) {
+    options.known = KnownFailures{summary, "known.json", true};
+    options.settings["skip"] = skip;
+  });
+}
+
+TEST_CASE("problems: a quick trial goes on past a lost mail, and puts a lost charge first") {
+  std::vector<std::string> found;
+  const TrialAnswer answer = judged(at_most_once<Bug::drops_rate_limit>, [&](TrialOptions& options) {
+    options.on_failure = [&](const std::string& failure) { found.push_back(failure); };
+  });
+  const std::vector<Cause> problems = problems_of(answer);
+  REQUIRE(problems.size() >= 2);
+  CHECK(problems.front().runs.front()->name == "rate limit before the charge of job 1");
+  CHECK(problems.back().runs.front()->damage ==
+        std::set<DamagedPlace>{{Stake::mail, "mail[subject=Receipt *]", "missing"}});
+  CHECK(found.size() == problems.size());
+  CHECK(answer.pairs.empty());
+}
+
+TEST_CASE("baseline: known failures pass, and do not shorten the trial") {
+  const TrialAnswer answer = against_baseline(at_most_once<Bug::none>);
+  INFO(verdict_line(answer));
+  CHECK(status_of(answer) == ExitStatus::all_met);
+  CHECK(answer.comparison.value().known.contains({false, "mail[subject=Receipt *]", "missing", "crash"}));
+  CHECK(verdict_line(answer).find("no lost mail") == std::string::npos);
+  CHECK(std::ranges::count(answer.rows, "decline before the charge of job 1", &TrialRow::name) == 1);
+}
+
+TEST_CASE("baseline: another family, or another damage in the same run, is a regression") {
+  const TrialAnswer limited = against_baseline(at_most_once<Bug::drops_rate_limit>),
+                    doubled = against_baseline(at_most_once<Bug::second_mail>);
+  CHECK(status_of(limited) == ExitStatus::goal_missed);
+  CHECK(
+      limited.comparison.value().added.contains({false, "/v1/charges", "missing", "rate limit of provider"}));
+  CHECK(status_of(doubled) == ExitStatus::goal_missed);
+  CHECK(doubled.comparison.value().added.contains({false, "mail[subject=Voucher *]", "missing", "crash"}));
+}
+
+TEST_CASE("baseline: a fixed failure is gone, but a skipped one is a regression") {
+  const TrialAnswer fixed = against_baseline(at_most_once<Bug::fixed>),
+                    skipped = against_baseline(at_most_once<Bug::none>, "kill");
+  CHECK(status_of(fixed) == ExitStatus::all_met);
+  CHECK(verdict_line(fixed).find("Gone since the baseline: mail[subject=Receipt *] missing (crash") !=
+        std::string::npos);
+  CHECK(status_of(skipped) == ExitStatus::goal_missed);
+  CHECK(skipped.comparison.value().weakenings == std::vector<std::string>{"it adds --skip kill"});
+  CHECK(skipped.comparison.value().gone.empty());
+}
+
+TEST_CASE("baseline: an entry excuses only its own place, kind and certainty") {
+  TrialOptions options;
+  KnownFailures& known = options.known.emplace();
+  known.are_accepted = true;
+  known.failures = {{false, "mail[subject=Your $SHOP order]", "missing", "crash"},
+                    {false, "lock:*", "wrong", "crash"},
+                    {true, "ledger", "missing", "crash"}};
+  const auto marked = [&](const DamagedPlace& damage, const std::set<DamagedPlace>& open = {}) {
+    TrialRow row;
+    row.outcome = Outcome::lost;
+    row.families = {"fail of database, then crash", "fail of database", "crash"};
+    row.damage = {damage};
+    row.open_places = open;
+    mark_if_known(options, row);
+    return row;
+  };
+  const DamagedPlace mail{Stake::mail, "mail[subject=Your Acme order]", "missing"};
+  CHECK(marked(mail).is_known);
+  CHECK(is_new_failure(marked({Stake::mail, mail.place, "duplicate"})));
+  CHECK(is_new_failure(marked({Stake::effect, "lock:*:owner", "wrong"})));
+  CHECK(is_new_failure(marked({Stake::effect, "ledger", "missing"})));
+  CHECK(is_new_doubt(marked(mail, {{Stake::effect, "/v1/transfers", "unexpected request"}})));
+}
+
+}  // namespace ackboard::trial::known_failures_test

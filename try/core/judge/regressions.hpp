@@ -1,0 +1,19 @@
+// Compares a trial with the known failures of --baseline, and sums it up for a later trial.
+#pragma once
+
+#include "try/core/history.hpp"
+
+namespace ackboard::trial {
+
+// The doubt of a trial that had to end before its plan did. No baseline excuses it.
+inline constexpr const char* kCannotGoOn = "a failure kept the remaining faults from running";
+
+// Sets TrialRow::is_known. A failure whose damage is known becomes inconclusive if it also has a new result
+// that Ackboard cannot judge.
+void mark_if_known(const TrialOptions& options, TrialRow& row);
+
+// `rows` has every judged run, also the bursts that the answer leaves out.
+void compare_with_known(const TrialOptions& options, const History& history,
+                        const std::vector<TrialRow>& rows, TrialAnswer& answer);
+
+}  // namespace ackboard::trial

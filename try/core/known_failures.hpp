@@ -1,0 +1,53 @@
+// Failures as data, and the --baseline that lists the known ones. No line of code, step number or sentence
+// is a part of a failure's identity, so it survives moved lines and added queries.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace ackboard::trial {
+
+// How much a damage matters, worst first.
+enum class Stake : std::uint8_t { overcharge, money, effect, mail };
+
+struct DamagedPlace {
+  Stake stake = Stake::effect;
+  std::string place;  // "/v1/charges", "orders.status" or "mail[subject=Receipt]"
+  std::string kind;   // "duplicate", "missing", "wrong"; reports keep these names
+
+  friend auto operator<=>(const DamagedPlace&, const DamagedPlace&) = default;  // NOLINT(*-use-nullptr)
+};
+
+// One damage, with a family of faults that causes it.
+struct KnownFailure {
+  bool is_inconclusive = false;
+  std::string place, kind;
+  std::string family;  // "crash", "concurrent" or "fail of mail"; empty for a doubt about the whole trial
+
+  friend auto operator<=>(const KnownFailure&, const KnownFailure&) = default;  // NOLINT(*-use-nullptr)
+};
+
+// What a trial found and demanded, as far as a later trial compares itself with it.
+struct TrialSummary {
+  std::string source;  // the option that selects it, such as "cron"
+  std::set<KnownFailure> failures;
+  std::set<std::string> checks;      // a later trial must have each of these: "--smtp"
+  std::set<std::string> exemptions;  // and no others than these: "--skip replay"
+};
+
+// --baseline.
+struct KnownFailures : TrialSummary {
+  std::string file;
+  bool are_accepted = false;  // --fail-on regression
+};
+
+struct BaselineComparison {
+  std::string file;
+  bool accepts_known = false;
+  std::set<KnownFailure> known{}, added{}, gone{};
+  std::vector<std::string> weakenings{};  // "it adds --skip replay"
+};
+
+}  // namespace ackboard::trial

@@ -1,0 +1,15 @@
+// Groups the failures of a trial into distinct problems, each of which needs a fix of its own.
+#pragma once
+
+#include "try/verdict.hpp"
+
+namespace ackboard::trial {
+
+// Whether two runs have one cause, and share a part of their worst damage.
+bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& other,
+                     const TrialRow& other_run);
+
+// The worst problem comes first, and begins with first_failure().
+std::vector<Cause> problems_of(const TrialAnswer& answer);
+
+}  // namespace ackboard::trial
