@@ -52,7 +52,7 @@ class Judge:
     def __init__(self, series):
         self.series, self.arguments, self.script = series, series.arguments, deployment.install(series.folder)
         self.reviews, self.locks = {}, {}
-        self.quick = ["--quick"] * self.arguments.quick
+        self.quick = ["--quick", "--fail-fast"] * self.arguments.quick
 
     def deploy(self, handler, site):
         return deployment.deploy(handler, self.script, site, self.arguments.temporary)

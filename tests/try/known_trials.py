@@ -74,7 +74,7 @@ def run_case(series, name, site):
         words = deploy(name, site, place and place.folder, arguments.temporary)
         if arguments.quick and case.is_quick and "--fault" not in words:
             # Another fault may fail first, so only the verdict is checked.
-            case, words = case._replace(says=(), never_says=()), ["--quick", *words]
+            case, words = case._replace(says=(), never_says=()), ["--quick", "--fail-fast", *words]
         for _ in range(case.trials):
             result = series.trial(site, ["--verbose", *words], place=place)
             mistakes += mistakes_in(case, result["verdict"], (site.folder / "output.txt").read_text())
