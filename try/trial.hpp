@@ -269,6 +269,9 @@ struct Sight {
   std::uint32_t form = 0;              // of a Redis command or an unnamed message; see form_of_text()
   // The first run and a long outage also record which process sent the request.
   bool is_outside_pool = false, is_of_worker = false;
+  std::string acts_as{};  // for a Redis script, the command whose errors it gets, if that is known
+
+  [[nodiscard]] const std::string& command() const { return acts_as.empty() ? operation : acts_as; }
 };
 
 enum class TrialEnd : std::uint8_t {

@@ -165,7 +165,7 @@ const ServiceError* error_at(const Sight& request, const FaultKind& kind, const 
   const ServiceError* found = nullptr;
   for (const ServiceError& error : point_of(request.kind, source).errors) {
     if (error.kind != kind.error || (kind.spread != Spread::none && !error.can_last)) continue;
-    if (error.state_of && (error.state_of != request.service || !error.fits(request.operation, {}))) continue;
+    if (error.state_of && (error.state_of != request.service || !error.fits(request.command(), {}))) continue;
     if (found == nullptr || kind.spread == Spread::dependency) found = &error;
   }
   return found;

@@ -99,7 +99,7 @@ std::optional<LibraryPlace> library_of(const StoreCatalog& stores, const StorePl
     const bool has_jobs = std::ranges::any_of(library.jobs, fits);
     if (std::ranges::none_of(library.places, fits) && !(has_jobs && stores.job_places.contains(place)))
       continue;
-    found = {&library, has_jobs};
+    found = {&library, has_jobs, std::ranges::any_of(library.schedules, fits)};
     if (found->has_jobs) break;
   }
   return found;

@@ -29,7 +29,7 @@ void recognize_job_place(const RowChange& row, StoreCatalog& stores);
 
 struct LibraryPlace {
   const KnownQueue* library;
-  bool has_jobs;
+  bool has_jobs, is_schedule;
 };
 // The recognized library to which the place belongs.
 std::optional<LibraryPlace> library_of(const StoreCatalog& stores, const StorePlace& place);

@@ -15,7 +15,7 @@ namespace {
 // A library's bookkeeping is spared, so only the retries of a refused job get its error.
 bool meets_server_state(const ServiceError& state, Spread spread, const Sight& first, const Sight& request) {
   if (request.service != first.service || dependency_of(request) != dependency_of(first) ||
-      !state.fits(request.operation, {}))
+      !state.fits(request.command(), {}))
     return false;
   return spread == Spread::none || first.queue.is_of_library ? request.form == first.form
                                                              : !request.queue.is_of_library;

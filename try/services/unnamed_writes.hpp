@@ -35,6 +35,7 @@ class UnnamedWrites {
     bool may_be_setup = false;  // if it comes once at the start, it is no poll
     bool may_be_claim = false;  // it can follow the payment's last step by a whole polling interval
     bool is_of_library = false;
+    bool may_add_job = false;  // so the handler may send it at any time
   };
 
   UnnamedWrites(const TrialOptions& options, Traits& traits)
@@ -58,8 +59,8 @@ class UnnamedWrites {
     const bool is_near = follows_named_step(*job, now);
     // A library also writes on timers that are too slow to show before the first payment.
     const bool may_fetch = has_stored_queue_ || (has_worker_ && write.may_be_claim);
-    if (write.is_of_library)
-      return is_near || (may_fetch && run.hits == 0 && !is_taken(*job)) ? job : nullptr;
+    const bool is_expected = is_taken(*job) ? write.may_add_job && !job->is_settled : may_fetch;
+    if (write.is_of_library) return is_near || (is_expected && run.hits == 0) ? job : nullptr;
     if (!is_near && is_heartbeat(*job, write.form)) return nullptr;
     return !job->is_settled || is_near || (has_worker_ && write.may_be_claim) ? job : nullptr;
   }

@@ -29,8 +29,9 @@ struct ProxyLink {
     std::string probed_key{};   // set if the proxy itself asks for this key's lifetime
     Job* queued_job = nullptr;  // stands in for `job` in a queue worker's request that names no payment
     TranscriptEntry transcribed{};
-    Job* reader = nullptr;  // stands in for `job` in a read of Redis that names no payment
-    std::string refusal{};  // an injected error, which replaces the server's reply
+    Job* reader = nullptr;    // stands in for `job` in a read of Redis that names no payment
+    std::string refusal{};    // an injected error, which replaces the server's reply
+    bool is_dry_run = false;  // the proxy itself asks what the script of `sight` does
   };
 
   ProxyLink(ConnectionPointer accepted, ProxiedServer& to, Loop& loop)

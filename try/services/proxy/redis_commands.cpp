@@ -1,8 +1,5 @@
 #include "try/services/proxy/redis_commands.hpp"
 
-#include <openssl/sha.h>
-
-#include <boost/algorithm/hex.hpp>
 #include <boost/algorithm/string/join.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
@@ -18,10 +15,12 @@
 namespace ackboard::trial {
 namespace {
 
-std::string script_digest(const std::string& script) {
-  std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
-  SHA1(reinterpret_cast<const unsigned char*>(script.data()), script.size(), digest.data());
-  return boost::algorithm::hex_lower(std::string(digest.begin(), digest.end()));
+// Whether a script gets an object in JSON or a pickle, as it does for a new job.
+bool has_payload_argument(const std::vector<std::string>& words, const std::string& command) {
+  return is_script_call(command) && words.size() > 3 &&
+         std::any_of(words.begin() + 3, words.end(), [](const std::string& word) {
+           return word.size() > 2 && (word.starts_with("{\"") || word.starts_with('\x80'));
+         });
 }
 
 // A Redis command with the form of its key and field. A queue's scripts share their keys, so a script is
@@ -98,14 +97,26 @@ void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request,
   Sight& sight = request.sight;
   if (reads) sight.durability = Durability::read;
   if (command == "MULTI") link.multi = {.is_of_library = true};
+  std::vector<std::string> words = resp_words(bytes);
   sight.form = form_of_text(bytes);
+  if (is_script_call(command) && words.size() > 2) {
+    // A call has one form, whether it has the script's text or its digest.
+    sight.form = static_cast<std::uint32_t>(std::hash<std::string>()(command_form(words, command))) +
+                 form_of_text(boost::join(std::vector(words.begin() + 2, words.end()), " "));
+    // In a transaction, Redis needs memory to queue any command.
+    if (link.is_in_multi) {
+      sight.acts_as = "SET";
+    } else if (first_writes_.contains(sight.form)) {
+      sight.acts_as = first_writes_.at(sight.form);
+    }
+  }
   link.multi.form += sight.form;
   if (command == "EXEC") sight.form = link.multi.form;
   sight.queue = queue_step_of(link, bytes, command);
   link.is_in_multi = command == "MULTI" || (link.is_in_multi && command != "EXEC" && command != "DISCARD");
   request.queued_job = follow_write(link, bytes, command, request.job != nullptr, sight.queue.is_of_library);
-  std::vector<std::string> words = resp_words(bytes);
   if (link.client->consumer->run->is_baseline()) {
+    scripts_.note_text(command, words);
     link.target.speaks_redis = true;
     link.target.reader.observe(command, words);
   }
@@ -143,7 +154,7 @@ QueueStep RedisCommands::queue_step_of(ProxyLink& link, std::string_view request
             .adds_job = link.multi.touches_jobs && link.multi.pushes};
   if (command == "MULTI") return {};
   const std::vector<std::string> words = resp_words(request);
-  const bool is_script = command.starts_with("EVAL") || command.starts_with("FCALL");
+  const bool is_script = is_script_call(command);
   const std::size_t first = is_script ? 3 : 1,
                     count = is_script && words.size() > 2 ? std::strtoul(words[2].c_str(), nullptr, 10) : 1;
   QueueStep step{.is_of_library = first < words.size() && count > 0, .is_deferred = link.is_in_multi};
@@ -158,13 +169,13 @@ QueueStep RedisCommands::queue_step_of(ProxyLink& link, std::string_view request
     const std::optional<LibraryPlace> place =
         library_of(history.stores, {link.target.name, redis_key_form(words[first])});
     const bool touches_jobs = place && place->has_jobs;
-    const bool pushes = command == "LPUSH" || command == "RPUSH" ||
-                        (command == "ZADD" && boost::contains(words[first], "schedule"));
+    const bool pushes =
+        command == "LPUSH" || command == "RPUSH" || (command == "ZADD" && place && place->is_schedule);
     step.adds_job = touches_jobs && pushes;
     link.multi.touches_jobs = link.multi.touches_jobs || touches_jobs;
     link.multi.pushes = link.multi.pushes || pushes;
   }
-  if (is_script) step.adds_job = step.stores_job;  // QueueWatch checks whether it did
+  if (is_script) step.adds_job = step.is_of_library;  // QueueWatch checks whether it did
   if (step.is_deferred) step.stores_job = step.adds_job = false;
   return step;
 }
@@ -180,8 +191,13 @@ Job* RedisCommands::follow_write(ProxyLink& link, std::string_view request, cons
     return nullptr;
   Run& run = *link.client->consumer->run;
   const bool is_named = recorder.job_named_in(request) != nullptr;
-  const UnnamedWrites::Write write{link.target.name + " " + command_form(words, command),
-                                   may_initialize(words, command), false, is_of_library};
+  // A library may have one script for its polls and for its new jobs.
+  const bool has_payload = is_of_library && has_payload_argument(words, command);
+  const UnnamedWrites::Write write{
+      .form = link.target.name + " " + command_form(words, command) + (has_payload ? " with a payload" : ""),
+      .may_be_setup = may_initialize(words, command),
+      .is_of_library = is_of_library,
+      .may_add_job = has_payload};
   Job* const job = is_named ? nullptr : unnamed_.job_of(run, write, loop.now());
   if (job != nullptr) link.queued_in_multi = job;
   const std::string key = redis_key_form(resp_key(words, command));
@@ -211,6 +227,29 @@ void RedisCommands::follow_publish(ProxyLink& link, std::string_view request, co
   if (link.is_in_multi) return;
   for (const Notification& each : std::exchange(link.unsent, {}))
     notifications_.record(traits, *consumer.run, each);
+}
+
+std::string RedisCommands::dry_run_before(ProxyLink& link, const ProxyLink::Request& request,
+                                          std::string_view bytes, const std::string& command) {
+  if (!is_script_call(command) || is_resp_read(command) || !request.sight.acts_as.empty() ||
+      (request.job == nullptr && request.queued_job == nullptr))
+    return "";
+  const std::vector<std::string> words = resp_words(bytes);
+  if (words.size() < 3) return "";
+  link.unanswered.push_back({.sight = request.sight, .is_dry_run = true});
+  return resp_encoded(scripts_.dry_run_of(command, words));
+}
+
+// The call that caused the dry run has already been recorded as a step.
+void RedisCommands::record_dry_run(const Sight& script, std::string_view reply) {
+  const std::optional<std::string> write = RedisScripts::first_write_in(reply);
+  if (!write) return;
+  first_writes_[script.form] = *write;
+  for (Job& job : history.runs.front().jobs) {
+    for (Sight& each : job.sights) {
+      if (each.service == ServiceId::redis && each.form == script.form) each.acts_as = *write;
+    }
+  }
 }
 
 // Returns a PTTL command for each argument that names a job. A transaction would queue them, so they follow

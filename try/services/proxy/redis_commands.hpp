@@ -3,6 +3,7 @@
 
 #include "try/live/service.hpp"
 #include "try/services/proxy/proxy_link.hpp"
+#include "try/services/proxy/redis_scripts.hpp"
 #include "try/services/unnamed_reads.hpp"
 
 namespace ackboard::trial {
@@ -25,6 +26,11 @@ class RedisCommands : private ServiceContext {
   ProxyLink::Request follow_reply(ProxyLink& link, ProxyLink::Request request, std::string_view response);
   Task<> let_pop_go_first(ProxyLink::Request request);
 
+  // In the first run, returns the dry run that must precede a script, once for each form of call.
+  std::string dry_run_before(ProxyLink& link, const ProxyLink::Request& request, std::string_view bytes,
+                             const std::string& command);
+  void record_dry_run(const Sight& script, std::string_view reply);
+
   std::string expiry_probes(ProxyLink& link, std::string_view request);
   void record_expiry(const std::string& key, const std::string& reply);
   Task<> record_field_expiries(ProxiedServer& server);
@@ -37,6 +43,8 @@ class RedisCommands : private ServiceContext {
   UnnamedWrites& unnamed_;
   UnnamedReads publishes_, reads_;
   NotificationLog notifications_;
+  RedisScripts scripts_;
+  std::map<std::uint32_t, std::string> first_writes_;  // of scripts, by Sight::form
   bool has_blocking_pop_ = false;
 };
 

@@ -6,17 +6,20 @@
 
 namespace ackboard::trial {
 
-// An operation is "SET to redis".
+// An operation is "SET to redis". A script counts as Sight::acts_as, or else as a write that needs no memory.
 inline bool is_redis_command_in(std::string_view names, const std::string& operation) {
   return names.find(" " + operation.substr(0, operation.find(' ')) + " ") != names.npos;
 }
 
 inline bool needs_redis_memory(const std::string& operation, const std::vector<std::string>& /*all*/) {
   return is_redis_command_in(
-      " APPEND BITFIELD BITOP BLMOVE BRPOPLPUSH COPY DECR DECRBY GEOADD GETSET HINCRBY HINCRBYFLOAT HMSET "
-      "HSET HSETNX INCR INCRBY INCRBYFLOAT LINSERT LMOVE LPUSH LPUSHX LSET MSET MSETNX PFADD PFMERGE PSETEX "
-      "RPOPLPUSH RPUSH RPUSHX SADD SET SETBIT SETEX SETNX SETRANGE XADD ZADD ZINCRBY "
-      "EVAL EVALSHA FCALL ",
+      " APPEND BITFIELD BITOP BLMOVE BRPOPLPUSH COPY DECR DECRBY GEOADD GEORADIUS GEORADIUSBYMEMBER "
+      "GEOSEARCHSTORE GETSET HINCRBY HINCRBYFLOAT HMSET HSET HSETNX INCR INCRBY INCRBYFLOAT LINSERT LMOVE "
+      "LPUSH "
+      "LPUSHX LSET MSET MSETNX PFADD PFMERGE PSETEX RESTORE RPOPLPUSH RPUSH RPUSHX SADD SDIFFSTORE SET "
+      "SETBIT "
+      "SETEX SETNX SETRANGE SINTERSTORE SORT SUNIONSTORE XADD XSETID ZADD ZDIFFSTORE ZINCRBY ZINTERSTORE "
+      "ZRANGESTORE ZUNIONSTORE ",
       operation);
 }
 

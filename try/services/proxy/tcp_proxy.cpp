@@ -339,9 +339,10 @@ class AnyProxy : public Service, private ServiceContext {
       bytes = RedisCommands::refuse(*link, request, command, *error);
     redis_.follow_publish(*link, bytes, command);
     if (!link->is_redis && request.job != nullptr) link->unanswered.clear();
+    const bool is_probed = link->is_redis && link->client->consumer->run->is_baseline();
+    const std::string dry_run = is_probed ? redis_.dry_run_before(*link, request, bytes, command) : "";
     if (link->is_redis || link->unanswered.empty()) link->unanswered.push_back(request);
-    if (link->is_redis && link->client->consumer->run->is_baseline())
-      bytes += redis_.expiry_probes(*link, bytes);
+    if (is_probed) bytes = dry_run + bytes + redis_.expiry_probes(*link, bytes);
     if (link->is_mongo) co_await link->target.mongo->before_command(link->mongo_command, *link->client);
     co_return co_await write_bytes(link->server, bytes);
   }
@@ -370,6 +371,7 @@ class AnyProxy : public Service, private ServiceContext {
     if (link.unanswered.empty() || (link.is_redis && response.starts_with('>'))) return {};
     ProxyLink::Request request = std::move(link.unanswered.front());
     link.unanswered.pop_front();
+    if (request.is_dry_run) return request;
     if (request.transcribed)
       (link.is_redis ? add_redis_result : add_other_result)(*request.transcribed, response);
     return link.is_redis ? redis_.follow_reply(link, std::move(request), response) : request;
@@ -384,10 +386,9 @@ class AnyProxy : public Service, private ServiceContext {
         buffer.erase(0, size);
         if (link->is_mongo) bytes = link->target.mongo->pass_reply(link->mongo_command, bytes, *link->client);
         const ProxyLink::Request request = request_for(*link, bytes);
-        if (!request.probed_key.empty()) {
-          redis_.record_expiry(request.probed_key, bytes);
-          continue;
-        }
+        if (!request.probed_key.empty()) redis_.record_expiry(request.probed_key, bytes);
+        if (request.is_dry_run) redis_.record_dry_run(request.sight, bytes);
+        if (!request.probed_key.empty() || request.is_dry_run) continue;
         if (!request.refusal.empty()) bytes = request.refusal;
         co_await redis_.let_pop_go_first(request);
         const bool may_pass = co_await pass(MomentKind::called, request, link->client);
