@@ -176,7 +176,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
     ackboard_script_test("Java and Go consumers: ${part}" long-kafka try/kafka_clients.py $<TARGET_FILE:ackboard>
                          "${PROJECT_SOURCE_DIR}/build/kafka" ${part})
   endforeach()
-  foreach(library Celery Dramatiq RQ Procrastinate River Asynq BullMQ PgBoss Sidekiq Laravel)
+  foreach(library Celery Dramatiq RQ Procrastinate River Asynq BullMQ PgBoss Sidekiq Laravel Unlisted FollowUp)
     ackboard_script_test("job workers: ${library}" long try/job_workers.py $<TARGET_FILE:ackboard>
                          "${PROJECT_SOURCE_DIR}/build/workers" ${library})
   endforeach()

@@ -18,8 +18,12 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array<std::pair<const char*, const char*>, 4> kOptionsOfOneSource{
-    {{"function", "lambda"}, {"trigger", "lambda"}, {"topics", "kafka"}, {"every", "cron"}}};
+constexpr std::array<std::pair<const char*, const char*>, 5> kOptionsOfOneSource{
+    {{"function", "lambda"},
+     {"trigger", "lambda"},
+     {"topics", "kafka"},
+     {"every", "cron"},
+     {"enqueue-stdin", "enqueue"}}};
 
 std::string plain_sql_error(const TrialOptions& options) {
   for (const EffectCommand& command : sql_options(options)) {

@@ -38,7 +38,8 @@ void set_try_help(CLI::App& app) {
         "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --cron --every --id "
         "--secret "
         "--headers --signed "
-        "--sequence --older --account --message --broker --task --topics --trigger --function --unfinished"},
+        "--sequence --older --account --message --broker --task --topics --trigger --function --unfinished "
+        "--enqueue-stdin"},
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
        {"Connect stores and APIs", "--setup --proxy --emulator --mock --smtp --objects --key --allow-host"},

@@ -30,11 +30,12 @@ def command_of(library):
 class Trials(unittest.TestCase):
     path = f"{INSTALLED}/venv/bin:{INSTALLED}/bin"
 
-    def trial(self, library, status, pattern, *options, **variables):
+    def trial(self, library, status, pattern, *options, command=None, **variables):
         environment = dict(os.environ, PATH=f"{self.path}:{os.environ['PATH']}", NODE_PATH=f"{INSTALLED}/node_modules",
                            PYTHONPATH=".", PYTHONDONTWRITEBYTECODE="1", **variables)
         began = time.monotonic()
-        result = subprocess.run([ACKBOARD, "try", "--jobs", "1", *options, *command_of(library)[2:]], cwd=WORKERS,
+        words = shlex.split(command) if command else command_of(library)[2:]
+        result = subprocess.run([ACKBOARD, "try", "--jobs", "1", *options, *words], cwd=WORKERS,
                                 env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         print(f"==== {self.id()}: {time.monotonic() - began:.0f} s\n{result.stdout}", flush=True)
         self.assertEqual(result.returncode, status)
@@ -114,6 +115,56 @@ class BullMQ(Library, Installed):
 
 class PgBoss(Library, Installed):
     library, repeat = "pg-boss", "kill after the 2nd commit of job 1"
+
+
+class Unlisted(Installed):
+    """These libraries have no entry in known_queues.jsonc, and must not get one."""
+
+    DJANGO_Q = ("--migrate 'python3 django_q_app.py migrate && psql -qf schema.sql' "
+                "--enqueue 'python3 django_q_app.py add' --enqueue-stdin -- python3 django_q_app.py qcluster")
+    DBOS = "--migrate schema.sql --enqueue 'python3 dbos_app.py {id}' -- python3 dbos_app.py"
+    TASKIQ = ("--migrate schema.sql --proxy redis=temporary --enqueue 'python3 taskiq_app.py {id}' "
+              "-- taskiq worker taskiq_app:broker --workers 1")
+
+    def fault(self, command, fault, status, pattern, *options, **variables):
+        return self.trial(None, status, pattern, "--database", "temporary", "--horizon", "15min", *options,
+                          "--fault", fault + " of job 1", command=command, **variables)
+
+    def test_they_have_no_entry(self):
+        entries = (WORKERS.parents[2] / "try/core/known_queues.jsonc").read_text()
+        self.assertNotRegex(entries, "(?i)django.q|dbos|taskiq")
+
+    def test_results_are_a_stated_guess(self):
+        self.fault(self.DJANGO_Q, "fail at the unnamed query", PASS, "django_q_task is the state of your queue")
+
+    def test_the_guess_never_overrides_a_contract(self):
+        text = self.fault(self.DJANGO_Q, "republish after the acknowledgment", FAIL, "django_q_task",
+                          "--contract", "{}")
+        self.assertNotIn("the state of your queue", text)
+
+    def test_a_state_in_a_second_table(self):
+        self.fault(self.DBOS, "kill after the 2nd commit", PASS, "dbos.workflow_status")
+        self.fault(self.DBOS, "kill after the 2nd commit", FAIL, "ledger twice", BROKEN="1")
+
+    def test_a_stream(self):
+        self.fault(self.TASKIQ, "fail at the query", PASS, "PASS: ")
+        self.fault(self.TASKIQ, "cut after the commit", FAIL, "ledger twice", BROKEN="1")
+
+
+class FollowUp(Installed):
+    """The job that the handler adds does not name the payment."""
+
+    def check(self, command):
+        options = ("--database", "temporary", "--migrate", "schema.sql follow_up.sql", "--proxy", "redis=temporary",
+                   "--quick", "--horizon", "5min", "--skip", "kill,cut,twin,replica,race,deadlock,long")
+        self.trial(None, PASS, "PASS: ", *options, command=command)
+        self.trial(None, FAIL, "Redis refuses a new job", *options, command=command, BROKEN="1")
+
+    def test_dramatiq(self):
+        self.check("--enqueue 'python3 follow_up.py {id}' -- dramatiq follow_up -p 1")
+
+    def test_bullmq(self):
+        self.check("--enqueue 'node follow_up.cjs {id}' -- node follow_up.cjs")
 
 
 @needs("which sidekiq && ruby -rpg -e ''")

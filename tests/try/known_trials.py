@@ -11,16 +11,17 @@ import sys
 from pathlib import Path
 
 import trials
-from known import arrival_cases, cases
+from known import arrival_cases, cases, queue_cases
 from known.cases import REDIS
 from lived_in import LivedIn
 from servers import NotInstalled, program
 
-CASES = cases.CASES | arrival_cases.CASES
+CASES = cases.CASES | arrival_cases.CASES | queue_cases.CASES
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis", "store": "redis",
-                    "celery": "celery", "defer": "celery", "rabbitmq": "pika"}
+                    "celery": "celery", "defer": "celery", "rabbitmq": "pika",
+                    "own_queues.py": "redis", "redis_scripts.py": "redis"}
 PROGRAM_OF_WORD = {"--queue": "rabbitmq-server", "unawaited.handler": "node"}
 PACKAGES, PACKAGE_OF_WORD = CONSUMERS.parent / "guests/sdk/node_modules", {"last_attempt.cjs": "bullmq"}
 

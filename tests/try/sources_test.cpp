@@ -86,6 +86,11 @@ TEST_CASE("the sources --sqs and --enqueue refuse options that cannot work") {
   CHECK(mentions(result_of(other_store), "a queue in this store needs --unfinished"));
   Settings settings{{"enqueue", "true {id}"}, {"database", "postgres://" + closed + "/test"}};
   CHECK(mentions(error_with(settings), "no store that Ackboard reads holds"));
+  Settings reader = settings;
+  reader["enqueue-stdin"] = "true";
+  CHECK(mentions(error_with(reader), "so it gets no {id}"));
+  reader["enqueue"] = "read id; echo adding $id";
+  CHECK(mentions(error_with(reader), "the --enqueue command exited"));
   settings["unfinished"] = "echo job 14";
   CHECK(mentions(error_with(settings), "the queue is not empty"));
   settings["unfinished"] = "true";

@@ -14,6 +14,8 @@ namespace ackboard::trial {
 
 // The term with the IDs in a request's path, and the column that marks a Redis key with a lifetime.
 inline constexpr const char *kPathTerm = "path", *kExpiryColumn = "(ttl)";
+// The column that says why an entry of a Redis stream is unfinished, and its value after a delivery.
+inline constexpr const char *kStreamStateColumn = "(state)", *kClaimedEntry = "claimed";
 // Why a proxied server has no snapshot.
 inline constexpr const char* kUnknownProtocol =
     "Ackboard cannot read this kind of server; count its effects with --effect";

@@ -28,13 +28,9 @@ void mark_move(std::vector<Sight>& sights, std::size_t response) {
   }
 }
 
-// A script may also name the payment when it finishes a job.
-void unmark_addition(std::vector<Sight>& sights, std::size_t response) {
-  for (std::size_t index = response; index-- > 0;) {
-    if (is_response(sights[index].kind) || sights[index].form != sights[response].form) continue;
-    sights[index].queue.adds_job = false;
-    return;
-  }
+// Only the stores show whether a library's script adds a job.
+bool is_possible_addition(const Sight& step) {
+  return step.queue.adds_job && (step.operation.starts_with("EVAL") || step.operation.starts_with("FCALL"));
 }
 
 }  // namespace
@@ -59,9 +55,20 @@ void QueueWatch::recognize(const Snapshot& snapshot) {
 void QueueWatch::use(Snapshot snapshot, Snapshot before) {
   before.unread.clear();
   last_ = std::move(snapshot);
+  // A stream keeps its finished jobs, so only its backlog counts.
+  for (Snapshot* const each : {&before, &last_}) {
+    for (const auto& [place, backlog] : each->backlogs) each->tables[place] = backlog;
+  }
   for (const auto& [place, table] : last_.tables) history.stores.places.try_emplace(place, table->info);
-  rows_ = changes_between(before, last_, stores_.known_ids(), nullptr, IdSearch::also_in_base64);
-  for (const RowChange& row : rows_) recognize_job_place(row, history.stores);
+  rows_ = changes_between(before, last_, stores_.known_ids(), nullptr, IdSearch::also_encoded);
+  state_.follow_links(rows_);
+  for (const RowChange& row : rows_) {
+    recognize_job_place(row, history.stores);
+    const std::optional<LibraryPlace> place =
+        history.runs.size() == 1 ? library_of(history.stores, row.place) : std::nullopt;
+    if (place && place->has_jobs && row.before.empty() && place->library->is_job(row.after))
+      library_jobs_.insert(cell_or_empty(row.after, "key") + " " + cell_or_empty(row.after, "member"));
+  }
 }
 
 Task<bool> QueueWatch::read() {
@@ -86,8 +93,8 @@ std::string QueueWatch::due_later(const Job& job) const {
 }
 
 QueueEntries QueueWatch::entries_of_nobody() const {
-  QueueEntries entries = state_.entries_of(
-      0, changes_between({}, last_, stores_.known_ids(), nullptr, IdSearch::also_in_base64));
+  QueueEntries entries =
+      state_.entries_of(0, changes_between({}, last_, stores_.known_ids(), nullptr, IdSearch::also_encoded));
   std::erase_if(entries, [](const QueueEntry& each) { return each.library == nullptr || !each.is_open(); });
   return entries;
 }
@@ -102,6 +109,7 @@ Task<> QueueWatch::after_first_enqueue(const Job& job) {
   Snapshot snapshot = co_await stores_.read_all();
   use(std::move(snapshot), std::exchange(before_enqueue_, {}));
   state_.learn_enqueued(job.id, rows_);
+  state_.follow_links(rows_);
   summaries_[job.id] = summary_of(job);
 }
 
@@ -118,9 +126,13 @@ Task<> QueueWatch::at_step(Job& job) {
   const Sight sight = job.sights[index];
   const bool may_have_changed = is_response(sight.kind) && !sight.queue.is_deferred;
   if (index > 0) job.sights[index].queue.holds_job = job.sights[index - 1].queue.holds_job;
-  const bool may_add =
-      sight.queue.adds_job && (sight.operation.starts_with("EVAL") || sight.operation.starts_with("FCALL"));
-  if (index > 0 && !may_have_changed && sight.queue.is_of_library && !may_add) co_return;
+  if (is_possible_addition(sight) && !is_response(sight.kind)) {
+    jobs_at_script_[sight.form] = library_jobs_.size();
+    // Before the worker has the job, a new one comes from --enqueue.
+    if (std::ranges::all_of(job.sights, is_unnamed_step, &Sight::kind))
+      job.sights[index].queue.adds_job = false;
+  }
+  if (index > 0 && !may_have_changed && sight.queue.is_of_library) co_return;
   const Elapsed start = loop.now();
   bool is_read = false;
   if (spent_ < Timeouts::kProbes) is_read = co_await read();
@@ -131,13 +143,28 @@ Task<> QueueWatch::at_step(Job& job) {
   if (is_read) {
     state_.learn_step(job.id, rows_);
     job.sights[index].queue.holds_job = std::ranges::any_of(entries_of(job), &QueueEntry::is_open);
-    if (may_add && !is_response(sight.kind)) entries_before_script_[job.id] = entries_of(job).size();
-    if (may_add && is_response(sight.kind) && entries_of(job).size() <= entries_before_script_[job.id])
-      unmark_addition(job.sights, index);
-    if (index > 0 && !may_have_changed && may_add) co_return;
     has_moved = std::exchange(summaries_[job.id], summary_of(job)) != summary_of(job);
   }
+  if (is_possible_addition(sight) && is_response(sight.kind)) check_addition(job, index, is_read);
   if (may_have_changed && (has_moved || index == 0)) mark_move(job.sights, index);
+}
+
+// The new job need not name the payment. Without a reading, the earlier calls of the script decide.
+void QueueWatch::check_addition(Job& job, std::size_t response, bool is_read) {
+  const std::uint32_t form = job.sights[response].form;
+  job.sights[response].queue.adds_job = false;
+  for (std::size_t index = response; index-- > 0;) {
+    Sight& request = job.sights[index];
+    if (request.form != form) continue;
+    if (is_response(request.kind) || !is_possible_addition(request)) return;
+    if (is_read) {
+      request.queue.adds_job = library_jobs_.size() > jobs_at_script_[form];
+      adding_scripts_[form] = adding_scripts_[form] || request.queue.adds_job;
+    } else if (adding_scripts_.contains(form)) {
+      request.queue.adds_job = adding_scripts_.at(form);
+    }
+    return;
+  }
 }
 
 bool QueueWatch::is_named_by_user(const StorePlace& place) const {
@@ -167,13 +194,15 @@ void QueueWatch::record_fate(Job& job) {
 }
 
 void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
-  if (!exists_) return;
+  if (run.is_baseline()) schemas_.learn(run.stores.rows, history.stores);
+  if (!exists_) return remove_queue_state(run.stores.rows);
   if (!rule_.ignores_everything()) use(snapshot, stores_.at_start());
   // The end of the first run is the best evidence, because a slow job can look finished earlier.
   if (run.is_baseline() && run.end == RunEnd::finished) state_.forget_finished();
   for (Job& job : run.jobs) {
     if (run.is_baseline()) state_.learn_step(job.id, rows_);
     if (run.is_baseline() && run.end == RunEnd::finished) learn_finished(job);
+    if (!run.is_baseline()) state_.learn_after_fault(job.id, rows_);
     record_fate(job);
   }
   const auto places_of = [](const RowChanges& rows) {
@@ -195,17 +224,28 @@ void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
 
 // A contract allows no guess, so a review asks about the places that only seem to be the queue's.
 void QueueWatch::remove_queue_state(RowChanges& rows) {
-  std::erase_if(rows, [this](const RowChange& row) {
+  const auto may_guess = [this](const StorePlace& place) {
+    return !history.has_contract && !rule_.says(place.name) && !is_named_by_user(place);
+  };
+  std::erase_if(rows, [&](const RowChange& row) {
     if (!exists_ || is_named_by_user(row.place)) return false;
     if (const KnownQueue* const library = library_of_row(history.stores, row)) {
       if (history.stores.queue_library.empty()) history.stores.queue_library = library->name;
       return true;
     }
-    if (history.has_contract || rule_.says(row.place.name) || !state_.is_side_row(row, recorder.popped_ids))
-      return false;
+    if (!may_guess(row.place) || !state_.is_side_row(row, recorder.popped_ids)) return false;
     state_guess(row.place.name);
     return true;
   });
+  const auto is_reduced = [&](const RowChange& row) {
+    return schemas_.has(row.place) && may_guess(row.place);
+  };
+  for (RowChange& row : rows) {
+    if (!is_reduced(row)) continue;
+    schemas_.reduce(row);
+    state_guess(row.place.name);
+  }
+  std::erase_if(rows, [&](const RowChange& row) { return is_reduced(row) && row.before == row.after; });
 }
 
 void QueueWatch::state_guess(const std::string& place) {

@@ -42,6 +42,7 @@ class QueueWatch : private TrialContext {
   void use(Snapshot snapshot, Snapshot before);
   [[nodiscard]] bool is_named_by_user(const StorePlace& place) const;
   [[nodiscard]] std::multiset<std::string> summary_of(const Job& job) const;
+  void check_addition(Job& job, std::size_t response, bool is_read);
   void record_fate(Job& job);
   void state_guess(const std::string& place);
 
@@ -54,7 +55,10 @@ class QueueWatch : private TrialContext {
   RowChanges rows_;
   std::map<JobId, std::size_t> enqueues_;
   std::map<JobId, std::multiset<std::string>> summaries_;  // at the job's last step
-  std::map<JobId, std::size_t> entries_before_script_;
+  std::set<std::string> library_jobs_;                     // all that the first run has shown, of any payment
+  std::map<std::uint32_t, std::size_t> jobs_at_script_;    // how many there were at its request, by its form
+  std::map<std::uint32_t, bool> adding_scripts_;           // whether a call of this form has ever added one
+  QueueSchemas schemas_;
   std::set<std::string> guessed_places_;
   std::string guess_;  // their entry in Traits::assumptions
   Elapsed spent_{0};

@@ -4,8 +4,8 @@
 #include <boost/crc.hpp>
 #include <nlohmann/json.hpp>
 
-#include "try/core/base64.hpp"
 #include "try/core/elements.hpp"
+#include "try/live/encoded_text.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -138,18 +138,6 @@ RowChange shortened_change(const StorePlace& place, Values old_row, Values new_r
   return {place, std::move(old_row), std::move(new_row), owner};
 }
 
-// The decoded words of a text that are long enough to hold a payment's ID in Base64.
-std::string decoded_words(std::string_view text) {
-  constexpr std::string_view kLetters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  constexpr std::size_t kShortestWord = 12;
-  std::string bytes;
-  for (std::size_t start = 0, end = 0; start < text.size(); start = end + 1) {
-    end = std::min(text.find_first_not_of(kLetters, start), text.size());
-    if (end - start >= kShortestWord) (bytes += bytes_of_base64(text.substr(start, end - start))) += ' ';
-  }
-  return bytes;
-}
-
 class TableDifference {
  public:
   TableDifference(const StorePlace& place, const Table& before, const Table& after,
@@ -187,7 +175,7 @@ class TableDifference {
     std::set<JobId> in_unique, in_any;
     for (const auto& [column, value] : row) {
       const bool is_unique = info_.unique.contains(column);
-      find_id(search_ == IdSearch::in_text ? value : value + " " + decoded_words(value), [&](JobId id) {
+      find_id(search_ == IdSearch::in_text ? value : with_decoded_words(value), [&](JobId id) {
         if (known_.contains(id)) (is_unique ? in_unique : in_any).insert(id);
         return false;
       });

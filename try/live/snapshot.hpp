@@ -13,6 +13,7 @@ struct Snapshot {
   Tables initial;  // for a store that was discovered during a run: its contents before the first write
   std::map<StorePlace, std::string> unread;     // with the reason; the name is empty for a whole store
   std::map<StorePlace, std::string> databases;  // of Redis
+  Tables backlogs;  // for each Redis stream with a consumer group, the entries that are not acknowledged
 
   void add(const StorePlace& place, TableWriter& writer);
   [[nodiscard]] bool lacks(const StorePlace& place) const {
@@ -20,7 +21,7 @@ struct Snapshot {
   }
 };
 
-enum class IdSearch : std::uint8_t { in_text, also_in_base64 };
+enum class IdSearch : std::uint8_t { in_text, also_encoded };
 
 // The rows that differ, in the places that both snapshots could read. A row's owner is one of `known`.
 // A place with too many of them is left out, and added to `skipped`.

@@ -73,6 +73,7 @@ class Supervisor : private TrialContext {
   Task<> start_totals(Run& run);
   Task<bool> end_totals(bool may_fail = false);
   [[nodiscard]] const std::vector<EffectCommand>& commands() const { return effect_commands_; }
+  [[nodiscard]] const ProcessGuard& guard() const { return guard_; }
 
   // May add preloads to a consumer that is about to start.
   std::function<void(Consumer&)> before_launch = [](Consumer&) {};

@@ -210,7 +210,7 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
   if (getppid() != parent) _exit(127);
   for (const int signal : {SIGINT, SIGTERM, SIGPIPE, SIGCHLD}) ::signal(signal, SIG_DFL);
   const int nothing = open("/dev/null", O_RDWR);
-  dup2(nothing, STDIN_FILENO);
+  dup2(what.input < 0 ? nothing : what.input, STDIN_FILENO);
   dup2(what.output < 0 ? nothing : what.output, STDOUT_FILENO);
   dup2(what.errors >= 0 ? what.errors : what.output < 0 ? nothing : what.output, STDERR_FILENO);
   keep_connections_to_ourselves();

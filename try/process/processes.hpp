@@ -61,6 +61,7 @@ struct Launch {
   int errors = -1;                                               // another for the second one, if not -1
   std::function<void()> before_exec{};  // runs in the new process, so it must be async-signal-safe
   bool keeps_real_time = false;  // it does not read the SharedClock, which still waits for it to be idle
+  int input = -1;                // a descriptor for its standard input, if not -1
 };
 
 struct Launched {

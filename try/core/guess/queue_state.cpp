@@ -14,27 +14,12 @@ namespace {
 
 using EntryStatus = QueueEntry::Status;
 
-std::string cell_or_empty(const RowValues& row, const std::string& column) {
-  return row.contains(column) ? row.at(column) : "";
-}
-
 bool is_new_row_of(const RowChange& row, JobId job) { return row.owner == job && !row.after.empty(); }
-
-// A word or a small number can be a state. Anything else is an ID, a time or data.
-bool can_be_state(const std::string& value) {
-  constexpr std::size_t kLongestWord = 32;
-  return value.size() <= 2 ||
-         (value.size() <= kLongestWord && value.find_first_of("0123456789") == value.npos);
-}
 
 bool has_amount(const RowChange& row) {
   return std::ranges::any_of(row.after, [&](const auto& cell) {
     return role_of_column(row.place, cell.first) == ColumnRole::amount;
   });
-}
-
-bool names_state(const std::string& column) {
-  return column.find('.') == column.npos && has_word(column, " status state ");
 }
 
 bool fits_one_of(const RowValues& row, const std::vector<Values>& patterns) {
@@ -81,10 +66,16 @@ bool has_payment_in_key(const RowChange& row) {
   return boost::contains(cell_or_empty(row.after, "key"), std::to_string(row.owner));
 }
 
-// "arq" for "arq:job:*", and "job" for "jobs" and "job_events".
-std::string name_space_of(const std::string& name) {
-  const std::string word = name.substr(0, name.find_first_of(":._"));
-  return word.ends_with('s') ? word.substr(0, word.size() - 1) : word;
+// A worker's name and an error's text differ between jobs.
+Values words_of_receipt(const RowChange& row) {
+  Values words;
+  for (const auto& [column, value] : row.after) {
+    if (column.find('.') != column.npos) continue;
+    const bool is_word = can_be_state(value) && (value.size() > 2 || value == "t" || value == "f") &&
+                         !has_word(column, " worker host hostname owner by id message error ");
+    words[column] = is_word || names_state(column) ? value : "*";
+  }
+  return words;
 }
 
 // "value.data" for "value.data.order", because each queue has its own payload and options.
@@ -143,20 +134,98 @@ QueueState::Marks QueueState::marks_of(const RowChange& row) const {
   return marks;
 }
 
-void QueueState::learn_enqueued(JobId job, const RowChanges& rows) {
+void QueueState::learn_enqueued(JobId job, const RowChanges& written) {
   first_job_ = job;
-  learn_step(job, rows);
+  RowChanges rows = written;
+  learn_links(job, rows);
+  follow_links(rows);
   for (const RowChange& row : rows) {
-    if (is_new_row_of(row, job) && row.before.empty() && homes_.contains(row.place))
-      ++homes_[row.place].enqueued;
+    if (!is_new_row_of(row, job) || !row.before.empty() || library_of(stores_, row.place)) continue;
+    ++homes_.try_emplace(row.place, Home{row.after.copy()}).first->second.enqueued;
+    if (row.after.contains(kStreamStateColumn)) side_places_.insert(row.place);
+    if (has_only_encoded_payment(row) && !may_be_business_row(row)) record_places_.insert(row.place);
   }
+  learn_step(job, rows);
+  for (auto& each : homes_) each.second.is_touched = false;  // --enqueue wrote all these rows
+}
+
+void QueueState::learn_links(JobId job, const RowChanges& rows) {
+  for (const RowChange& row : rows) {
+    if (row.owner != 0 || !row.before.empty() || may_be_business_row(row) || library_of(stores_, row.place))
+      continue;
+    for (const RowChange& entry : rows) {
+      if (!is_new_row_of(entry, job) || !entry.before.empty() || library_of(stores_, entry.place) ||
+          std::ranges::count(links_, row.place, &RowLink::place) > 0)
+        continue;
+      if (const std::optional<RowLink> link = link_between(entry, row, stores_)) links_.push_back(*link);
+    }
+  }
+}
+
+// The owners are kept, because a queue may delete a payload before the job's state.
+void QueueState::follow_links(RowChanges& rows) {
+  for (const RowLink& link : links_) {
+    for (const RowChange& row : rows) {
+      if (row.place == link.job_place && row.owner != 0 && row.after.contains(link.job_column))
+        linked_owners_[{link.place, row.after.at(link.job_column)}] = row.owner;
+    }
+    for (RowChange& row : rows) {
+      if (row.place != link.place || row.owner != 0) continue;
+      const auto known = linked_owners_.find({link.place, cell_or_empty(row.after, link.column)});
+      if (known != linked_owners_.end()) row.owner = known->second;
+    }
+  }
+}
+
+void QueueState::learn_result(const RowChange& row) {
+  const auto is_its_queue = [&](const auto& each) {
+    const StorePlace& place = each.first;
+    return place != row.place && place.store == row.place.store && holds_jobs(place) &&
+           name_space_of(place.name) == name_space_of(row.place.name);
+  };
+  const auto home = homes_.find(row.place);
+  if ((home == homes_.end() || home->second.enqueued == 0) && is_task_result(row) &&
+      std::ranges::any_of(homes_, is_its_queue))
+    record_places_.insert(row.place);
+}
+
+// The runs without faults have been compared with the other places, so those must stay.
+void QueueState::learn_after_fault(JobId job, const RowChanges& rows) {
+  RowChanges unusual = rows;
+  std::erase_if(unusual, [this](const RowChange& row) { return usual_places_.contains(row.place); });
+  for (const RowChange& row : rows) {
+    if (!is_new_row_of(row, job) || library_of(stores_, row.place)) continue;
+    const auto home = homes_.find(row.place);
+    if (home != homes_.end() && home->second.enqueued > 0) learn_side_places(row, unusual);
+    if (!usual_places_.contains(row.place)) learn_result(row);
+  }
+}
+
+void QueueState::check_invariants() const {
+  const auto is_enqueued = [this](const StorePlace& place) {
+    return homes_.contains(place) && homes_.at(place).enqueued > 0;
+  };
+  const auto require = [](bool holds, const char* error) {
+    if (!holds) throw std::logic_error(error);
+  };
+  for (const auto& [place, home] : homes_) {
+    require(home.enqueued == 0 || first_job_ != 0, "a queue has enqueued rows without --enqueue");
+    require(!home.first.empty(), "a queue's place has never had a job");
+  }
+  for (const RowLink& link : links_)
+    require(link.place != link.job_place && is_enqueued(link.job_place), "a job's state has no payload");
+  for (const auto& [place, receipt] : receipts_)
+    require(is_enqueued(receipt.link.job_place) && !receipt.rows.empty(), "a job's receipt is incomplete");
+  require(!cursor_ || is_enqueued(cursor_->of), "a reader's position belongs to no queue");
 }
 
 void QueueState::learn_step(JobId job, const RowChanges& rows) {
   std::set<StorePlace> places;
   for (const RowChange& row : rows) {
+    usual_places_.insert(row.place);
     if (!is_new_row_of(row, job) || library_of(stores_, row.place)) continue;
     places.insert(row.place);
+    learn_result(row);
     Home& home = homes_.try_emplace(row.place, Home{row.after.copy()}).first->second;
     home.unfinished.insert(marks_of(row));
     if (home.enqueued > 0 || (may_be_next_queue(row.place) && !has_payment_in_key(row)))
@@ -176,6 +245,7 @@ void QueueState::learn_step(JobId job, const RowChanges& rows) {
   for (const auto& [queue, count] : std::exchange(open_entries_[job], open)) {
     if (open[queue] < count) served_.insert(queue);
   }
+  check_invariants();
 }
 
 void QueueState::learn_finished(JobId job, const RowChanges& rows) {
@@ -188,6 +258,30 @@ void QueueState::learn_finished(JobId job, const RowChanges& rows) {
       home.finished.insert(marks_of(row));
       if (home.enqueued == 1 && !home.is_touched) learn_cursor(row, rows);
     }
+  }
+  const bool shows_any_end = std::ranges::any_of(
+      homes_, [this](const auto& each) { return each.second.enqueued > 0 && shows_end(each.first); });
+  receipts_.clear();
+  for (const RowChange& row : rows) {
+    if (is_new_row_of(row, job)) learn_result(row);
+    if (!shows_any_end && is_new_row_of(row, job) && homes_.contains(row.place) &&
+        homes_.at(row.place).enqueued == 1)
+      learn_receipts(row, rows);
+  }
+  check_invariants();
+}
+
+// An effect can refer to its job too, but more work may follow it. So the table must be named like a queue's.
+void QueueState::learn_receipts(const RowChange& entry, const RowChanges& rows) {
+  for (const RowChange& row : rows) {
+    const auto home = homes_.find(row.place);
+    if (!row.before.empty() || may_be_business_row(row) ||
+        (home != homes_.end() && home->second.enqueued > 0) ||
+        (name_space_of(row.place.name) != name_space_of(entry.place.name) &&
+         !has_word(row.place.name, " job task result run execution attempt ")))
+      continue;
+    if (const std::optional<RowLink> link = link_between(entry, row, stores_))
+      receipts_.try_emplace(row.place, Receipt{*link, {}}).first->second.rows.insert(words_of_receipt(row));
   }
 }
 
@@ -209,8 +303,11 @@ void QueueState::learn_side_places(const RowChange& entry, const RowChanges& row
                : cell.second == id && boost::iends_with(cell.first, "id") && cell.first.size() > 2;
   };
   for (const RowChange& row : rows) {
-    if (row.owner == 0 && !id.empty() && !homes_.contains(row.place) &&
-        row.place.store == entry.place.store &&
+    const auto home = homes_.find(row.place);
+    const bool names_only_id = row.owner == 0 ? home == homes_.end()
+                                              : has_only_encoded_payment(row) && id.size() >= kShortestId &&
+                                                    (home == homes_.end() || home->second.enqueued == 0);
+    if (names_only_id && !id.empty() && row.place != entry.place && row.place.store == entry.place.store &&
         name_space_of(row.place.name) == name_space_of(entry.place.name) &&
         (is_index_of_jobs(row, entry.place, id) ||
          (std::ranges::any_of(row.after, has_id) && !has_amount(row) &&
@@ -222,6 +319,7 @@ void QueueState::learn_side_places(const RowChange& entry, const RowChanges& row
 // A result or an error may be stored only after a fault, and a job that is popped at once is never in a row.
 bool QueueState::is_side_row(const RowChange& row, const PoppedIds& ids) const {
   if (side_places_.contains(row.place)) return true;
+  if (record_places_.contains(row.place)) return !may_be_business_row(row);
   std::string id = cell_or_empty(row.after, row.after.contains("member") ? "member" : "key");
   id.erase(0, id.find_last_of(":.") + 1);
   return row.owner == 0 && !has_amount(row) && ids.contains(id) &&
@@ -274,6 +372,38 @@ bool QueueState::holds_jobs(const StorePlace& place) const {
          !home.finished.contains({});
 }
 
+// Whether the rows in this place, or a reader's position, show by themselves that a job is finished.
+bool QueueState::shows_end(const StorePlace& place) const {
+  const Home& home = homes_.at(place);
+  return home.is_emptied || !home.finished.contains({}) || (cursor_ && cursor_->of == place);
+}
+
+// Returns nothing unless only another table can say whether the job of this row is finished.
+std::optional<EntryStatus> QueueState::status_elsewhere(const RowChange& row, const RowChanges& all) const {
+  if (shows_end(row.place)) return std::nullopt;
+  // A missing state must not count as a finished job.
+  for (const RowLink& link : links_) {
+    if (link.job_place == row.place && homes_.contains(link.place) && !homes_.at(link.place).is_emptied &&
+        shows_end(link.place) &&
+        std::ranges::none_of(all, [&](const RowChange& each) { return link.joins(row, each); }))
+      return EntryStatus::pending;
+  }
+  std::optional<EntryStatus> status;
+  for (const auto& [place, receipt] : receipts_) {
+    if (receipt.link.job_place != row.place) continue;
+    std::multiset<Values> found;
+    for (const RowChange& each : all) {
+      if (!receipt.link.joins(row, each)) continue;
+      if (has_unfinished_state(each) && !receipt.rows.contains(words_of_receipt(each))) continue;
+      found.insert(words_of_receipt(each));
+    }
+    if (found.size() < receipt.rows.size()) return EntryStatus::pending;
+    if (status != EntryStatus::unusual)
+      status = std::ranges::includes(found, receipt.rows) ? EntryStatus::done : EntryStatus::unusual;
+  }
+  return status;
+}
+
 std::optional<EntryStatus> QueueState::inferred_status(const RowChange& row, const RowChanges& all) const {
   const auto found = homes_.find(row.place);
   const auto info = stores_.places.find(row.place);
@@ -290,6 +420,8 @@ std::optional<EntryStatus> QueueState::inferred_status(const RowChange& row, con
   }
   const Home& home = found->second;
   if (!holds_jobs(row.place)) return std::nullopt;
+  if (row.after.contains(kStreamStateColumn)) return EntryStatus::pending;
+  if (const std::optional<EntryStatus> status = status_elsewhere(row, all)) return status;
   if (cursor_ && cursor_->of == row.place) {
     const bool is_passed = std::ranges::any_of(all, [&](const RowChange& each) {
       return each.place == cursor_->place && amount_in(cell_or_empty(each.after, cursor_->column)) >=
@@ -335,23 +467,15 @@ bool QueueState::can_tell_finished() const {
   bool has_entries = false;
   for (const auto& [place, home] : homes_) {
     if (home.enqueued == 0 || has_library_job_) continue;
-    if (home.is_emptied || !home.finished.contains({}) || (cursor_ && cursor_->of == place)) return true;
+    if (shows_end(place) || !receipts_.empty()) return true;
     has_entries = true;
   }
   return !has_entries;
 }
 
-bool QueueState::looks_unfinished(const QueueEntry& entry) {
-  return std::ranges::any_of(entry.row.after, [](const auto& cell) {
-    return names_state(cell.first) &&
-           (means_pending(cell.second) ||
-            has_word(cell.second,
-                     " running doing active executing working progress claimed locked ready available "
-                     "scheduled todo enqueued "));
-  });
-}
-
 bool QueueState::is_taken(const QueueEntry& entry) const {
+  if (entry.row.after.contains(kStreamStateColumn))
+    return entry.row.after.at(kStreamStateColumn) == kClaimedEntry;
   if (entry.library == nullptr) return homes_.contains(entry.row.place) && !marks_of(entry.row).empty();
   return std::ranges::any_of(entry.row.after, [](const auto& cell) {
     return names_state(cell.first) && has_word(cell.second, " running doing active started ");

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "try/core/compare/run_clock.hpp"
+#include "try/core/guess/queue_rows.hpp"
 #include "try/core/history.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/core/popped_jobs.hpp"
@@ -39,12 +40,14 @@ class QueueState {
   void learn_step(JobId job, const RowChanges& rows);
   void learn_finished(JobId job, const RowChanges& rows);
   void forget_finished();
+  // A queue may have a place that only a failed job reaches.
+  void learn_after_fault(JobId job, const RowChanges& rows);
+  // Gives a job's state to its payment, if --enqueue writes it to another table than the payload.
+  void follow_links(RowChanges& rows);
 
   [[nodiscard]] QueueEntries entries_of(JobId job, const RowChanges& rows) const;
   // Whether the rows of an inferred queue have shown how a finished job differs from a new one.
   [[nodiscard]] bool can_tell_finished() const;
-  // Whether a word such as "running" is the status of an inferred entry.
-  [[nodiscard]] static bool looks_unfinished(const QueueEntry& entry);
   // Whether an entry is no longer as it was added.
   [[nodiscard]] bool is_taken(const QueueEntry& entry) const;
   // Whether a job has left this queue without a fault.
@@ -78,6 +81,11 @@ class QueueState {
     StorePlace place, of;
     std::string column, key;
   };
+  // The rows that the worker adds to another table when it finishes a job, whose own row never changes.
+  struct Receipt {
+    RowLink link;
+    std::multiset<Values> rows;  // their words; "*" stands for any other value
+  };
 
   [[nodiscard]] bool may_be_next_queue(const StorePlace& place) const;
   [[nodiscard]] bool holds_jobs(const StorePlace& place) const;
@@ -88,6 +96,13 @@ class QueueState {
   [[nodiscard]] Marks marks_of(const RowChange& row) const;
   void learn_side_places(const RowChange& entry, const RowChanges& rows);
   void learn_cursor(const RowChange& entry, const RowChanges& rows);
+  void learn_links(JobId job, const RowChanges& rows);
+  void learn_receipts(const RowChange& entry, const RowChanges& rows);
+  void learn_result(const RowChange& row);
+  [[nodiscard]] bool shows_end(const StorePlace& place) const;
+  [[nodiscard]] std::optional<QueueEntry::Status> status_elsewhere(const RowChange& row,
+                                                                   const RowChanges& all) const;
+  void check_invariants() const;
 
   const StoreCatalog& stores_;
   JobId first_job_ = 0;  // 0 without --enqueue
@@ -97,6 +112,11 @@ class QueueState {
   std::map<JobId, std::map<std::string, std::size_t>> open_entries_;  // by queue, at the job's last step
   std::set<std::string> served_;
   std::set<StorePlace> side_places_;
+  std::set<StorePlace> record_places_;  // they have payloads, states or results, unless a row has an amount
+  std::set<StorePlace> usual_places_;   // a run without faults changes them
+  std::vector<RowLink> links_;
+  std::map<std::pair<StorePlace, std::string>, JobId> linked_owners_;  // by a link's place and value
+  std::map<StorePlace, Receipt> receipts_;
 };
 
 }  // namespace ackboard::trial

@@ -30,6 +30,14 @@ void RedisReader::observe(const std::string& name, const Command& command) {
   if (name == "AUTH") login_ = command;
   if (name == "HELLO" && command.size() >= 5 && boost::iequals(command[2], "AUTH"))
     login_ = {"AUTH", command[3], command[4]};
+  if (name != "XREADGROUP") return;
+  // As many IDs as keys follow the word STREAMS, which comes after the group and the consumer.
+  for (std::size_t at = 4; at < command.size(); ++at) {
+    if (!boost::iequals(command[at], "STREAMS")) continue;
+    for (std::size_t key = 1; key <= (command.size() - at - 1) / 2; ++key)
+      read_groups_.emplace(redis_key_form(command[at + key]), command[2]);
+    return;
+  }
 }
 
 std::string_view RedisReader::take_value(bool is_header) {
@@ -60,6 +68,26 @@ Task<std::vector<std::string>> RedisReader::execute(std::vector<Command> command
   co_return replies;
 }
 
+// An entry only moves forward, so none can be missed if a group's position is read first and the entries
+// last. A group that the consumer does not read belongs to another service.
+Task<> RedisReader::read_groups(std::string key) {
+  std::vector<Command> commands(1);
+  commands[0] = {"XINFO", "GROUPS", key};
+  std::vector<std::string> replies = co_await execute(commands, true);
+  std::vector<StreamGroup> groups = stream_groups_in(replies.front());
+  std::erase_if(groups, [&](const StreamGroup& each) {
+    return !read_groups_.empty() && !read_groups_.contains({redis_key_form(key), each.name});
+  });
+  if (groups.empty()) co_return;
+  commands.clear();
+  for (const StreamGroup& group : groups)
+    commands.push_back({"XPENDING", key, group.name, "-", "+", std::to_string(kMostSnapshotRows)});
+  replies = co_await execute(commands, true);
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    if (replies[i].starts_with('*')) streams_[key].add(groups[i], replies[i]);
+  }
+}
+
 // Takes the replies to PTTL and to the key's read command.
 Task<> RedisReader::read_key(const std::string& database, const std::string& key, const std::string& type,
                              TableWriter& table) {
@@ -74,6 +102,10 @@ Task<> RedisReader::read_key(const std::string& database, const std::string& key
   const std::int64_t left_ms = numbers.front();
   if (left_ms >= 0) table.info().lifetime_s = std::max(table.info().lifetime_s, left_ms / 1000 + 1);
   RedisKeyRows rows(table, type, key, left_ms >= 0);
+  const auto stream = streams_.find(key);
+  std::optional<RedisKeyRows> backlog;
+  if (stream != streams_.end())
+    backlog.emplace(backlogs_.try_emplace(redis_key_form(key), row_file_).first->second, type, key, false);
   bytes_ += key.size();
   for (std::int64_t left = numbers.back(); left > 0 && error_.empty();) {
     const std::string_view element = take_value();
@@ -83,6 +115,11 @@ Task<> RedisReader::read_key(const std::string& database, const std::string& key
     }
     --left;
     bytes_ += element.size();
+    if (const std::vector<std::string> id = backlog ? resp_words(element) : Command();
+        backlog && !id.empty()) {
+      if (const std::string state = stream->second.state_of(id.front()); !state.empty())
+        backlog->add_entry(element, state);
+    }
     const std::optional<std::string> field = rows.add(element);
     if (field && find_id(key + " " + *field, [this](JobId id) { return id == watched_id_; }))
       watched_fields_.push_back({database, key, *field});
@@ -99,11 +136,13 @@ Task<> RedisReader::read_keys(std::string database, std::vector<std::string> key
   std::vector<std::string> types = co_await execute(commands);
   std::string requests;
   std::vector<std::size_t> readable;
+  streams_.clear();
   for (std::size_t i = 0; i < keys.size() && error_.empty(); ++i) {
     types[i] = reply_line(types[i]);
     const Command command = redis_read_command(types[i], keys[i]);
     if (command.empty() && types[i] != "none") of_modules_.insert(redis_key_form(keys[i]));
     if (command.empty()) continue;
+    if (types[i] == "stream") co_await read_groups(keys[i]);
     readable.push_back(i);
     requests += resp_encoded({"PTTL", keys[i]}) + resp_encoded(command);
   }
@@ -143,6 +182,7 @@ Task<> RedisReader::read_all(Writers& tables) {
   bytes_ = 0;
   watched_fields_.clear();
   tables.clear();
+  backlogs_.clear();
   database_of_.clear();
   if (!connection_.is_open()) {
     co_await connection_.open(url_.host, url_.port.value_or(0));
@@ -176,6 +216,12 @@ Task<> RedisReader::read(Snapshot& snapshot) {
     snapshot.add({name_, form}, table);
     snapshot.databases[{name_, form}] = database_of_[form];
   }
+  for (auto& [form, table] : backlogs_) {
+    if (table.rows() > tables.at(form).rows())
+      throw std::logic_error("a stream has more unacknowledged entries than entries");
+    snapshot.backlogs[{name_, form}] = table.finish();
+  }
+  std::erase_if(snapshot.backlogs, [](const auto& each) { return each.second == nullptr; });
 }
 
 // Before 7.4, Redis responds to HPTTL with an error, and no field can expire.

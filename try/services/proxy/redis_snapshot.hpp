@@ -2,6 +2,7 @@
 #pragma once
 
 #include "try/live/snapshot.hpp"
+#include "try/services/proxy/stream_backlog.hpp"
 #include "try/services/store_connection.hpp"
 
 namespace ackboard::trial {
@@ -32,6 +33,7 @@ class RedisReader {
   Task<> receive();
   // Returns one reply for each command. After a failure it sets error_, and the replies are empty.
   Task<std::vector<std::string>> execute(std::vector<Command> commands, bool allows_errors = false);
+  Task<> read_groups(std::string key);
   Task<> read_key(const std::string& database, const std::string& key, const std::string& type,
                   TableWriter& table);
   Task<> read_keys(std::string database, std::vector<std::string> keys, Writers& tables);
@@ -45,6 +47,9 @@ class RedisReader {
   std::set<std::string> databases_;
   std::set<std::string> of_modules_;                // the forms of keys with a type such as RedisJSON
   std::map<std::string, std::string> database_of_;  // by the form of a key
+  std::set<std::pair<std::string, std::string>> read_groups_;  // by the consumer: a key's form, and a group
+  std::map<std::string, StreamBacklog> streams_;               // of the keys that are being read
+  Writers backlogs_;
   JobId watched_id_ = 0;
   std::vector<Field> watched_fields_;  // the hash fields of this snapshot that name that payment
   std::shared_ptr<RowFile> row_file_ = std::make_shared<RowFile>();

@@ -91,6 +91,14 @@ std::optional<std::string> RedisKeyRows::add(std::string_view element) {
   return type_ == "hash" ? field : std::nullopt;
 }
 
+void RedisKeyRows::add_entry(std::string_view entry, const std::string& state) {
+  const std::vector<std::string_view> parts = resp_elements(entry);
+  if (parts.size() != 2) return;
+  std::vector<std::string> words = resp_words(parts[1]);
+  words.insert(words.begin(), {kStreamStateColumn, state});
+  add_row(words);
+}
+
 void RedisKeyRows::finish() {
   std::vector<std::string> words;
   for (const auto& [field, value] : record_) words.insert(words.end(), {field, value});

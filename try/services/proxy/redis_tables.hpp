@@ -19,6 +19,8 @@ class RedisKeyRows {
   // large.
   std::optional<std::string> add(std::string_view element);
   void finish();
+  // Adds an entry of a stream with this value in kStreamStateColumn.
+  void add_entry(std::string_view entry, const std::string& state);
 
  private:
   void add_row(const std::vector<std::string>& names_and_values);

@@ -7,6 +7,7 @@
 
 #include "try/core/popped_jobs.hpp"
 #include "try/live/referee.hpp"
+#include "try/sources/enqueue/enqueue_command.hpp"
 #include "try/sources/enqueue/last_resort.hpp"
 #include "try/sources/enqueue/stored_queue.hpp"
 
@@ -48,7 +49,7 @@ bool was_hit_at_work(const Run& run) {
 class EnqueueSource : public Source, private SourceContext {
  public:
   explicit EnqueueSource(const SourceContext& context)
-      : SourceContext(context), queue_(context), last_resort_(context) {}
+      : SourceContext(context), queue_(context), last_resort_(context), command_(context) {}
 
   Task<> start() override { return queue_.check_empty(); }
 
@@ -63,10 +64,11 @@ class EnqueueSource : public Source, private SourceContext {
 
   [[nodiscard]] std::string hint() const override { return queue_.hint(); }
 
-  // A library's worker holds nothing of a job that its queue has finished.
-  [[nodiscard]] bool can_keep_processes() const override { return !history.stores.queue_library.empty(); }
+  // A worker holds nothing of a job that its queue has finished. A job in an unusual state may still return.
+  [[nodiscard]] bool can_keep_processes() const override { return true; }
   Task<bool> is_clean_after(const Run& run) override {
-    co_return run.unsettled() == nullptr && (run.has_two_processes || !supervisor.runs_two());
+    co_return run.unsettled() == nullptr && (run.has_two_processes || !supervisor.runs_two()) &&
+        !queue_.has_unusual_job(run);
   }
 
   void attach(const ConsumerPointer& /*consumer*/) override {}
@@ -188,7 +190,7 @@ class EnqueueSource : public Source, private SourceContext {
     co_await waiter.until_idle_after_start(receiver, has_job);
     if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
     // A library pops ahead while it works, and the frozen worker's pop must not get the job.
-    if (receiver != paused && can_keep_processes() && was_popped(run.jobs.front()) &&
+    if (receiver != paused && !history.stores.queue_library.empty() && was_popped(run.jobs.front()) &&
         waiter.patience(run).skips())
       co_await while_paused(run, kUsualBlockingPop, has_job);
     if (!adds_first) co_await enqueue(job, Form::usual);
@@ -220,14 +222,12 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
   Task<> enqueue(Job& job, Form form) {
-    const std::string payload = shell_word(payload_of(options, job, form));
     ++job.attempts;
     supervisor.stores.queue().count_enqueue(job);
     job.is_settled = false;
     recorder.run_of(job).last_delivered = job.number;
     recorder.trace(recorder.run_of(job), "Ackboard adds " + job.name() + " to the queue.");
-    co_await supervisor.run_command("enqueue",
-                                    "export PAYLOAD=" + payload + "; " + fill_template(command_, job.id));
+    co_await command_.add(job, form);
   }
 
   // The worker is frozen while a concurrent run is added, so that it finds all jobs at once. It is also
@@ -324,9 +324,9 @@ class EnqueueSource : public Source, private SourceContext {
 
   StoredQueue queue_;
   LastResort last_resort_;
+  EnqueueCommand command_;
   bool is_job_taken_at_start_ = false;  // a second worker took the paused job before the other one was added
   bool shows_start_ = options.setting("ready").empty();
-  const std::string command_ = options.setting("enqueue");
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
   Millis lease_patience_ = patience_;  // for a second worker to get the job of a frozen one
   Millis longest_job_{0};              // without faults, including the wait for a poll

@@ -14,7 +14,13 @@ struct Enqueue {
           "unfinished", "COMMAND",
           "Shell command that prints the payments that this queue still holds (default: read its store)",
           "A shell command that prints the IDs or payloads of all jobs that are waiting, delayed or "
-          "active. Without it, Ackboard reads the queue's keys or tables."}};
+          "active. Without it, Ackboard reads the queue's keys or tables."},
+      OptionSpec{
+          "enqueue-stdin", "",
+          "Start --enqueue once; it reads one ID from each line of its input, and prints the line back",
+          "Starts the command of enqueue only once. Each line of its input is a payment's ID, or the "
+          "payload if you set one. It must print that line after it has added the job.",
+          OptionSpec::Scope::portable, OptionSpec::Form::flag}};
   static const SourceKind kKind;
 };
 

@@ -81,6 +81,12 @@ std::string StoredQueue::hint() const {
   return " If a job is meant to wait, or Ackboard misreads its state, list the other jobs with --unfinished.";
 }
 
+bool StoredQueue::has_unusual_job(const Run& run) const {
+  return command_.empty() && std::ranges::any_of(run.jobs, [this](const Job& job) {
+           return has_entry_with(watch_.entries_of(job), QueueEntry::Status::unusual);
+         });
+}
+
 bool StoredQueue::is_open(const Job& job) {
   const QueueEntries entries = watch_.entries_of(job);
   Run& run = recorder.run_of(job);
@@ -138,11 +144,11 @@ std::optional<Millis> StoredQueue::rest_for(const Job& job) const {
     const bool is_in_work =
         entry.library != nullptr
             ? entry.queue == first_queue_ || state.is_served(entry.queue) || state.is_taken(entry)
-            : state.is_taken(entry) && QueueState::looks_unfinished(entry);
+            : state.is_taken(entry) && has_unfinished_state(entry.row);
     if (is_in_work) return std::nullopt;
   }
   const bool may_follow = std::ranges::any_of(entries, [](const QueueEntry& each) {
-    return each.library != nullptr || QueueState::looks_unfinished(each);
+    return each.library != nullptr || has_unfinished_state(each.row);
   });
   // A handler may pause between its claim and its work, and the claim need not show in the job's row.
   const bool has_worked = std::ranges::any_of(watch_.rows(), [&](const RowChange& row) {

@@ -27,6 +27,8 @@ class StoredQueue : private SourceContext {
   [[nodiscard]] const QueueLibrary& library() const { return library_; }
   // Whether a job that a frozen worker has claimed could time out. That needs a time in a store.
   Task<bool> may_have_lease(const Run& run);
+  // Whether the last reading showed a job of the run in a state that no run without faults has.
+  [[nodiscard]] bool has_unusual_job(const Run& run) const;
   [[nodiscard]] std::string hint() const;
 
  private:

@@ -1,0 +1,1 @@
+create table booked (payment text primary key);

@@ -1,0 +1,28 @@
+"""Known consumers on queues that have no entry in known_queues.jsonc, and the errors of Redis scripts."""
+from known.cases import OWN_REDIS, PASS, Case, pair, temporary
+
+
+def own_queue(queue, fault, *options):
+    return temporary("own_queues.sql", *options, "--horizon", "3min", "--fault", fault + " of job 1", "--enqueue-stdin",
+                     "--enqueue", f"python3 own_queues.py {queue} add", "--", "python3", "own_queues.py", queue)
+
+
+def script(text, error):
+    """The errors are those of Redis 7.0 with maxmemory, as a replica, and while it loads its data."""
+    words = ("--jobs", "1", "--watch", "0s", *OWN_REDIS, "--webhook", "/", "--payload", '{"id": "{id}"}',
+             "--fault", "fail before the request of job 1", "--", "python3", "redis_scripts.py", text)
+    return Case(words, PASS, says=(rf"\({error}\)",))
+
+
+GET, DEL, SET = (f"redis.call({each}) " for each in ("'get', KEYS[1]", "'del', KEYS[1]", "'setex', KEYS[1], 60, 1"))
+
+CASES = {
+    **pair("state_table", own_queue("Split", "kill after the 2nd commit"), says=("ledger twice",)),
+    **pair("receipt_table", own_queue("Receipts", "kill after the commit"), says=("ledger twice",)),
+    **pair("stream_group", own_queue("Stream", "kill after the commit", *OWN_REDIS), says=("ledger twice",)),
+    "script_reads": script(GET, "LOADING"),
+    "script_deletes": script(GET + DEL, "READONLY"),
+    "script_deletes_first": script(DEL + SET, "READONLY"),
+    "script_skips_write": script(f"if {GET} then {DEL} end {SET}", "OOM"),
+    "script_with_shebang": script("#!lua\n" + GET, "OOM"),
+}

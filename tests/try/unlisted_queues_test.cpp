@@ -1,0 +1,144 @@
+// Queues that have no entry in known_queues.jsonc: their payloads, states, results and streams.
+#include <boost/algorithm/hex.hpp>
+
+#include "tests/support/catch.hpp"
+#include "try/core/base64.hpp"
+#include "try/core/guess/queue_state.hpp"
+#include "try/live/encoded_text.hpp"
+#include "try/services/proxy/resp.hpp"
+#include "try/services/proxy/stream_backlog.hpp"
+
+namespace ackboard::trial::unlisted_queues_test {
+namespace {
+
+constexpr JobId kOne = 111'111'111, kTwo = 222'222'222;
+
+RowChange added(const std::string& table, JobId owner, Values values) {
+  return {{"store", table}, {}, std::move(values), owner};
+}
+
+struct Unlisted {
+  StoreCatalog stores;
+  QueueState state{stores};
+
+  void has_key(const std::string& table, const std::string& column) {
+    stores.places[{"store", table}].key = {column};
+  }
+  RowChanges linked(RowChanges rows) {
+    state.follow_links(rows);
+    return rows;
+  }
+  bool has_open_job(const RowChanges& rows) {
+    return std::ranges::any_of(state.entries_of(kTwo, linked(rows)), &QueueEntry::is_open);
+  }
+};
+
+}  // namespace
+
+TEST_CASE("a payment is found in each encoding of a payload") {
+  const auto shows_payment = [](const std::string& value) {
+    return find_id(with_decoded_words(value), [](JobId id) { return id == kOne; }).has_value();
+  };
+  const auto in_bytea = [](const std::string& bytes) { return "\\x" + boost::algorithm::hex_lower(bytes); };
+  CHECK(shows_payment(in_bytea(id_text(kOne))));
+  CHECK(shows_payment(in_bytea(id_text(kOne) + "0\x01")));
+  CHECK(shows_payment(in_bytea(R"({"args": ")" + base64_of(id_text(kOne)) + "\"}")));
+  std::string for_urls = base64_of("\xfb\xff\xbf\xfb" + id_text(kOne));
+  std::ranges::replace(for_urls, '+', '-');
+  std::ranges::replace(for_urls, '/', '_');
+  CHECK(shows_payment(for_urls + ":signature"));
+  CHECK_FALSE(shows_payment(in_bytea(id_text(kTwo))));
+}
+
+TEST_CASE_METHOD(Unlisted, "a job's state is followed into a second table, and not into that of its queue") {
+  for (const char* const table : {"jobs", "progress", "queues"}) has_key(table, "id");
+  const auto job = [](JobId id, const char* key) {
+    return added("jobs", id, {{"id", key}, {"queue_id", "1"}, {"payload", "\\x74"}});
+  };
+  const auto progress = [](const char* key, const char* of, const char* status) {
+    return added("progress", 0, {{"id", key}, {"job_id", of}, {"attempts", "1"}, {"status", status}});
+  };
+  const RowChange queue = added("queues", 0, {{"id", "1"}});
+  state.learn_enqueued(kOne, {job(kOne, "1"), progress("1", "1", "new"), queue});
+  state.learn_finished(kOne, linked({job(kOne, "1"), progress("1", "1", "done"), queue}));
+  CHECK(state.can_tell_finished());
+  CHECK(has_open_job({job(kTwo, "7"), progress("3", "7", "running"), progress("7", "6", "done")}));
+  CHECK(has_open_job({job(kTwo, "7")}));
+  CHECK_FALSE(has_open_job({job(kTwo, "7"), progress("3", "7", "done")}));
+  CHECK(has_open_job({progress("3", "7", "running")}));
+  CHECK(state.is_side_row(progress("3", "7", "done"), {}));
+  CHECK_FALSE(state.is_side_row(queue, {}));
+}
+
+TEST_CASE_METHOD(Unlisted, "a job whose row never changes is finished by the rows that refer to it") {
+  has_key("tasks", "id");
+  const auto task = [](JobId id, const char* key) {
+    return added("tasks", id, {{"id", key}, {"payment", id_text(id)}});
+  };
+  const auto event = [](const char* of, const char* kind) {
+    return added("task_events", 0, {{"task_id", of}, {"kind", kind}, {"worker", of}});
+  };
+  state.learn_enqueued(kOne, {task(kOne, "1")});
+  state.learn_finished(kOne, {task(kOne, "1"), added("emails", 0, {{"task_id", "1"}})});
+  CHECK_FALSE(state.can_tell_finished());
+  state.learn_finished(kOne, {task(kOne, "1"), event("1", "began"), event("1", "ended")});
+  CHECK(state.can_tell_finished());
+  CHECK(has_open_job({task(kTwo, "2"), event("1", "ended"), event("2", "began")}));
+  CHECK(has_open_job({task(kTwo, "2"), event("2", "began"), event("2", "began")}));
+  CHECK_FALSE(has_open_job({task(kTwo, "2"), event("2", "began"), event("2", "began"), event("2", "ended")}));
+}
+
+TEST_CASE_METHOD(Unlisted,
+                 "a library's results are queue state, and the application's rows beside them are not") {
+  const std::string id = id_text(kOne);
+  state.learn_enqueued(kOne, {added("shop_ormq", kOne, {{"payload", "gASV"}})});
+  const RowChanges rows{added("shop_task", kOne, {{"args", "gAWV"}, {"success", "t"}}),
+                        added("shop_task_results", kOne, {{"payment", id}, {"success", "t"}}),
+                        added("shop_mail_jobs", kOne, {{"data.order", id}}),
+                        added("shop_results", kOne, {{"data.order", id}, {"amount", "999"}}),
+                        added("other_task", kOne, {{"args", "gAWV"}, {"success", "t"}})};
+  state.learn_finished(kOne, rows);
+  for (const RowChange& row : rows) CHECK(state.is_side_row(row, {}) == (&row == &rows.front()));
+  const RowChange failed =
+                      added("shop_failed_jobs", kTwo, {{"payload.id", id_text(kTwo)}, {"exception", "x"}}),
+                  usual = added("shop_mail_jobs", kTwo, {{"data.order", id_text(kTwo)}, {"error", "x"}});
+  state.learn_after_fault(kTwo, {failed, usual});
+  CHECK(state.is_side_row(failed, {}));
+  CHECK_FALSE(state.is_side_row(usual, {}));
+}
+
+TEST_CASE_METHOD(Unlisted, "of a library's own schema, only the state of each job is compared") {
+  has_key("flow.workflow_status", "uuid");
+  const std::string uuid = "b7c1e9a0-5d2f-4c3e";
+  RowChange job =
+                added("flow.workflow_status", 0, {{"uuid", uuid}, {"status", "SUCCESS"}, {"attempts", "1"}}),
+            step = added("flow.step_outputs", 0, {{"uuid", uuid}});
+  QueueSchemas schemas;
+  schemas.learn({job, step}, stores);
+  CHECK_FALSE(schemas.has(job.place));
+  has_key("flow.migrations", "version");
+  schemas.learn({job, step, added("flow.ledger", kOne, {{"amount", "999"}})}, stores);
+  CHECK_FALSE(schemas.has(job.place));
+  schemas.learn({job, step}, stores);
+  REQUIRE(schemas.has(step.place));
+  for (RowChange* const row : {&job, &step}) schemas.reduce(*row);
+  CHECK(job.after.copy() == Values{{"uuid", uuid}, {"status", "SUCCESS"}});
+  CHECK(step.after.empty());
+}
+
+TEST_CASE("a stream's entry is finished when each group has received and acknowledged it") {
+  const std::vector<StreamGroup> groups = stream_groups_in(
+      "*1\r\n*6\r\n$4\r\nname\r\n$1\r\ng\r\n$7\r\npending\r\n:1\r\n"
+      "$17\r\nlast-delivered-id\r\n$4\r\n90-9\r\n");
+  REQUIRE(groups.size() == 1);
+  StreamBacklog backlog;
+  backlog.add(groups.front(), "*1\r\n" + resp_encoded({"90-2", "worker"}));
+  CHECK(backlog.state_of("90-9").empty());
+  CHECK(backlog.state_of("90-2") == kClaimedEntry);
+  CHECK(backlog.state_of("90-10") == "waiting");
+  CHECK(backlog.state_of("100-0") == "waiting");
+  backlog.add({"slower", "90-3"}, "*0\r\n");
+  CHECK(backlog.state_of("90-9") == "waiting");
+}
+
+}  // namespace ackboard::trial::unlisted_queues_test
