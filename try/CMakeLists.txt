@@ -17,6 +17,7 @@ ackboard_embed(ackboard_try provider_files services/provider/stripe_objects.json
                services/provider/redirect/stripe_to_mock.cjs services/provider/redirect/stripe_client.py)
 ackboard_embed(ackboard_try api_files services/mock/apis/*.jsonc)
 ackboard_embed(ackboard_try queue_files core/known_queues.jsonc)
+ackboard_embed(ackboard_try telemetry_files services/telemetry.jsonc)
 ackboard_embed(ackboard_try preload_files process/sitecustomize.py)
 ackboard_embed(ackboard_try client_files services/mock/clients/*_clients.*)
 

@@ -15,19 +15,30 @@ std::string advice_on_untestable(const TrialRow& row) {
          "\" run. If that fault does not apply to your consumer, add --skip \"" + action + "\".";
 }
 
+// A worker may need another poll after the lease, so the time has a margin.
+std::string advice_on_waiting(const TrialAnswer& answer) {
+  if (answer.longest_lease.count() == 0) return "outlast them with --wait";
+  const auto time =
+      std::chrono::ceil<std::chrono::minutes>(answer.longest_lease * 11 / 10 + std::chrono::seconds(20));
+  return "outlast them with --wait " + std::to_string(time.count()) + "min";
+}
+
 std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
   switch (row.doubt) {
     case Doubt::put_off:
       if (row.horizon.count() > 0) return "Raise --horizon past the time at which the work may be due.";
+      if (answer.has_lost_clock)
+        return "Shorten your leases and timers for the trial, or " + advice_on_waiting(answer) +
+               ". If no timer would finish the work, add --real-time, which counts late work as lost.";
       if (answer.source->is_scheduled)
-        return row.horizon > std::chrono::milliseconds(0)
-                   ? "Raise --horizon beyond the expiry of your lock."
-                   : "Let Ackboard skip time, with temporary servers, or shorten your lock to less than 30 s "
-                     "for the trial. If the lock never expires, treat this as a failure. Remove it before "
-                     "the next trial.";
+        return "Let Ackboard skip time, with temporary servers, or shorten your lock to less than 30 s "
+               "for the trial. If the lock never expires, treat this as a failure. Remove it before "
+               "the next trial.";
       if (!row.harms.contains(Harm::never_accepted))
-        return "If a lease blocks the payment, shorten it to less than 30 s for the trial, or raise --wait. "
-               "The same holds for a retry delay. If there is no lease or delay, treat this as a failure: "
+        return "If a lease or a retry delay blocks the payment, shorten both to less than 30 s for the "
+               "trial, or " +
+               advice_on_waiting(answer) +
+               ". If there is no lease or delay, treat this as a failure: "
                "your consumer will never process the payment.";
       return "If a lease blocks the payment, shorten the lease to less than 30 s for the trial. If there is "
              "no lease, treat this as a failure: your consumer will never accept the payment. Respond to a "
@@ -44,8 +55,8 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
       if (row.faults.empty()) return "";  // a burst, in which the consumer may only be slow
       if (answer.source->selector.name != "enqueue")
         return "Shorten the retry delay to less than 30 s for the trial.";
-      return "Shorten the queue's retry delay and locks for the trial, or outlast them, such as with --wait "
-             "3min." +
+      return "Shorten the queue's retry delay and locks for the trial, or " + advice_on_waiting(answer) +
+             "." +
              std::string(answer.queue_library == "BullMQ" || answer.queue_library == "pg-boss"
                              ? " For BullMQ and pg-boss, leave out --unfinished, so that Ackboard ends the "
                                "locks itself."
@@ -110,7 +121,9 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     add("Give each handler its own connection from BEGIN to COMMIT. A BEGIN arrived on a connection with an "
         "open transaction, so one handler can commit or roll back another's work.");
   for (const TrialRow* const row : runs_of(answer)) {
-    if (is_new_doubt(*row)) add(advice_on_doubt(*row, answer));
+    if (!is_new_doubt(*row)) continue;
+    add(answer.clock_fix);
+    add(advice_on_doubt(*row, answer));
   }
   for (const auto& doubt : answer.doubts) add(doubt.second);
   if (!answer.unseen_effects.empty()) add(advice_on_unseen_effects(answer));

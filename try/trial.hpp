@@ -81,6 +81,7 @@ struct TrialOptions {
   std::chrono::milliseconds watch{0};   // for late work after the fault-free run; the command sets 3 s
   std::chrono::milliseconds budget{0};  // none: 0
   std::string why_real_time;            // set by run_trial(), unless time is skipped or --real-time is given
+  bool means_to_skip = false;           // set by run_trial(): no option keeps the trial in real time
   bool separates_api_objects = false;   // set by run_trial(): each payment finds the hosts of --mock empty
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` is an estimate, because results decide which runs follow.
@@ -325,8 +326,11 @@ struct TrialAnswer : Ending {
   std::string wrong_effect_cause;                    // empty if none is known
   std::vector<Question> questions;                   // without a contract, the guesses behind a pass
   std::vector<std::string> assumptions;              // the other guesses, each a clause that follows "if"
-  std::string recovery;        // sentences on how long work took to come back, where time was skipped
-  std::string review_command;  // the front end knows it
+  std::string recovery;         // sentences on how long work took to come back, where time was skipped
+  bool has_lost_clock = false;  // the trial meant to skip time, and could not
+  std::string clock_fix;        // the option that lets it skip, if there is one
+  std::chrono::milliseconds longest_lease{0};  // of those that the stores showed after a wait in real time
+  std::string review_command;                  // the front end knows it
   const SourceKind* source = nullptr;
   std::vector<TrialRow> rows;   // in the order in which people think of them
   std::size_t faults = 0;       // that there are; more than rows if it ended early

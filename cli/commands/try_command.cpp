@@ -42,7 +42,8 @@ void set_try_help(CLI::App& app) {
         "--enqueue-stdin"},
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
-       {"Connect stores and APIs", "--setup --proxy --emulator --mock --smtp --objects --key --allow-host"},
+       {"Connect stores and APIs",
+        "--setup --proxy --emulator --mock --smtp --objects --key --stateless --allow-host"},
        {"Say what is right", "--contract --compare --effects --effect --state --strict --exercise"},
        {"Choose faults",
         "--fail-fast --keep-going --skip --faults --exhaustive --jobs --wait --watch --horizon --outage "

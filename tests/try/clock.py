@@ -2,11 +2,16 @@
 """clock.py ACKBOARD [CLASS]: tests the skipping of idle time through the command."""
 import json
 import os
+import re
 import shlex
+import struct
 import subprocess
 import sys
 import tempfile
+import threading
+import time
 import unittest
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import suite
@@ -32,6 +37,7 @@ class Trials(unittest.TestCase):
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self.assertEqual(result.returncode, status, result.stdout)
         report = json.loads((self.folder / "r.json").read_text())
+        self.output = " ".join(result.stdout.split())
         self.notes = " ".join(report.get("not_seen", []))
         return report["answer"]
 
@@ -85,6 +91,50 @@ class Horizon(Trials):
     def test_the_horizon_has_limits(self):
         for horizon in ("soon", "0s", "30d"):
             self.assertIn("--horizon", self.trial(2, "", "--horizon", horizon))
+
+
+class SlowCollector(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        time.sleep(0.5)
+        self.send_response(204)
+        self.end_headers()
+
+
+class Bystanders(Trials):
+    def check(self, *options, **variables):
+        self.assertRegex(self.trial(0, "", *options, LEASE="5 min", **variables), r"the job ran again [56] min later")
+
+    def collector(self):
+        server = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), SlowCollector))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        return f"127.0.0.1:{server.server_port}"
+
+    def test_a_helper_without_the_clock_that_waits_for_its_pipe(self):
+        self.check(HELPER="exec env -u LD_PRELOAD perl -e '<STDIN>'")
+
+    def test_the_timer_of_a_daemon(self):
+        self.assertRegex(self.trial(0, "", "--horizon", "20min", HELPER="setsid -f sh -c 'sleep 600; touch due'",
+                                    WAIT="test -e due"), r"the job ran again (9|1[01]) min later")
+
+    def test_an_orphan_stays_below_ackboard(self):
+        self.check(HELPER="(sh -c 'sleep 0.2; cat /proc/$(cut -d\" \" -f4 /proc/$$/stat)/comm > parent' &)")
+        self.assertEqual((self.folder / "parent").read_text(), "ackboard\n")
+
+    def test_a_collector_of_traces(self):
+        address = self.collector()
+        self.check(OTEL_EXPORTER_OTLP_ENDPOINT=f"http://{address}",
+                   HELPER=f"exec {sys.executable} -c 'import socket; socket.create_connection((\"127.0.0.1\", "
+                          f"{address.split(':')[1]}))'")
+        self.assertIn(f"took {address} for a collector", self.notes)
+
+    def test_the_advice_for_another_server_restores_the_clock(self):
+        address = self.collector()
+        self.trial(3, "", LEASE="5 min", COLLECTOR=f"http://{address}")
+        self.assertIn(f"connects to {address} without a proxy", self.output)
+        self.assertIn("--wait 6min", self.output)
+        self.check(*re.search(r"--stateless \S+", self.output)[0].split(), COLLECTOR=f"http://{address}")
 
 
 class RealTime(Trials):
@@ -157,16 +207,37 @@ class Runtimes(Trials):
         subprocess.run(["javac", "Wait.java"], cwd=self.folder, check=True)
         self.check("java", "Wait")
 
-    def test_go(self):
+    def build_go(self, *flags):
         (self.folder / "wait.go").write_text("""package main
             import ("os"; "time")
             func main() {
+                if len(os.Args) > 1 { maps, _ := os.ReadFile("/proc/self/maps"); os.Stdout.Write(maps); return }
                 t := time.Now().Unix()
                 <-time.After(10 * time.Minute)
                 if time.Now().Unix() < t+599 { os.Exit(1) }
             }""")
-        subprocess.run(["go", "build", "wait.go"], cwd=self.folder, check=True, env={**os.environ, "CGO_ENABLED": "0"})
-        self.check("./wait")
+        subprocess.run(["go", "build", *flags, "wait.go"], cwd=self.folder, check=True,
+                       env={**os.environ, "CGO_ENABLED": "0"})
+        return self.folder / "wait"
+
+    def test_go(self):
+        self.check(str(self.build_go()))
+
+    def test_go_without_a_build_id(self):
+        self.check(str(self.build_go("-ldflags=-s -w -buildid=")))
+
+    def test_go_without_free_memory_near_the_vdso(self):
+        """A new segment fills the 2 GiB below the vDSO, so that no jump reaches another mapping."""
+        program = self.build_go()
+        maps = subprocess.check_output(["setarch", "-R", program, "maps"], text=True)
+        end = min(int(line.split("-")[0], 16) for line in maps.splitlines() if re.search(r"\[(vdso|vvar)", line))
+        image = bytearray(program.read_bytes())
+        (start,), (size, count) = struct.unpack_from("<Q", image, 0x20), struct.unpack_from("<HH", image, 0x36)
+        load, readable, length = 1, 4, 2**31 + 2**20
+        struct.pack_into("<IIQQQQQQ", image, start + size * (count - 1), load, readable, 0, end - length, 0, 0,
+                         length, 4096)
+        program.write_bytes(image)
+        self.check("setarch", "-R", str(program))
 
 
 class Mysql(Trials):

@@ -77,9 +77,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Run, faults, job_count, pace, index, jobs, moments, exits, hits, moments_at_hit, is_stuck, trouble,
     reused_key, awaits_retry, had_ack_timeout, has_lost_replica, gave_up_early, totals, absorbed_error,
     account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
-    is_blocked, moments_of_first_wave, waited, stores, end, is_reused, is_unconfirmed, is_busy,
-    has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control, skipped_after_end,
-    awaited_restart, outage, skipped, story, last_delivered, response, omitted_fields)
+    is_blocked, lost_clock, lease_in_queue, moments_of_first_wave, waited, stores, end, is_reused,
+    is_unconfirmed, is_busy, has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control,
+    skipped_after_end, awaited_restart, outage, skipped, story, last_delivered, response, omitted_fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,
                                                 sights)
@@ -93,13 +93,13 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Traits, further, sees_commits, shares_transactions, auto_ack, rows_come_late, replica_fails,
     charges_name_jobs, has_relay, relay_has_failed, gave_up_waiting, has_dead_letters, unattributed_requests,
     longest_step, work_after_ack, longest_lease, longest_retry, shared_queue, filled_retry_queue, has_proxy,
-    watches_sqlite, unseen_effects, other_servers, repeatable_operations, aged_columns, deadline_columns,
-    gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work, sqlite_files,
-    uncompared, doubts, unchanged_states, declinable_operations, assumptions, splits_transactions,
-    names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server, mail_like_operations,
-    certain_losses, unnamed_channels, conditions, client_library, privileged_program, has_abandoned_login,
-    longest_start, unplaced_requests, commit_delay, optional_messages, rejects_usual_alone,
-    has_recurring_work)
+    watches_sqlite, unseen_effects, other_servers, lost_clock, repeatable_operations, aged_columns,
+    deadline_columns, gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work,
+    sqlite_files, uncompared, doubts, unchanged_states, declinable_operations, assumptions,
+    splits_transactions, names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server,
+    mail_like_operations, certain_losses, unnamed_channels, conditions, client_library, privileged_program,
+    has_abandoned_login, longest_start, unplaced_requests, commit_delay, optional_messages,
+    rejects_usual_alone, has_recurring_work)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

@@ -191,6 +191,8 @@ struct Run : FaultSchedule {
   Elapsed skipped{0};            // the idle time that the trial's clock has passed over in this run
   Elapsed skipped_after_end{0};  // the part of `skipped` that came after all payments had finished
   Millis horizon{0};             // not 0 if Ackboard has waited that long for work that did not come
+  std::string lost_clock;        // why a wait of this run could not skip, although the clock was on
+  Millis lease_in_queue{0};      // how much longer its queue held a job when the run was given up
   bool awaited_restart = false;  // its library kept a job for a live worker until Ackboard restarted that
 
   [[nodiscard]] bool is_baseline() const { return index == 0; }
@@ -285,6 +287,8 @@ struct Traits {
   std::string privileged_program;               // such as sudo, which cannot work while SQLite is watched
   std::set<std::string> other_servers;          // the consumer connected to these addresses without a proxy
   std::string unix_server;                      // the path of a socket that it connected to
+  std::set<std::uint32_t> stateless_ports;      // of the servers of --stateless that it connected to
+  std::string lost_clock;                       // why a trial that meant to skip time stayed in real time
   std::set<std::string> repeatable_operations;  // a response file declares them at-least-once
   std::set<std::string> mail_like_operations;   // those of them that are "once unless interrupted"
   std::set<std::string> declinable_operations;  // a response file gives their route the form of a decline

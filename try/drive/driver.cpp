@@ -4,7 +4,9 @@
 
 #include "try/core/compare/sequence.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/lost_clock.hpp"
 #include "try/drive/deadline_wait.hpp"
+#include "try/live/queue_watch.hpp"
 #include "try/live/referee.hpp"
 
 namespace ackboard::trial {
@@ -198,6 +200,10 @@ Task<> Driver::stop_when_blocked(Run& run, std::shared_ptr<bool> is_sending) {
 Task<> Driver::record_wait(Run& run) {
   run.waited =
       loop.since(std::max(run.start, injector.last_hit_at())) + std::chrono::floor<Millis>(run.skipped);
+  if (QueueWatch& queue = supervisor.stores.queue(); queue.exists() && run.horizon == Millis(0)) {
+    co_await queue.read();
+    run.lease_in_queue = lease_left_in(history, run, queue.rows(), queue.clock_during(run));
+  }
   const ConsumerPointer consumer = supervisor.current();
   if (consumer) consumer->start.is_loading = false;
   if (!consumer || run.is_serial()) co_return;

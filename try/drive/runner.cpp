@@ -18,6 +18,7 @@
 #include "try/locations/locator.hpp"
 #include "try/process/files/old_files.hpp"
 #include "try/process/memory_watch.hpp"
+#include "try/process/orphans.hpp"
 #include "try/process/shifted_clock.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/inherited/redirection.hpp"
@@ -476,6 +477,7 @@ class Runner {
 
   const TrialOptions& options_;
   Foreknowledge known_;
+  OrphanAdoption adoption_;
   ProcessGuard guard_;  // first, so that its process inherits no socket
   Loop loop_;
   bool is_over_limit_ = false, has_early_verdict_ = false, is_start_overdue_ = false;
@@ -507,7 +509,8 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
   std::optional<SharedClock> clock;
   if (options.setting("real-time").empty() && options.why_real_time.empty()) {
     options.why_real_time = obstacle_to_skipping(options);
-    if (options.why_real_time.empty()) options.why_real_time = clock.emplace().error();
+    options.means_to_skip = options.why_real_time.empty();
+    if (options.means_to_skip) options.why_real_time = clock.emplace().error();
   }
   const PreparedDatabase database(options);
   if (database.ending().end != TrialEnd::tried) return database.failed_answer();

@@ -82,13 +82,17 @@ Task<bool> QueueWatch::read() {
   });
 }
 
-std::string QueueWatch::due_later(const Job& job) const {
+RunClock QueueWatch::clock_during(const Run& run) const {
   const std::int64_t now = trial_unix_time();
-  const Run& run = history.runs.at(job.run);
-  const RunClock clock{now - (loop.since(run.start) + run.skipped) / std::chrono::seconds(1), now,
-                       consumer_utc_offset(options)};
+  return {now - (loop.since(run.start) + run.skipped) / std::chrono::seconds(1), now,
+          consumer_utc_offset(options)};
+}
+
+std::string QueueWatch::due_later(const Job& job) const {
+  const RunClock clock = clock_during(history.runs.at(job.run));
   const std::optional<std::int64_t> due = state_.due_at(job.id, rows_, history, clock);
-  return due ? "its queue will run it " + recovery_text(std::chrono::seconds(*due - now)) + " after that"
+  return due ? "its queue will run it " + recovery_text(std::chrono::seconds(*due - clock.now_s)) +
+                   " after that"
              : "";
 }
 

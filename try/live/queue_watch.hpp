@@ -23,6 +23,7 @@ class QueueWatch : private TrialContext {
   [[nodiscard]] QueueEntries entries_of_nobody() const;
   // The number of the Redis database that has the place.
   [[nodiscard]] std::string database_of(const StorePlace& place) const;
+  [[nodiscard]] RunClock clock_during(const Run& run) const;
   [[nodiscard]] const QueueState& state() const { return state_; }
 
   void count_enqueue(const Job& job) { ++enqueues_[job.id]; }

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 
+#include "try/core/judge/lost_clock.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/live/option_values.hpp"
 #include "try/process/clock/sleepers.hpp"
 #include "try/process/files/old_files.hpp"
+#include "try/process/pending_responses.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -69,10 +71,6 @@ Elapsed step_to(Elapsed deadline, Elapsed silence, Elapsed long_steps) {
                   std::min(silence / 20, longest_pause));
 }
 
-std::string real_time_note(const std::string& reason) {
-  return "Ackboard waited in real time, because " + reason + ".";
-}
-
 }  // namespace
 
 // What a trial writes has dates in the future, so it must end with the trial.
@@ -104,6 +102,7 @@ Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
   const TimeOption given = horizon_option(options);
   if (!given.error.empty()) loop.refuse(given.error);
   horizon_ = std::max(given.time.value_or(horizon_), options.wait);
+  if (options.means_to_skip) traits.lost_clock = obstacle_;
 }
 
 bool Skipper::is_on() {
@@ -125,7 +124,7 @@ bool Skipper::is_on() {
 // Nothing can take the servers' time back, and an uncorrected wait would now be late by all that was skipped.
 void Skipper::use_real_time(const std::string& reason) {
   if (std::exchange(clock_, nullptr) == nullptr) return;
-  obstacle_ = reason;
+  traits.lost_clock = obstacle_ = reason;
   must_restart_ = skipped_time > Elapsed(0) && loop.is_ok();
   if (must_restart_) loop.fail(TrialEnd::interrupted);
 }
@@ -174,7 +173,27 @@ Task<> Skipper::wake_all(Sleepers& sleepers) {
   }
 }
 
+bool Skipper::awaits_stateless_server(const std::vector<pid_t>& groups) {
+  return std::ranges::any_of(traits.stateless_ports, [&](std::uint32_t port) {
+    const std::optional<bool> awaits = awaits_response(static_cast<std::uint16_t>(port), groups);
+    if (!awaits) use_real_time("this system does not show when a server of --stateless has responded");
+    return awaits.value_or(true);
+  });
+}
+
+// Each wait gives up after some real time without a step, and so before the horizon.
+void Skipper::note_failed_skip(Run& run, Elapsed time) {
+  time_without_step_ += time;
+  if (time_without_step_ < Timeouts::kLateEffect || run.is_baseline() || !run.lost_clock.empty()) return;
+  const std::string name = process_name(busy_process_);
+  run.lost_clock = (name.empty() ? "your consumer" : name) + " did not become idle";
+}
+
 void Skipper::advance(Run& run, Elapsed step) {
+  if (clock_ == nullptr) throw std::logic_error("time was skipped after the change to real time");
+  if (is_held(run)) throw std::logic_error("time was skipped during a paused request or a restart");
+  if (run.skipped > skipped_time) throw std::logic_error("a run has skipped more time than its trial");
+  time_without_step_ = Elapsed(0);
   options.old_files->before_skip();
   clock_->advance(step);
   run.skipped += step;
@@ -196,11 +215,14 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
     co_return co_await wake_all(servers);
   }
   const std::pair event(run.index, run.progress());
-  if (std::exchange(last_event_, event) != event) last_event_at_ = trial_now();
+  if (std::exchange(last_event_, event) != event) {
+    last_event_at_ = trial_now();
+    time_without_step_ = Elapsed(0);
+  }
   // The caller looks at the stores between two calls, and must not see the end of the work much too late.
   const Elapsed end =
       trial_now() + std::min(most, std::max<Elapsed>(pause, (trial_now() - last_event_at_) / 2));
-  const Elapsed real_end = loop.now() + 2 * pause, before = skipped_time;
+  const Elapsed real_start = loop.now(), real_end = real_start + 2 * pause, before = skipped_time;
   const std::function<bool()> must_stop = [&] {
     return loop.now() >= real_end || trial_now() >= end || run.progress() != event.second || is_held(run) ||
            !loop.is_ok() || !is_on();
@@ -225,6 +247,10 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
       co_await loop.changed(Timeouts::kExitPoll);
       continue;
     }
+    if (!traits.stateless_ports.empty() && (awaits_stateless_server(groups) || !sleepers.are_still())) {
+      co_await loop.changed(Timeouts::kCpuSample);
+      continue;
+    }
     advance(run, step);
     // What a server has to say must arrive before the client's own timeout.
     if (on_step) on_step();
@@ -236,17 +262,15 @@ Task<> Skipper::pass(Run& run, Millis pause, Elapsed most) {
     sleepers.wake(Sleepers::Side::consumers, trial_now());
     sleepers.wake_go();
   }
+  if (skipped_time == before) note_failed_skip(run, loop.now() - real_start);
   if (skipped_time != before) co_await wake_all(sleepers);
   is_skipping_ = false;
   co_await loop.yield();
 }
 
-// A user who has chosen temporary servers learns of any obstacle. Others learn what they would gain.
 void Skipper::explain_wait(Millis real_time) {
-  const bool is_long = real_time > Timeouts::kLateEffect;
-  if (!obstacle_.empty() && (is_long || could_skip_)) traits.notes.insert(real_time_note(obstacle_));
-  const std::string busy = is_long && is_on() && holds_ == 0 ? process_name(busy_process_) : "";
-  if (!busy.empty()) traits.notes.insert(real_time_note(busy + " did not become idle"));
+  if (!obstacle_.empty() && !options.means_to_skip && real_time > Timeouts::kLateEffect)
+    traits.notes.insert(real_time_note(obstacle_));
 }
 
 void Patience::restart() {

@@ -54,7 +54,7 @@ class Skipper : private TrialContext {
   // Takes about `pause` of real time, or less if the run has an event or `most` has passed on the trial's
   // clock.
   Task<> pass(Run& run, Millis pause, Elapsed most);
-  // Adds a note with the reason why a wait has taken this much real time.
+  // Tells a user whose options keep the trial in real time why a wait has taken so long.
   void explain_wait(Millis real_time);
 
   // Runs after each step, before the consumer's timers. A source then sends what has become due.
@@ -66,6 +66,8 @@ class Skipper : private TrialContext {
   [[nodiscard]] bool is_between_scheduled_runs() const;
   [[nodiscard]] bool is_held(const Run& run) const;
   Task<bool> until_still(Sleepers& sleepers, const std::function<bool()>& must_stop);
+  bool awaits_stateless_server(const std::vector<pid_t>& groups);
+  void note_failed_skip(Run& run, Elapsed time);
   void advance(Run& run, Elapsed step);
   Task<> wake_all(Sleepers& sleepers);
 
@@ -73,8 +75,8 @@ class Skipper : private TrialContext {
   SharedClock* clock_ = SharedClock::current();
   std::string obstacle_ = options.why_real_time;
   bool must_restart_ = false, is_skipping_ = false;
-  const bool could_skip_ = obstacle_to_skipping(options).empty();
-  pid_t busy_process_ = 0;  // the last one that kept the clock from a step
+  pid_t busy_process_ = 0;        // the last one that kept the clock from a step
+  Elapsed time_without_step_{0};  // the real time in pass() since the last step or event
   int holds_ = 0;
   Elapsed last_step_at_{0};
   Millis horizon_ = Timeouts::kHorizon;

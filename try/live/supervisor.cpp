@@ -13,6 +13,7 @@
 #include "try/process/command_line.hpp"
 #include "try/process/external.hpp"
 #include "try/process/free_port.hpp"
+#include "try/process/orphans.hpp"
 #include "try/process/preloads.hpp"
 #include "try/process/spring/spring_variables.hpp"
 
@@ -146,6 +147,7 @@ Task<> Supervisor::until_gone(ConsumerPointer consumer) {
 Task<> Supervisor::watch_exits() {
   for (;;) {
     co_await exits_.async_wait(kAwait);
+    reap_orphans();
     for (const ConsumerPointer& consumer : all_) {
       int status = 0;
       if (consumer->is_reaped || waitpid(consumer->group, &status, WNOHANG) != consumer->group) continue;

@@ -8,6 +8,7 @@
 #include "try/services/provider/stripe_version.hpp"
 #include "try/services/proxy/proxy_variables.hpp"
 #include "try/services/sql/database_kind.hpp"
+#include "try/services/stateless_servers.hpp"
 #include "try/sources/kafka/topics.hpp"
 #include "try/sources/lambda/captured_event.hpp"
 #include "try/sources/lambda/lambda_function.hpp"
@@ -57,6 +58,7 @@ class OptionChecker {
     check("provider", provider_error(options_));
     check("stripe-version", stripe_version_error(options_.setting("stripe-version")));
     check("mock", mocked_hosts_of(options_, Product::any).error);
+    check("stateless", stateless_error(options_));
     check("function", LambdaFunction(options_).error);
     check("sqs", sqs_name_error(options_));
   }

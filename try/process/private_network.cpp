@@ -23,6 +23,7 @@
 #include <fstream>
 
 #include "io/fork_lock.hpp"
+#include "try/process/orphans.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -144,6 +145,7 @@ void PrivateNetwork::start_keeper() {
     return fail("create a socket", errno);
   channel_ = ends[0];
   keeper_ = fork_while_others_sleep();
+  note_own_child(keeper_);
   if (keeper_ == 0) keep_namespaces(ends[1]);
   close(ends[1]);
   receive_keeper_reply(channel_);

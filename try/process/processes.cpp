@@ -22,6 +22,7 @@
 
 #include "io/fork_lock.hpp"
 #include "try/process/clock/shared_clock.hpp"
+#include "try/process/orphans.hpp"
 
 extern char** environ;
 
@@ -104,6 +105,7 @@ pid_t start_heir(int& pipe, int kept, Then then) {
     }
     then(ends[0]);
   }
+  note_own_child(process);
   close(ends[0]);
   pipe = ends[1];
   fcntl(pipe, F_SETFD, FD_CLOEXEC);
@@ -237,6 +239,7 @@ Launched launch(const Launch& given, const ProcessGuard& guard) {
   if (child == 0)
     become(what, const_cast<char**>(words.data()), const_cast<char**>(variables.data()), guard.pipe(),
            report[1], parent);
+  note_own_child(child);
   close(report[1]);
   Launched launched{child, child < 0 ? errno : 0};
   int fault = 0;

@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "try/process/processes.hpp"
+#include "try/process/thread_call.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -39,11 +40,9 @@ std::optional<std::uint64_t> data_in_epoll(pid_t process, int epoll, int descrip
 }  // namespace
 
 bool waits_for_descriptor(pid_t process, pid_t thread, [[maybe_unused]] int descriptor) {
-  std::ifstream file("/proc/" + std::to_string(process) + "/task/" + std::to_string(thread) + "/syscall");
-  long call = 0;
-  std::uint64_t argument = 0;
-  if (!(file >> call >> std::hex >> argument)) return false;
-  switch (call) {
+  const ThreadCall call = call_of_thread(process, thread);
+  [[maybe_unused]] const std::uint64_t argument = call.size() > 1 ? call[1] : 0;
+  switch (number_of_call(call)) {
 #ifdef __linux__
     case SYS_read:
     case SYS_readv:

@@ -183,6 +183,13 @@ bool read_memory(pid_t thread, std::uint64_t address, void* into, std::size_t si
   return is_read;
 }
 
+// A thread that has been killed meanwhile hides nothing.
+bool is_memory_hidden(pid_t thread) {
+  const int memory = open(("/proc/" + std::to_string(thread) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
+  if (memory >= 0) close(memory);
+  return memory < 0 && (errno == EACCES || errno == EPERM);
+}
+
 std::string path_in_memory(pid_t thread, std::uint64_t address) {
   std::string path(PATH_MAX, '\0');
   read_memory(thread, address, path.data(), path.size() - 1);  // the memory may end sooner
@@ -219,7 +226,7 @@ void read_file_call(SystemCall& call, const FileCall& form, const seccomp_data& 
   };
   call.file = path_at(form.folder, form.path);
   if (!call.file.starts_with('/')) {
-    if (!std::ifstream("/proc/" + std::to_string(call.thread) + "/mem")) call.kind = Kind::hidden;
+    if (is_memory_hidden(call.thread)) call.kind = Kind::hidden;
     return;
   }
   if (form.source >= 0) call.source = path_at(form.source_folder, form.source);
@@ -235,7 +242,10 @@ void read_socket_call(SystemCall& call, const seccomp_data& data) {
   using Kind = SystemCall::Kind;
   sockaddr_un address{};
   const std::size_t size = std::min<std::size_t>(static_cast<socklen_t>(data.args[2]), sizeof address - 1);
-  if (!read_memory(call.thread, data.args[1], &address, size)) return;
+  if (!read_memory(call.thread, data.args[1], &address, size)) {
+    if (is_memory_hidden(call.thread)) call.kind = Kind::hidden;
+    return;
+  }
   if (address.sun_family == AF_INET || address.sun_family == AF_INET6) {
     call.kind = data.nr == SYS_bind ? Kind::bind : Kind::connect;
     std::memcpy(call.server.data(), &address, call.server.capacity());

@@ -11,7 +11,7 @@ namespace ackboard::trial {
 
 WatchedCalls AccessWatch::calls_to_watch(const Consumer& consumer) const {
   const bool watches_all = consumer.run->is_baseline() || options.copy;
-  return {.connections = watches_all || !replaced_.is_empty(),
+  return {.connections = watches_all || !replaced_.is_empty() || !options.setting("stateless").empty(),
           .programs = watches_all,
           .files = watches_all || options.old_files != nullptr,
           .claims = watches_all};
@@ -19,9 +19,10 @@ WatchedCalls AccessWatch::calls_to_watch(const Consumer& consumer) const {
 
 bool AccessWatch::permits(const SystemCall& call, const Consumer& consumer) {
   const bool is_baseline = consumer.run->is_baseline();
-  const std::string server = call.kind == SystemCall::Kind::connect && (is_baseline || options.copy)
-                                 ? unproxied(call.server, consumer)
-                                 : "";
+  // A consumer may call a server of --stateless only after a fault.
+  const bool is_checked = is_baseline || options.copy || !options.setting("stateless").empty();
+  const std::string server =
+      call.kind == SystemCall::Kind::connect && is_checked ? unproxied(call.server, consumer) : "";
   if (const std::string error = error_for(call, server, consumer); !error.empty()) {
     if (!consumer.is_dead) loop.refuse(error);
     return false;
@@ -37,6 +38,7 @@ std::string AccessWatch::error_for(const SystemCall& call, const std::string& un
                                    const Consumer& consumer) {
   const bool is_isolated = ports.network() != nullptr;
   if (options.copy) {
+    if (call.kind == SystemCall::Kind::unix_socket && stateless_.has_socket(call.file)) return "";
     const std::string access =
         !unproxied_server.empty() && !is_isolated
             ? "connects to " + unproxied_server + " without a proxy, so its copies would share that server"
@@ -65,6 +67,7 @@ void AccessWatch::note_other_server(const std::string& server) {
 
 // A start and the first payment may fill caches. A socket stays connected.
 void AccessWatch::note_file_call(const SystemCall& call, const Run& run) {
+  if (call.kind == SystemCall::Kind::unix_socket && stateless_.has_socket(call.file)) return;
   const bool is_for_payment = run.last_delivered >= std::min(run.job_count, 2U);
   if (call.kind == SystemCall::Kind::unix_socket && reaches_other_server(call))
     traits.unix_server = call.file;
@@ -93,7 +96,7 @@ void AccessWatch::note_state_in(const std::string& file) {
 }
 
 // Returns "HOST:PORT" for a server that needs --proxy.
-std::string AccessWatch::unproxied(const tcp::endpoint& server, const Consumer& consumer) const {
+std::string AccessWatch::unproxied(const tcp::endpoint& server, const Consumer& consumer) {
   constexpr std::array<std::uint16_t, 3> kResolverPorts{0, 9, 53};  // name lookups connect to these
   if (std::ranges::count(kResolverPorts, server.port()) > 0) return "";
   if (consumer.is_dead || server.port() == consumer.port || ports.is_open_for(consumer, server.port()))
@@ -101,7 +104,12 @@ std::string AccessWatch::unproxied(const tcp::endpoint& server, const Consumer& 
   // Some libraries wake their event loop through a connection to a listening socket of their own.
   if (server.address().is_loopback() && has_connection(server.port(), 0, consumer.group)) return "";
   const std::string host = server.address().is_loopback() ? "127.0.0.1" : server.address().to_string();
-  return host + ":" + std::to_string(server.port());
+  std::string name = host + ":" + std::to_string(server.port());
+  const StatelessServers::Basis basis = stateless_.basis_of(server);
+  if (basis == StatelessServers::Basis::option) traits.stateless_ports.insert(server.port());
+  if (basis == StatelessServers::Basis::telemetry)
+    traits.notes.insert("Ackboard took " + name + " for a collector of telemetry, and did not check it.");
+  return basis == StatelessServers::Basis::none ? name : "";
 }
 
 }  // namespace ackboard::trial

@@ -4,6 +4,7 @@
 
 #include "try/live/service.hpp"
 #include "try/services/inherited/replaced_servers.hpp"
+#include "try/services/stateless_servers.hpp"
 
 namespace ackboard::trial {
 
@@ -17,7 +18,7 @@ class AccessWatch : private ServiceContext {
   void note_open_files(const Consumer& consumer);
 
  private:
-  [[nodiscard]] std::string unproxied(const tcp::endpoint& server, const Consumer& consumer) const;
+  std::string unproxied(const tcp::endpoint& server, const Consumer& consumer);
   std::string error_for(const SystemCall& call, const std::string& unproxied_server,
                         const Consumer& consumer);
   void note_other_server(const std::string& server);
@@ -26,6 +27,7 @@ class AccessWatch : private ServiceContext {
   void note_state_in(const std::string& file);
 
   ReplacedServers replaced_{options};
+  StatelessServers stateless_{options};
   std::set<std::string> own_sockets_;
 };
 

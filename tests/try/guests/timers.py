@@ -8,6 +8,7 @@ import subprocess
 import sys
 import threading
 import time
+import urllib.request
 
 import psycopg2
 
@@ -112,6 +113,8 @@ if "own_group" in HABITS:
     only_worker = open("worker", "w")
     fcntl.flock(only_worker, fcntl.LOCK_EX)
     sys.excepthook = lambda *_: time.sleep(3600)  # a survivor of the kill would keep the lock
+if "HELPER" in os.environ:
+    helper = subprocess.Popen(os.environ["HELPER"], shell=True, stdin=subprocess.PIPE)
 database = psycopg2.connect(os.environ["DATABASE_URL"])
 started_at = time.time()
 while "lasting_lock" in HABITS and os.path.exists("lock"):
@@ -124,6 +127,8 @@ while True:
         query("update jobs set until = now() + %s where id = %s", os.environ.get("LEASE", "0"), payment)
         if "lock_file" in HABITS or "lasting_lock" in HABITS:
             open("lock", "w").close()
+        if "COLLECTOR" in os.environ:
+            urllib.request.urlopen(os.environ["COLLECTOR"], payment.encode(), timeout=3).close()
         if "finishes_late" in HABITS:
             query("insert into ledger (payment) values (%s)", payment)
             query("delete from jobs where id = %s", payment)

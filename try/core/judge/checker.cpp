@@ -14,6 +14,7 @@
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/fault_families.hpp"
 #include "try/core/judge/findings.hpp"
+#include "try/core/judge/lost_clock.hpp"
 #include "try/core/judge/message_effects.hpp"
 #include "try/core/judge/outages.hpp"
 #include "try/core/judge/progress.hpp"
@@ -266,6 +267,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
       });
   answer.passes_on_same_day = answer.is_one_fault && passes_on_same_day(options, history);
   add_notes(options, history, answer);
+  describe_lost_clock(history, answer);
   answer.recovery = recovery_sentences(history, *answer.source);
   describe_outages(history, answer);
   (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);

@@ -113,7 +113,7 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
         whole_seconds(Timeouts::kLease) +
         " and without a restart. The relay must survive errors and resume the work of a crashed process. "
         "If it does so only after a longer delay, shorten that delay for the trial.");
-  } else if (!traits.has_relay && traits.gave_up_waiting && !has_skipped) {
+  } else if (!traits.has_relay && traits.gave_up_waiting && !has_skipped && traits.lost_clock.empty()) {
     notes.emplace_back(
         "Ackboard waited only a few seconds for missing work, because it saw no background task that would "
         "finish the work later. If your consumer has one, add --wait 30s.");

@@ -6,6 +6,7 @@
 #include "try/core/compare/sequence.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/leases.hpp"
+#include "try/core/judge/lost_clock.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
@@ -227,6 +228,11 @@ bool never_starts(const Run& run) {
                                [](const Moment& each) { return each.kind == MomentKind::delivered; }));
 }
 
+std::optional<Excuse> excuse_of_clock(const History& history, const Run& run, const RunFinding& loss) {
+  if (run.reused_key || !lacks_skipped_wait(history, run)) return std::nullopt;
+  return Excuse{Doubt::put_off, loss.found + ", but a timer may still finish the work"};
+}
+
 std::optional<Excuse> excuse_for(const History& history, const Run& run, const SourceKind& source,
                                  const RunFinding& loss) {
   if (!is_break(loss.outcome) || is_irreversible(loss)) return std::nullopt;
@@ -240,7 +246,8 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
     return Excuse{Doubt::still_waits, waited + ", and the message may be waiting for an earlier one"};
   if (run.horizon > Millis(0) || source.is_scheduled) {
     const std::string later = source.is_scheduled ? run.jobs.front().delay : work_due_later(history, run);
-    return later.empty() ? std::nullopt : std::optional(Excuse{Doubt::put_off, waited + ", and " + later});
+    return later.empty() ? excuse_of_clock(history, run, loss)
+                         : std::optional(Excuse{Doubt::put_off, waited + ", and " + later});
   }
   if (run.is_stuck && awaits_leases(history, run, source))
     return Excuse{
@@ -252,7 +259,7 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
     return Excuse{Doubt::put_off, waited + ", and " + delay};
   if (may_have_expired(history, run, loss))
     return Excuse{Doubt::may_have_expired, loss.found + ", which may be due to an expiry"};
-  return std::nullopt;
+  return excuse_of_clock(history, run, loss);
 }
 
 // A queue worker's step that names no payment may be a rare heartbeat, which fell into a payment by chance.

@@ -5,7 +5,6 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
-#include <string_view>
 
 namespace ackboard::trial {
 
@@ -47,12 +46,5 @@ struct ClockFile {
   ThreadTimers threads[kThreadSlots];
   ClockStep steps[kMostSteps];
 };
-
-// Go reads the clock without the C library, even where it links one. Its linker writes an ELF note of type 4
-// into the first bytes of a program.
-inline constexpr std::size_t kGoNoteReach = std::size_t{32} * 1024;
-inline bool has_go_note(std::string_view bytes) {
-  return bytes.find(std::string_view("\4\0\0\0Go\0\0", 8)) != bytes.npos;
-}
 
 }  // namespace ackboard::trial

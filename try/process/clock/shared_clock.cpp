@@ -6,13 +6,13 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <fstream>
 #include <random>
 #include <stdexcept>
 
 #include "io/files/embedded.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/process/blocking_command.hpp"
+#include "try/process/clock/go_file.hpp"
 #include "try/process/preloads.hpp"
 
 namespace ackboard {
@@ -50,13 +50,18 @@ std::string write_clock_preload([[maybe_unused]] const std::string& folder) {
 }
 
 bool is_go_file(const std::string& path) {
-  std::string start(kGoNoteReach, '\0');
-  std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
-  return has_go_note(start);
+  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+  if (file < 0) return false;
+  const bool is_go = is_go_image([file](void* bytes, std::size_t size, std::uint64_t offset) {
+    return pread(file, bytes, size, static_cast<off_t>(offset));
+  });
+  close(file);
+  return is_go;
 }
 
 SharedClock::SharedClock() {
   if (current_clock != nullptr) throw std::logic_error("a process can have only one clock");
+  if (skipped_time != Elapsed(0)) throw std::logic_error("time was skipped without a clock");
   current_clock = this;
   error_ = open();
   if (!error_.empty()) current_clock = nullptr;

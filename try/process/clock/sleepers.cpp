@@ -14,8 +14,12 @@
 #include <filesystem>
 #include <fstream>
 #include <memory>
+#include <set>
+#include <sstream>
+#include <stdexcept>
 
 #include "try/core/net/trial_time.hpp"
+#include "try/process/orphans.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -32,11 +36,10 @@ bool is_tested_program(const std::string& name) {
 
 enum class WaitKind : std::uint8_t { input, timed, poll_with_timeout, other };
 
-// `call` has the number of a system call and its six arguments.
-WaitKind kind_of_wait([[maybe_unused]] const std::vector<std::uint64_t>& call) {
+WaitKind kind_of_wait([[maybe_unused]] const ThreadCall& call) {
 #ifdef __linux__
   const auto timed_if = [](bool has_timeout) { return has_timeout ? WaitKind::timed : WaitKind::input; };
-  switch (call.size() < 7 ? -1 : static_cast<long>(call[0])) {
+  switch (number_of_call(call)) {
     case SYS_read:
     case SYS_readv:
     case SYS_recvfrom:
@@ -57,6 +60,8 @@ WaitKind kind_of_wait([[maybe_unused]] const std::vector<std::uint64_t>& call) {
     case SYS_pselect6:
       return timed_if(call[5] != 0);
 #ifdef SYS_epoll_wait
+    case SYS_pause:
+      return WaitKind::input;
     case SYS_poll:
       return timed_if(static_cast<int>(call[3]) >= 0);
     case SYS_epoll_wait:
@@ -73,22 +78,46 @@ WaitKind kind_of_wait([[maybe_unused]] const std::vector<std::uint64_t>& call) {
   return WaitKind::other;
 }
 
-bool is_restarted_call([[maybe_unused]] const std::vector<std::uint64_t>& call) {
+bool is_restarted_call([[maybe_unused]] const ThreadCall& call) {
 #ifdef __linux__
-  return !call.empty() && call.front() == SYS_restart_syscall;
+  return number_of_call(call) == SYS_restart_syscall;
 #else
   return false;
 #endif
 }
 
-std::vector<std::uint64_t> numbers_of_call(const std::string& text) {
-  std::vector<std::uint64_t> numbers;
-  const char* next = text.c_str();
-  for (char* end = nullptr;; next = end) {
-    const std::uint64_t number = std::strtoull(next, &end, 0);
-    if (end == next) return numbers;
-    numbers.push_back(number);
+// Whether the process has a socket other than the nameless Unix ones, which Node uses as pipes.
+bool has_network_socket(pid_t process) {
+  std::set<std::string> sockets;
+  for (const auto& [descriptor, name] : open_files(process)) {
+    if (name.starts_with("socket:")) sockets.insert(name);
   }
+  std::ifstream table("/proc/" + std::to_string(process) + "/net/unix");
+  for (std::string line; !sockets.empty() && std::getline(table, line);) {
+    std::istringstream words(line);
+    std::array<std::string, 8> columns;  // the last two are the inode and the path
+    for (std::string& column : columns) words >> column;
+    if (columns[7].empty()) sockets.erase("socket:[" + columns[6] + "]");
+  }
+  return !sockets.empty();
+}
+
+// The helpers of a server that keeps the real time have neither sign. A process can overwrite its variables.
+bool was_given_clock(pid_t process, const SharedClock& clock) {
+  return std::ranges::any_of(std::array{"/environ", "/maps"}, [&](const char* file) {
+    std::ostringstream text;
+    text << std::ifstream("/proc/" + std::to_string(process) + file).rdbuf();
+    return text.str().find(clock.name()) != std::string::npos;
+  });
+}
+
+std::string hint_for_go([[maybe_unused]] pid_t process) {
+#ifdef __x86_64__
+  return getsid(process) == process ? " (a Go program gets it through ptrace, which must be allowed)"
+                                    : " (build a Go program first, and start it directly)";
+#else
+  return " (a Go program gets it only on x86-64)";
+#endif
 }
 
 void signal_thread([[maybe_unused]] pid_t process, [[maybe_unused]] pid_t thread,
@@ -146,6 +175,11 @@ void Sleepers::find_threads() {
     for (const auto& [process, keeps_real_time] : clock_.launched())
       add_tree(process, keeps_real_time ? Side::real_time : Side::servers, found, threads);
   }
+  // A daemon has left the consumer's session too, but its timers may still bring work.
+  for (const pid_t orphan : consumers_.empty() ? std::vector<pid_t>() : adopted_orphans()) {
+    if (!found.contains(orphan) && was_given_clock(orphan, clock_))
+      add_tree(orphan, Side::consumers, found, threads);
+  }
   processes_ = std::move(found);
   std::ranges::sort(threads);
   std::erase_if(threads_, [&](const auto& each) { return !std::ranges::binary_search(threads, each.first); });
@@ -198,10 +232,38 @@ void Sleepers::check_process(pid_t id, Process& process) const {
   if (is_server && hidden) {
     process.program = "server";  // of another user; it has our environment
   } else if (!has_clock) {
-    process.obstacle = process_name(id) + " does not read Ackboard's clock" +
-                       (process.is_go ? " (build a Go program first, and start it directly)" : "");
+    process.obstacle =
+        process_name(id) + " does not read Ackboard's clock" + (process.is_go ? hint_for_go(id) : "");
   }
   process.is_tested = is_server || process.is_go || is_tested_program(program);
+}
+
+// A helper such as a compiler needs no clock if only its pipes can wake it: it has no timer, no child and no
+// connection of its own.
+bool Sleepers::is_bystander(pid_t id, Process& process) {
+  if (process.side != Side::consumers || process.has_children || std::ranges::count(consumers_, id) > 0)
+    return false;
+  bool has_run = false;
+  for (const auto& [thread_id, thread] : threads_)
+    has_run = has_run || (thread.process == id && thread.last_call.empty());
+  if (!has_run && process.is_bystander) return true;
+  const auto waits_for_input = [&](const auto& each) {
+    if (each.second.process != id) return true;
+    const ThreadTimers* const timers = timers_of(each.first);
+    const auto is_set = [](const SharedTimer& timer) {
+      return timer.deadline != 0 && timer.deadline != kNoDeadline;
+    };
+    if (timers != nullptr && (is_set(timers->wait) || is_set(timers->alarm))) return false;
+    const ThreadCall call = call_of_thread(id, each.first);
+    const WaitKind kind = kind_of_wait(call);
+    return kind == WaitKind::input || (process.is_go && (kind == WaitKind::timed || is_restarted_call(call)));
+  };
+  return process.is_bystander = std::ranges::all_of(threads_, waits_for_input) && !has_network_socket(id);
+}
+
+std::string Sleepers::obstacle_in(pid_t id, Process& process) {
+  const std::string obstacle = process.any_obstacle();
+  return obstacle.empty() || is_bystander(id, process) ? "" : obstacle;
 }
 
 const ThreadTimers* Sleepers::timers_of(pid_t thread) const {
@@ -211,7 +273,11 @@ const ThreadTimers* Sleepers::timers_of(pid_t thread) const {
 
 // Go's timers end the wait of one thread for the network. Its other timed waits belong to the scheduler.
 void Sleepers::add_unpublished_wait(Thread& thread, const Process& process, Waits& waits) const {
-  if (thread.last_call.empty()) thread.last_call = numbers_of_call(thread.call.read());
+  if (thread.last_call.empty()) {
+    const std::string text = thread.call.read();
+    if (text.empty()) waits.obstacle = "this system hides the threads of " + process_name(thread.process);
+    thread.last_call = parse_thread_call(text);
+  }
   const WaitKind kind = kind_of_wait(thread.last_call);
   if (kind == WaitKind::input) return;
   if (kind == WaitKind::other) {
@@ -228,7 +294,8 @@ std::string Sleepers::clock_obstacle() {
   find_threads();
   for (auto& [id, process] : processes_) {
     check_process(id, process);
-    if (!process.program.empty() && !process.any_obstacle().empty()) return process.any_obstacle();
+    if (process.program.empty()) continue;
+    if (std::string obstacle = obstacle_in(id, process); !obstacle.empty()) return obstacle;
   }
   return "";
 }
@@ -238,6 +305,8 @@ Sleepers::Waits Sleepers::waits() {
   if (clock_.file().has_kernel_timer) waits.obstacle = "a process uses timerfd or a POSIX timer";
   pid_t checked = 0;
   for (auto& [id, thread] : threads_) {
+    if (thread.state == 'R' || thread.state == 0)
+      throw std::logic_error("the waits were read while a thread may be running");
     if (thread.state != 'S') {
       if (thread.state == 't') waits.blocked = thread.process;  // a tracer has stopped it
       continue;
@@ -247,7 +316,7 @@ Sleepers::Waits Sleepers::waits() {
     const bool has_run = thread.last_call.empty();  // and so it may have executed another program
     if ((has_run || process.program.empty()) && std::exchange(checked, thread.process) != thread.process)
       check_process(thread.process, process);
-    if (std::string obstacle = process.any_obstacle(); !obstacle.empty())
+    if (std::string obstacle = obstacle_in(thread.process, process); !obstacle.empty())
       waits.obstacle = std::move(obstacle);
     const ThreadTimers* const timers = timers_of(id);
     const auto add = [&](const SharedTimer& timer) {

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "try/process/clock/shared_clock.hpp"
+#include "try/process/thread_call.hpp"
 
 namespace ackboard::trial {
 
@@ -61,7 +62,7 @@ class Sleepers {
   struct Process {
     Side side = Side::servers;
     std::string program{}, obstacle{};
-    bool is_go = false, is_tested = false, has_children = false;
+    bool is_go = false, is_tested = false, has_children = false, is_bystander = false;
 
     [[nodiscard]] std::string any_obstacle() const {
       return !obstacle.empty() || is_tested || has_children
@@ -80,7 +81,7 @@ class Sleepers {
     ProcFile status, statistics, call;
     char state = 0;
     std::string last_statistics;
-    std::vector<std::uint64_t> last_call;  // its number and arguments; empty if the thread has run since
+    ThreadCall last_call;  // empty if the thread has run since
     bool is_signaled_while_stopped = false;
   };
 
@@ -88,6 +89,8 @@ class Sleepers {
   void find_threads();
   void add_tree(pid_t process, Side side, std::map<pid_t, Process>& found, std::vector<pid_t>& threads);
   void check_process(pid_t id, Process& process) const;
+  bool is_bystander(pid_t id, Process& process);
+  std::string obstacle_in(pid_t id, Process& process);
   [[nodiscard]] const ThreadTimers* timers_of(pid_t thread) const;
   void add_unpublished_wait(Thread& thread, const Process& process, Waits& waits) const;
 

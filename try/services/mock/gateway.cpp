@@ -108,7 +108,14 @@ Task<bool> Gateway::answer(Client& client, HttpRequest request) {
   client.has_request = true;
   std::optional<HttpAnswer> response =
       HttpAnswer{403, R"({"message":"Ackboard forwards no request. Add --mock for this host."})"};
-  if (host != nullptr && !is_tunnel) response = co_await respond_(*host, request, client.connection);
+  if (host != nullptr && !is_tunnel) {
+    const bool is_described = host->is_provider() || host->file.rules.effect || !host->file.routes.empty();
+    if (!is_described && log_.stateless.has_request(name, request)) {
+      response = HttpAnswer{200, ""};
+    } else {
+      response = co_await respond_(*host, request, client.connection);
+    }
+  }
   if (!response) co_return false;
   const bool stays_open = request.keep_alive && !is_tunnel;
   bool is_written = false;

@@ -41,6 +41,10 @@ bool OutsideLog::is_asked_for() const {
 }
 
 void OutsideLog::add_refused_host(const std::string& host) {
+  if (stateless.has_host(host)) {
+    transcribe(*this, {"API", "connect to " + host, "refused and ignored, because it holds no state"});
+    return;
+  }
   const bool is_named = is_host_name(host) && (refused_.size() < kMostLogged || refused_.contains(host));
   if (is_named) {
     refused_.insert(host);
@@ -61,10 +65,11 @@ void OutsideLog::add_refused_host(const std::string& host) {
     traits.doubts["your consumer tried to reach " + host + ", which is not mocked"] =
         "Add --mock " + host +
         ", so that Ackboard can judge those requests. If they are no effect, such as " +
-        "telemetry, add --mock '" + host + R"(={"effect": "none"}'.)";
+        "telemetry, add --stateless " + host + ".";
 }
 
 void OutsideLog::add_distrust(const std::string& host, bool has_alert) {
+  if (stateless.has_host(host)) return;
   std::set<std::string>& hosts = has_alert ? distrusted_ : abandoned_;
   if (hosts.size() < kMostLogged) hosts.insert(host);
   if (has_alert) traits.doubts["your consumer rejected Ackboard's certificate for " + host] = kTrustAdvice;

@@ -3,12 +3,15 @@
 
 #include "try/live/recorder.hpp"
 #include "try/services/mock/api_call.hpp"
+#include "try/services/stateless_servers.hpp"
 
 namespace ackboard::trial {
 
 class OutsideLog : private TrialContext {
  public:
   explicit OutsideLog(const TrialContext& context);
+
+  const StatelessServers stateless{options};
 
   void add_refused_host(const std::string& host);
   // Without an alert, the client closed a TLS connection before its first request, which may be harmless.

@@ -16,6 +16,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "try/process/clock/go_file.hpp"
 #include "try/process/clock/preload/preload.hpp"
 
 #ifdef __x86_64__
@@ -51,18 +52,16 @@ constexpr long kPage = 4096;
 
 bool is_go_program(const char* path) {
   const long file = kernel_call(SYS_openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-  bool is_go = false;
-  char bytes[kPage + 8];
-  for (std::size_t start = 0; file >= 0 && start < kGoNoteReach && !is_go; start += kPage) {
-    const long size = kernel_call(SYS_pread64, file, bytes, sizeof bytes, start);
-    is_go = size > 0 && has_go_note({bytes, static_cast<std::size_t>(size)});
-  }
-  if (file >= 0) kernel_call(SYS_close, file);
+  if (file < 0) return false;
+  const bool is_go = is_go_image([file](void* bytes, std::size_t size, std::uint64_t offset) {
+    return kernel_call(SYS_pread64, file, bytes, size, offset);
+  });
+  kernel_call(SYS_close, file);
   return is_go;
 }
 
-// All processes have the same vDSO, so this one's tells where the function is. Returns 0 if it has none.
-long offset_in_vdso(std::string_view function) {
+// Where the vDSO's table of symbols stores the function's offset, or 0. All processes have the same vDSO.
+long entry_in_vdso(std::string_view function) {
   const auto* const image =
       reinterpret_cast<const char*>(getauxval(AT_SYSINFO_EHDR));  // NOLINT(*-int-to-ptr)
   if (image == nullptr) return 0;
@@ -72,7 +71,7 @@ long offset_in_vdso(std::string_view function) {
     const auto* const symbols = reinterpret_cast<const Elf64_Sym*>(image + table->sh_offset);
     for (std::size_t i = 0; table->sh_type == SHT_DYNSYM && i < table->sh_size / sizeof(Elf64_Sym); ++i) {
       if (function == image + sections[table->sh_link].sh_offset + symbols[i].st_name)
-        return static_cast<long>(symbols[i].st_value);
+        return reinterpret_cast<const char*>(&symbols[i].st_value) - image;
     }
   }
   return 0;
@@ -151,23 +150,22 @@ class Tracee {
     return 0;
   }
 
-  // Ackboard takes the read-only mapping of the file as the sign of success.
+  // Go looks the function up in the vDSO's table, whose 64 bits reach our code at any distance. A jump would
+  // not: before Linux 6.9, the vDSO lies beside the stack, far from other mappings. Ackboard takes the
+  // read-only mapping of the file as the sign of success.
   void redirect() const {
-    const long image = vdso(), offset = offset_in_vdso("__vdso_clock_gettime"), function = image + offset;
+    const long image = vdso(), entry = entry_in_vdso("__vdso_clock_gettime");
     const long code = call(SYS_mmap, {0, 2 * kPage, PROT_READ | PROT_EXEC, MAP_PRIVATE | MAP_ANONYMOUS, -1});
-    if (image == 0 || offset == 0 || is_kernel_error(code)) return;
-    // Its jump has five bytes, which is the size of the smallest function in a vDSO.
-    const long distance = code - (function + 5),
-               jump = static_cast<long>(0xe9UL | static_cast<unsigned long>(distance) << 8U);
-    if (std::abs(distance) > INT32_MAX ||
+    if (image == 0 || entry == 0 || is_kernel_error(code) ||
         !poke(code, clock_path(), static_cast<long>(std::strlen(clock_path()))))
       return;
+    const long offset = code - image;
     const long file = call(SYS_openat, {AT_FDCWD, code, O_RDONLY});
     if (file < 0) return;
     const long data = call(SYS_mmap, {code + kPage, kPage, PROT_READ, MAP_SHARED | MAP_FIXED, file});
     const bool is_redirected = data == code + kPage &&
                                poke(code, ackboard_go_clock, ackboard_go_clock_end - ackboard_go_clock) &&
-                               poke(function, &jump, 5);
+                               poke(image + entry, &offset, sizeof offset);
     if (!is_redirected) static_cast<void>(call(SYS_munmap, {code, 2 * kPage}));
     static_cast<void>(call(SYS_close, {file}));
   }
@@ -184,8 +182,8 @@ void start_tracer() {
   kernel_call(SYS_prctl, PR_SET_PTRACER, PR_SET_PTRACER_ANY);
   Tracee tracee(kernel_call(SYS_getpid));
   const long child = kernel_call(SYS_clone, 0);
+  if (child == 0) kernel_call(SYS_setsid);
   if (child == 0 && kernel_call(SYS_clone, SIGCHLD) == 0) {
-    kernel_call(SYS_setsid);
     const bool is_traced = tracee.seize();
     kernel_call(SYS_close, ends[1]);
     if (is_traced) tracee.give_clock();

@@ -1,0 +1,78 @@
+#include "try/core/judge/lost_clock.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/join.hpp>
+#include <cmath>
+
+#include "try/core/compare/runs.hpp"
+#include "try/core/judge/checker.hpp"
+#include "try/core/judge/deadlines.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+bool is_left_unfinished(const History& history, const Job& job) {
+  return history.runs.at(job.run).owes(job) &&
+         (!job.is_settled || !job.missed.empty() || !missing_effects(history, job).empty());
+}
+
+// Only a server of the consumer is an obstacle that an option can remove.
+std::string way_back_to_clock(const Traits& traits) {
+  std::vector<std::string> servers(traits.other_servers.begin(), traits.other_servers.end());
+  if (!traits.unix_server.empty()) servers.push_back(traits.unix_server);
+  if (servers.empty() || traits.lost_clock.empty()) return "";
+  return "To let Ackboard skip time, add --stateless " + boost::join(servers, ",") +
+         (servers.size() == 1 ? " if that server holds" : " if those servers hold") +
+         " no state, like a collector of traces.";
+}
+
+}  // namespace
+
+// A race that overwrites a value leaves nothing for a timer to do, so it still fails. A sweeper that acts
+// only after a crash or an error shows in no other run, so those faults always count.
+bool lacks_skipped_wait(const History& history, const Run& run) {
+  if (run.horizon > Millis(0) || (history.traits.lost_clock.empty() && run.lost_clock.empty())) return false;
+  return run.is_stuck || run.needs_restart() || run.exits > 0 || run.absorbed_error ||
+         std::ranges::any_of(run.jobs, [&](const Job& job) { return is_left_unfinished(history, job); }) ||
+         (run.is_serial() && !work_left_in_stores(history, run).empty());
+}
+
+Millis lease_left_in(const History& history, const Run& run, const std::vector<RowChange>& rows,
+                     const RunClock& clock) {
+  constexpr double kLongestLease = 12 * 3'600;  // a later time is business data, or a retention period
+  double longest = 0;
+  const auto add = [&](double seconds) {
+    longest = std::max(longest, seconds < kLongestLease ? seconds : 0);
+  };
+  for (const RowChange& row : rows) {
+    const auto job = std::ranges::find(run.jobs, row.owner, &Job::id);
+    if (job == run.jobs.end() || !is_left_unfinished(history, *job)) continue;
+    if (row.after.contains(kExpiryColumn)) add(static_cast<double>(info_at(history, row.place).lifetime_s));
+    for (const auto& [column, value] : row.after)
+      add(clock.seconds_until(value, row, TimeUse::maybe_deadline).value_or(0));
+  }
+  return std::chrono::seconds(longest < 2 ? 0 : std::llround(std::ceil(longest)));
+}
+
+void describe_lost_clock(const History& history, TrialAnswer& answer) {
+  std::string reason = history.traits.lost_clock;
+  for (const Run& run : finished_runs(history)) {
+    if (reason.empty()) reason = run.lost_clock;
+    if (run.waited == Millis(0) || run.horizon > Millis(0)) continue;
+    const Millis left =
+        std::max(run.lease_in_queue, lease_left_in(history, run, run.stores.rows, clock_of(history, run)));
+    if (left > Millis(0)) answer.longest_lease = std::max(answer.longest_lease, run.waited + left);
+  }
+  answer.has_lost_clock = !reason.empty();
+  if (reason.empty()) return;
+  answer.clock_fix = way_back_to_clock(history.traits);
+  const bool is_advised = std::ranges::count(runs_of(answer), Outcome::inconclusive, &TrialRow::outcome) > 0;
+  answer.notes.push_back(real_time_note(reason) +
+                         (is_advised || answer.clock_fix.empty() ? "" : " " + answer.clock_fix));
+}
+
+std::string real_time_note(const std::string& reason) {
+  return "Ackboard waited in real time, because " + reason + ".";
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,19 @@
+// Judges a trial that meant to skip idle time and could not. These functions are pure.
+#pragma once
+
+#include "try/core/compare/run_clock.hpp"
+
+namespace ackboard::trial {
+
+// Whether the clock was lost, and the run would otherwise have waited for timers that can finish its work.
+bool lacks_skipped_wait(const History& history, const Run& run);
+
+// How far the latest time in the rows of the run's unfinished payments lies ahead, or 0.
+Millis lease_left_in(const History& history, const Run& run, const std::vector<RowChange>& rows,
+                     const RunClock& clock);
+
+// Sets what the advice needs about the clock and the leases, and notes why the clock was lost.
+void describe_lost_clock(const History& history, TrialAnswer& answer);
+std::string real_time_note(const std::string& reason);
+
+}  // namespace ackboard::trial

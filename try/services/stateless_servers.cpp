@@ -1,0 +1,142 @@
+#include "try/services/stateless_servers.hpp"
+
+#include <boost/algorithm/string.hpp>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+
+#include "io/files/embedded.hpp"
+#include "io/text/quoted_text.hpp"
+#include "try/core/net/address.hpp"
+
+namespace ackboard {
+std::span<const EmbeddedFile> telemetry_files();
+}  // namespace ackboard
+
+namespace ackboard::trial {
+namespace {
+
+struct KnownTelemetry {
+  std::vector<std::string> variables, sockets, hosts, targets;
+  std::set<std::uint16_t> ports;
+  std::map<std::string, std::string> headers;
+};
+
+const KnownTelemetry& known_telemetry() {
+  static const KnownTelemetry known = [] {
+    const auto file = nlohmann::json::parse(telemetry_files().front().text, nullptr, true, true);
+    KnownTelemetry read;
+    file.at("variables").get_to(read.variables);
+    file.at("sockets").get_to(read.sockets);
+    file.at("hosts").get_to(read.hosts);
+    file.at("targets").get_to(read.targets);
+    file.at("ports").get_to(read.ports);
+    file.at("headers").get_to(read.headers);
+    return read;
+  }();
+  return known;
+}
+
+bool fits_telemetry(const std::vector<std::string>& patterns, std::string_view text) {
+  return std::ranges::any_of(patterns, [&](const std::string& each) { return matches_pattern(each, text); });
+}
+
+std::vector<std::string> stateless_entries(const TrialOptions& options) {
+  std::vector<std::string> entries;
+  boost::split(entries, options.setting("stateless"), boost::is_any_of(", "));
+  std::erase(entries, "");
+  return entries;
+}
+
+// Gives an IPv4 address for the one that an IPv6 socket has for it.
+asio::ip::address unmapped_address(const asio::ip::address& address) {
+  if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
+  return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
+}
+
+}  // namespace
+
+std::string stateless_error(const TrialOptions& options) {
+  for (const std::string& entry : stateless_entries(options)) {
+    if (entry.starts_with('/')) continue;
+    const Url url(entry.find("://") == entry.npos ? "://" + entry : entry);
+    if (!url.scheme.empty() || !url.rest.empty() || !url.credentials.empty() || url.host.empty() ||
+        url.has_bad_port())
+      return "--stateless takes HOST:PORT, a remote HOST or the path of a Unix socket, without a scheme or a "
+             "login, as in --stateless 127.0.0.1:4318";
+    if (!url.port && is_loopback(url.host))
+      return "--stateless " + in_quotes(entry) + " would cover every server on this machine. Add the port";
+  }
+  return "";
+}
+
+StatelessServers::Address StatelessServers::address_in(const std::string& text, Basis basis) {
+  const Url url(text.find("://") == text.npos ? "://" + text : text);
+  if (url.host.empty()) return {url.rest, std::nullopt, basis};
+  Address address{is_loopback(url.host) ? "localhost" : boost::to_lower_copy(url.host), url.port, basis};
+  if (!url.port && basis != Basis::option) address.port = url.scheme == "http" ? 80 : 443;
+  return address;
+}
+
+// An address that another variable has too may be a gateway in front of several servers.
+StatelessServers::StatelessServers(const TrialOptions& options) {
+  for (const std::string& entry : stateless_entries(options))
+    addresses_.push_back(address_in(entry, Basis::option));
+  std::vector<std::pair<std::string, std::string>> variables = options.environment;
+  for (const InheritedVariable& each : inherited_variables(options))
+    variables.emplace_back(each.name, each.value);
+  std::vector<Address> shared;
+  for (const auto& [name, value] : variables) {
+    if (!value.empty())
+      (fits_telemetry(known_telemetry().variables, name) ? addresses_ : shared)
+          .push_back(address_in(value, Basis::telemetry));
+  }
+  std::erase_if(addresses_, [&](const Address& each) { return std::ranges::count(shared, each) > 0; });
+}
+
+// A name can have other addresses later, so a miss looks it up again.
+bool StatelessServers::resolves_to(const std::string& host, const asio::ip::address& address) {
+  if (host == "localhost" || address.is_loopback()) return host == "localhost" && address.is_loopback();
+  std::set<asio::ip::address>& known = resolved_[host];
+  if (known.contains(address)) return true;
+  asio::io_context io;
+  ErrorCode unknown;
+  for (const auto& each : tcp::resolver(io).resolve(host, "", unknown))
+    known.insert(unmapped_address(each.endpoint().address()));
+  return known.contains(address);
+}
+
+StatelessServers::Basis StatelessServers::basis_of(const tcp::endpoint& server) {
+  for (const Address& each : addresses_) {
+    if (!each.host.starts_with('/') && each.port.value_or(server.port()) == server.port() &&
+        resolves_to(each.host, unmapped_address(server.address())))
+      return each.basis;
+  }
+  return known_telemetry().ports.contains(server.port()) ? Basis::telemetry : Basis::none;
+}
+
+bool StatelessServers::has_socket(const std::string& path) const {
+  const auto is_same = [&](const std::string& other) {
+    std::error_code missing;
+    return other == path || (other.starts_with('/') && std::filesystem::equivalent(other, path, missing));
+  };
+  return std::ranges::any_of(known_telemetry().sockets, is_same) ||
+         std::ranges::any_of(addresses_, is_same, &Address::host);
+}
+
+bool StatelessServers::has_host(const std::string& host) const {
+  return fits_telemetry(known_telemetry().hosts, host) ||
+         std::ranges::count(addresses_, host, &Address::host) > 0;
+}
+
+bool StatelessServers::has_request(const std::string& host, const HttpRequest& request) const {
+  const KnownTelemetry& known = known_telemetry();
+  const auto is_named = [&](const Address& each) { return each.basis == Basis::option && each.host == host; };
+  const auto is_sent = [&](const auto& header) {
+    const std::string value = request.field(header.first);
+    return !value.empty() && matches_pattern(header.second, value);
+  };
+  return std::ranges::any_of(addresses_, is_named) || fits_telemetry(known.hosts, host) ||
+         std::ranges::any_of(known.headers, is_sent) || fits_telemetry(known.targets, request.target);
+}
+
+}  // namespace ackboard::trial

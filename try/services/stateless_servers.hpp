@@ -1,0 +1,44 @@
+// The servers that hold no state of the consumer: collectors of telemetry, which telemetry.jsonc describes,
+// and those that the user names with --stateless.
+#pragma once
+
+#include "try/core/net/http_request.hpp"
+#include "try/core/net/loop.hpp"
+#include "try/process/environment.hpp"
+
+namespace ackboard::trial {
+
+// Why the value of --stateless is invalid, or an empty string.
+std::string stateless_error(const TrialOptions& options);
+
+class StatelessServers {
+ public:
+  // Who says that a server holds no state.
+  enum class Basis : std::uint8_t { none, telemetry, option };
+
+  explicit StatelessServers(const TrialOptions& options);
+
+  // This may look up the host names that have the server's port.
+  Basis basis_of(const tcp::endpoint& server);
+  [[nodiscard]] bool has_socket(const std::string& path) const;
+  [[nodiscard]] bool has_host(const std::string& host) const;
+  // For a request to a mocked host. A variable is no evidence here, because the host may also serve an API.
+  [[nodiscard]] bool has_request(const std::string& host, const HttpRequest& request) const;
+
+ private:
+  struct Address {
+    std::string host;  // or the path of a Unix socket
+    std::optional<int> port;
+    Basis basis = Basis::telemetry;
+
+    bool operator==(const Address&) const = default;
+  };
+
+  static Address address_in(const std::string& text, Basis basis);
+  bool resolves_to(const std::string& host, const asio::ip::address& address);
+
+  std::vector<Address> addresses_;  // those of the option come first
+  std::map<std::string, std::set<asio::ip::address>> resolved_;
+};
+
+}  // namespace ackboard::trial
