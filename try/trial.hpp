@@ -32,8 +32,9 @@ class Share;     // see try/drive/share.hpp
 
 // What belongs to one copy of the consumer alone, while --parallel runs others beside it.
 struct CopyBounds {
-  std::string folder;    // the consumer may write files only here
-  std::string database;  // the name by which the consumer knows its copy of the database
+  std::string folder;            // the consumer may write files only here
+  std::string database;          // the name by which the consumer knows its copy of the database
+  bool has_own_servers = false;  // it starts the temporary servers itself, and needs no other name
 };
 
 struct TrialOptions {

@@ -137,6 +137,22 @@ class Bystanders(Trials):
         self.check(*re.search(r"--stateless \S+", self.output)[0].split(), COLLECTOR=f"http://{address}")
 
 
+class Copies(Trials):
+    def parallel(self, enqueue, *options):
+        command = [ACKBOARD, "try", "--database", "temporary", "--migrate", SCHEMA, "--jobs", "1", "--quick",
+                   "--parallel", "2", "--enqueue", enqueue, *options, "--", sys.executable, WORKER]
+        result = subprocess.run(command, cwd=self.folder, text=True, timeout=900, env={**os.environ, "LEASE": "5 min"},
+                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        return " ".join(result.stdout.split())
+
+    def test_each_copy_skips_the_lease(self):
+        output = self.parallel(ENQUEUE, "--skip", "cut,fail,twin,replica,long outage,sigterm,related,race,republish")
+        self.assertRegex(output, r"^PASS.* the job ran again [56] min later")
+
+    def test_a_command_cannot_write_a_shared_file(self):
+        self.assertIn("runs serially, because the --enqueue command writes to", self.parallel("touch shared; false"))
+
+
 class RealTime(Trials):
     def test_an_unknown_wait_keeps_its_verdict(self):
         self.assertNotIn("later", self.trial(0, "unknown_wait", LEASE="15 s"))

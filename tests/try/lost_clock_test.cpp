@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "tests/try/sqlite_shop.hpp"
+#include "try/division/parallel.hpp"
 #include "try/process/clock/go_file.hpp"
 #include "try/process/pending_responses.hpp"
 #include "try/process/thread_call.hpp"
@@ -91,6 +92,21 @@ TEST_CASE("telemetry and the servers of --stateless hold no state", "[state]") {
     options.settings["stateless"] = wrong;
     CHECK_FALSE(stateless_error(options).empty());
   }
+}
+
+TEST_CASE("only a long trial whose copies keep the clock suggests --parallel", "[state]") {
+  Shop shop({"create table credits(id, amount)", kCredit});
+  shop.after(kCredit);
+  const auto note = [&](int seconds, unsigned cores) {
+    return parallel_suggestion(shop.options, shop.answer(), std::chrono::seconds(seconds), cores);
+  };
+  CHECK(note(200, 2).empty());
+  shop.options.settings["database"] = "temporary";
+  CHECK(mentions({note(200, 16)}, "--parallel 4"));
+  CHECK(note(20, 2).empty());
+  CHECK(note(200, 1).empty());
+  shop.after_repeat();
+  CHECK(note(200, 2).empty());
 }
 
 TEST_CASE("the clock waits for a response, but not for long", "[state]") {

@@ -1,6 +1,7 @@
 #include "try/division/copies.hpp"
 
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #ifdef __linux__
@@ -168,12 +169,16 @@ CopyResults await_copies(const TrialOptions& options, const std::vector<TrialOpt
 
 CopyResults run_copies(const TrialOptions& options) {
   const ProcessGuard guard;
+  const bool starts_servers = copies_start_servers(options);
+  // Under root, a temporary server runs as another user, in the folder of its copy.
+  if (starts_servers && geteuid() == 0) chmod(guard.folder().c_str(), 0711);
   std::vector<TrialOptions> copies(options.copies, options);
   for (int number = 0; TrialOptions & copy : copies) {
-    copy.copy = {std::filesystem::canonical(guard.folder()) / std::to_string(++number), ""};
+    copy.copy = {std::filesystem::canonical(guard.folder()) / std::to_string(++number), "", starts_servers};
     std::filesystem::create_directory(copy.copy->folder);
     if (std::string obstacle = copy_sqlite(copy); !obstacle.empty()) return {{}, std::move(obstacle)};
   }
+  if (starts_servers) return await_copies(options, copies, guard);
   for (const auto copy_store : {copy_postgres, copy_redis}) {
     if (std::string obstacle = copy_store(copies, guard); !obstacle.empty()) return {{}, std::move(obstacle)};
   }

@@ -11,7 +11,8 @@ struct CopyResults {
   std::string obstacle{};  // why the copies could not do their work
 };
 
-// The database must be prepared. When this returns, the copies and their stores are gone.
+// Unless the copies start their own servers, the database must be prepared. When this returns, the copies and
+// their stores are gone.
 CopyResults run_copies(const TrialOptions& options);
 
 }  // namespace ackboard::trial

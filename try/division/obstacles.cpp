@@ -4,22 +4,23 @@
 #include "io/files/whole_file.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/division/store_copies.hpp"
+#include "try/live/skipper.hpp"
 #include "try/services/postgres/postgres.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/services/temporary_server.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array<std::pair<const char*, const char*>, 6> kSharedByOption{
+constexpr std::array<std::pair<const char*, const char*>, 5> kSharedByOption{
     {{"start", "Ackboard cannot see what a consumer of --start shares with its copies"},
      {"broker",
       "the copies would share the queues of --broker. Without that option, each gets its own broker"},
      {"sqs", "the copies would share the queues of the SQS emulator"},
      {"emulator", "the copies would share the tables of the emulator"},
-     {"cron", "the copies could share the lock of a scheduled job"},
-     {"enqueue", "the --enqueue command would add all payments to one queue"}}};
+     {"cron", "the copies could share the lock of a scheduled job"}}};
 
 // A command of psql, such as \connect, can leave the copy's database. So may a file that is not found.
 bool may_have_client_command(const EffectCommand& command, const TrialOptions& options) {
@@ -46,6 +47,13 @@ std::string shell_obstacle(const TrialOptions& options) {
 
 }  // namespace
 
+// --migrate must run only once if it needs a fixed port, or if its database can only be a file.
+bool copies_start_servers(const TrialOptions& options) {
+  return has_temporary_server(options) && obstacle_to_skipping(options).empty() &&
+         (options.setting("migrate").empty() ||
+          (!options.setting("database").empty() && options.setting("listen").empty()));
+}
+
 std::string obstacle_to_copies(const TrialOptions& options) {
 #ifndef __linux__
   return "only Linux shows which files and servers the copies would share";
@@ -57,6 +65,10 @@ std::string obstacle_to_copies(const TrialOptions& options) {
   if (options.setting("isolate").empty() && (has_listen || Url(options.setting("webhook")).port))
     return std::string(has_listen ? "--listen" : "--webhook") +
            " fixes a port. With --isolate, each copy has its own ports";
+  if (copies_start_servers(options)) return "";
+  if (!options.setting("enqueue").empty())
+    return "the --enqueue command would add all payments to one queue. With temporary servers, each copy has "
+           "its own";
   if (!options.setting("database").empty() && database_kind_of(database_of(options)) != &kPostgres)
     return "Ackboard can copy --database only if it is PostgreSQL";
   for (const auto& [name, address] : options.pairs("proxy")) {

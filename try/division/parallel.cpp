@@ -1,6 +1,9 @@
 #include "try/division/parallel.hpp"
 
+#include <thread>
+
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/recovery.hpp"
 #include "try/division/copies.hpp"
 #include "try/division/merge.hpp"
 #include "try/division/store_copies.hpp"
@@ -53,9 +56,7 @@ TrialAnswer run_serially(const TrialOptions& options, const std::string& obstacl
 
 class ParallelTrial {
  public:
-  explicit ParallelTrial(TrialOptions options) : options_(std::move(options)) {
-    options_.settings["migrate"].clear();
-  }
+  explicit ParallelTrial(TrialOptions options) : options_(std::move(options)) {}
 
   TrialAnswer run() {
     CopyResults copies = run_copies(options_);
@@ -204,16 +205,39 @@ class ParallelTrial {
 
 }  // namespace
 
+// A failure is confirmed alone, so a failing trial would gain little.
+std::string parallel_suggestion(const TrialOptions& options, const TrialAnswer& answer,
+                                std::chrono::nanoseconds time, unsigned cores) {
+  constexpr unsigned kMostSuggested = 4;
+  if (time < std::chrono::minutes(1) || cores < 2 || answer.end != TrialEnd::tried || !answer.has_runs() ||
+      first_failure(answer) != nullptr || !answer.other_servers.empty() || !copies_start_servers(options) ||
+      !obstacle_to_copies(options).empty())
+    return "";
+  return "note: this trial took " + recovery_text(std::chrono::floor<Millis>(time)) + ". --parallel " +
+         std::to_string(std::min(cores, kMostSuggested)) +
+         " divides it between copies of your consumer, each with its own servers and clock.";
+}
+
 TrialAnswer run_parallel_trial(const TrialOptions& options) {
-  if (options.copies == 1 || !options.fault.empty() || !live_key_error(options).empty())
-    return run_trial(options);
+  if (!options.fault.empty() || !live_key_error(options).empty()) return run_trial(options);
+  if (options.copies == 1) {
+    const auto start = std::chrono::steady_clock::now();
+    TrialAnswer answer = run_trial(options);
+    const std::string note = parallel_suggestion(options, answer, std::chrono::steady_clock::now() - start,
+                                                 std::thread::hardware_concurrency());
+    if (!note.empty()) options.say(note);
+    return answer;
+  }
   if (const std::string obstacle = obstacle_to_copies(options); !obstacle.empty())
     return run_serially(options, obstacle);
   try {
     const auto run = [&](const TrialOptions& given) {
+      if (copies_start_servers(given)) return ParallelTrial(given).run();
       const PreparedDatabase database(given);
       if (database.ending().end != TrialEnd::tried) return database.failed_answer();
-      const TrialAnswer answer = ParallelTrial(database.options()).run();
+      TrialOptions prepared = database.options();
+      prepared.settings["migrate"].clear();
+      const TrialAnswer answer = ParallelTrial(std::move(prepared)).run();
       return database.has_lost_server() ? database.failed_answer() : answer;
     };
     return has_temporary_server(options) ? with_old_files(options, run) : run(options);

@@ -9,6 +9,10 @@
 
 namespace ackboard::trial {
 
+// The note that recommends --parallel after a serial trial of this length, or an empty string.
+std::string parallel_suggestion(const TrialOptions& options, const TrialAnswer& answer,
+                                std::chrono::nanoseconds time, unsigned cores);
+
 // Like run_trial(), with TrialOptions::copies.
 TrialAnswer run_parallel_trial(const TrialOptions& options);
 

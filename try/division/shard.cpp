@@ -48,6 +48,7 @@ ShardResult Shard::finish(const TrialOptions& options, History history, Ending e
 }
 
 void Shard::begin(const TrialOptions& options, History& history) {
+  result_ = {};  // the trial may have begun again
   traits_ = &history.traits;
   result_.learns_alone = learns_alone();
   for (const Stage stage : kStages) {

@@ -10,6 +10,9 @@ namespace ackboard::trial {
 // The longest time for copying one store.
 inline constexpr std::chrono::seconds kCopyTime{60};
 
+// Whether each copy starts its own temporary servers, and so can have its own clock.
+bool copies_start_servers(const TrialOptions& options);
+
 // Each function returns the reason why the trial must run serially, or an empty string.
 
 // What the options alone show.

@@ -545,7 +545,9 @@ TrialAnswer run_attempts(TrialOptions options, History* record) {
 TrialAnswer run_trial(const TrialOptions& given, History* record) {
   try {
     const auto run = [&](const TrialOptions& options) { return run_attempts(options, record); };
-    return may_skip_time(given) || has_temporary_server(given) ? with_old_files(given, run) : run(given);
+    // A copy of --parallel may change only its own files.
+    return !given.copy && (may_skip_time(given) || has_temporary_server(given)) ? with_old_files(given, run)
+                                                                                : run(given);
   } catch (const std::exception& error) {
     TrialAnswer answer;
     answer.end = TrialEnd::harness_fault;

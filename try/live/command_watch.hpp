@@ -23,6 +23,7 @@ class CommandWatch : private TrialContext {
   std::function<std::string(const SystemCall&, const std::string& option)> error_of_connection;
 
  private:
+  std::string error_for(const SystemCall& call, const std::string& option);
   Task<> serve(std::shared_ptr<SystemCallWatch> watch, std::string option);
 };
 

@@ -80,7 +80,7 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
   if (!options.setting("broker").empty())
     return "it skips time only on a broker of its own (leave out --broker)";
   if (!options.setting("start").empty()) return "it cannot give its clock to a consumer of --start";
-  if (options.copies > 1 || options.copy) return "the copies of --parallel share a server";
+  if (options.copy && !options.copy->has_own_servers) return "the copies of --parallel share a server";
   std::vector<std::pair<std::string, std::string>> servers = options.pairs("proxy");
   for (const char* const name : {"database", "emulator"}) {
     if (!options.setting(name).empty()) servers.emplace_back(name, options.setting(name));
@@ -113,7 +113,7 @@ bool Skipper::is_on() {
     use_real_time("your consumer connects to " + traits.unix_server);
   } else if (traits.is_watch_refused || !traits.privileged_program.empty() || !options.watches_sqlite) {
     use_real_time("Ackboard cannot see which servers your consumer uses");
-  } else if (options.old_files == nullptr || !options.old_files->watches_all()) {
+  } else if (!options.copy && (options.old_files == nullptr || !options.old_files->watches_all())) {
     use_real_time("Ackboard cannot protect your files");
   } else if (clock_->is_full()) {
     use_real_time("the trial has too many timers");
@@ -194,7 +194,7 @@ void Skipper::advance(Run& run, Elapsed step) {
   if (is_held(run)) throw std::logic_error("time was skipped during a paused request or a restart");
   if (run.skipped > skipped_time) throw std::logic_error("a run has skipped more time than its trial");
   time_without_step_ = Elapsed(0);
-  options.old_files->before_skip();
+  if (options.old_files != nullptr) options.old_files->before_skip();
   clock_->advance(step);
   run.skipped += step;
   last_step_at_ = loop.now();

@@ -226,7 +226,8 @@ class PostgresProxy : public SqlProxy {
     const bool is_refused = co_await refuses_login(link);
     if (is_refused && link->tls) refused_over_tls_ = link->client->consumer;
     if (is_refused) co_return co_await refuse_connection(link);
-    if (options.copy) startup = with_database_replaced(startup, options.copy->database, database_.name);
+    if (options.copy && !options.copy->has_own_servers)
+      startup = with_database_replaced(startup, options.copy->database, database_.name);
     if (startup.empty()) {
       loop.refuse("your consumer uses a second database, which its copies would share");
       co_return false;

@@ -60,7 +60,7 @@ void SqlProxy::attach(const ConsumerPointer& consumer) {
     boost::replace_all(proxied.query, name + "=require", name + "=prefer");
     if (proxied.parameters.contains(name)) boost::replace_all(proxied.parameters[name], "require", "prefer");
   }
-  if (options.copy) proxied.name = options.copy->database;
+  if (options.copy && !options.copy->has_own_servers) proxied.name = options.copy->database;
   for (const auto& [name, value] : database_variables(proxied, options)) consumer->variables[name] = value;
   consumer->placeholders["{database}"] = proxied.text_as_given();
   consumer->placeholders["{database_port}"] = std::to_string(port);
