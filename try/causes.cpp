@@ -1,5 +1,6 @@
 // The cause of each failure, and its fix.
 #include <algorithm>
+#include <boost/algorithm/string/join.hpp>
 
 #include "try/diagnosis/symptom.hpp"
 #include "try/verdict.hpp"
@@ -12,14 +13,16 @@ MaybeDiagnosis diagnosis_of_transaction(const Symptom& seen) {
   const bool may_overlap =
       seen.has_two_payments() || seen.has_two_copies() || seen.row.was_overtaken || seen.row.exhausts_pool;
   if (seen.answer.splits_transactions || (seen.answer.shares_transactions && may_overlap))
-    return Diagnosis{"BEGIN, the writes and COMMIT of a payment do not have one connection to themselves.",
+    return Diagnosis{"shared_connection", shown::kWrites,
+                     "BEGIN, the writes and COMMIT of a payment do not have one connection to themselves.",
                      "Give each handler its own connection from BEGIN to COMMIT. A call such as pool.query() "
                      "can use another connection each time."};
   // A transaction helps only where it is rolled back.
   if (seen.is_duplicate() && seen.repeats_after_redelivery()) return std::nullopt;
   if (seen.shows(Clue::outside_transaction) && !seen.shows(Clue::pending_row) &&
       !seen.shows(Clue::unsent_row) && (seen.is_duplicate() || seen.row.was_redelivered))
-    return Diagnosis{"Your consumer makes " + seen.effect() + " outside the payment's transaction.",
+    return Diagnosis{"outside_transaction", shown::kDeliveries | shown::kWrites,
+                     "Your consumer makes " + seen.effect() + " outside the payment's transaction.",
                      seen.answer.store == TrialAnswer::Store::mongodb
                          ? "Pass the transaction's session to that operation."
                          : "Send that statement on the transaction's connection, before its COMMIT."};
@@ -30,17 +33,29 @@ MaybeDiagnosis diagnosis_of_refused_key(const Symptom& seen) {
   if (seen.shows(Clue::shared_key) && seen.has(FaultAction::related)) return diagnosis_of_conflict(seen);
   if (seen.shows(Clue::shared_key))
     return Diagnosis{
-        "The provider received one key for two different payments.",
+        "key_of_two_payments", shown::kCalls, "The provider received one key for two different payments.",
         "Derive the idempotency key from the payment ID, never from a delivery tag or a counter."};
-  return Diagnosis{"The provider received one key for two different requests.",
+  return Diagnosis{"key_of_two_requests", shown::kCalls,
+                   "The provider received one key for two different requests.",
                    "Send an identical request on every retry. Compute its amount once, and keep times and "
                    "attempt numbers out of it."};
 }
 
 MaybeDiagnosis diagnosis_of(const Symptom& seen) {
   if (seen.row.never_started)
-    return Diagnosis{"Each new process of your consumer exits before it takes a message.",
-                     "Look for what a killed process leaves behind, such as a lock file or a socket."};
+    return Diagnosis{
+        "no_restart", shown::kDeliveries,
+        "Each new process of your consumer exits before it takes a message.",
+        "It started before the kill. Read its output to find what it now lacks or finds in its way."};
+  if (MaybeDiagnosis known = diagnosis_of_sender(seen)) return known;
+  if (seen.shows(Clue::undone_change) && seen.harm == Harm::wrong_state &&
+      !seen.row.harms.contains(Harm::missing_charge))
+    return Diagnosis{"undone_change", shown::kDeliveries | shown::kWrites | shown::kCalls,
+                     "A second row undid the payment's change of " + seen.text_of(Clue::undone_change) +
+                         (seen.row.was_redelivered ? ", and the retry" : ", and your consumer") +
+                         " finished the payment without making that change again.",
+                     "After you undo a payment, either make the change again before a retry goes on, or "
+                     "refuse every retry."};
   if (seen.has_siblings()) return diagnosis_of_siblings(seen);
   if (!seen.row.faults.empty() && kind_of(seen.row.faults.front().action).is_in_same_second)
     return diagnosis_of_same_second();
@@ -49,15 +64,17 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
   if (MaybeDiagnosis known = diagnosis_of_deadlock(seen)) return known;
   if (MaybeDiagnosis known = diagnosis_of_scheduled_job(seen)) return known;
   if (seen.harm == Harm::unpaid_effect && seen.shows(Clue::unlike_success))
-    return Diagnosis{"A declined payment leaves a change that the contract does not accept.",
+    return Diagnosis{"declined_change", shown::kCalls | shown::kWrites,
+                     "A declined payment leaves a change that the contract does not accept.",
                      "If that change grants anything, skip it after a decline. If it only records the "
                      "attempt or the decline, accept it with --review."};
   if (seen.harm == Harm::unpaid_effect && seen.shows(Clue::effect_before_charge))
-    return Diagnosis{"The effect comes before the charge, and stays when the charge is declined.",
+    return Diagnosis{"effect_before_decline", shown::kCalls | shown::kWrites,
+                     "The effect comes before the charge, and stays when the charge is declined.",
                      "Charge first, or undo the earlier steps after a decline."};
   if (seen.harm == Harm::unpaid_effect)
     return Diagnosis{
-        "A declined charge is treated as a success.",
+        "decline_ignored", shown::kCalls | shown::kWrites, "A declined charge is treated as a success.",
         (seen.text_of(Clue::last_error).starts_with('2')
              ? "This API reports a decline in the body of a " + seen.text_of(Clue::last_error) +
                    ". After a decline"
@@ -65,21 +82,26 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
             ", record the failure or retry, and skip the steps that follow a successful charge."};
   if (seen.shows(Clue::other_message) && seen.harm == Harm::wrong_state && !seen.has_two_payments())
     return Diagnosis{
+        "changed_message", shown::kDeliveries | shown::kWrites | shown::kSends,
         "The payment's message has other values than it has without the fault.",
         "Compute the message from values that no attempt changes, or store them with that change."};
   if (seen.row.harms.contains(Harm::wrong_charge)) {
     if (!seen.was_interrupted() && !seen.has_two_copies()) return diagnosis_of_conflict(seen);
     if (seen.shows(Clue::one_attempt) && seen.makes(Move::fail))
-      return Diagnosis{"Your consumer goes on with other values after an error.",
+      return Diagnosis{"error_changes_request", shown::kDeliveries | shown::kReads | shown::kCalls,
+                       "Your consumer goes on with other values after an error.",
                        std::string(seen.answer.source->advice_on_error)};
-    return Diagnosis{"Another attempt for the payment computes another request than the first.",
+    if (seen.shows(Clue::one_attempt) && !seen.has_two_copies()) return std::nullopt;
+    return Diagnosis{"changed_request", shown::kDeliveries | shown::kCalls,
+                     "Another attempt for the payment computes another request than the first.",
                      "Compute the request from values that no attempt changes, or store it in the same "
                      "transaction as that change."};
   }
   if (MaybeDiagnosis known = diagnosis_of_transaction(seen)) return known;
   if (seen.row.was_refused && !seen.is_duplicate()) return diagnosis_of_refused_key(seen);
   if (seen.harm == Harm::reversed_charge)
-    return Diagnosis{"A charge is reversed although its payment is retried.",
+    return Diagnosis{"reversed_charge", shown::kDeliveries | shown::kCalls,
+                     "A charge is reversed although its payment is retried.",
                      "Do not refund or cancel a charge while its payment can still be redelivered. The retry "
                      "gets the original response for its key, so the payment looks paid."};
   return seen.is_duplicate() ? diagnosis_of_duplicate(seen) : diagnosis_of_loss(seen);
@@ -100,14 +122,27 @@ std::string advice_to_show(const TrialAnswer& answer, const std::string& advice)
 
 Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row) {
   Cause cause{"", {}, {&row}, row.evidence};
+  EventKinds kinds = 0;
   for (const Harm harm : row.harms) {
     const MaybeDiagnosis found = diagnosis_of({answer, row, harm});
     if (!found || cause.text.find(found->cause) != std::string::npos) continue;
     cause.text += (cause.text.empty() ? "" : " ") + found->cause;
+    cause.ids.emplace_back(found->id);
+    kinds |= found->shown_by;
     if (std::string fix = advice_to_show(answer, found->fix); !fix.empty())
       cause.fixes.push_back(std::move(fix));
   }
-  if (!cause.text.empty()) return cause;
+  const bool is_known = !cause.ids.empty();
+  cause.events = events_of_run(row, is_known ? kinds : shown::kAllButReads);
+  // Requests that are shown with their values say more than this summary.
+  const auto is_request = [](const std::string& line) {
+    return line.starts_with("Delivery ") || line.starts_with("Request") || line.starts_with("Payment ");
+  };
+  if (cause.events.size() > 1 && (!is_known || std::ranges::none_of(row.evidence, is_request)))
+    cause.evidence.insert(cause.evidence.begin() + std::min<std::ptrdiff_t>(1, std::ssize(cause.evidence)),
+                          "What happened: " + boost::join(cause.events, "; "));
+  if (is_known) return cause;
+  cause.ids = {"unknown"};
   cause.text = "No known cause fits this evidence.";
   cause.evidence.insert(cause.evidence.end(), row.requests.begin(), row.requests.end());
   return cause;

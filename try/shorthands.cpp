@@ -13,6 +13,7 @@
 #include "try/sources/message/properties.hpp"
 #include "try/sources/message/sequence.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
+#include "try/sources/webhook/final_statuses.hpp"
 #include "try/sources/webhook/senders.hpp"
 
 namespace ackboard::trial {
@@ -74,7 +75,8 @@ std::string expand_shorthands(TrialOptions& options) {
   for (const std::string& error :
        {external_options_error(options), plain_sql_error(options), read_sequence(options),
         expand_lambda_event(options), expand_sender(options), expand_captured_ids(options),
-        complete_sequence(options), expand_celery_task(options), message_error(options)}) {
+        complete_sequence(options), expand_celery_task(options), message_error(options),
+        FinalStatuses(options).error}) {
     if (!error.empty()) return error;
   }
   for (const auto& [option, source] : kOptionsOfOneSource) {

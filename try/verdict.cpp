@@ -10,6 +10,7 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "try/core/guess/account_fields.hpp"
+#include "try/core/guess/evidence.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/told_moment.hpp"
 #include "try/core/judge/recovery.hpp"
@@ -237,7 +238,7 @@ std::vector<const TrialRow*> failures_of(const TrialAnswer& answer) {
   std::erase_if(failures, [](const TrialRow* row) { return !is_new_failure(*row); });
   std::ranges::stable_sort(failures, {}, [&](const TrialRow* row) {
     const bool is_single = row->faults.size() == 1 && !is_crowd_run(answer, *row);
-    return std::tuple(may_be_harmless(answer, *row), stake_of(*row), !is_single,
+    return std::tuple(is_senders_duplicate(*row), may_be_harmless(answer, *row), stake_of(*row), !is_single,
                       !is_single || makes_copy(row->faults.front().action));
   });
   return failures;

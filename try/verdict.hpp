@@ -46,6 +46,8 @@ struct Cause {
   std::vector<std::string> fixes;
   std::vector<const TrialRow*> runs;    // the one that is easiest to understand comes first
   std::vector<std::string> evidence{};  // of that run; with its last requests if the cause is unknown
+  std::vector<std::string> ids{};       // of the rules behind `text`, or "unknown". Scripts read them.
+  std::vector<std::string> events{};    // the steps of that run which those rules name, in order
 };
 Cause cause_of_failure(const TrialAnswer& answer, const TrialRow& row);
 // All failures by cause, starting with that of first_failure().

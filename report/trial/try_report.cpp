@@ -291,7 +291,10 @@ std::string json_of_trial(const TrialReport& report) {
   for (const trial::Cause& cause : trial::causes_of(answer)) {
     Json faults = Json::array();
     for (const trial::TrialRow* const row : cause.runs) faults.push_back(trial::run_name(answer, *row));
-    json["causes"].push_back({{"cause", cause.text},
+    json["causes"].push_back({{"id", cause.ids.front()},
+                              {"ids", cause.ids},
+                              {"events", cause.events},
+                              {"cause", cause.text},
                               {"fixes", cause.fixes},
                               {"faults", faults},
                               {"evidence", cause.evidence},
@@ -302,6 +305,7 @@ std::string json_of_trial(const TrialReport& report) {
     Json entry = row_json(*problem.runs.front());
     entry.update({{"fault", trial::run_name(answer, *problem.runs.front())},
                   {"cause", problem.text},
+                  {"cause_id", problem.ids.front()},
                   {"fixes", problem.fixes},
                   {"failures", problem.runs.size()}});
     json["problems"].push_back(std::move(entry));

@@ -57,19 +57,18 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RowChange, place, before, after,
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreChanges, rows, unix_time_s, late_payments, utc_offset_s)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(LaterChanges, columns, effects)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FoundQueue, library, store, variable)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInQueue, fate, place)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInQueue, fate, place, is_unlisted)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(RetriedRejection, status, moments_before)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoreCatalog, places, unread, after, periodic, job_places,
                                                 queue_libraries, queue_library, queue_places, job_lookups)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Request, kind, text, key, terms, delivery, faults_before,
                                                 is_in_transaction, took_effect, error)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Job, run, number, attempts, id, is_settled, is_retry,
-                                                is_wanted_later, seen, seen_of_copy, sights, charges,
-                                                messages, lines, counts, states, mails, uncommitted_messages,
-                                                missed, delay, message_terms, put_aside, role, is_withheld,
-                                                account, seeks, is_answered, accepted_mails, charge_fields,
-                                                message_fields, requests, is_out, due_later, notifications,
-                                                parked_in, in_queue, newest_form, is_sent_early, settled_at,
-                                                last_seen_at, first_rejected_at, is_in_same_second)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
+    Job, run, number, attempts, id, is_settled, is_retry, is_wanted_later, seen, seen_of_copy, sights,
+    charges, messages, lines, counts, states, mails, uncommitted_messages, missed, delay, message_terms,
+    put_aside, role, is_withheld, account, seeks, is_answered, accepted_mails, charge_fields, message_fields,
+    requests, is_out, due_later, notifications, parked_in, in_queue, newest_form, is_sent_early, settled_at,
+    last_seen_at, first_rejected_at, is_in_same_second, refused_with, retried, enqueued_in, deleted_with)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Outage, errors, end, length, last_error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)

@@ -55,6 +55,22 @@ TEST_CASE("the line is the innermost one that unrelated statements do not share"
   CHECK(chosen_frame({driver, orm, plugin}, {driver}) == plugin);
 }
 
+TEST_CASE("a comment that names the table does not move the line to a caller") {
+  const auto line_with = [](const std::string& of_caller) {
+    std::vector<LocatedRun> runs{{{},
+                                  {{.text = "",
+                                    .moment = Moment{MomentKind::queried},
+                                    .request = "update members set reminded = ?",
+                                    .location = {{"job.py", 13}, {"job.py", 19}}}}}};
+    choose_frames(runs, [&](const CodeLine& frame) { return frame.line == 19 ? of_caller : "run(MARK)"; });
+    return runs[0].story[0].location.at(0).line;
+  };
+  for (const char* const code :
+       {"# all members\nremind()", "remind(); // members", " * The members.\nremind()"})
+    CHECK(line_with(code) == 13);
+  CHECK(line_with("remind('a #1', members)") == 19);
+}
+
 TEST_CASE("the installed Python package that names its tables has the lines") {
   const CodeLine orm{"v/site-packages/orm/insert.py", 1}, lookup{"v/site-packages/shop/export.py", 9},
       commit{"v/site-packages/shop/export.py", 20}, task{"v/site-packages/shop/tasks.py", 1},

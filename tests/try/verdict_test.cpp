@@ -139,7 +139,7 @@ TEST_CASE("each harm gets its advice, whatever the text of the finding is") {
     TrialRow& row = answer.rows.back() =
         run_of(FaultAction::kill, MomentKind::charged, Outcome::lost, {harm});
     row.found = "payment 1 sent to /v1/never 4 times";
-    row.clues = {{Clue::no_key, ""}, {Clue::second_copy, ""}, {Clue::rejected, ""}};
+    row.clues = {{Clue::no_key, ""}, {Clue::second_copy, ""}, {Clue::rejected, ""}, {Clue::accepted, ""}};
     row.lacks_only_messages = harm == Harm::missing_message;
     const std::vector<std::string> advice = advice_for(answer);
     INFO(start);
@@ -184,15 +184,18 @@ TEST_CASE("a fault's name alone does not select a cause") {
     const Outcome outcome = harm == Harm::duplicate_effect ? Outcome::twice : Outcome::lost;
     TrialRow row = run_of(action, MomentKind::requested, outcome, {harm});
     row.clues = std::move(clues);
-    return cause_of_failure(passing_trial(), row).text;
+    return cause_of_failure(passing_trial(), row).ids.at(0);
   };
   for (const FaultAction action : {FaultAction::next_day, FaultAction::second_event, FaultAction::republish})
-    CHECK(cause(action, Harm::duplicate_effect, {{Clue::second_copy, ""}}) ==
-          "No atomic check stops a second copy of the payment.");
-  for (const FaultAction action : {FaultAction::outage, FaultAction::busy, FaultAction::batch_fail})
-    CHECK(cause(action, Harm::missing_charge, {}) == "An error does not lead to a redelivery.");
-  CHECK(cause(FaultAction::fail, Harm::missing_charge, {{Clue::retried_error, "delivery"}}) ==
-        "The payment is dropped after its last retry.");
+    CHECK(cause(action, Harm::duplicate_effect, {{Clue::second_copy, ""}}) == "no_deduplication");
+  for (const FaultAction action : {FaultAction::outage, FaultAction::busy, FaultAction::batch_fail}) {
+    CHECK(cause(action, Harm::missing_charge, {{Clue::accepted, ""}}) == "error_swallowed");
+    CHECK(cause(action, Harm::missing_charge, {}) == "unknown");
+  }
+  CHECK(cause(FaultAction::kill, Harm::missing_charge, {}) == "unknown");
+  CHECK(cause(FaultAction::republish, Harm::duplicate_effect, {}) == "unknown");
+  CHECK(cause(FaultAction::fail, Harm::missing_charge,
+              {{Clue::retried_error, "delivery"}, {Clue::accepted, ""}}) == "retries_run_out");
 }
 
 TEST_CASE("a rejected redelivery is not blamed on the 409 that it met") {

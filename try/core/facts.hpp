@@ -76,6 +76,7 @@ enum class QueueFate : std::uint8_t { none, waiting, taken, given_up };
 struct PlaceInQueue {
   QueueFate fate = QueueFate::none;
   std::string place{};
+  bool is_unlisted = false;  // the job waits under its own key, but a pop has taken its ID out of the list
 };
 
 // What the snapshots of all runs have shown.

@@ -35,6 +35,12 @@ struct AcceptedMail {
   Values fields{};                 // its subject and recipients
 };
 
+// A 4xx response after which the sender delivered the event again.
+struct RetriedRejection {
+  int status = 0;                  // 0 if there was none
+  std::size_t moments_before = 0;  // the size of Run::moments at the redelivery
+};
+
 struct Job {
   JobRole role = JobRole::usual;
   bool is_withheld = false;  // the run has not come to its message
@@ -72,6 +78,11 @@ struct Job {
   bool is_in_same_second = false;  // its events all have the time of the last one
   std::string parked_in;           // where its message stays after a long outage
   Elapsed skipped_at_step{0};      // the offset of the trial's clock at `last_seen_at`
+  int refused_with = 0;            // a status of --final-status, if the sender received no success
+  RetriedRejection retried;
+  std::string enqueued_in;  // the table to which each --enqueue added a row for it
+  std::string
+      deleted_with;  // "auto-delete" or "exclusive", if the broker deleted such a queue with its message
 
   [[nodiscard]] std::string name() const { return "payment " + std::to_string(number); }
   [[nodiscard]] bool can_succeed() const { return role == JobRole::usual || role == JobRole::fresh; }

@@ -28,6 +28,7 @@ const std::vector<KnownQueue>& known_queues() {
                      names("failures"), names("heartbeat"), rows("given_up"), rows("done"),
                      each.at("advice").get<Values>(), each.value("leases_by_worker", false),
                      each.value("recovers_by_chance", false), each.value("source", ""), names("parts")});
+      all.back().arguments = names("arguments");
     }
     return all;
   }();
@@ -122,6 +123,15 @@ const KnownQueue* library_of_row(const StoreCatalog& stores, const RowChange& ro
 const KnownQueue* library_with_jobs(const StoreCatalog& stores) {
   const auto found = std::ranges::find(known_queues(), stores.queue_library, &KnownQueue::name);
   return found == known_queues().end() ? nullptr : &*found;
+}
+
+std::set<std::string> argument_names(const StoreCatalog& stores) {
+  std::set<std::string> names;
+  for (const FoundQueue& found : stores.queue_libraries) {
+    const KnownQueue::Names& own = known_queues().at(found.library).arguments;
+    names.insert(own.begin(), own.end());
+  }
+  return names;
 }
 
 std::string client_library_in(const std::string& parts, std::string_view source) {

@@ -18,6 +18,7 @@ struct KnownQueue {
   bool leases_by_worker = false, recovers_by_chance = false;
   std::string source;
   Names parts;
+  Names arguments{};
 
   [[nodiscard]] bool is_job(const RowValues& row) const;
 };
@@ -37,6 +38,9 @@ const KnownQueue* library_of_row(const StoreCatalog& stores, const RowChange& ro
 
 // The library that has the trial's jobs. It is null if their queue is inferred.
 const KnownQueue* library_with_jobs(const StoreCatalog& stores);
+
+// The names under which the recognized libraries store a job's arguments.
+std::set<std::string> argument_names(const StoreCatalog& stores);
 
 // The only client library of this source that a program has among its parts, or an empty string.
 std::string client_library_in(const std::string& parts, std::string_view source);

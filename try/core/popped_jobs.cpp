@@ -12,11 +12,32 @@ bool precedes_pop(const std::vector<Sight>& sights, const Moment& moment) {
          std::ranges::count(sights.begin(), pop, moment.kind, &Sight::kind) >= moment.count;
 }
 
+// A pop that returns only the job's ID names no payment. The job is in no list until the library has marked
+// it.
+bool is_unlisted_at(const History& history, const Moment& moment) {
+  const std::vector<Job>& jobs = history.fault_free().jobs;
+  const std::vector<Sight>& sights = jobs.at(std::min<std::size_t>(moment.job, jobs.size()) - 1).sights;
+  const auto marked =
+      std::ranges::find_if(sights, [](const Sight& each) { return each.queue.holds_job != false; });
+  return marked != sights.end() && !history.stores.queue_libraries.empty() && uses_destructive_pop(history) &&
+         std::all_of(sights.begin(), marked, [](const Sight& each) { return each.queue.is_of_library; }) &&
+         std::ranges::count(sights.begin(), marked, moment.kind, &Sight::kind) >= moment.count;
+}
+
 }  // namespace
 
 bool is_destructive_pop(const std::string& request) {
   const std::string command = request.substr(0, request.find(' '));
   return command.ends_with("POP") || command.ends_with("ZPOPMIN") || command.ends_with("ZPOPMAX");
+}
+
+bool uses_destructive_pop(const History& history) {
+  const auto pops = [](const Job& job) {
+    return std::ranges::any_of(job.sights, is_destructive_pop, &Sight::operation);
+  };
+  return std::ranges::any_of(history.traits.unplaced_requests,
+                             [](const auto& each) { return is_destructive_pop(each.first); }) ||
+         std::ranges::any_of(history.fault_free().jobs, pops);
 }
 
 bool was_popped(const Job& job) {
@@ -37,7 +58,7 @@ bool is_stored_during_work(const std::vector<Sight>& sights) {
 // write.
 bool is_popped_at(const History& history, const Moment& moment) {
   const std::vector<Job>& jobs = history.fault_free().jobs;
-  if (!was_popped(jobs.back())) return false;
+  if (!was_popped(jobs.back())) return is_unlisted_at(history, moment);
   if (precedes_pop(jobs.back().sights, moment)) return false;
   if (!is_stored_during_work(jobs.back().sights) || party_at(moment.kind) == Party::source) return true;
   std::uint32_t count = 0;
@@ -53,7 +74,10 @@ bool may_lose_popped_job(const History& history, const FaultSchedule& schedule, 
   const FaultKind& kind = kind_of(fault.action);
   const Job& usual = history.fault_free().jobs.back();
   const bool kills = kind.makes(Move::kill) || kind.makes(Move::kill_child);
-  if (kills && (schedule.pace != Pace::serial || schedule.has_batch())) return was_popped(usual);
+  if (kills && (schedule.pace != Pace::serial || schedule.has_batch()))
+    return was_popped(usual) ||
+           is_unlisted_at(history, {usual.sights.empty() ? MomentKind::called : usual.sights.front().kind,
+                                    usual.number});
   const bool has_library =
       std::ranges::any_of(usual.sights, [](const Sight& each) { return each.queue.is_of_library; });
   // A Redis that holds no effect serves only the queue, also that of an unknown library.

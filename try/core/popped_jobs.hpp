@@ -8,6 +8,8 @@ namespace ackboard::trial {
 
 // The request starts with its command, as in "BRPOP to redis".
 bool is_destructive_pop(const std::string& request);
+// Whether the consumer sent such a request in the fault-free run, for a payment or not.
+bool uses_destructive_pop(const History& history);
 bool was_popped(const Job& job);
 // Whether a store holds a popped job while the application works on it. These are the steps of one job.
 bool is_stored_during_work(const std::vector<Sight>& sights);

@@ -63,6 +63,7 @@ enum class JobRole : std::uint8_t {
   declined,    // the provider declines its charge every time
   unreadable,  // its message is malformed
   unrelated,   // its event has an unrelated type, and should have no effect
+  refused,     // the consumer refused it for good and left no effect, which --may-refuse allows
 };
 
 // All but `serial` are bursts, whose events have no fixed order. In a concurrent run, a fault's `job` counts

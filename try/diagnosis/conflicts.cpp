@@ -18,15 +18,18 @@ MaybeDiagnosis diagnosis_of_race(const Symptom& seen) {
       seen.shows(Clue::changed_place) ? seen.shows(Clue::shared_value) : seen.row.broken_jobs.empty();
   if (seen.shows(Clue::shared_value) &&
       role_of_column({}, seen.text_of(Clue::changed_place)) == ColumnRole::identifier)
-    return Diagnosis{"One payment stores an ID that belongs to another.",
+    return Diagnosis{"foreign_id", shown::kDeliveries | shown::kWrites,
+                     "One payment stores an ID that belongs to another.",
                      "Keep a payment's data in local variables."};
   if (seen.is_in_store() && is_shared_value && !seen.is_duplicate()) {
     if (seen.shows(Clue::atomic_update)) return std::nullopt;
-    return Diagnosis{"Two payments overwrite each other's changes.",
+    return Diagnosis{"lost_update", shown::kReads | shown::kWrites,
+                     "Two payments overwrite each other's changes.",
                      kAtomicUpdate.at(static_cast<std::size_t>(seen.answer.store))};
   }
   if (seen.row.broken_jobs.empty()) return std::nullopt;  // each payment has its own effects
-  return Diagnosis{"Two payments share a variable, a lock or a record.",
+  return Diagnosis{"shared_state", shown::kDeliveries | shown::kWrites | shown::kCalls,
+                   "Two payments share a variable, a lock or a record.",
                    "Keep a payment's data in local variables, and change a shared record atomically. If a "
                    "lock is taken, wait for it or have the payment redelivered."};
 }
@@ -34,14 +37,17 @@ MaybeDiagnosis diagnosis_of_race(const Symptom& seen) {
 MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
   if (seen.has(FaultAction::early_event) && !seen.shows(Clue::kept_record)) return std::nullopt;
   if (seen.has(FaultAction::early_event))
-    return Diagnosis{"The newer event is ignored after an older one for the same payment.",
+    return Diagnosis{"newer_event_ignored", shown::kDeliveries | shown::kWrites,
+                     "The newer event is ignored after an older one for the same payment.",
                      "Deduplicate by the payment's ID together with the event type."};
   if (!seen.is_in_store() || seen.shows(Clue::own_error)) return std::nullopt;
   if (seen.has_two_copies() && seen.passes_with(FaultAction::late_event))
     return Diagnosis{
+        "state_check_race", shown::kDeliveries | shown::kReads | shown::kWrites,
         "Another event for the payment comes between the check of its state and the write.",
         "Put the check into the write, as in UPDATE ... WHERE, or hold a lock from one to the other."};
-  return Diagnosis{"An older event is applied after a newer one.",
+  return Diagnosis{"older_event_wins", shown::kDeliveries | shown::kWrites,
+                   "An older event is applied after a newer one.",
                    "Do not assume that events arrive in order. Check each event's type, and let the status "
                    "only move forward, or fetch the current object from the provider."};
 }
@@ -49,7 +55,8 @@ MaybeDiagnosis diagnosis_of_order(const Symptom& seen) {
 }  // namespace
 
 Diagnosis diagnosis_of_same_second() {
-  return {"The result is wrong when two events have the same time.",
+  return {"same_second", shown::kDeliveries | shown::kWrites,
+          "The result is wrong when two events have the same time.",
           "Stripe's created and Shopify's updated_at have whole seconds, so they cannot order or identify "
           "events. Fetch the current object while you hold a lock on its row, or let the status only move "
           "forward."};
@@ -57,26 +64,31 @@ Diagnosis diagnosis_of_same_second() {
 
 Diagnosis diagnosis_of_sequence(const Symptom& seen) {
   if (seen.has(FaultAction::sequence_only))
-    return {"The result needs a message that may never come.",
+    return {"optional_message", shown::kDeliveries | shown::kWrites,
+            "The result needs a message that may never come.",
             "Do all the work in the messages that always come. Let an optional one only do it sooner."};
   const bool fails_in_order =
       seen.has(FaultAction::sequence) || std::ranges::any_of(seen.answer.rows, [](const TrialRow& each) {
         return each.faults.front().action == FaultAction::sequence && is_break(each.outcome);
       });
   if (seen.row.harms.contains(Harm::no_recovery) || seen.harm == Harm::never_accepted)
-    return {"Your consumer stops at a message of the sequence."};
+    return {"sequence_stops", shown::kDeliveries, "Your consumer stops at a message of the sequence."};
   if (fails_in_order)
-    return {"Two partial refunds do not add up to one refund of their sum.",
+    return {"refunds_do_not_add_up", shown::kDeliveries | shown::kWrites,
+            "Two partial refunds do not add up to one refund of their sum.",
             "Stripe sends charge.refunded for each refund, and amount_refunded is the total so far. Book "
             "what that total exceeds the stored one by, or deduplicate by the ID of each refund."};
   if (seen.has_two_copies())
-    return {"Two messages for one payment both pass the check before either has written.",
+    return {"messages_race", shown::kDeliveries | shown::kReads | shown::kWrites,
+            "Two messages for one payment both pass the check before either has written.",
             "Put the check into the write, as in UPDATE ... WHERE, or lock the payment from one to the "
             "other. Use the same lock for every message and path."};
   if (seen.has(FaultAction::sequence_repeat))
-    return {"A message that comes again is applied again.",
+    return {"message_repeats", shown::kDeliveries | shown::kWrites,
+            "A message that comes again is applied again.",
             "Deduplicate each message, and let the status only move forward."};
-  return {"The result depends on the order of the messages.",
+  return {"order_matters", shown::kDeliveries | shown::kWrites,
+          "The result depends on the order of the messages.",
           "Do not let an older message overwrite a newer one: compare their versions, let the status only "
           "move forward, or fetch the current object. Store or reject a message that comes too early, and do "
           "not drop it."};
@@ -88,29 +100,35 @@ MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen) {
   if (seen.is_duplicate() || seen.harm == Harm::wrong_charge) return std::nullopt;
   if (seen.has(FaultAction::related_batch) && seen.is_in_store() &&
       (seen.shows(Clue::shared_value) || seen.row.broken_jobs.empty()))
-    return Diagnosis{"Of one customer's two payments in a batch, only one counts.",
+    return Diagnosis{"batch_overwrites", shown::kDeliveries | shown::kWrites,
+                     "Of one customer's two payments in a batch, only one counts.",
                      "Add up a customer's changes within a batch, or apply each message separately."};
   if (seen.harm == Harm::wrong_state && seen.has_two_copies() && seen.shows(Clue::copy_accepted))
-    return Diagnosis{"A slow copy of the payment overwrites the result of a faster one.",
+    return Diagnosis{"slow_copy_wins", shown::kDeliveries | shown::kWrites,
+                     "A slow copy of the payment overwrites the result of a faster one.",
                      "Write each state only if the row still has the state before it."};
   if (!seen.shows(Clue::skipped) && !seen.shows(Clue::shared_key)) return std::nullopt;
   if (seen.has(FaultAction::unreadable))
     return Diagnosis{
+        "unreadable_drops_batch", shown::kDeliveries,
         "The messages beside an unreadable one are acknowledged without being processed.",
         "Process each other message of the batch, or have it redelivered. Give up only the unreadable one."};
   if (seen.has(FaultAction::batch))
-    return Diagnosis{"One duplicate stops the new messages in its batch.",
+    return Diagnosis{"duplicate_stops_batch", shown::kDeliveries,
+                     "One duplicate stops the new messages in its batch.",
                      "Deduplicate each message of a batch separately, and acknowledge only those that were "
                      "processed or are duplicates."};
   // Both payments have the same amount, so an overwritten value looks like a skipped change.
   if (seen.has(FaultAction::related) && seen.shows(Clue::shared_value) && !seen.shows(Clue::shared_key) &&
       !seen.row.harms.contains(Harm::missing_charge))
     return Diagnosis{
+        "second_payment_overwrites", shown::kDeliveries | shown::kWrites,
         "A customer's second payment overwrites " + seen.text_of(Clue::changed_place) + ", or skips it.",
         "Check that the write adds to the stored value, and that the deduplication key is the ID of the "
         "payment, not of the customer. If only the first payment should count, accept that with --review."};
   if (seen.has(FaultAction::related))
-    return Diagnosis{"A customer's second payment is taken for a duplicate.",
+    return Diagnosis{"keyed_by_customer", shown::kDeliveries | shown::kWrites | shown::kCalls,
+                     "A customer's second payment is taken for a duplicate.",
                      "Derive keys from the ID of the payment or invoice, not from the customer, subscription "
                      "or amount. If a customer can pay only once, add --skip related."};
   return std::nullopt;

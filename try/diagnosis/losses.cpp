@@ -44,7 +44,8 @@ std::string advice_on_last_retry(const TrialAnswer& answer) {
 }
 
 Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
-  return {"The message is acknowledged before the work is done.", advice_on_loss(answer)};
+  return {"early_acknowledgment", shown::kDeliveries | shown::kWrites | shown::kCalls,
+          "The message is acknowledged before the work is done.", advice_on_loss(answer)};
 }
 
 bool is_silent_until_horizon(const TrialRow& row) {
@@ -54,17 +55,36 @@ bool is_silent_until_horizon(const TrialRow& row) {
          });
 }
 
+// Whether a damaged payment got its effect after the horizon, when Ackboard had started another worker.
+bool works_after_horizon(const TrialRow& row) {
+  return row.horizon > Millis(0) &&
+         std::ranges::any_of(row.story,
+                             [&](const StoryLine& line) {
+                               constexpr std::array kWork{MomentKind::queried, MomentKind::requested,
+                                                          MomentKind::mailing, MomentKind::called};
+                               return line.moment && line.at >= row.horizon &&
+                                      std::ranges::count(kWork, line.moment->kind) > 0 &&
+                                      std::ranges::count(row.broken_jobs, line.moment->job) > 0;
+                             }) &&
+         !std::ranges::any_of(row.story, [&](const StoryLine& line) {
+           return line.moment && !is_unnamed_step(line.moment->kind) && line.at >= row.horizon / 2 &&
+                  line.at < row.horizon;
+         });
+}
+
 MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
   if (seen.shows(Clue::lasting_lock))
     return Diagnosis{
+        "lock_without_expiry", shown::kDeliveries | shown::kWrites,
         "The key " + seen.text_of(Clue::lasting_lock) + " has no expiry, so it blocks the payment for good.",
         "Set a lock and its lifetime in one command: SET key value NX EX seconds."};
   if (seen.has(FaultAction::unreadable) && !seen.shows(Clue::skipped))
-    return Diagnosis{"An unreadable message holds up the messages behind it.",
+    return Diagnosis{"unreadable_blocks", shown::kDeliveries,
+                     "An unreadable message holds up the messages behind it.",
                      "Dead-letter a message that cannot be read, and go on."};
   if (!seen.row.harms.contains(Harm::no_recovery) && seen.shows(Clue::rejected))
     return Diagnosis{
-        "The redelivery of a finished payment is rejected.",
+        "duplicate_rejected", shown::kDeliveries, "The redelivery of a finished payment is rejected.",
         std::string("Treat a duplicate as a success, so that it is not delivered again.") +
             (commits_of(seen.answer) > 1 ? " That is safe only if the deduplication record and the effect "
                                            "are in one transaction, and your consumer commits several times."
@@ -72,6 +92,7 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
   if (seen.row.harms.contains(Harm::no_recovery) && seen.shows(Clue::kept_record) &&
       seen.shows(Clue::others_go_on) && seen.row.was_redelivered)
     return Diagnosis{
+        "record_blocks_redelivery", shown::kDeliveries | shown::kWrites,
         (seen.text_of(Clue::kept_record).empty() ? "A row"
                                                  : "The row in " + seen.text_of(Clue::kept_record)) +
             " is committed before the work, and makes each redelivery fail.",
@@ -79,18 +100,25 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
             ? "Let a redelivery resume a payment that is recorded but unfinished."
             : atomic_record_fix(seen) + " Only then is it safe to accept a duplicate."};
   if (seen.shows(Clue::no_start))
-    return Diagnosis{"Your consumer " + seen.text_of(Clue::no_start) + " after the fault."};
+    return Diagnosis{"no_start", shown::kDeliveries,
+                     "Your consumer " + seen.text_of(Clue::no_start) + " after the fault."};
   if (seen.shows(Clue::stopped_loop) && seen.row.faults.size() == 1 &&
       (seen.makes(Move::cut) || seen.makes(Move::fail)))
     return Diagnosis{
+        "stopped_loop", shown::kDeliveries,
         "After the error, your process keeps running, but handles no more messages.",
         "Reconnect and retry the message after an error, or exit so that the process is restarted."};
+  if (seen.answer.source->has_queue && seen.was_interrupted() && works_after_horizon(seen.row))
+    return Diagnosis{"waits_for_restart", shown::kAllButReads,
+                     "The job waits for a restart. The running worker did not take it within --horizon, and "
+                     "the next worker took it at its start.",
+                     in_own_terms(seen.answer, "restart",
+                                  "Look for abandoned jobs on a timer, not only when a worker starts.")};
   if (seen.row.faults.size() == 1 && seen.makes(Move::kill) && seen.answer.source->has_queue &&
       is_silent_until_horizon(seen.row))
     return Diagnosis{
-        "The job stays in its queue, and the restarted worker does not work on it within --horizon.",
-        "Look for what a killed process leaves behind, such as a lock file, or a claim that "
-        "expires later or never."};
+        "job_not_resumed", shown::kDeliveries | shown::kWrites,
+        "The job stays in its queue, and the restarted worker does not work on it within --horizon."};
   return std::nullopt;
 }
 
@@ -113,26 +141,30 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
     return each.queue.adds_job && each.operation == seen.row.request;
   };
   if (seen.makes(Move::fail) && std::ranges::any_of(seen.answer.sights, is_refused_job))
-    return {"Redis refuses a new job, and nothing adds it again.",
+    return {"job_refused", shown::kWrites, "Redis refuses a new job, and nothing adds it again.",
             "Add the job in your handler, not in a link or callback, and let its error lead to a retry."};
   if (seen.answer.uses_celery &&
       (seen.ends_at(MomentKind::published) || seen.ends_at(MomentKind::unnamed_publish)))
-    return {"The task is acknowledged, although the message that it published was lost.",
+    return {"unconfirmed_publish", shown::kDeliveries | shown::kSends,
+            "The task is acknowledged, although the message that it published was lost.",
             "Check that broker_transport_options has confirm_publish, which Celery leaves off by default."};
   if (seen.answer.uses_celery && !seen.shows(Clue::retried_error))
-    return {"Celery does not retry a task that raises an error.", retry};
+    return {"error_not_retried", shown::kDeliveries | shown::kWrites | shown::kCalls,
+            "The task ends after an error, and Celery does not retry it.", retry};
   if (seen.ends_at(MomentKind::aws_item))
-    return {"A failed item of an AWS request is not sent again.",
+    return {"failed_item", shown::kWrites, "A failed item of an AWS request is not sent again.",
             "After a batch, check UnprocessedItems, UnprocessedKeys, FailedEntryCount or Failed. A canceled "
             "transaction is a duplicate only if its CancellationReasons say ConditionalCheckFailed."};
   if (seen.ends_at(MomentKind::batch_entry) || seen.ends_at(MomentKind::unnamed_entry))
-    return {"A failed entry of a batch goes unnoticed.",
+    return {"failed_entry", shown::kSends, "A failed entry of a batch goes unnoticed.",
             "Check Failed in each response of SendMessageBatch, and send those entries again."};
   if (seen.has(FaultAction::rate_limit_outage))
-    return {"The payment is dropped when throttling outlasts the SDK's retries.", retry};
+    return {"throttling_outlasts_retries", shown::kDeliveries | shown::kCalls,
+            "The payment is dropped when throttling outlasts the SDK's retries.", retry};
   if (seen.text_of(Clue::retried_error) == "delivery" ||
       (seen.has(FaultAction::outage) && seen.passes_with(FaultAction::fail)))
     return {
+        "retries_run_out", shown::kDeliveries | shown::kCalls | shown::kWrites,
         "The payment is dropped after its last retry.",
         in_own_terms(
             seen.answer, "last_retry",
@@ -140,39 +172,49 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
             "the retry delay for the trial, allow more attempts too.")};
   const std::string status = seen.text_of(Clue::last_error);
   if (status.starts_with('2'))
-    return {"An error in the body of a " + status + " is taken for a success.",
+    return {"error_in_body", shown::kCalls,
+            "An error in the body of a " + status + " is taken for a success.",
             "Check the body of each response for errors. " + retry};
   if (seen.row.faults.back().action == FaultAction::rate_limit && !status.empty() && status != "429")
-    return {"A " + status + " is taken for a final result, although this API also uses it for a rate limit.",
+    return {"rate_limit_status", shown::kCalls,
+            "A " + status + " is taken for a final result, although this API also uses it for a rate limit.",
             "Tell a rate limit by the headers or the body of the response, and retry after it."};
   if (status == "429" && seen.passes_with(FaultAction::fail))
-    return {"A 429 is taken for a final result, although a 503 is retried.",
+    return {"rate_limit_final", shown::kCalls,
+            "A 429 is taken for a final result, although a 503 is retried.",
             "Retry after a 429 too. The provider has done nothing."};
   if (seen.text_of(Clue::last_error) == "409")
     return {
+        "conflict_final", shown::kDeliveries | shown::kCalls,
         "The payment is given up when its retry gets an error, here a 409.",
         "Retry again, with the same key. A 409 means neither that the request succeeded nor that it failed."};
   const bool follows_error = seen.row.faults.size() > 1 && is_error(seen.row.faults.front().action);
   if (seen.shows(Clue::retried_error) || (follows_error && seen.row.was_redelivered))
-    return {"The payment is given up at its second error.",
+    return {"second_error_final", shown::kDeliveries | shown::kCalls | shown::kWrites,
+            "The payment is given up at its second error.",
             "Keep retrying, with a delay, for as long as the error may pass."};
   if (seen.row.faults.size() > 1 && seen.row.was_redelivered)
-    return {"The payment is given up when its redelivery gets an error.",
+    return {"redelivery_error_final", shown::kDeliveries | shown::kCalls | shown::kWrites,
+            "The payment is given up when its redelivery gets an error.",
             "Keep retrying, with a delay, for as long as the error may pass."};
   const auto precedes_error = [&](std::uint32_t job) { return job < seen.row.faults.front().moment.job; };
   if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped) &&
       std::ranges::any_of(seen.row.broken_jobs, precedes_error))
-    return {"An error in a batch acknowledges an earlier message whose work is unfinished.",
+    return {"batch_acknowledges_earlier", shown::kDeliveries | shown::kWrites,
+            "An error in a batch acknowledges an earlier message whose work is unfinished.",
             "Report a failure at one position of a batch only if the work of all earlier messages is "
             "committed. Otherwise fail the whole batch."};
   if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped))
-    return {"A failed message is acknowledged with the rest of its batch.", retry};
+    return {"batch_acknowledges_failed", shown::kDeliveries | shown::kWrites,
+            "A failed message is acknowledged with the rest of its batch.", retry};
   const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||
                            seen.ends_at(MomentKind::committing) || seen.ends_at(MomentKind::unnamed_query);
   if (is_sqlite_write(seen.row.faults.back().moment.kind))
-    return {"An error does not lead to a redelivery.",
+    return {"error_swallowed", shown::kDeliveries | shown::kWrites | shown::kCalls,
+            "An error does not lead to a redelivery.",
             retry + " Of all errors of SQLite, only a violated unique constraint means a duplicate."};
   return {
+      "error_swallowed", shown::kDeliveries | shown::kWrites | shown::kCalls,
       "An error does not lead to a redelivery.",
       is_database ? retry + " Of all database errors, only a unique violation means a duplicate." : retry};
 }
@@ -182,40 +224,47 @@ MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
   const std::string record = seen.text_of(Clue::kept_record),
                     where = record.empty() ? "" : " It finds the record in " + record + ".";
   if (seen.shows(Clue::write_after_error))
-    return Diagnosis{"After the error, your consumer still writes" +
+    return Diagnosis{"write_after_error", shown::kDeliveries | shown::kWrites,
+                     "After the error, your consumer still writes" +
                          (record.empty() ? " to its store" : " to " + record) +
                          ", so the redelivery is skipped.",
                      "Make that write only after a success, not in a finally block or after a caught error."};
   if (seen.shows(Clue::unsent_row))
-    return Diagnosis{"The payment's row in " + seen.text_of(Clue::unsent_row) +
+    return Diagnosis{"unsent_row", shown::kDeliveries | shown::kWrites,
+                     "The payment's row in " + seen.text_of(Clue::unsent_row) +
                          " stays unfinished, and nothing takes it up again.",
                      "Let a redelivery or a background task finish such rows. If a scheduled job does that "
                      "already, start it "
                      "beside your consumer: -- sh -c 'while sleep 600; do JOB; done & exec CONSUMER'."};
   if (seen.row.lacks_only_messages && seen.harm == Harm::missing_mail)
-    return Diagnosis{"The payment is marked as done before its mail is sent.",
+    return Diagnosis{"marked_before_mail", shown::kDeliveries | shown::kWrites | shown::kSends,
+                     "The payment is marked as done before its mail is sent.",
                      "Write the mail to an outbox in the same transaction as the effect, and send it from "
                      "there until the mail server accepts it."};
   if (seen.row.lacks_only_messages)
-    return Diagnosis{"The payment is marked as done before its message is published.",
+    return Diagnosis{"marked_before_publish", shown::kDeliveries | shown::kWrites | shown::kSends,
+                     "The payment is marked as done before its message is published.",
                      "Write the message to an outbox in the same transaction as the effect, and publish it "
                      "from there. Alternatively, publish it again on every redelivery."};
   if (seen.makes(Move::shift_clock) && seen.passes_with(FaultAction::kill))
-    return Diagnosis{"An unfinished payment is dropped because it is old.",
+    return Diagnosis{"too_old", shown::kDeliveries, "An unfinished payment is dropped because it is old.",
                      "Finish a payment however late its redelivery comes."};
   if (seen.shows(Clue::no_trace))
     return Diagnosis{
+        "skipped_without_record", shown::kDeliveries,
         "The redelivery is skipped, although no store that Ackboard reads has a record of the payment.",
         "Do not skip a message because it is flagged as redelivered, or because it was seen before. It may "
         "never have been processed."};
   if (seen.shows(Clue::ends_at_replay) && seen.row.harms.contains(Harm::missing_charge) &&
       !seen.shows(Clue::kept_record))
-    return Diagnosis{"The redelivery stops when the provider replays its response to " +
+    return Diagnosis{"stops_at_replay", shown::kDeliveries | shown::kCalls,
+                     "The redelivery stops when the provider replays its response to " +
                          seen.text_of(Clue::ends_at_replay) + ".",
                      "Continue after a replay. It shows only that this request was executed, not that the "
                      "later steps were."};
   if (seen.row.harms.contains(Harm::missing_charge))
     return Diagnosis{
+        "marked_before_charge", shown::kDeliveries | shown::kWrites | shown::kCalls,
         "The redelivery is skipped, although the provider never executed one of its requests." + where,
         std::string(
             "Mark a payment as done only after the provider has responded, and resume an unfinished one") +
@@ -223,7 +272,8 @@ MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
   if (seen.harm == Harm::wrong_state && seen.shows(Clue::changed_place) && record.empty())
     return std::nullopt;
   const bool is_unknown_sql = record.empty() && seen.answer.store == TrialAnswer::Store::sql;
-  return Diagnosis{"The redelivery is skipped, although the work was not finished." + where,
+  return Diagnosis{"marked_before_work", shown::kDeliveries | shown::kWrites,
+                   "The redelivery is skipped, although the work was not finished." + where,
                    seen.shows(Clue::one_commit) && !seen.shows(Clue::other_store) ? ""
                    : is_unknown_sql
                        ? "Mark a payment as done in the same transaction as its effect, never earlier."
@@ -234,25 +284,30 @@ MaybeDiagnosis diagnosis_of_skipped_redelivery(const Symptom& seen) {
 MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
   if (seen.shows(Clue::failed_job))
     return Diagnosis{
+        "failed_job", shown::kDeliveries | shown::kWrites,
         "The job in " + seen.text_of(Clue::failed_job) + " has failed, and its queue does not retry it.",
         in_own_terms(seen.answer, "retry", "Allow the job more attempts, with a delay.")};
   if (seen.shows(Clue::pending_row))
     return Diagnosis{
+        "abandoned_row", shown::kDeliveries | shown::kWrites,
         "The payment's row in " + seen.text_of(Clue::pending_row) +
             " was never sent or finished by your relay.",
         "Let the relay take up every unfinished row again: one that failed, one that a dead process had "
         "claimed, and one that committed after a later row. Mark a row only after its work has succeeded."};
   if (seen.shows(Clue::refused_lock))
     return Diagnosis{
+        "accepted_while_locked", shown::kDeliveries | shown::kWrites,
         "A delivery is accepted while another copy holds the lock.",
         std::string(seen.answer.source->has_queue ? "Do not acknowledge" : "Do not respond with 2xx") +
             " while another copy holds the lock, because that copy may have died. Wait, or have the payment "
             "redelivered."};
   if (seen.shows(Clue::rejected_redelivery))
-    return Diagnosis{"The redelivery was rejected without requeue.",
+    return Diagnosis{"redelivery_rejected", shown::kDeliveries,
+                     "The redelivery was rejected without requeue.",
                      "Requeue a message after a second error too, or send it to a retry queue."};
   if (seen.answer.auto_ack)
-    return Diagnosis{"The broker deletes each message on delivery.",
+    return Diagnosis{"auto_acknowledgment", shown::kDeliveries,
+                     "The broker deletes each message on delivery.",
                      "Turn off automatic acknowledgments (auto-ack). " + advice_on_loss(seen.answer)};
   return std::nullopt;
 }
@@ -284,11 +339,13 @@ Diagnosis diagnosis_of_pop(const TrialAnswer& answer) {
       "has one. In your own loop, take it with BLMOVE, and requeue the jobs of a dead worker. "
       "If you accept this loss, as Sidekiq's default fetch does, add --skip pop.";
   if (is_stored_during_work(answer.sights))
-    return {library +
+    return {"pop_window", shown::kWrites,
+            library +
                 " pops the job from Redis, and stores it again only with its next request. That window is " +
                 (answer.queue_library.empty() ? "short." : library + "'s own."),
             in_own_terms(answer, "pop", plain)};
-  return {answer.queue_library.empty() ? "A pop removes the job from Redis before its work is done."
+  return {"popped_job", shown::kWrites,
+          answer.queue_library.empty() ? "A pop removes the job from Redis before its work is done."
                                        : library + " removes the job from Redis before its work is done.",
           in_own_terms(answer, "early_ack", plain)};
 }
@@ -299,11 +356,11 @@ MaybeDiagnosis diagnosis_of_taken_job(const Symptom& seen) {
   const std::string job =
       "the job in " + seen.text_of(Clue::taken_job) + " claimed, and nothing takes it up again.";
   if (seen.makes(Move::kill) || seen.makes(Move::kill_child) || seen.makes(Move::terminate))
-    return Diagnosis{"A worker that ends leaves " + job,
+    return Diagnosis{"claim_after_crash", shown::kWrites, "A worker that ends leaves " + job,
                      in_own_terms(seen.answer, "rescue",
                                   "Give each claim a lease, and take a job again when its lease has expired. "
                                   "If your queue has a lease that outlasts --horizon, raise that.")};
-  return Diagnosis{"An error leaves " + job,
+  return Diagnosis{"claim_after_error", shown::kWrites, "An error leaves " + job,
                    in_own_terms(seen.answer, "rescue",
                                 "Release the job after an error, or give each claim a lease that expires.")};
 }
@@ -327,6 +384,7 @@ MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen) {
           return boost::istarts_with(sql, "select");
         }))
       return Diagnosis{
+          "deadlock_ignored", shown::kDeliveries | shown::kWrites,
           "Your consumer goes on after a deadlock, which has rolled back its earlier statements too.",
           "After a deadlock, repeat the whole transaction from its start, or have the payment redelivered."};
     if (kind == MomentKind::committed || kind == MomentKind::delivered) undone.clear();
@@ -337,11 +395,27 @@ MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen) {
 MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   if (seen.shows(Clue::early_job))
     return Diagnosis{
+        "job_before_commit", shown::kWrites,
         "The job is enqueued before its transaction commits, so a quick worker does not find the rows.",
         in_own_terms(seen.answer, "on_commit",
                      "Enqueue the job after the commit, or write it to an outbox in the same transaction.")};
+  if (seen.shows(Clue::unadded_job) && seen.row.was_redelivered && seen.shows(Clue::accepted))
+    return Diagnosis{
+        "job_after_commit", shown::kDeliveries | shown::kWrites,
+        "The job is added after the commit. The fault came between the two, and the redelivery "
+        "did not add it.",
+        in_own_terms(seen.answer, "late_job",
+                     "Write the job to an outbox in the same transaction, or add it again on every "
+                     "redelivery.")};
+  if (seen.shows(Clue::unlisted_job) && seen.was_interrupted())
+    return Diagnosis{"pop_window", shown::kReads | shown::kWrites,
+                     seen.answer.queue_library +
+                         " pops the job's ID from its list, and marks the job as started "
+                         "only with a later request. After a fault in between, no worker finds the job.",
+                     in_own_terms(seen.answer, "pop", "If you accept this loss, add --skip pop.")};
   if (seen.shows(Clue::exhausted_retries))
     return Diagnosis{
+        "retries_run_out", shown::kDeliveries | shown::kCalls | shown::kWrites,
         "The retries run out after " + seen.text_of(Clue::exhausted_retries) +
             ", and the message is dropped.",
         advice_on_last_retry(seen.answer) +
@@ -356,10 +430,12 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
     return seen.makes(Move::redeliver) ? diagnosis_of_skipped_redelivery(seen) : std::nullopt;
   }
   if (seen.row.was_overtaken && seen.shows(Clue::skipped))
-    return Diagnosis{"Concurrent payments share a transaction or an acknowledgment.",
+    return Diagnosis{"shared_acknowledgment", shown::kDeliveries | shown::kWrites,
+                     "Concurrent payments share a transaction or an acknowledgment.",
                      "Acknowledge each payment separately, and let no two share a database connection."};
   if (seen.shows(Clue::copy_accepted))
-    return Diagnosis{"A duplicate is accepted while its first copy can still fail.",
+    return Diagnosis{"early_duplicate", shown::kDeliveries | shown::kWrites,
+                     "A duplicate is accepted while its first copy can still fail.",
                      "Do not accept a duplicate while the first copy is still in progress. Make it wait for "
                      "the first copy, or have it redelivered."};
   const FaultKind& last = kind_of(seen.row.faults.back().action);
@@ -372,25 +448,29 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   const bool is_resent =
       last.makes(Move::cut) && seen.ends_at(MomentKind::called) && !seen.passes_with(FaultAction::kill);
   if (seen.has(FaultAction::outage) && seen.row.was_redelivered && ends_with_error(seen.row))
-    return Diagnosis{"The payment is dropped after its last retry.", advice_on_last_retry(seen.answer)};
+    return Diagnosis{"retries_run_out", shown::kDeliveries | shown::kCalls | shown::kWrites,
+                     "The payment is dropped after its last retry.", advice_on_last_retry(seen.answer)};
   const bool came_again =
       (seen.row.was_redelivered && !(is_error && seen.shows(Clue::fault_in_last_delivery))) || is_resent;
   if (last.makes(Move::rebalance) && !came_again)
     return Diagnosis{
+        "rebalance_commit", shown::kDeliveries,
         "After a rebalance, a commit covers records that were never processed.",
         "At a revocation, commit only the records that are done, and resume from the committed "
         "offset. If a commit fails, finish the rest of the poll or seek back, because a partition "
         "that stays is not rewound."};
   if (last.makes(Move::terminate) && !came_again)
-    return Diagnosis{"The shutdown acknowledges or drops unfinished work.",
+    return Diagnosis{"shutdown_drops_work", shown::kDeliveries | shown::kWrites,
+                     "The shutdown acknowledges or drops unfinished work.",
                      "On SIGTERM, stop taking messages and finish those in progress, or exit without "
                      "acknowledging them. Acknowledge only after success, never in a finally block."};
   if (came_again || (seen.row.lacks_only_messages && !is_error)) return diagnosis_of_skipped_redelivery(seen);
   // The work was stored before the acknowledgment, and nothing shows why it was not finished.
   if (seen.shows(Clue::fault_after_ack) && is_error && !seen.answer.uses_celery) return std::nullopt;
+  if (!seen.shows(Clue::accepted)) return std::nullopt;
   if (is_error) return diagnosis_of_dropped_error(seen);
   if (last.makes(Move::kill_child))
-    return Diagnosis{"The message of a dead child process is acknowledged.",
+    return Diagnosis{"dead_child", shown::kDeliveries, "The message of a dead child process is acknowledged.",
                      "Requeue the message when the child process that handles it dies. In Celery, set "
                      "task_reject_on_worker_lost."};
   // The work is missing, and the crash caused no redelivery.
@@ -398,7 +478,8 @@ MaybeDiagnosis diagnosis_of_loss(const Symptom& seen) {
   // A write before the acknowledgment may have stored the work for a relay.
   if (!seen.answer.sights.empty() && seen.answer.sights.back().kind != MomentKind::settled &&
       seen.shows(Clue::fault_after_ack))
-    return Diagnosis{"The work that follows the acknowledgment is not resumed after a crash.",
+    return Diagnosis{"work_after_acknowledgment", shown::kDeliveries | shown::kWrites | shown::kCalls,
+                     "The work that follows the acknowledgment is not resumed after a crash.",
                      advice_on_loss(seen.answer)};
   return acknowledged_too_early(seen.answer);
 }

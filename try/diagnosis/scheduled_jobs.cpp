@@ -29,6 +29,7 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
     return std::nullopt;
   if (seen.row.harms.contains(Harm::no_recovery))
     return Diagnosis{
+        "later_runs_stopped", shown::kDeliveries | shown::kWrites,
         "A run leaves a lock or unfinished work behind, which stops all later runs.",
         "Use a lock that ends with its process, such as flock or pg_try_advisory_lock, or one that expires. "
         "Go on after a payment that fails. Remove the lock before the next trial."};
@@ -36,29 +37,36 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
       "Select all unfinished work that is due by now, as in due <= current_date, and not only that of the "
       "present period.";
   if (seen.has(FaultAction::missed_run) && !seen.is_duplicate())
-    return Diagnosis{"The next run does not make up for a missed one.", catch_up};
+    return Diagnosis{"missed_run", shown::kDeliveries | shown::kWrites,
+                     "The next run does not make up for a missed one.", catch_up};
   if (seen.has(FaultAction::new_work))
-    return Diagnosis{"The steps of a run disagree about work that became due between them.",
+    return Diagnosis{"work_between_steps", shown::kReads | shown::kWrites,
+                     "The steps of a run disagree about work that became due between them.",
                      "Select the due rows once, and change only those, by their IDs. Move a cursor to the "
                      "last row that you have read, and not to the present."};
   if (seen.has_two_copies() && !seen.was_interrupted())
     return Diagnosis{
+        "overlapping_runs", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
         "Two overlapping runs both take the same due work.",
         "Take a lock in one atomic step before you select the work, and release it only in the run that got "
         "it. Or claim each row with a conditional UPDATE, and go on only if that changed it."};
   if (seen.is_duplicate() && seen.has(FaultAction::second_run) && !seen.was_interrupted())
-    return Diagnosis{"Finished work is still due in the next run.",
+    return Diagnosis{"still_due", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
+                     "Finished work is still due in the next run.",
                      "Record that the work is done, and select only what has no such record."};
   if (!seen.was_interrupted() || seen.harm == Harm::duplicate_charge) return std::nullopt;
   if (seen.is_duplicate())
-    return Diagnosis{"The next run repeats work that the interrupted run had done but not recorded.",
+    return Diagnosis{"unrecorded_work", shown::kDeliveries | shown::kWrites | shown::kSends,
+                     "The next run repeats work that the interrupted run had done but not recorded.",
                      seen.is_in_store()
                          ? "Commit " + seen.effect() + " and the mark that it is done in one transaction."
                          : "Record each mail before any other call or mail."};
   if (has_left_nothing(seen.row))
-    return Diagnosis{"Later runs no longer select the work, although the interrupted run committed nothing.",
+    return Diagnosis{"no_longer_due", shown::kDeliveries | shown::kWrites,
+                     "Later runs no longer select the work, although the interrupted run committed nothing.",
                      catch_up};
-  return Diagnosis{"Later runs do not finish the work of the interrupted run.",
+  return Diagnosis{"unfinished_run", shown::kDeliveries | shown::kWrites,
+                   "Later runs do not finish the work of the interrupted run.",
                    std::string(seen.makes(Move::kill) ? source.advice_on_loss : source.advice_on_error)};
 }
 

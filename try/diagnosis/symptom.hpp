@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "try/core/guess/evidence.hpp"
+#include "try/diagnosis/events.hpp"
 
 namespace ackboard::trial {
 
@@ -82,6 +83,8 @@ struct Symptom {
 };
 
 struct Diagnosis {
+  std::string_view id;  // scripts read it, so it must not change
+  EventKinds shown_by;
   std::string cause, fix{};  // the fix is empty if none is known
 };
 using MaybeDiagnosis = std::optional<Diagnosis>;
@@ -96,6 +99,8 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen);
 MaybeDiagnosis diagnosis_of_conflict(const Symptom& seen);
 MaybeDiagnosis diagnosis_of_deadlock(const Symptom& seen);
 MaybeDiagnosis diagnosis_of_loss(const Symptom& seen);
+// For a payment whose sender or queue, and not the consumer's handler, decided the result.
+MaybeDiagnosis diagnosis_of_sender(const Symptom& seen);
 // How to store a deduplication record and the effect in one step.
 std::string atomic_record_fix(const Symptom& seen);
 

@@ -6,6 +6,7 @@
 #include "try/core/judge/contract_state.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/outages.hpp"
+#include "try/core/judge/refusals.hpp"
 #include "try/live/referee.hpp"
 
 namespace ackboard::trial {
@@ -73,6 +74,11 @@ Millis LateWork::time_for_timers(const Run& run) const {
 
 Task<std::size_t> LateWork::count_missing(const Run& run) {
   if (has_late_rows(history, run)) co_await supervisor.count_effects(true);
+  for (Job& job : history.runs[run.index].jobs) {
+    if (!may_stay_refused(options, run, job)) continue;
+    co_await supervisor.count_effects(true);
+    if (effect_of_refused(history, job).empty()) job.role = JobRole::refused;
+  }
   std::size_t count = 0;
   for (const Job& job : run.jobs) count += missing_effects(history, job).size();
   co_return count;

@@ -50,6 +50,7 @@ void QueueWatch::recognize(const Snapshot& snapshot) {
       places.push_back(place);
   }
   recognize_queues(places, history.stores);
+  recorder.row_numbers.set_argument_names(argument_names(history.stores));
 }
 
 void QueueWatch::use(Snapshot snapshot, Snapshot before) {
@@ -69,6 +70,7 @@ void QueueWatch::use(Snapshot snapshot, Snapshot before) {
     if (place && place->has_jobs && row.before.empty() && place->library->is_job(row.after))
       library_jobs_.insert(cell_or_empty(row.after, "key") + " " + cell_or_empty(row.after, "member"));
   }
+  recorder.row_numbers.follow(history, rows_);
 }
 
 Task<bool> QueueWatch::read() {
@@ -105,6 +107,20 @@ QueueEntries QueueWatch::entries_of_nobody() const {
 
 std::string QueueWatch::database_of(const StorePlace& place) const {
   return last_.databases.contains(place) ? last_.databases.at(place) : "0";
+}
+
+void QueueWatch::count_enqueue(const Job& job) {
+  ++enqueues_[job.id];
+  recorder.follows_row_numbers = true;
+  recorder.row_numbers.awaits_rows = recorder.row_numbers.is_needed(history);
+}
+
+Task<> QueueWatch::after_enqueue() {
+  if (!recorder.row_numbers.awaits_rows) co_return;
+  Snapshot snapshot = co_await stores_.read_all();
+  recorder.row_numbers.awaits_rows = false;
+  use(std::move(snapshot), stores_.at_start());
+  loop.notify();
 }
 
 Task<> QueueWatch::before_first_enqueue() { before_enqueue_ = co_await stores_.read_all(); }
@@ -146,7 +162,8 @@ Task<> QueueWatch::at_step(Job& job) {
   job.sights[index].queue.holds_job.reset();
   if (is_read) {
     state_.learn_step(job.id, rows_);
-    job.sights[index].queue.holds_job = std::ranges::any_of(entries_of(job), &QueueEntry::is_open);
+    job.sights[index].queue.holds_job = std::ranges::any_of(
+        entries_of(job), [this](const QueueEntry& each) { return each.is_open() && !is_unlisted(each); });
     has_moved = std::exchange(summaries_[job.id], summary_of(job)) != summary_of(job);
   }
   if (is_possible_addition(sight) && is_response(sight.kind)) check_addition(job, index, is_read);
@@ -183,6 +200,35 @@ bool QueueWatch::is_named_by_user(const StorePlace& place) const {
                              [&](const ContractEffect& each) { return names_place(each.place.name); });
 }
 
+// A library such as RQ keeps each job under a key of its own, and only the job's ID in a list.
+bool QueueWatch::is_unlisted(const QueueEntry& entry) const {
+  const RowValues& job = entry.row.after;
+  if (entry.library == nullptr || !entry.is_open() || state_.is_taken(entry) || !job.contains("key") ||
+      !entry.row.place.name.ends_with(":*") || !uses_destructive_pop(history))
+    return false;
+  const std::string id = job.at("key").substr(job.at("key").rfind(':') + 1);
+  return std::ranges::none_of(rows_, [&](const RowChange& row) {
+    const char* const column = row.after.contains("member") ? "member" : "value";
+    return row.after.contains(column) && row.after.at(column) == id;
+  });
+}
+
+void QueueWatch::remove_enqueued(Run& run) {
+  const RowChanges all = run.stores.rows;
+  state_.remove_enqueued(run.stores.rows, enqueues_,
+                         [this](const StorePlace& place) { return is_named_by_user(place); });
+  for (Job& job : run.jobs) {
+    for (const QueueEntry& entry : entries_of(job)) {
+      const auto is_beside = [&](const RowChange& row) {
+        return row.owner == job.id && row.place == entry.row.place;
+      };
+      const auto rows = std::ranges::count_if(all, is_beside);
+      if (entry.library == nullptr && rows > 1 && std::ranges::count_if(run.stores.rows, is_beside) < rows)
+        job.enqueued_in = entry.row.place.name;
+    }
+  }
+}
+
 void QueueWatch::record_fate(Job& job) {
   job.in_queue = {};
   for (const QueueEntry& entry : entries_of(job)) {
@@ -193,7 +239,7 @@ void QueueWatch::record_fate(Job& job) {
                            : entry.is_open() && state_.is_taken(entry)             ? QueueFate::taken
                            : entry.is_open()                                       ? QueueFate::waiting
                                                                                    : QueueFate::none;
-    if (fate > job.in_queue.fate) job.in_queue = {fate, entry.row.place.name};
+    if (fate > job.in_queue.fate) job.in_queue = {fate, entry.row.place.name, is_unlisted(entry)};
   }
 }
 
@@ -215,8 +261,7 @@ void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
     return places;
   };
   const std::set<StorePlace> changed = places_of(run.stores.rows);
-  state_.remove_enqueued(run.stores.rows, enqueues_,
-                         [this](const StorePlace& place) { return is_named_by_user(place); });
+  remove_enqueued(run);
   remove_queue_state(run.stores.rows);
   const std::set<StorePlace> left = places_of(run.stores.rows);
   for (const StorePlace& place : changed) {

@@ -26,7 +26,9 @@ class QueueWatch : private TrialContext {
   [[nodiscard]] RunClock clock_during(const Run& run) const;
   [[nodiscard]] const QueueState& state() const { return state_; }
 
-  void count_enqueue(const Job& job) { ++enqueues_[job.id]; }
+  // Call these two around each --enqueue.
+  void count_enqueue(const Job& job);
+  Task<> after_enqueue();
   // Call these two around the trial's first --enqueue, while the worker is frozen.
   Task<> before_first_enqueue();
   Task<> after_first_enqueue(const Job& job);
@@ -44,7 +46,9 @@ class QueueWatch : private TrialContext {
   [[nodiscard]] bool is_named_by_user(const StorePlace& place) const;
   [[nodiscard]] std::multiset<std::string> summary_of(const Job& job) const;
   void check_addition(Job& job, std::size_t response, bool is_read);
+  [[nodiscard]] bool is_unlisted(const QueueEntry& entry) const;
   void record_fate(Job& job);
+  void remove_enqueued(Run& run);
   void state_guess(const std::string& place);
 
   StoreWatch& stores_;

@@ -4,6 +4,7 @@
 #include "try/core/history.hpp"
 #include "try/core/net/loop.hpp"
 #include "try/core/popped_jobs.hpp"
+#include "try/core/row_numbers.hpp"
 
 namespace ackboard::trial {
 
@@ -42,7 +43,10 @@ class Recorder {
 
   // A text that names only a shared account belongs to the job in progress.
   Job* job_named_in(std::string_view text) {
-    Job* const named = job_or_account_in(text);
+    Job* named = job_or_account_in(text);
+    if (named == nullptr && follows_row_numbers) {
+      if (const std::optional<JobId> id = row_numbers.payment_in(text)) named = jobs_.at(*id);
+    }
     if (named != nullptr && named->run + 1 == history.runs.size()) ++mentions_;
     return named != nullptr && accounts_.contains(named->id) ? run_of(*named).current() : named;
   }
@@ -64,6 +68,8 @@ class Recorder {
   History history;
   std::deque<std::shared_ptr<TranscriptLine>> transcript;  // see transcript.hpp
   PoppedIds popped_ids;
+  RowNumbers row_numbers;
+  bool follows_row_numbers = false;  // in requests; only a job of --enqueue is certain to be a payment's
 
  private:
   static Job* named_in(std::string_view text, const std::map<JobId, Job*>& all) {

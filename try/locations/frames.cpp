@@ -62,9 +62,33 @@ bool has_word_of_table(const std::string& code, const std::string& word) {
   return word.empty();
 }
 
+// A comment may mention any table. A marker counts only outside quotes, and after a space or at the start.
+std::string without_comments(const std::string& code) {
+  std::vector<std::string> lines;
+  boost::split(lines, code, boost::is_any_of("\n"));
+  for (std::string& line : lines) {
+    boost::trim_left(line);
+    if (line.starts_with("* ") || line.starts_with("*/")) line.clear();
+    char quote = 0;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+      const std::string_view rest = std::string_view(line).substr(at);
+      if (quote != 0) {
+        if (rest.front() == quote && line[at - 1] != '\\') quote = 0;
+      } else if (rest.front() == '"' || rest.front() == '\'' || rest.front() == '`') {
+        quote = rest.front();
+      } else if ((at == 0 || line[at - 1] == ' ') &&
+                 (rest.starts_with('#') || rest.starts_with("//") || rest.starts_with("/*"))) {
+        line.resize(at);
+      }
+    }
+  }
+  return boost::join(lines, "\n");
+}
+
 // "MemberPaymentEvent.add(" names members_payment_events. A prefix such as Django's application may be
 // missing.
-bool names_table(const std::string& code, const std::string& table) {
+bool names_table(const std::string& source, const std::string& table) {
+  const std::string code = without_comments(source);
   std::vector<std::string> words;
   boost::split(words, table, boost::is_any_of("_"));
   return !table.empty() &&
@@ -79,6 +103,8 @@ class FrameChooser {
     for (const LocatedRun& run : runs) {
       for (const StoryLine& line : run.story) {
         if (line.moment && !line.request.empty()) count(line.moment->kind, line);
+        if (line.moment && line.moment->kind == MomentKind::mailing)
+          mailers_.insert(line.location.begin(), line.location.end());
       }
     }
     python_package_ = package_with_tables();
@@ -150,7 +176,8 @@ class FrameChooser {
     if (frames.empty()) return std::nullopt;
     return *std::ranges::min_element(frames, {}, [&](const CodeLine& frame) {
       const Use& use = uses_[frame];
-      const bool is_specific = use.subjects.size() == 1 && names_table(source_at_(frame), table);
+      const bool is_specific =
+          use.subjects.size() == 1 && !mailers_.contains(frame) && names_table(source_at_(frame), table);
       return std::tuple(use.subjects.size(), !is_specific, use.steps.size());
     });
   }
@@ -178,6 +205,7 @@ class FrameChooser {
   std::string python_package_;
   std::map<CodeLine, Use> uses_;
   std::set<std::string> subjects_;
+  std::set<CodeLine> mailers_;  // the lines that lead to a mail, and so do more than send one statement
 };
 
 }  // namespace

@@ -155,6 +155,11 @@ class PlaceFinder {
     const auto has_any = [&](std::initializer_list<Harm> harms) {
       return std::ranges::any_of(harms, [&](Harm each) { return row.harms.contains(each); });
     };
+    for (const auto& [clue, role] :
+         {std::pair(Clue::unadded_job, Role::missing), std::pair(Clue::unchecked_update, Role::repeated)}) {
+      if (const auto found = row.clues.find(clue); found != row.clues.end() && !found->second.empty())
+        add_effect(row, role, [&](const StoryLine& line) { return line.request == found->second; });
+    }
     if (has_any({Harm::duplicate_charge, Harm::missing_charge, Harm::wrong_charge, Harm::reversed_charge}))
       add_effect(row, role_of(Harm::duplicate_charge, Harm::missing_charge),
                  [&](const StoryLine& line) { return is_harmed_operation(row, line); });

@@ -19,6 +19,7 @@
 #include "try/sources/rabbitmq/broker_address.hpp"
 #include "try/sources/rabbitmq/envelope.hpp"
 #include "try/sources/unsupported.hpp"
+#include "try/sources/webhook/final_statuses.hpp"
 #include "try/sources/webhook/senders.hpp"
 #include "try/sources/webhook/signature.hpp"
 
@@ -88,6 +89,8 @@ class OptionChecker {
     if (has("payload") && !has("task"))
       check("account", account_error(options_.setting("payload"), options_.setting("account")));
     if (has("webhook")) check("headers", EventHeaders(options_).error());
+    if (has("webhook"))
+      check(has("final-status") ? "final-status" : "may-refuse", FinalStatuses(options_).error);
     if (has("lambda")) check("trigger", trigger_error(options_));
     if (has("queue")) check("message", envelope_error(options_));
     if (!has("kafka")) return;

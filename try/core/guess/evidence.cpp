@@ -6,7 +6,9 @@
 
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
+#include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/evidence_lines.hpp"
+#include "try/core/guess/evidence_order.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/popped_jobs.hpp"
@@ -60,11 +62,13 @@ class EvidenceFinder {
     inspect_ending();
     if (has_other_message(differences)) row_.clues[Clue::other_message];
     if (job_.seen_of_copy.contains(MomentKind::acknowledged)) row_.clues[Clue::copy_accepted];
+    if (row_.harms.contains(Harm::duplicate_mail)) inspect_repeated_mail(history_, job_, row_, lines_);
     if (row_.outcome == Outcome::twice) return find_guards();
     if (run_.reused_key) find_shared_key();
     if (row_.harms.contains(Harm::unpaid_effect)) inspect_decline(differences);
     if (row_.harms.contains(Harm::unpaid_effect) || row_.clues.contains(Clue::other_message) ||
-        (row_.harms.contains(Harm::wrong_charge) && job_.attempts == 1))
+        (row_.harms.contains(Harm::wrong_charge) &&
+         (job_.attempts == 1 || row_.clues.contains(Clue::one_attempt))))
       return;
     inspect_queue();
     find_leftovers();
@@ -107,7 +111,7 @@ class EvidenceFinder {
         if (requests.size() > 1) compare_keys(*requests[0], *requests[1]);
       }
       if (difference && difference->harm == Harm::wrong_charge && requests.size() == 1 &&
-          job_.attempts == 1 && !works_after_ack(history_))
+          requests.front()->delivery == 1 && !works_after_ack(history_))
         row_.clues[Clue::one_attempt];
       requests.resize(std::min(requests.size(), kMostRequestsShown));
       for (const Request* const request : requests) lines_.show_request(*request);
@@ -117,8 +121,16 @@ class EvidenceFinder {
   void inspect_writes(const Difference& difference) {
     row_.clues[Clue::changed_place] = difference.name();
     if (is_shared_difference(difference) && !difference.column.empty()) row_.clues[Clue::shared_value];
-    const bool has_transaction = std::ranges::any_of(job_.requests, [](const Request& each) {
-      return each.kind == Request::Kind::write && each.is_in_transaction;
+    if (undone_change(history_, job_, difference.place))
+      row_.clues[Clue::undone_change] = difference.place.name;
+    if (const auto update = repeated_conditional_update(history_, job_, difference.place);
+        update && row_.outcome == Outcome::twice && !job_.seen_of_copy.empty())
+      row_.clues[Clue::unchecked_update] = *update;
+    // The transaction in which a queue claims or deletes its job is not the payment's.
+    const bool has_transaction = std::ranges::any_of(job_.requests, [this](const Request& each) {
+      const auto is_written = [&](const std::string& queue) { return writes_to(each, {"", queue}); };
+      return each.kind == Request::Kind::write && each.is_in_transaction &&
+             std::ranges::none_of(history_.stores.queue_places, is_written);
     });
     const bool commits_all_twice =
         difference.kind == Difference::Kind::repeated &&
@@ -230,6 +242,10 @@ class EvidenceFinder {
     if (std::ranges::count(before_fault, Moment{MomentKind::settled, job_.number}) > 0 &&
         run_.unusual_wave == 0 && run_.reference == 0)
       row_.clues[Clue::fault_after_ack];
+    if (job_.is_settled) row_.clues[Clue::accepted];
+    if (!job_.deleted_with.empty()) row_.clues[Clue::deleted_queue] = job_.deleted_with;
+    if (row_.outcome == Outcome::twice && was_only_enqueued_twice())
+      row_.clues[Clue::enqueued_twice] = job_.enqueued_in;
     if (run_.end == RunEnd::never_ready) row_.clues[Clue::no_start] = "never becomes ready";
     if (run_.end == RunEnd::exit_limit) row_.clues[Clue::no_start] = "keeps exiting";
     const auto is_later = [this](std::uint32_t job) { return job > run_.faults.back().moment.job; };
@@ -241,6 +257,15 @@ class EvidenceFinder {
         !run_.faults.empty() && std::ranges::any_of(row_.broken_jobs, is_later) &&
         std::ranges::all_of(std::span(run_.moments).subspan(run_.moments_at_hit), is_prefetch))
       row_.clues[Clue::stopped_loop];
+  }
+
+  [[nodiscard]] bool was_only_enqueued_twice() const {
+    std::ptrdiff_t messages =
+        run_.makes(Move::send_rival) && rival_of(run_.faults.front()) == Form::usual ? 1 : 0;
+    for (const Wave& wave : run_.waves) messages += std::ranges::count(wave.messages, Message{job_.number});
+    return !options_.setting("enqueue").empty() && messages > 1 && run_.faults.size() == 1 &&
+           !run_.has_hopeless_job() && !run_.needs_restart() && !run_.makes(Move::fail) &&
+           !run_.makes(Move::cut);
   }
 
   // Whether the job went into another store between a write and its commit.
@@ -263,7 +288,15 @@ class EvidenceFinder {
   }
 
   void inspect_queue() {
-    const auto& [fate, place] = job_.in_queue;
+    const QueueFate fate = job_.in_queue.fate;
+    const std::string& place = job_.in_queue.place;
+    if (job_.in_queue.is_unlisted) {
+      row_.clues[Clue::unlisted_job] = place;
+      lines_.show("Left in " + place + ": the job, whose ID is in no list");
+    }
+    if (const auto request = omitted_job_addition(history_, job_);
+        request && fate == QueueFate::none && !options_.setting("worker").empty())
+      row_.clues[Clue::unadded_job] = *request;
     if (fate == QueueFate::given_up) row_.clues[Clue::failed_job] = place;
     if (fate == QueueFate::taken) row_.clues[Clue::taken_job] = place;
     if (fate == QueueFate::given_up || fate == QueueFate::taken)
@@ -367,6 +400,11 @@ class EvidenceFinder {
           !std::ranges::all_of(differing_,
                                [this](const StorePlace& each) { return is_written_before_job(each); }))
         continue;
+      // Nor can a worker's record stop what the endpoint has done before.
+      if (!differing_.empty() && std::ranges::all_of(differing_, [&](const StorePlace& each) {
+            return is_written_by_later_work(history_, row.place, each);
+          }))
+        continue;
       const bool is_once = sum_at(actual, row.place).added == sum_at(usual_, row.place).added;
       if (is_record(row) && is_once && is_intent(row)) {
         row_.clues.emplace(Clue::intent_row, row.place.name);
@@ -375,6 +413,11 @@ class EvidenceFinder {
       if (is_record(row))
         row_.clues.emplace(is_once ? Clue::unique_record : Clue::event_record, row.place.name);
       if (is_record(row) && is_once) note_store_of(row);
+      if (is_record(row) && is_once && row_.clues.at(Clue::unique_record) == row.place.name &&
+          std::ranges::any_of(differing_, [&](const StorePlace& each) {
+            return are_committed_apart(history_, row.place, each);
+          }))
+        row_.clues[Clue::split_commits];
       if (is_once && !has_unique_id(row) && names_asset(row.place.name))
         row_.clues.emplace(Clue::guarded_write, row.place.name);
     }
@@ -407,6 +450,7 @@ class EvidenceFinder {
     const bool only_library_polls = !history_.stores.queue_library.empty() && !works_after_ack(history_) &&
                                     !history_.traits.looks_up_work;
     if (job_.is_settled && may_have_relay(history_) && !only_library_polls &&
+        may_be_relayed(history_, row.place) &&
         (names_queue(row.place.name) || is_pending ||
          (history_.traits.looks_up_work && is_unlike_usual(row))))
       return Clue::pending_row;

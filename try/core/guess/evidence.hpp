@@ -38,7 +38,7 @@ enum class Clue : std::uint8_t {
   retried_error,  // that error was not the first one; "delivery" if all came in one delivery
   lost_response,  // the provider executed a request whose response was a 5xx
   other_message,  // a message was published, or put into an outbox, with another price
-  one_attempt,    // the wrong request was sent once, in the only delivery
+  one_attempt,    // the wrong request was sent once, in the first delivery
   failed_job,     // a queue library has given the payment's job up; its table
   no_key,         // the repeated request had no idempotency key
   second_copy,    // the payment was delivered more than once
@@ -55,7 +55,26 @@ enum class Clue : std::uint8_t {
   exhausted_retries,     // the consumer gave up during a long outage; how often and how long it had tried
   stopped_loop,          // the process lived on, and took no step for a later payment
   unsent_row,            // a row stands for the missing mail or message, and no relay was seen; its table
+  accepted,              // the consumer acknowledged the payment, or its queue finished it
+  enqueued_twice,        // --enqueue ran twice, and nothing was interrupted; the table of its rows, if any
+  mail_in_transaction,   // the repeated mail was first sent inside a transaction that did not commit
+  commit_after_mail,     // a commit followed the repeated mail before any other mail or call
+  split_commits,         // the payment's record and the differing place have separate commits
+  unchecked_update,      // a conditional update precedes the repeated write in its transaction; the statement
+  unadded_job,           // the commit came, and the addition of the job that follows it did not; that request
+  unlisted_job,          // a pop took the job's ID, and only the job's own key remains; the form of that key
+  undone_change,         // new rows with opposite amounts cancel the payment's change; their table
+  deleted_queue,         // the broker deleted the queue with the message; "auto-delete" or "exclusive"
+  final_status,          // the sender took a response as final, and received no success; the status
+  effect_of_refused,     // what that payment has left: "charged", or "written to ledger"
+  may_refuse,            // --may-refuse is set
 };
+
+// Whether the run failed only because --enqueue added a payment twice. A charge without a key repeats after a
+// crash too, so that is the worker's own failure.
+inline bool is_senders_duplicate(const TrialRow& row) {
+  return row.clues.contains(Clue::enqueued_twice) && !row.clues.contains(Clue::no_key);
+}
 
 // Fills in the row's evidence and clues. The harms and the broken jobs must be known.
 void add_evidence(const TrialOptions& options, const History& history, const Run& run,

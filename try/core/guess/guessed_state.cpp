@@ -5,6 +5,7 @@
 #include "try/core/compare/account.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/sibling_events.hpp"
+#include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/guess/coverage.hpp"
 #include "try/core/guess/declines.hpp"
@@ -45,6 +46,7 @@ class GuessedState : public EndState {
   Differences judge_stores(Damages& damages) override {
     Differences differences = store_differences(history_, run_);
     differences.insert(differences.end(), unpaid_.begin(), unpaid_.end());
+    restate_undone_changes(history_, run_, differences);
     std::stable_partition(differences.begin(), differences.end(),
                           [](const Difference& each) { return each.is_clear; });
     add_store_damage(damages, differences, run_);

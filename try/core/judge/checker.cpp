@@ -20,6 +20,7 @@
 #include "try/core/judge/progress.hpp"
 #include "try/core/judge/questions.hpp"
 #include "try/core/judge/recovery.hpp"
+#include "try/core/judge/refusals.hpp"
 #include "try/core/judge/regressions.hpp"
 #include "try/core/kind.hpp"
 
@@ -59,6 +60,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   judge_open_questions(options, history, run, differences, row);
   if (row.outcome != Outcome::holds || !differences.empty())
     add_evidence(options, history, run, differences, row);
+  add_refusal_clues(options, history, run, row);
   if (row.outcome == Outcome::lost && run.outage.errors > 1 && !run.is_stuck &&
       !exhausted_retries(run).empty())
     row.clues[Clue::exhausted_retries] = exhausted_retries(run);

@@ -5,6 +5,7 @@
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/sibling_events.hpp"
+#include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/operations.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/judge/acceptance.hpp"
@@ -90,6 +91,7 @@ class ContractState : public EndState {
     for (const Deviation& each : unaccepted()) {
       if (!is_sent(each.place)) differences.push_back(difference_of(each));
     }
+    restate_undone_changes(history_, run_, differences);
     add_store_damage(damages, differences, run_);
     return differences;
   }

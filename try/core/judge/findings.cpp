@@ -13,6 +13,7 @@
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/dates.hpp"
 #include "try/core/judge/lost_notifications.hpp"
+#include "try/core/judge/refusals.hpp"
 #include "try/core/judge/sequence_state.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
@@ -157,6 +158,9 @@ bool judge_outside_stores(const History& history, const Run& run, EndState& stat
         has_named_damage = true;
       }
     }
+    if (const std::string late = job.role == JobRole::refused ? effect_of_refused(history, job) : "";
+        !late.empty())
+      add_damage(damages, Damage{Harm::unpaid_effect, "refused, but " + late, 1}.at("refused payment"), &job);
     if (!run.has_sent(job) || !job.can_succeed()) continue;
     state.judge_sends(job, damages);
     if (run.has_sequence()) return judge_commands_in_sequence(history, run, damages);

@@ -8,6 +8,7 @@
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/progress.hpp"
+#include "try/core/judge/refusals.hpp"
 #include "try/core/judge/sequence_state.hpp"
 #include "try/core/judge/sibling_state.hpp"
 
@@ -155,6 +156,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_observations(history, answer.notes);
   add_margins(history, answer);
   add_assumptions(history, answer);
+  note_refusals(history, answer);
   note_lost_notifications(history, answer);
   note_prevented_effects(history, answer);
   const std::size_t known_gaps = answer.not_tested.size();

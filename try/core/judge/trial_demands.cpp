@@ -51,6 +51,9 @@ TrialSummary demands_of(const TrialOptions& options, const History& history) {
                                  "account", "every", "strict", "exhaustive", "fresh"}) {
     if (!options.setting(name).empty()) summary.checks.insert("--" + name);
   }
+  if (const std::string list = options.setting("final-status"); !list.empty())
+    summary.checks.insert("--final-status " + list);
+  if (!options.setting("may-refuse").empty()) summary.exemptions.emplace("--may-refuse");
   for (const std::string name : {"proxy", "mock"}) {
     for (const auto& each : options.pairs(name)) summary.checks.insert("--" + name + " " + each.first);
   }

@@ -52,6 +52,8 @@ std::vector<Candidate> all_single_faults(const Choices& choices) {
 bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& options) {
   if (schedule.faults.size() != 1) return false;
   if (schedule.starts_with(FaultAction::second_run)) return true;
+  // A second --enqueue can be work of its own, so it must not hide the worker's failures.
+  if (!options.setting("enqueue").empty()) return false;
   return source_of(options).has_queue
              ? schedule.starts_with(FaultAction::republish) && (options.fails_fast || options.is_quick)
              : schedule.faults[0] == TrialFault{FaultAction::cut, {MomentKind::acknowledged}};

@@ -385,6 +385,10 @@ class AnyProxy : public Service, private ServiceContext {
         std::string bytes = buffer.substr(0, size);
         buffer.erase(0, size);
         if (link->is_mongo) bytes = link->target.mongo->pass_reply(link->mongo_command, bytes, *link->client);
+        // A job that carries only the number of a row can arrive before --enqueue has committed that row.
+        while (recorder.row_numbers.awaits_rows && loop.is_ok() && link->is_redis &&
+               recorder.job_or_account_in(bytes) == nullptr && recorder.row_numbers.has_numbers(bytes))
+          co_await loop.changed();
         const ProxyLink::Request request = request_for(*link, bytes);
         if (!request.probed_key.empty()) redis_.record_expiry(request.probed_key, bytes);
         if (request.is_dry_run) redis_.record_dry_run(request.sight, bytes);

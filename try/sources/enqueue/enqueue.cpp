@@ -228,6 +228,7 @@ class EnqueueSource : public Source, private SourceContext {
     recorder.run_of(job).last_delivered = job.number;
     recorder.trace(recorder.run_of(job), "Ackboard adds " + job.name() + " to the queue.");
     co_await command_.add(job, form);
+    co_await supervisor.stores.queue().after_enqueue();
   }
 
   // The worker is frozen while a concurrent run is added, so that it finds all jobs at once. It is also

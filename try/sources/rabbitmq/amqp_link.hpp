@@ -40,6 +40,7 @@ struct AmqpChannel {
   std::map<std::string, bool> is_auto_ack;  // by consumer tag
   std::deque<bool> unnamed_consumers;       // their auto-ack, until the broker gives them a tag
   bool gets_with_auto_ack = false, is_closed = false;
+  bool consumes_queue = false;  // that of the trial, with basic.consume
   std::optional<AmqpWork> transaction;
 };
 

@@ -93,7 +93,13 @@ Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
     } else if (method == methods::kDeclare) {
       FieldReader fields = fields_of(*frame, 2);
       const std::string queue = fields.short_text();
-      const bool is_passive = (fields.number(1) & 1U) != 0;
+      constexpr std::uint64_t kPassiveBit = 1, kExclusiveBit = 4, kAutoDeleteBit = 8;
+      const std::uint64_t bits = fields.number(1);
+      const bool is_passive = (bits & kPassiveBit) != 0;
+      if (!is_passive && queue == queue_.name)
+        queue_.transience = (bits & kAutoDeleteBit) != 0  ? "auto-delete"
+                            : (bits & kExclusiveBit) != 0 ? "exclusive"
+                                                          : "";
       if (is_passive && queue == queue_.name)
         co_await queue_.expect(link->connection->consumer, link->first_passive_declaration);
       if (!is_passive && !queue.empty())
@@ -182,6 +188,8 @@ Task<bool> AmqpProxy::subscribe(AmqpLinkPointer link, const Frame& frame) {
   const bool is_ours = co_await queue_.verify(link->connection->consumer);
   if (!is_ours) co_return false;
   link->is_subscribed = link->consumer.is_subscribed = true;
+  if (is_consume) link->channels[frame.channel].consumes_queue = true;
+  queue_.is_deleted = false;
   traits.auto_ack = traits.auto_ack || auto_ack;
   loop.notify();
   co_return true;

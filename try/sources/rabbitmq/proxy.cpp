@@ -54,6 +54,12 @@ bool AmqpProxy::is_at_rest(const Consumer& consumer) const {
          links[0]->unacknowledged.empty();
 }
 
+bool AmqpProxy::has_deliveries(const Consumer& consumer) const {
+  return std::ranges::any_of(links_of(consumer), [](const AmqpLinkPointer& link) {
+    return !link->unacknowledged.empty() || !link->held.empty();
+  });
+}
+
 bool AmqpProxy::has_subscription(const Consumer& consumer, pid_t process) const {
   return std::ranges::any_of(links_of(consumer), [&](const AmqpLinkPointer& link) {
     return link->is_subscribed && link->connection->process() == process;
@@ -87,6 +93,7 @@ void AmqpProxy::close(const AmqpLinkPointer& link) {
   for (const auto& [tag, job] : std::exchange(link->unacknowledged, {}))
     job->is_out = job->is_out && job->is_settled;
   for (const AmqpMessage& message : std::exchange(link->held, {})) drop(message);
+  end_consumer(*link, std::nullopt);
   ++closing_;
   loop.notify();
   loop.spawn(close_politely(link));
@@ -140,7 +147,35 @@ void AmqpProxy::close_channel(AmqpLink& link, std::uint16_t channel) {
     if (message.channel == channel) drop(message);
   }
   std::erase_if(link.held, [&](const AmqpMessage& message) { return message.channel == channel; });
+  end_consumer(link, channel);
   loop.notify();
+}
+
+// The broker deletes an auto-delete queue with its last consumer, and an exclusive one with its connection.
+// Without a channel, the whole connection has ended.
+void AmqpProxy::end_consumer(AmqpLink& link, std::optional<std::uint16_t> channel) {
+  bool was_consumer = false;
+  for (auto& [number, each] : link.channels) {
+    if (number == channel.value_or(number) && std::exchange(each.consumes_queue, false)) was_consumer = true;
+  }
+  const auto consumes = [](const std::weak_ptr<AmqpLink>& each) {
+    const AmqpLinkPointer other = each.lock();
+    return other &&
+           std::ranges::any_of(other->channels, [](const auto& own) { return own.second.consumes_queue; });
+  };
+  if (!was_consumer || queue_.transience.empty() || (channel && queue_.transience == "exclusive") ||
+      std::ranges::any_of(links_, consumes))
+    return;
+  queue_.is_deleted = true;
+  Run& run = *link.consumer.run;
+  if (&run != released_ || run.end != RunEnd::undecided) return;
+  for (Job& job : run.jobs) {
+    if (job.is_withheld || std::exchange(job.is_settled, true)) continue;
+    job.settled_at = loop.now();
+    job.deleted_with = queue_.transience;
+    recorder.trace(run,
+                   "The broker deletes the " + queue_.transience + " queue, with " + job.name() + " in it.");
+  }
 }
 
 }  // namespace ackboard::trial

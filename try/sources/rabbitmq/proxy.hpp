@@ -32,6 +32,8 @@ class AmqpProxy : private SourceContext {
 
   // Whether the consumer reads the queue on one connection, and no message is on its way or unacknowledged.
   [[nodiscard]] bool is_at_rest(const Consumer& consumer) const;
+  // Whether the broker waits for the consumer to acknowledge a message.
+  [[nodiscard]] bool has_deliveries(const Consumer& consumer) const;
   [[nodiscard]] bool has_subscription(const Consumer& consumer, pid_t process) const;
   [[nodiscard]] const std::string& other_queue() const { return other_queue_; }
 
@@ -39,6 +41,7 @@ class AmqpProxy : private SourceContext {
   [[nodiscard]] std::vector<AmqpLinkPointer> links_of(const Consumer& consumer) const;
   void close(const AmqpLinkPointer& link);
   Task<> close_politely(AmqpLinkPointer link);
+  void end_consumer(AmqpLink& link, std::optional<std::uint16_t> channel);
   Task<> purge();
   void drop(const AmqpMessage& message);
   void close_channel(AmqpLink& link, std::uint16_t channel);

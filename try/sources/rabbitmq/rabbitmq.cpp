@@ -97,8 +97,10 @@ class RabbitMqSource : public Source, private SourceContext {
 
   // The proxy makes each job wait for its turn, so the queue gets all of them at once.
   Task<> send(Run& run, const Wave& wave) override {
-    for (Job* const job : jobs_of(run, wave.messages)) job->is_settled = job->is_out = false;
     proxy_.hold();
+    for (Job* const job : jobs_of(run, wave.messages)) job->is_settled = job->is_out = false;
+    co_await until_declared(run);
+    if (queue_.is_deleted) co_return;
     const bool is_published = co_await publish(run, wave.messages);
     proxy_.release(run);
     loop.notify();
@@ -207,6 +209,17 @@ class RabbitMqSource : public Source, private SourceContext {
                                         " (try --queue " + other + ")";
   }
 
+  // A message cannot be published to a queue that the broker has deleted.
+  Task<> until_declared(Run& run) {
+    Referee referee(*this, run);
+    while (queue_.is_deleted && referee.goes_on()) {
+      const ConsumerPointer consumer = co_await supervisor.running(run);
+      referee.silence(run.story.size(), consumer);
+      const Backlog backlog{"the worker did not declare its deleted queue again", Timeouts::kProgress};
+      if (!referee.gives_up(consumer, backlog)) co_await loop.changed();
+    }
+  }
+
   // RabbitMQ waits 30 minutes for an acknowledgment. Ackboard waits only until the worker is blocked.
   Task<> expire_acknowledgments(Run& run, ConsumerPointer consumer) {
     const std::size_t before = progress_of(run);
@@ -246,8 +259,9 @@ class RabbitMqSource : public Source, private SourceContext {
             co_await waiter.skipper.pass(run, Timeouts::kPoll, wait.limit(retry_patience_));
           continue;
         }
-      } else if (!is_hopeless && consumer->is_subscribed && idle > ack_timeout && expired != consumer &&
-                 !is_held_back(run) && !is_stalled_fresh_payment(history, *run.unsettled())) {
+      } else if (!is_hopeless && proxy_.has_deliveries(*consumer) && idle > ack_timeout &&
+                 expired != consumer && !is_held_back(run) &&
+                 !is_stalled_fresh_payment(history, *run.unsettled())) {
         expired = consumer;
         co_await expire_acknowledgments(run, consumer);
         continue;

@@ -32,6 +32,8 @@ class TestQueue : private TrialContext {
   AmqpClient client;
   std::set<std::string> retry_queues;  // other queues that were declared with a dead-letter exchange
   std::set<std::string> dead_ends;     // destinations from which no message returns
+  std::string transience;              // "auto-delete" or "exclusive", if the consumer declared it so
+  bool is_deleted = false;             // for that reason, and the consumer has not subscribed again
 
  private:
   std::optional<OwnBroker> own_broker_;

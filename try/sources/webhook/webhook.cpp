@@ -22,6 +22,7 @@
 #include "try/sources/enqueue/worker_queue.hpp"
 #include "try/sources/message/properties.hpp"
 #include "try/sources/webhook/endpoint.hpp"
+#include "try/sources/webhook/final_statuses.hpp"
 #include "try/sources/webhook/senders.hpp"
 #include "try/sources/webhook/signature.hpp"
 
@@ -61,6 +62,7 @@ struct SentEvent {
   std::uint32_t attempts = 0;
   bool is_answered = false, is_done = false;
   std::size_t index = 0;  // among the siblings
+  int rejected_with = 0;  // the status of its last rejection
 };
 
 class WebhookSender : public Source, private SourceContext {
@@ -355,13 +357,44 @@ class WebhookSender : public Source, private SourceContext {
     const int status = last_status_ = response.status;
     run.response = response.body;
     run.trouble = "the endpoint responded to " + job.name() + " with status " + std::to_string(status);
-    recorder.trace(
-        run,
-        "Your consumer responds with status " + std::to_string(status) +
-            (job.is_settled || run.has_other_types() ? "." : ", so the sender will redeliver the event."));
+    recorder.trace(run, "Your consumer responds with status " + std::to_string(status) +
+                            (job.is_settled || run.has_other_types() || final_statuses_.all.contains(status)
+                                 ? "."
+                                 : ", so the sender will redeliver the event."));
     job.is_wanted_later = job.is_wanted_later || std::ranges::count(kRetryLaterStatuses, status) > 0;
     // Any status can hide a lease, but a key that the provider has rejected stays rejected.
     if (!job.first_rejected_at && !run.reused_key) job.first_rejected_at = loop.now();
+  }
+
+  // Without a fault, a final status is an error like any other rejection.
+  [[nodiscard]] bool is_final(int status, const Run& run) const {
+    return final_statuses_.all.contains(status) && run.index >= history.fault_free_runs &&
+           !(run.has_sequence() && run.is_reference());
+  }
+
+  void note_success(Job& job) {
+    succeeded_.insert(job.id);
+    job.refused_with = 0;
+  }
+
+  void give_up(Run& run, SentEvent& event, int status) {
+    recorder.trace(run, "Your consumer responds with status " + std::to_string(status) +
+                            ", which the sender takes as final.");
+    if (!succeeded_.contains(event.job->id) && is_of_payment(event)) event.job->refused_with = status;
+    event.job->is_answered = event.is_answered = true;
+    finish_event(event);
+  }
+
+  static bool is_of_payment(const SentEvent& event) {
+    return event.form == Form::usual || is_listed(event.form);
+  }
+
+  // Stripe and Shopify retry after any status but 2xx. Of another sender, only the user knows that.
+  void note_redelivery(const Run& run, const SentEvent& event) {
+    const bool is_known = events_.is_built_in || !options.setting("shopify").empty();
+    if (event.rejected_with / 100 == 4 && is_of_payment(event) && event.job->retried.status == 0 &&
+        !is_known && final_statuses_.all.empty())
+      event.job->retried = {event.rejected_with, run.moments.size()};
   }
 
   void transcribe_event(const SentEvent& event) {
@@ -387,6 +420,7 @@ class WebhookSender : public Source, private SourceContext {
     if (is_listed(event.form))
       recorder.trace(run,
                      "Message " + std::to_string(listed_number(event.form)) + " of the sequence follows.");
+    note_redelivery(run, event);
     const bool may_arrive = co_await injector.at(MomentKind::delivered, &job, connection);
     if (!may_arrive) co_return;
     if (is_transcribed(history)) transcribe_event(event);
@@ -401,10 +435,14 @@ class WebhookSender : public Source, private SourceContext {
     if (!response) {
       run.trouble = "the endpoint did not respond to " + job.name();
       recorder.trace(run, "Your consumer does not respond.");
+    } else if (is_final(response->status, run)) {
+      give_up(run, event, response->status);
     } else if (!is_accepted_with(response->status, event)) {
+      event.rejected_with = response->status;
       record_rejection(run, job, *response);
     } else {
       const bool is_received = co_await injector.at(MomentKind::acknowledged, &job, connection);
+      if (is_received && is_of_payment(event)) note_success(job);
       if (is_received) finish_event(event);
       if (is_received) co_await injector.at(MomentKind::settled, &job, connection);
     }
@@ -472,7 +510,8 @@ class WebhookSender : public Source, private SourceContext {
       return !is_optional && waiter.may_wait_for_lease(job) &&
              !(wait.skips() && wait.elapsed() >= wait.limit(Timeouts::kLease));
     };
-    while (!event.is_done && loop.is_ok() && (has_attempts() || may_be_starting() || awaits_lease())) {
+    while (!event.is_done && loop.is_ok() && !final_statuses_.all.contains(event.rejected_with) &&
+           (has_attempts() || may_be_starting() || awaits_lease())) {
       if (!has_attempts())
         co_await back_off(run, wait, may_be_starting() ? Millis(0) : wait.limit(Timeouts::kLease));
       const ConsumerPointer previous = supervisor.current();
@@ -536,7 +575,7 @@ class WebhookSender : public Source, private SourceContext {
   // Sends a concurrent copy, without redelivery, and then decrements `pending`.
   Task<> send_once(SentEvent& event, ConsumerPointer consumer, std::shared_ptr<int> pending) {
     Job& job = *event.job;
-    const Run& run = recorder.run_of(job);
+    Run& run = recorder.run_of(job);
     const ConnectionPointer connection = co_await endpoint_.connect(consumer);
     if (connection) {
       if (run.is_duplicating) co_await injector.at(MomentKind::delivered, &job, connection);
@@ -545,7 +584,9 @@ class WebhookSender : public Source, private SourceContext {
       // The duplicate may have waited for the first copy, and respond only after that has continued.
       if (is_accepted && run.is_duplicating) co_await injector.at(MomentKind::acknowledged, &job, connection);
       if (is_accepted) job.is_answered = event.is_answered = true;
+      if (is_accepted) note_success(job);
       if (is_accepted) finish_event(event);
+      if (response && is_final(response->status, run)) give_up(run, event, response->status);
       connection->close();
     }
     --*pending;
@@ -587,6 +628,8 @@ class WebhookSender : public Source, private SourceContext {
 
   Events events_ = events_of(options);
   EventHeaders headers_{options};
+  FinalStatuses final_statuses_{options};
+  std::set<JobId> succeeded_;  // the sender has received a 2xx for these payments
   WorkerQueue worker_{*this};
   std::map<JobId, std::list<SentEvent>> sent_;
   std::vector<SentEvent*> wave_;

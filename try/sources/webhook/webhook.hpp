@@ -23,7 +23,13 @@ struct Webhook {
           "More headers for each event. A value may contain {id}, {secret}, {time}, or an HMAC such as "
           "{sha256_hex} or {sha256_base64}."},
       OptionSpec{"signed", "TEXT", "The text that an HMAC in --headers signs (default: {body})",
-                 "The text that an HMAC in headers signs, such as {time}.{body}. The default is {body}."}};
+                 "The text that an HMAC in headers signs, such as {time}.{body}. The default is {body}."},
+      OptionSpec{"final-status", "LIST", "The sender does not retry after these statuses: 4xx, or 400,422",
+                 "The statuses after which the sender does not retry: 4xx, or a list such as 400,422."},
+      OptionSpec{"may-refuse", "", "Accept a payment with such a status if it has no net effect",
+                 "Whether a payment that a fault makes your endpoint refuse with a final status may have no "
+                 "net effect.",
+                 OptionSpec::Scope::portable, OptionSpec::Form::flag}};
   static const SourceKind kKind;
 };
 

@@ -1,0 +1,47 @@
+"""Known consumers whose failure got a wrong cause, or whose result depends on the sender."""
+from known.cases import FAIL, PASS, STRICT, Case, pair, temporary
+
+ORDER = ("--setup", "insert into orders values ('{id}')")
+FINAL, MAY_REFUSE = ("--final-status", "4xx"), ("--final-status", "422", "--may-refuse")
+
+
+def program(name, fault, *options):
+    return temporary("causes.sql", "--fault", fault + " of job 1", *options,
+                     "--", "python3", "causes.py", *name.split())
+
+
+def endpoint(handler, fault, *options):
+    return program("endpoint " + handler, fault, "--webhook", "/", "--payload", '{"order": "{id}"}', *options)
+
+
+def withdrawal(*options):
+    return endpoint("withdrawal", "rate limit before the charge", *options)
+
+
+CASES = {
+    "final_duplicate": Case(endpoint("final_status", "cut before the answer", *FINAL), PASS),
+    **pair("final_error", endpoint("final_status", "fail at the query", *FINAL), says=("422, which the sender takes",)),
+    "retried_error": Case(endpoint("final_status", "fail at the query"), PASS, never_says=("sender retries",)),
+    "retried_error:bug": Case(endpoint("final_status", "fail at the query"), PASS,
+                              says=("if the sender retries after status 422",)),
+    **pair("withdrawal", withdrawal(*MAY_REFUSE), says=("undid the payment's change",), never_says=("twice",)),
+    **pair("withdrawal_strict", withdrawal(*MAY_REFUSE, *STRICT), says=("undid the payment's change",)),
+    "withdrawal:keeps_debit": Case(withdrawal(*MAY_REFUSE), FAIL, says=("already written to ledger",)),
+    "withdrawal_owed": Case(withdrawal(*FINAL), FAIL, says=("add --may-refuse",)),
+    **pair("mail_in_transaction", endpoint("two_mails", "fail before the 2nd mail", "--smtp", *ORDER),
+           says=("inside a transaction", 'Repeated mail: "Thank you"')),
+    **pair("unchecked_update", endpoint("conditional_update", "twin at the 2nd query", *ORDER),
+           says=("conditional update", r"causes.py:\d+.{0,60}: update orders")),
+    **pair("default_after_error", program("bonuses", "fail at the query", "--cron", "--horizon", "1min", *ORDER),
+           says=("goes on with other values",)),
+    "two_letters": Case(program("letters", "republish after the acknowledgment", "--smtp", "--enqueue",
+                                """psql -qc "insert into letters (address) values ('{id}')" """), FAIL,
+                        says=("--enqueue ran twice", "two rows to letters", "--skip republish")),
+    **pair("auto_delete", program("tickets", "kill before the commit", "--queue", "tickets"),
+           says=("queue is auto-delete",), never_says=("keeps exiting",)),
+    **pair("row_number", temporary("causes.sql", "--smtp", "--proxy", "redis=temporary",
+                                   "--fault", "kill before the mail of job 1",
+                                   "--enqueue", "python3 row_numbers.py {id}",
+                                   "--", "python3", "-m", "celery", "-A", "row_numbers", "worker", "-c", "1",
+                                   "--without-mingle", "--without-gossip"), says=("acks_late",)),
+}

@@ -1,0 +1,148 @@
+// What the sender decides, on histories without a process: final statuses, duplicates of --enqueue, and jobs
+// that carry only the number of a row. known/cause_cases.py has whole trials.
+#include "tests/support/catch.hpp"
+#include "try/core/compare/undone_changes.hpp"
+#include "try/core/guess/evidence.hpp"
+#include "try/core/judge/refusals.hpp"
+#include "try/core/known_queues.hpp"
+#include "try/core/row_numbers.hpp"
+#include "try/kinds.hpp"
+#include "try/sources/webhook/final_statuses.hpp"
+#include "try/verdict.hpp"
+
+namespace ackboard::trial::sender_test {
+
+constexpr JobId kUsual = 100'000'001, kFirst = 100'000'002, kSecond = 100'000'003;
+
+Run& add_run(History& history, const std::vector<JobId>& ids) {
+  Run& run = history.runs.emplace_back();
+  run.index = history.runs.size() - 1;
+  for (const JobId id : ids) {
+    Job& job = run.jobs.emplace_back();
+    job.id = id;
+    job.run = run.index;
+    job.number = static_cast<std::uint32_t>(run.jobs.size());
+    job.is_settled = true;
+  }
+  return run;
+}
+
+RowChange new_row(const char* store, const char* table, Values values, JobId owner) {
+  return {{store, table}, {}, std::move(values), owner};
+}
+
+TEST_CASE("--final-status takes 4xx or a list of such statuses") {
+  const auto read = [](const char* list, const char* may_refuse = "") {
+    TrialOptions options;
+    options.settings = {{"webhook", "/"}, {"final-status", list}, {"may-refuse", may_refuse}};
+    return FinalStatuses(options);
+  };
+  CHECK(read("4xx").all.size() == 100);
+  CHECK(read("400, 422").all == std::set{400, 422});
+  for (const char* const bad : {"500", "5xx", "4000", "400,", "all"}) CHECK_FALSE(read(bad).error.empty());
+  CHECK_FALSE(read("", "true").error.empty());
+}
+
+TEST_CASE("a refused payment has no net effect only if everything is undone") {
+  History history;
+  const auto entry = [](const char* amount, JobId owner) {
+    return new_row("PostgreSQL", "ledger", {{"amount", amount}}, owner);
+  };
+  add_run(history, {kUsual}).stores.rows = {entry("-40", kUsual)};
+  history.baseline.operations = {"/v1/charges"};
+  Run& run = add_run(history, {kFirst});
+  Job& job = run.jobs.front();
+  CHECK(effect_of_refused(history, job).empty());
+  run.stores.rows = {entry("-40", kFirst)};
+  CHECK(effect_of_refused(history, job) == "written to ledger");
+  run.stores.rows.push_back(entry("30", kFirst));
+  CHECK(effect_of_refused(history, job) == "written to ledger");
+  run.stores.rows.back() = entry("40", kFirst);
+  CHECK(effect_of_refused(history, job).empty());
+  job.charges["/v1/charges"] = {Values{{"amount", "40"}}};
+  CHECK(effect_of_refused(history, job) == "charged");
+  job.charges["/v1/refunds"] = {Values{{"amount", "10"}}};
+  CHECK(effect_of_refused(history, job) == "charged");
+  job.charges["/v1/refunds"] = {Values{{"amount", "40"}}};
+  CHECK(effect_of_refused(history, job).empty());
+}
+
+TEST_CASE("a reversal is no duplicate, but a second pair of entries is") {
+  const auto kind_with = [](const std::vector<const char*>& usual, const std::vector<const char*>& actual) {
+    History history;
+    for (const auto& [id, amounts] : {std::pair(kUsual, usual), std::pair(kFirst, actual)}) {
+      Run& run = add_run(history, {id});
+      for (const char* const amount : amounts)
+        run.stores.rows.push_back(new_row("PostgreSQL", "ledger", {{"amount", amount}}, id));
+    }
+    Differences found{{Difference::Kind::repeated, true, {"PostgreSQL", "ledger"}, "", "", 2, {kFirst}}};
+    restate_undone_changes(history, history.runs.back(), found);
+    return found.front().kind;
+  };
+  CHECK(kind_with({"-40"}, {"-40", "40"}) == Difference::Kind::different);
+  CHECK(kind_with({"-40"}, {"-40", "-40"}) == Difference::Kind::repeated);
+  CHECK(kind_with({"-40", "40"}, {"-40", "40", "-40", "40"}) == Difference::Kind::repeated);
+}
+
+TEST_CASE("a pass says so if only a retry after a 4xx did the work") {
+  History history;
+  add_run(history, {kUsual});
+  Run& run = add_run(history, {kFirst});
+  run.faults = {{FaultAction::fail, {MomentKind::queried}}};
+  run.moments = {{MomentKind::committed}, {MomentKind::delivered}};
+  history.finished = {1};
+  const auto assumptions_if_retried_at = [&](std::size_t moments) {
+    run.jobs.front().retried = {422, moments};
+    TrialAnswer answer;
+    answer.source = &Webhook::kKind;
+    note_refusals(history, answer);
+    return answer.assumptions;
+  };
+  CHECK(assumptions_if_retried_at(0) == std::vector<std::string>{"the sender retries after status 422"});
+  CHECK(assumptions_if_retried_at(1).empty());
+}
+
+TEST_CASE("a duplicate of --enqueue has its own cause, which comes after the worker's") {
+  TrialAnswer answer;
+  answer.source = &Enqueue::kKind;
+  for (const FaultAction action : {FaultAction::republish, FaultAction::kill}) {
+    TrialRow& row = answer.rows.emplace_back();
+    row.faults = {{action, {MomentKind::committed}}};
+    row.outcome = Outcome::twice;
+    row.harms = {Harm::duplicate_effect};
+    row.clues[Clue::second_copy];
+  }
+  answer.rows.front().clues[Clue::enqueued_twice] = "letters";
+  const std::vector<Cause> causes = causes_of(answer);
+  REQUIRE(causes.size() == 2);
+  CHECK(causes[0].ids.at(0) == "no_deduplication");
+  CHECK(causes[1].ids.at(0) == "enqueued_twice");
+  CHECK(causes[1].fixes.at(0).find("--skip republish") != std::string::npos);
+}
+
+TEST_CASE("a job with the number of a row belongs to that row's payment") {
+  History history;
+  recognize_queues({{"redis", "_kombu.binding.celery"}}, history.stores);
+  for (const char* const table : {"mails", "logs"}) history.stores.places[{"PostgreSQL", table}].key = {"id"};
+  add_run(history, {kFirst, kSecond});
+  RowNumbers numbers;
+  numbers.set_argument_names(argument_names(history.stores));
+  const auto task = [](const std::string& arguments) {
+    return R"({"headers": {"retries": 1, "argsrepr": ")" + arguments + R"(", "delivery_mode": 2}})";
+  };
+  std::vector<RowChange> rows{new_row("PostgreSQL", "mails", {{"id", "1"}}, kFirst),
+                              new_row("PostgreSQL", "logs", {{"id", "2"}}, kFirst)};
+  numbers.follow(history, rows);
+  CHECK(numbers.payment_in(task("(1,)")) == kFirst);
+  CHECK_FALSE(numbers.payment_in(task("(9,)")));
+  numbers.awaits_rows = true;  // only the log has that number so far
+  CHECK_FALSE(numbers.payment_in(task("(2,)")));
+  numbers.awaits_rows = false;
+  rows.push_back(new_row("PostgreSQL", "mails", {{"id", "2"}}, kSecond));
+  rows.push_back(new_row("redis", "celery", {{"key", "celery"}, {"value.headers.argsrepr", "(2,)"}}, 0));
+  numbers.follow(history, rows);
+  CHECK(rows.back().owner == kSecond);
+  CHECK(numbers.payment_in(task("(2,)")) == kSecond);
+}
+
+}  // namespace ackboard::trial::sender_test

@@ -1,0 +1,14 @@
+// Without a contract, names tell the record of a refusal from an effect.
+#pragma once
+
+#include "try/core/guess/expected_state.hpp"
+
+namespace ackboard::trial {
+
+// Whether these changes of a refused payment are bookkeeping, a deduplication record, or say that it failed.
+bool only_records_refusal(const History& history, const StorePlace& place, const PlaceSum& changes,
+                          bool is_shared);
+// Whether a number that the payment changed may be bookkeeping, such as a count of attempts.
+bool may_count_attempts(const StorePlace& place, const std::string& column);
+
+}  // namespace ackboard::trial

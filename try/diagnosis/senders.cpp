@@ -1,0 +1,45 @@
+// The causes that lie in what the sender or the queue does with a message.
+#include "try/diagnosis/symptom.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+Diagnosis diagnosis_of_final_status(const Symptom& seen) {
+  const std::string cause = "Your consumer responds with " + seen.text_of(Clue::final_status) +
+                            ", which the sender takes as final, ",
+                    retry = "Respond with a 5xx while a retry can still succeed.";
+  if (seen.shows(Clue::effect_of_refused))
+    return {"refused_half_done", shown::kAllButReads,
+            cause + "although the payment was already " + seen.text_of(Clue::effect_of_refused) + ".",
+            retry + (seen.shows(Clue::may_refuse) ? " Before you refuse a payment, undo all that it has done."
+                                                  : "")};
+  return {
+      "refused_for_good", shown::kDeliveries | shown::kWrites | shown::kCalls,
+      cause + "and the payment has no effect.",
+      retry +
+          (seen.shows(Clue::may_refuse) ? "" : " If the sender can cope with a refusal, add --may-refuse.")};
+}
+
+}  // namespace
+
+MaybeDiagnosis diagnosis_of_sender(const Symptom& seen) {
+  if (seen.is_duplicate() && is_senders_duplicate(seen.row)) {
+    const std::string table = seen.text_of(Clue::enqueued_twice);
+    return Diagnosis{
+        "enqueued_twice", shown::kAllButReads,
+        "--enqueue ran twice for one payment" + (table.empty() ? "" : " and added two rows to " + table) +
+            ", and your worker did the work of both jobs.",
+        "If your sender can add a payment twice, deduplicate by the payment's ID, in the sender or in the "
+        "worker. If two jobs rightly do the work twice, add --skip republish."};
+  }
+  if (seen.is_duplicate()) return std::nullopt;
+  if (seen.shows(Clue::final_status)) return diagnosis_of_final_status(seen);
+  if (seen.shows(Clue::deleted_queue))
+    return Diagnosis{"queue_deleted", shown::kDeliveries,
+                     "The queue is " + seen.text_of(Clue::deleted_queue) +
+                         ", so the broker deletes it with its messages when your consumer disconnects.",
+                     "Declare the queue as durable, and neither auto-delete nor exclusive."};
+  return std::nullopt;
+}
+
+}  // namespace ackboard::trial
