@@ -3,6 +3,7 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "io/text/quoted_text.hpp"
+#include "try/core/judge/lost_clock.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
@@ -15,12 +16,8 @@ std::string advice_on_untestable(const TrialRow& row) {
          "\" run. If that fault does not apply to your consumer, add --skip \"" + action + "\".";
 }
 
-// A worker may need another poll after the lease, so the time has a margin.
 std::string advice_on_waiting(const TrialAnswer& answer) {
-  if (answer.longest_lease.count() == 0) return "outlast them with --wait";
-  const auto time =
-      std::chrono::ceil<std::chrono::minutes>(answer.longest_lease * 11 / 10 + std::chrono::seconds(20));
-  return "outlast them with --wait " + std::to_string(time.count()) + "min";
+  return "outlast them with " + wait_to_outlast(answer.longest_lease);
 }
 
 std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
@@ -125,6 +122,7 @@ std::vector<std::string> advice_for(const TrialAnswer& answer) {
     add(answer.clock_fix);
     add(advice_on_doubt(*row, answer));
   }
+  if (!answer.doubts.empty()) add(answer.clock_fix);
   for (const auto& doubt : answer.doubts) add(doubt.second);
   if (!answer.unseen_effects.empty()) add(advice_on_unseen_effects(answer));
   return advice;

@@ -48,6 +48,27 @@ TEST_CASE("without the clock that a trial expected, only missing work is inconcl
   }
 }
 
+TEST_CASE("without the clock, a stored retry prevents a pass", "[state]") {
+  Shop shop(
+      {"create table credits(id, amount); create table retries(id, run_at)", kCredit, "", "not retries"});
+  shop.after(kCredit + std::string("; insert into retries values ('{id}', datetime('now', '+5 minutes'))"));
+  shop.history.runs.back().end = RunEnd::finished;
+  REQUIRE(shop.status() == ExitStatus::all_met);
+  shop.history.traits.lost_clock = "it is a test";
+  CHECK(shop.status() == ExitStatus::inconclusive);
+  CHECK(mentions(advice_for(shop.answer()), "--wait 6min"));
+}
+
+TEST_CASE("without the clock, an effect of the contract may still come", "[state]") {
+  Shop shop({.schema = "create table credits(id, amount); create table mails(id)",
+             .handler = kCredit,
+             .contract = R"({"effects": {"mails": 1}})"});
+  REQUIRE(shop.answer().wrong_effects.size() == 1);
+  shop.history.traits.lost_clock = "it is a test";
+  CHECK(shop.answer().wrong_effects.empty());
+  CHECK(shop.answer().doubts.size() == 1);
+}
+
 TEST_CASE("a suggested --wait outlasts the lease", "[state]") {
   Shop shop({"create table credits(id, amount); create table claims(id, until)", kCredit});
   shop.history.traits.lost_clock = "it is a test";

@@ -53,20 +53,35 @@ Task<bool> DeadlineWait::skip_to(const LeftWork& work) {
   co_return true;
 }
 
+// Without the clock, only the times that the stores show and --wait covers are awaited.
+Task<> DeadlineWait::wait_in_real_time(const LeftWork& latest) {
+  leave_untested(latest, "Ackboard could not skip that time");
+  Millis due{0};
+  for (const LeftWork& work : work_left_in_stores(history, run_)) {
+    if (work.due_in <= options.wait) due = std::max(due, work.due_in);
+  }
+  if (due == Millis(0)) co_return;
+  const LeftWork awaited{latest.place, wait_.elapsed() + due + Timeouts::kMessageRelay};
+  if (is_scheduled_) {
+    co_await skip_to(awaited);
+    co_return;
+  }
+  run_.is_watched = true;
+  for (bool goes_on = true; goes_on && wait_.elapsed() < awaited.due_in;)
+    goes_on = co_await waiter.tick(run_, wait_, awaited.due_in);
+}
+
 // A retry may schedule the next one, so the stores are read again after each wait.
 Task<> DeadlineWait::outlast() {
-  if (!run_.is_serial() || run_.faults.empty() || run_.hits == 0 || run_.has_hopeless_job() ||
-      run_.is_next_day)
-    co_return;
-  // Other runs are compared with these, and would not wait for the same rows.
-  if (run_.is_reference() || (run_.has_sequence() && is_extra(run_.faults.front().action))) co_return;
+  if (!outlasts_left_work(run_)) co_return;
   const Elapsed skipped_before = run_.skipped;
-  for (bool goes_on = wait_.skips(); goes_on && loop.is_ok();) {
+  for (bool goes_on = wait_.skips() || !traits.lost_clock.empty(); goes_on && loop.is_ok();) {
     co_await supervisor.stores.update();
     const LeftWork work = latest_work();
     if (work.due_in <= wait_.elapsed() || has_wrong_effects(history, run_)) co_return;
     if (run_.has_sequence()) co_return leave_untested(work, "a sequence does not wait for them");
     if (!waiter.outlasts_deadlines) co_return leave_untested(work, "time alone changes your results");
+    if (!wait_.skips()) co_return co_await wait_in_real_time(work);
     goes_on = co_await skip_to(work);
     run_.skipped_after_end = run_.skipped - skipped_before;
   }

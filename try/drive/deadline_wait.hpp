@@ -18,6 +18,7 @@ class DeadlineWait : private SourceContext {
   LeftWork latest_work();
   // Returns false if the run has ended, or if the consumer has kept the clock from skipping.
   Task<bool> skip_to(const LeftWork& work);
+  Task<> wait_in_real_time(const LeftWork& latest);
   void leave_untested(const LeftWork& work, const std::string& reason);
 
   Source& source_;

@@ -4,6 +4,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/lost_clock.hpp"
 #include "try/drive/transcript_view.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
@@ -66,6 +67,8 @@ void FirstRunReport::add_obstacles(std::string& error) const {
   if (const Service* const own = source_.service()) obstacles += own->obstacles();
   obstacles += test_key_advice(options, error + loop.ending().output);
   obstacles += replaced_variables_advice(options);
+  if (!traits.lost_clock.empty() && !history.runs.empty() && error.starts_with(nothing_to_compare(history)))
+    obstacles += " " + real_time_note(traits.lost_clock) + " For a slow relay, raise --watch.";
   if (!obstacles.empty() && !error.ends_with('.')) error += '.';
   error += obstacles + (options.setting("exercise").empty() ? last_advice_ : "");
 }

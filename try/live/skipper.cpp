@@ -184,7 +184,7 @@ bool Skipper::awaits_stateless_server(const std::vector<pid_t>& groups) {
 // Each wait gives up after some real time without a step, and so before the horizon.
 void Skipper::note_failed_skip(Run& run, Elapsed time) {
   time_without_step_ += time;
-  if (time_without_step_ < Timeouts::kLateEffect || run.is_baseline() || !run.lost_clock.empty()) return;
+  if (time_without_step_ < Timeouts::kLateEffect || !run.lost_clock.empty()) return;
   const std::string name = process_name(busy_process_);
   run.lost_clock = (name.empty() ? "your consumer" : name) + " did not become idle";
 }

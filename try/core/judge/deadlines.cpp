@@ -108,6 +108,13 @@ std::vector<LeftWork> work_left_in_stores(const History& history, const Run& run
   return left;
 }
 
+bool outlasts_left_work(const Run& run) {
+  if (!run.is_serial() || run.faults.empty() || run.hits == 0 || run.has_hopeless_job() || run.is_next_day)
+    return false;
+  // Other runs are compared with these, and would not wait for the same rows.
+  return !run.is_reference() && !(run.has_sequence() && is_extra(run.faults.front().action));
+}
+
 bool may_leave_timer(const Run& run) {
   if (run.faults.size() != 1) return false;
   const TrialFault& fault = run.faults.front();

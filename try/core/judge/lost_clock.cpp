@@ -7,6 +7,7 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/deadlines.hpp"
+#include "try/core/judge/message_effects.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -14,6 +15,22 @@ namespace {
 bool is_left_unfinished(const History& history, const Job& job) {
   return history.runs.at(job.run).owes(job) &&
          (!job.is_settled || !job.missed.empty() || !missing_effects(history, job).empty());
+}
+
+// A retry that is visibly due may repeat an effect, although every payment looks finished.
+void doubt_later_retries(const History& history, TrialAnswer& answer) {
+  LeftWork latest;
+  for (const Run& run : finished_runs(history)) {
+    if (history.traits.lost_clock.empty() || run.end != RunEnd::finished || !outlasts_left_work(run) ||
+        run.has_sequence())
+      continue;
+    for (const LeftWork& work : work_left_in_stores(history, run)) {
+      if (work.due_in > latest.due_in && work.due_in <= Timeouts::kHorizon) latest = work;
+    }
+  }
+  if (latest.due_in > Millis(0))
+    answer.doubts["after a fault, " + latest.place + " is still in the future, so a retry may follow"] =
+        "Shorten that delay for the trial, or outlast it with " + wait_to_outlast(latest.due_in) + ".";
 }
 
 // Only a server of the consumer is an obstacle that an option can remove.
@@ -54,8 +71,22 @@ Millis lease_left_in(const History& history, const Run& run, const std::vector<R
   return std::chrono::seconds(longest < 2 ? 0 : std::llround(std::ceil(longest)));
 }
 
+// A worker may need another poll after the lease, so the time has a margin.
+std::string wait_to_outlast(Millis lease) {
+  const auto time = std::chrono::ceil<std::chrono::minutes>(lease * 11 / 10 + std::chrono::seconds(20));
+  return lease == Millis(0) ? "--wait" : "--wait " + std::to_string(time.count()) + "min";
+}
+
 void describe_lost_clock(const History& history, TrialAnswer& answer) {
   std::string reason = history.traits.lost_clock;
+  if (const std::string effect = unawaited_effect(history); !effect.empty()) {
+    if (reason.empty()) reason = history.fault_free().lost_clock;
+    answer.doubts["even without a fault, " + effect + ", but a timer may still bring that effect"] =
+        "Shorten your timers for the trial, or outlast them with --watch. If no timer would bring the "
+        "effect, "
+        "add --real-time, which counts it as lost.";
+  }
+  doubt_later_retries(history, answer);
   for (const Run& run : finished_runs(history)) {
     if (reason.empty()) reason = run.lost_clock;
     if (run.waited == Millis(0) || run.horizon > Millis(0)) continue;
@@ -66,7 +97,8 @@ void describe_lost_clock(const History& history, TrialAnswer& answer) {
   answer.has_lost_clock = !reason.empty();
   if (reason.empty()) return;
   answer.clock_fix = way_back_to_clock(history.traits);
-  const bool is_advised = std::ranges::count(runs_of(answer), Outcome::inconclusive, &TrialRow::outcome) > 0;
+  const bool is_advised = !answer.doubts.empty() ||
+                          std::ranges::count(runs_of(answer), Outcome::inconclusive, &TrialRow::outcome) > 0;
   answer.notes.push_back(real_time_note(reason) +
                          (is_advised || answer.clock_fix.empty() ? "" : " " + answer.clock_fix));
 }

@@ -14,6 +14,9 @@ Millis lease_left_in(const History& history, const Run& run, const std::vector<R
 
 // Sets what the advice needs about the clock and the leases, and notes why the clock was lost.
 void describe_lost_clock(const History& history, TrialAnswer& answer);
+
 std::string real_time_note(const std::string& reason);
+// Such as "--wait 6min". For a lease of 0, which is an unknown one, this gives only the option.
+std::string wait_to_outlast(Millis lease);
 
 }  // namespace ackboard::trial

@@ -130,6 +130,19 @@ std::string contract_effect_error(const History& history, const ContractEffect& 
   return "";
 }
 
+bool is_effect_absent(const History& history, const ContractEffect& effect, const Job& job) {
+  const EffectReading reading = read_effect(history, effect, history.fault_free(), {job.id, 0});
+  return effect.number ? *effect.number != 0 && reading.number == 0
+                       : reading.owners.empty() && !reading.has_moved;
+}
+
+// With the clock, the first run would have waited minutes for a relay.
+bool may_come_late(const History& history, const ContractEffect& effect) {
+  const Run& run = history.fault_free();
+  return !(history.traits.lost_clock + run.lost_clock).empty() &&
+         is_effect_absent(history, effect, run.jobs.back());
+}
+
 struct MessageEffects {
   std::vector<ObservedEffect> effects;
   std::map<std::string, std::string> unstorable;
@@ -392,10 +405,20 @@ std::map<std::string, std::string> wrong_effects(const History& history) {
       if (!table.empty()) return boost::istarts_with(effect.place.name + ".", table + ".");
       return each.second != kUnknownProtocol && effect.place.name.find('/') == std::string::npos;
     });
-    if (const std::string error = is_unread ? "" : contract_effect_error(history, effect); !error.empty())
+    if (is_unread || may_come_late(history, effect)) continue;
+    if (const std::string error = contract_effect_error(history, effect); !error.empty())
       wrong[effect.place.text()] = error;
   }
   return wrong;
+}
+
+std::string unawaited_effect(const History& history) {
+  if (!history.baseline.standard) return "";
+  for (const ContractEffect& effect : history.baseline.standard->contract.effects) {
+    std::string error = may_come_late(history, effect) ? contract_effect_error(history, effect) : "";
+    if (!error.empty()) return error;
+  }
+  return "";
 }
 
 bool abandons_write(const Job& job) {
@@ -433,9 +456,7 @@ std::string cause_of_wrong_effects(const History& history) {
 
 std::size_t absent_effects(const Contract& contract, const History& history, const Job& job) {
   return static_cast<std::size_t>(std::ranges::count_if(contract.effects, [&](const ContractEffect& effect) {
-    const EffectReading reading = read_effect(history, effect, history.fault_free(), {job.id, 0});
-    return effect.number ? *effect.number != 0 && reading.number == 0
-                         : reading.owners.empty() && !reading.has_moved;
+    return is_effect_absent(history, effect, job);
   }));
 }
 
