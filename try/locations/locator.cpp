@@ -31,6 +31,22 @@ bool takes_location_preload(pid_t process) {
          program.starts_with("ruby");
 }
 
+// A blocking read of a queue names no job, so only its response has a line in the trace.
+bool answers_untraced_request(const StoryLine& response, const Run& run) {
+  return response.moment && !response.request.empty() && party_at(response.moment->kind) != Party::source &&
+         std::ranges::none_of(run.story, [&](const StoryLine& line) {
+           return line.moment && line.moment->kind != response.moment->kind &&
+                  line.moment->job == response.moment->job && line.request == response.request;
+         });
+}
+
+// Whether the run never got to one of the requests of the run without faults.
+bool lacks_usual_request(const Run& run, const Run& usual, const SourceKind& source) {
+  return std::ranges::any_of(usual.story, [&](const StoryLine& line) {
+    return is_own_request(line, source) && std::ranges::count(run.story, step_key(line), step_key) == 0;
+  });
+}
+
 class SourceLines {
  public:
   // The line with its neighbors, where a call's receiver and arguments are.
@@ -78,17 +94,19 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) {
     schedules.resize(wanted_.size(), {workload_of(WorkloadKind::plain, 1)});
     return schedules;
   }
+  bool needs_plain_run = false;
   for (const Cause& cause : causes_of(answer)) {
     // A concurrent run has no trace, but a run without faults sends the same requests.
     FaultSchedule schedule{workload_of(WorkloadKind::plain, options.jobs_per_run())};
     for (const Run& run : finished_runs(judged)) {
-      if (run.is_serial() && run.faults == cause.runs.front()->faults)
-        schedule = static_cast<const FaultSchedule&>(run);
+      if (!run.is_serial() || run.faults != cause.runs.front()->faults) continue;
+      schedule = static_cast<const FaultSchedule&>(run);
+      needs_plain_run = needs_plain_run || lacks_usual_request(run, judged.fault_free(), *answer.source);
     }
     schedule.awaits_rows = false;
     if (schedules.size() < kMostRuns) schedules.push_back(std::move(schedule));
   }
-  if (schedules.empty() && !answer.wrong_effects.empty() && !options.reviews)
+  if (needs_plain_run || (schedules.empty() && !answer.wrong_effects.empty() && !options.reviews))
     schedules.push_back({workload_of(WorkloadKind::plain, 1)});
   return schedules;
 }
@@ -211,7 +229,9 @@ void Locator::read_log() {
 void Locator::locate(StoryLine& line, const Connection& connection) {
   const MomentKind point = line.moment.value_or(Moment{}).kind;
   const bool is_sqlite = is_sqlite_write(point) || point == MomentKind::written;
-  if (!is_sqlite && (point_of(point, source_of(options)).is_inbound || point == MomentKind::connecting))
+  const bool is_response = !is_sqlite && point_of(point, source_of(options)).is_inbound;
+  if (point == MomentKind::connecting ||
+      (is_response && !answers_untraced_request(line, history.runs.back())))
     return;
   // The process that sends a request may be a child of any launcher, or a worker in another language.
   if (!has_preload_ && history.runs.size() == 1 && !connection.consumer->is_external() &&
@@ -244,7 +264,8 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
 // that is.
 CodeLocation Locator::locate_in_php(const StoryLine& line, const Connection& connection) const {
   const bool has_socket = connection.socket.is_open();
-  if (has_socket && !is_own_request(line, source_of(options))) return {};
+  const MomentKind point = step_key(line).first;
+  if (party_at(point) == Party::source && !is_publish(point)) return {};
   std::vector<PhpStack> stacks;
   for (const pid_t process :
        has_socket ? std::vector{connection.process()} : processes_of(connection.consumer->group)) {
