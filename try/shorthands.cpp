@@ -37,8 +37,7 @@ std::string plain_sql_error(const TrialOptions& options) {
 std::string expand_celery_task(TrialOptions& options) {
   const std::string task = std::exchange(options.settings["task"], "");
   if (task.empty()) return "";
-  const bool is_sqs = !options.setting("sqs").empty();
-  if (options.setting("queue").empty() && !is_sqs)
+  if (options.setting("queue").empty() && options.setting("sqs").empty())
     return "--task needs the queue of your Celery worker: add --queue celery for RabbitMQ, or --sqs celery";
   if (options.setting("payload").empty()) options.settings["payload"] = R"(["{id}"])";
   std::vector<std::pair<std::string, std::string*>> bodies{{"payload", &options.settings["payload"]},
@@ -54,7 +53,6 @@ std::string expand_celery_task(TrialOptions& options) {
       return "with --task, --" + option +
              R"( must be the task's arguments with a payment ID, such as ["{id}"] or {"order": {number}})";
     body = celery_task(task, body, arguments.is_array());
-    if (is_sqs) body = with_own_content_type(body);
   }
   return "";
 }

@@ -1,6 +1,7 @@
 #include "try/sources/rabbitmq/celery_task.hpp"
 
 #include "tests/support/catch.hpp"
+#include "try/services/provider/fields.hpp"
 
 namespace ackboard::trial::celery_task_test {
 
@@ -15,9 +16,12 @@ TEST_CASE("each Celery message for a payment has its own task ID") {
   CHECK(with_task_id(R"({"id": 7})", kJob, 1) == R"({"id": 7})");
 }
 
-TEST_CASE("a Celery task for SQS names its content type in its body") {
-  CHECK(with_own_content_type(R"({"task": "shop.charge"})") ==
-        R"({"content-type": "application/json", "content-encoding": "utf-8", "task": "shop.charge"})");
+TEST_CASE("a Celery task for SQS is the text in an envelope that names its queue") {
+  const std::string task = celery_task("shop.charge", R"(["a \" b"])", true);
+  const Fields envelope = Fields::parse(in_celery_envelope(task, "payments"));
+  CHECK(text_at(envelope, "body") == task);
+  CHECK(text_at(envelope, "content-type") == "application/json");
+  CHECK(field_along(envelope, "properties.delivery_info.routing_key") == "payments");
 }
 
 }  // namespace ackboard::trial::celery_task_test

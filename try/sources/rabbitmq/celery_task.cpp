@@ -17,8 +17,10 @@ std::string celery_task(const std::string& name, const std::string& arguments, b
          (are_positional ? R"(", "kwargs": {}, "args": )" : R"(", "args": [], "kwargs": )") + arguments + '}';
 }
 
-std::string with_own_content_type(const std::string& task) {
-  return R"({"content-type": "application/json", "content-encoding": "utf-8", )" + task.substr(1);
+std::string in_celery_envelope(const std::string& task, const std::string& queue) {
+  return R"({"content-type": "application/json", "content-encoding": "utf-8", "headers": {}, )"
+         R"("properties": {"delivery_info": {"exchange": "", "routing_key": )" +
+         json_text(queue) + R"(}}, "body": )" + json_text(task) + '}';
 }
 
 bool is_celery_task(const std::string& payload) {

@@ -10,8 +10,8 @@ namespace ackboard::trial {
 // Returns the payload template of a task. `arguments` is the template of a JSON array, or else of an object.
 std::string celery_task(const std::string& name, const std::string& arguments, bool are_positional);
 
-// SQS has no content type, so Celery's transport looks for it among the members of the JSON body.
-std::string with_own_content_type(const std::string& task);
+// SQS has no properties, so Celery's transport expects them in an envelope around the task.
+std::string in_celery_envelope(const std::string& task, const std::string& queue);
 
 bool is_celery_task(const std::string& payload);
 

@@ -132,7 +132,8 @@ class SqsSource : public Source, private SourceContext {
     std::vector<std::string> ids;
     for (const auto& [id, message] : queue_.messages) {
       const ConsumerPointer& holder = message.holder;
-      if (!holder || (!holder->is_dead && !holder->is_retired && holder != idle)) continue;
+      if (!holder || (!holder->is_dead && !holder->is_retired && (holder != idle || message.has_eta)))
+        continue;
       ids.push_back(id);
       recorder.trace(run, "The visibility timeout of " + message.job->name() + " expires.");
       if (holder == idle && !message.job->first_rejected_at) message.job->first_rejected_at = loop.now();
@@ -162,16 +163,23 @@ class SqsSource : public Source, private SourceContext {
     const auto is_endless = [&](const auto& each) {
       return referee.is_endless(*each.second.job, each.second.job->attempts, kQuickDeliveries);
     };
+    const auto is_held_retry = [](const auto& each) { return each.second.has_eta && each.second.holder; };
     while (referee.goes_on() && !queue_.messages.empty()) {
       const ConsumerPointer consumer = co_await supervisor.running(run);
       const std::size_t progress = run.progress();
       referee.silence(progress, consumer);
       if (queue_.messages.empty()) break;
       const Job& job = *queue_.messages.begin()->second.job;
-      const Backlog backlog{job.attempts == 0 ? "the worker stopped polling before " + job.name()
-                                              : "the worker did not delete the message of " + job.name(),
-                            Timeouts::kProgress, std::ranges::any_of(queue_.messages, is_endless)};
-      if (referee.gives_up(consumer, backlog)) co_return;
+      Backlog backlog{job.attempts == 0 ? "the worker stopped polling before " + job.name()
+                                        : "the worker did not delete the message of " + job.name(),
+                      Timeouts::kProgress, std::ranges::any_of(queue_.messages, is_endless)};
+      if (!backlog.is_endless && std::ranges::all_of(queue_.messages, is_held_retry))
+        backlog = {.trouble = "", .patience = retry_patience_, .is_retry = true};
+      if (referee.gives_up(consumer, backlog)) {
+        if (run.awaits_retry)
+          retry_patience_ = 2 * Timeouts::kQueueHop;  // later runs do not wait so long again
+        co_return;
+      }
       bool has_expired = co_await expire(run, nullptr);
       const std::vector<ConsumerPointer> holders =
           run.has_two_processes ? supervisor.all() : std::vector(1, consumer);
@@ -187,6 +195,7 @@ class SqsSource : public Source, private SourceContext {
 
   SqsQueue queue_;
   SqsProxy proxy_;
+  Millis retry_patience_ = std::max(Timeouts::kLease, options.wait);
 };
 
 }  // namespace

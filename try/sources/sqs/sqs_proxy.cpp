@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "try/core/base64.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/services/aws/aws_errors.hpp"
 #include "try/services/aws/partial_failure.hpp"
@@ -31,6 +32,13 @@ Fields result_for(const Fields& entry, const HttpAnswer& response) {
     if (text_at(result, "Id") == text_at(entry, "Id")) return result;
   }
   return {};
+}
+
+// Celery encodes the envelope of a task in Base64.
+std::string decoded_sqs_body(const Fields& entry) { return bytes_of_base64(text_at(entry, "MessageBody")); }
+
+bool has_celery_eta(const Fields& entry) {
+  return field_along(Fields::parse(decoded_sqs_body(entry), nullptr, false), "headers.eta").is_string();
 }
 
 HttpAnswer failed_batch(const HttpRequest& request) {
@@ -177,7 +185,7 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
   std::vector<Job*> jobs;
   for (Fields* const entry : entries) {
     if (is_retry) entry->erase("DelaySeconds");
-    jobs.push_back(recorder.job_named_in(json_text(*entry)));
+    jobs.push_back(recorder.job_named_in(json_text(*entry) + (is_retry ? decoded_sqs_body(*entry) : "")));
     if (jobs.back() == nullptr && !is_retry) unnamed.push_back(text_at(*entry, "MessageBody"));
   }
   bool may_pass = co_await injector.at_each(MomentKind::published, jobs, exchange.connection);
@@ -201,7 +209,7 @@ Task<SqsProxy::Response> SqsProxy::send(Exchange exchange) {
     if (jobs[i] == nullptr || result.is_null()) continue;
     if (!is_retry && fifo_.delivers(*jobs[i], destination, text_at(*entries[i], "MessageDeduplicationId")))
       record_message(*jobs[i], destination, text_at(*entries[i], "MessageBody"));
-    if (is_retry) queue_.add(text_at(result, "MessageId"), *jobs[i]);
+    if (is_retry) queue_.add(text_at(result, "MessageId"), *jobs[i]).has_eta = has_celery_eta(*entries[i]);
     if (is_retry && !jobs[i]->first_rejected_at) jobs[i]->first_rejected_at = loop.now();
   }
   co_return response;

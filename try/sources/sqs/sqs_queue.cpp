@@ -72,8 +72,9 @@ Task<bool> SqsQueue::send(Run& run, std::vector<Message> group) {
   for (std::size_t start = 0; start < jobs.size(); start += kLargestBatch) {
     Fields parameters;
     for (std::size_t i = start; i < std::min(jobs.size(), start + kLargestBatch); ++i) {
-      const std::string body =
-          with_task_id(payload_of(options, *jobs[i], group[i].form), jobs[i]->id, ++published_);
+      std::string body = payload_of(options, *jobs[i], group[i].form);
+      if (is_celery_task(options.setting("payload")))
+        body = in_celery_envelope(with_task_id(body, jobs[i]->id, ++published_), name);
       Fields entry{{"Id", std::to_string(i)}, {"MessageBody", body}};
       if (is_fifo()) entry["MessageGroupId"] = id_text(jobs[i]->id);
       if (is_fifo())

@@ -13,6 +13,7 @@ struct SqsMessage {
   std::vector<std::string> receipts{};  // one for each delivery
   ConsumerPointer holder{};             // nullptr while the message is visible
   Elapsed due{0};                       // it is not delivered before this time
+  bool has_eta = false;                 // a Celery worker holds this retry in its memory until it is due
 };
 
 class SqsQueue : private SourceContext {
