@@ -7,8 +7,8 @@
 //   }
 #pragma once
 
-#include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,19 +30,11 @@ struct Registered {
   Registered(std::string_view rule, void (*compare)());
 };
 
-// One value that a comparison checked.
-struct Compared {
-  std::string what;
-  std::string real;
-  std::string simulated;
-  bool is_exact = true;  // false if the test allows a tolerance
-};
-
 // Everything that one COMPARISON checked.
 struct Finding {
   std::string rule;
   bool is_derived = false;
-  std::map<std::string, std::vector<Compared>> records;  // by the ID of the recording
+  std::set<std::string> records;  // the IDs of the recordings
 };
 
 // Runs all comparisons again. Returns those that compared something, sorted by their first ID and their rule.

@@ -21,7 +21,6 @@
 namespace ackboard::fidelity_test {
 namespace {
 
-using fidelity::Compared;
 using fidelity::Finding;
 
 // A system that was recorded.
@@ -110,23 +109,21 @@ constexpr const char* kLimits = R"(
 Each recording is a small client that loses, crashes or repeats something at a known point. The setups and results are in
 [real-broker.json](../tests/data/real-broker.json), [real-lease-offset.json](../tests/data/real-lease-offset.json) and
 [real-redis.json](../tests/data/real-redis.json), which [a script](../tests/recorders/record_redis.py) records again.
-Each row below is a test of the same name and shows one of its recordings. Counts and orders must match exactly.
-A value in parentheses is the simulated one, for a time or rate that is compared within a tolerance.
-`p4` and `m4` are message 4, `p4*` is marked as redelivered, and `m1#2@2.1` is the second delivery of message 1, at 2.1 s.
+Each row below is a test of the same name. Counts and orders must match exactly, and times and rates within a tolerance.
 )";
 
 constexpr const char* kNotesOnReplicas = R"(
-`RK.together` has no single right count. One signal killed three replicas, twice, and the example shows how many of 50 runs had each number of deliveries.
+Replicas that die together have no single right count. When one signal killed three replicas, twice, a message had 3 to 6 deliveries in 50 runs.
 RabbitMQ can pass the message to a dead replica before it notices that connection's end, and that counts as an attempt.
 The simulator gives the lowest count. The highest is that of a rolling stop, one attempt for each replica, so leave room for it in `max_attempts`.
 [A script](../tests/recorders/record_replica_crashes.py) records [real-replica-crashes.json](../tests/data/real-replica-crashes.json) again.
 )";
 
 constexpr const char* kNotesOnTotals = R"(
-Each example with a balance debits 60 twice from 100. [A script](../tests/recorders/record_postgres.py) records
+[A script](../tests/recorders/record_postgres.py) records
 [real-postgres.json](../tests/data/real-postgres.json) again. Every final balance matches. The tests leave out two known differences:
 
-- `PG.serializable.snapshot`: PostgreSQL reads from the transaction's snapshot, fails the update, and declines the debit on the retry.
+- `PG.serializable.snapshot`: With two debits of 60 from 100, PostgreSQL reads from the transaction's snapshot, fails the update, and declines the debit on the retry.
   A simulated read sees the latest commit, so the first attempt declines it.
 - `PG.deadlock.opposite_order`: PostgreSQL aborted the first waiter, whose `deadlock_timeout` expires first. The simulator aborts the second at once.
 )";
@@ -136,7 +133,7 @@ std::set<std::string> measured_ids(const std::vector<Finding>& findings) {
   std::set<std::string> ids;
   for (const Finding& finding : findings) {
     if (finding.is_derived) continue;
-    for (const auto& record : finding.records) ids.insert(record.first);
+    ids.insert(finding.records.begin(), finding.records.end());
   }
   return ids;
 }
@@ -164,30 +161,15 @@ std::string summary(const std::set<std::string>& ids) {
          " from an emulator or a mock broker. The tests generate the rest of this page.\n" + table;
 }
 
-// The first three values of a recording.
-std::string example_of(const std::vector<Compared>& values) {
-  std::string text;
-  for (std::size_t at = 0; at < std::min<std::size_t>(values.size(), 3); ++at) {
-    const Compared& each = values[at];
-    text += (text.empty() ? "" : "; ") + each.what + ": `" + each.real + "`";
-    if (!each.is_exact) text += " (" + each.simulated + ")";
-  }
-  return text;
-}
-
 // The comparisons whose first recording is of this system.
 std::string rules_table(const std::vector<Finding>& findings, const std::string& title,
                         const std::set<const System*>& systems) {
-  std::string text =
-      "\n### " + title +
-      "\n\n| Behaviour | Recordings | Example | Recorded values |\n| --- | --- | --- | --- |\n";
+  std::string text = "\n### " + title + "\n\n| Behaviour | Recordings |\n| --- | --- |\n";
   for (const Finding& finding : findings) {
-    const auto& [id, values] = *finding.records.begin();
-    if (finding.is_derived || !systems.contains(system_of(id))) continue;
+    if (finding.is_derived || !systems.contains(system_of(*finding.records.begin()))) continue;
     std::string rule = finding.rule;
     rule.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(rule.front())));
-    text += "| " + rule + " | " + std::to_string(finding.records.size()) + " | `" + id + "` | " +
-            example_of(values) + " |\n";
+    text += "| " + rule + " | " + std::to_string(finding.records.size()) + " |\n";
   }
   return text;
 }
