@@ -24,6 +24,9 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
   switch (row.doubt) {
     case Doubt::put_off:
       if (row.horizon.count() > 0) return "Raise --horizon past the time at which the work may be due.";
+      if (answer.has_lost_clock && answer.longest_lease.count() == 0)
+        return "If no timer of your consumer finishes such work, add --real-time, which counts it as lost. "
+               "Otherwise shorten the timer for the trial, and outlast it with --wait.";
       if (answer.has_lost_clock)
         return "Shorten your leases and timers for the trial, or " + advice_on_waiting(answer) +
                ". If no timer would finish the work, add --real-time, which counts late work as lost.";

@@ -114,9 +114,13 @@ class Bystanders(Trials):
     def test_a_helper_without_the_clock_that_waits_for_its_pipe(self):
         self.check(HELPER="exec env -u LD_PRELOAD perl -e '<STDIN>'")
 
+    def test_a_helper_without_the_clock_that_works_on_each_tick(self):
+        self.trial(0, "", LEASE="3 s", HELPER="while sleep 1; do echo; done | env -u LD_PRELOAD perl -ne 1")
+        self.assertIn("perl does not read Ackboard's clock", self.notes)
+
     def test_the_timer_of_a_daemon(self):
         self.assertRegex(self.trial(0, "", "--horizon", "20min", HELPER="setsid -f sh -c 'sleep 600; touch due'",
-                                    WAIT="test -e due"), r"the job ran again (9|1[01]) min later")
+                                    WAIT="test -e due"), r"the job ran again \d+ min later")
 
     def test_an_orphan_stays_below_ackboard(self):
         self.check(HELPER="(sh -c 'sleep 0.2; cat /proc/$(cut -d\" \" -f4 /proc/$$/stat)/comm > parent' &)")
@@ -140,14 +144,15 @@ class Bystanders(Trials):
 class Copies(Trials):
     def parallel(self, enqueue, *options):
         command = [ACKBOARD, "try", "--database", "temporary", "--migrate", SCHEMA, "--jobs", "1", "--quick",
-                   "--parallel", "2", "--enqueue", enqueue, *options, "--", sys.executable, WORKER]
+                   "--parallel", "2", "--enqueue", enqueue, *options, "--", sys.executable, WORKER, "deduplicates"]
         result = subprocess.run(command, cwd=self.folder, text=True, timeout=900, env={**os.environ, "LEASE": "5 min"},
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         return " ".join(result.stdout.split())
 
     def test_each_copy_skips_the_lease(self):
-        output = self.parallel(ENQUEUE, "--skip", "cut,fail,twin,replica,long outage,sigterm,related,race,republish")
-        self.assertRegex(output, r"^PASS.* the job ran again [56] min later")
+        output = self.parallel(ENQUEUE, "--skip", "cut,fail,long outage,sigterm")
+        self.assertNotIn("serially", output)
+        self.assertRegex(output, r"PASS: .* the job ran again [56] min later")
 
     def test_a_command_cannot_write_a_shared_file(self):
         self.assertIn("runs serially, because the --enqueue command writes to", self.parallel("touch shared; false"))

@@ -54,9 +54,20 @@ TEST_CASE("without the clock, a stored retry prevents a pass", "[state]") {
   shop.after(kCredit + std::string("; insert into retries values ('{id}', datetime('now', '+5 minutes'))"));
   shop.history.runs.back().end = RunEnd::finished;
   REQUIRE(shop.status() == ExitStatus::all_met);
-  shop.history.traits.lost_clock = "it is a test";
+  SECTION("for the whole trial") { shop.history.traits.lost_clock = "it is a test"; }
+  SECTION("for one run") { shop.history.runs.back().lost_clock = "node did not become idle"; }
   CHECK(shop.status() == ExitStatus::inconclusive);
   CHECK(mentions(advice_for(shop.answer()), "--wait 6min"));
+  shop.options.settings["horizon"] = "1min";
+  CHECK(shop.status() == ExitStatus::all_met);
+}
+
+TEST_CASE("a second log row with an expiry is no retry", "[state]") {
+  const std::string log = "; insert into log values ('{id}', datetime('now', '+1 hour'))";
+  Shop shop({"create table credits(id, amount); create table log(id, expires_at)", kCredit + log});
+  shop.after(kCredit + log + log);
+  REQUIRE_FALSE(work_left_in_stores(shop.history, shop.history.runs.back()).empty());
+  CHECK(stored_retries(shop.history, shop.history.runs.back()).empty());
 }
 
 TEST_CASE("without the clock, an effect of the contract may still come", "[state]") {
@@ -82,9 +93,11 @@ TEST_CASE("a suggested --wait outlasts the lease", "[state]") {
 
 TEST_CASE("telemetry and the servers of --stateless hold no state", "[state]") {
   TrialOptions options;
-  options.settings["stateless"] = "localhost:9001, flags.test";
+  options.settings["stateless"] = "localhost:9001, flags.test,logs.test:9005";
   options.environment = {{"OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "http://localhost:9002/v1/traces"},
-                         {"SENTRY_DSN", "https://key@errors.test:9004/1"},
+                         {"SENTRY_DSN", "https://key@errors.test/1"},
+                         {"JAEGER_ENDPOINT", "https://gateway.test:9004"},
+                         {"INVENTORY", "localhost:8125"},
                          {"OTEL_EXPORTER_OTLP_ENDPOINT", "http://127.0.0.1:9003/otel"},
                          {"BILLING_URL", "http://127.0.0.1:9003/billing"},
                          {"DD_TRACE_AGENT_URL", "unix:///agent/apm.socket"}};
@@ -97,6 +110,10 @@ TEST_CASE("telemetry and the servers of --stateless hold no state", "[state]") {
   CHECK(basis(4318) == Basis::telemetry);
   CHECK(basis(9003) == Basis::none);
   CHECK(basis(9004) == Basis::none);
+  CHECK(basis(8125) == Basis::none);
+  CHECK_FALSE(servers.has_host("gateway.test"));
+  CHECK(servers.has_request("logs.test", {"POST", "/", "", {{"Host", "logs.test:9005"}}}));
+  CHECK_FALSE(servers.has_request("logs.test", {"POST", "/", "", {{"Host", "logs.test"}}}));
   CHECK(servers.has_socket("/agent/apm.socket"));
   CHECK_FALSE(servers.has_socket("/agent/other.socket"));
   CHECK(servers.has_host("errors.test"));
@@ -135,8 +152,7 @@ TEST_CASE("the clock waits for a response, but not for long", "[state]") {
   CHECK(may_get_response({false, Millis(1'000), Millis(1'004)}));
   CHECK_FALSE(may_get_response({false, Millis(8), Millis(4)}));
   CHECK_FALSE(may_get_response({false, Millis(2'000), Millis(9'000)}));
-  CHECK(may_get_response({false, Millis(40), Millis(40)}));
-  CHECK_FALSE(may_get_response({false, Millis(200), Millis(200)}));
+  CHECK(may_get_response({false, Millis(500), Millis(500)}));
 }
 
 TEST_CASE("a Go program is known by its note or by its sections", "[state]") {

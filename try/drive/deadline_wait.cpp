@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/lost_clock.hpp"
 
 namespace ackboard::trial {
 
@@ -53,14 +54,15 @@ Task<bool> DeadlineWait::skip_to(const LeftWork& work) {
   co_return true;
 }
 
-// Without the clock, only the times that the stores show and --wait covers are awaited.
+// Without the clock, only the stored retries that --wait covers are awaited.
 Task<> DeadlineWait::wait_in_real_time(const LeftWork& latest) {
   leave_untested(latest, "Ackboard could not skip that time");
+  co_await supervisor.stores.update();
   Millis due{0};
-  for (const LeftWork& work : work_left_in_stores(history, run_)) {
-    if (work.due_in <= options.wait) due = std::max(due, work.due_in);
+  for (const LeftWork& work : stored_retries(history, run_)) {
+    if (work.due_in <= options.wait) due = std::max(due, work.is_due_by_age ? options.wait : work.due_in);
   }
-  if (due == Millis(0)) co_return;
+  if (due == Millis(0) || run_.is_stuck) co_return;
   const LeftWork awaited{latest.place, wait_.elapsed() + due + Timeouts::kMessageRelay};
   if (is_scheduled_) {
     co_await skip_to(awaited);
@@ -81,9 +83,10 @@ Task<> DeadlineWait::outlast() {
     if (work.due_in <= wait_.elapsed() || has_wrong_effects(history, run_)) co_return;
     if (run_.has_sequence()) co_return leave_untested(work, "a sequence does not wait for them");
     if (!waiter.outlasts_deadlines) co_return leave_untested(work, "time alone changes your results");
-    if (!wait_.skips()) co_return co_await wait_in_real_time(work);
-    goes_on = co_await skip_to(work);
+    goes_on = false;
+    if (wait_.skips()) goes_on = co_await skip_to(work);
     run_.skipped_after_end = run_.skipped - skipped_before;
+    if (!goes_on && loop.is_ok() && has_lost_clock(history, run_)) co_await wait_in_real_time(work);
   }
 }
 

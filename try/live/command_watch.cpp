@@ -10,8 +10,8 @@ Launched CommandWatch::start(const std::string& option, Launch command, const Pr
   if ((options.old_files == nullptr && !is_in_copy) || privileged.contains(option))
     return launch(command, guard);
   const auto watch = std::make_shared<SystemCallWatch>(loop.io());
-  command.before_exec =
-      watch->prepare({.connections = error_of_connection != nullptr, .programs = true, .files = true});
+  command.before_exec = watch->prepare(
+      {.connections = is_in_copy || error_of_connection != nullptr, .programs = true, .files = true});
   command.environment.emplace_back(kNodeRingVariable, "0");
   const Launched launched = launch(command, guard);
   if (watch->start()) loop.spawn(serve(watch, option));
@@ -39,7 +39,8 @@ Task<> CommandWatch::serve(std::shared_ptr<SystemCallWatch> watch, std::string o
 
 std::string CommandWatch::error_for(const SystemCall& call, const std::string& option) {
   const bool connects = call.kind == SystemCall::Kind::connect || call.kind == SystemCall::Kind::unix_socket;
-  if (connects && error_of_connection) return error_of_connection(call, option);
+  std::string error = connects && error_of_connection ? error_of_connection(call, option) : "";
+  if (!error.empty() || (connects && !options.copy)) return error;
   if (!options.copy) return options.old_files->before(call);
   const std::string access = shared_access_of(call, options, 0);
   return access.empty() ? "" : "the --" + option + " command " + access;

@@ -21,12 +21,10 @@
 namespace ackboard::trial {
 
 bool may_get_response(const TcpTraffic& traffic) {
-  constexpr Millis kLongestResponse{2'000}, kQuickResponse{100};
-  if (traffic.is_connecting) return true;
-  // Within one step, a response looks like the end of a handshake that a request has followed.
-  if (traffic.since_sent == traffic.since_received)
-    return traffic.since_sent < kQuickResponse + 4 * traffic.round_trip;
-  return traffic.since_sent < std::min(traffic.since_received, kLongestResponse);
+  constexpr Millis kLongestResponse{2'000};
+  // Equal times leave the order open: a request often follows a handshake or another response at once.
+  return traffic.is_connecting ||
+         (traffic.since_sent <= traffic.since_received && traffic.since_sent < kLongestResponse);
 }
 
 #ifdef __linux__
@@ -51,7 +49,7 @@ void add_if_waiting(std::string_view message, std::set<std::string>& sockets) {
     const auto info = netlink_struct<tcp_info>(message.substr(sizeof attribute));
     if (attribute.nla_type == INET_DIAG_INFO &&
         may_get_response({connection.idiag_state == TCP_SYN_SENT, Millis(info.tcpi_last_data_sent),
-                          Millis(info.tcpi_last_data_recv), Millis(info.tcpi_rtt / 1'000)}))
+                          Millis(info.tcpi_last_data_recv)}))
       sockets.insert("socket:[" + std::to_string(connection.idiag_inode) + "]");
     skip_netlink_item(message, attribute.nla_len);
   }

@@ -47,6 +47,8 @@ std::vector<std::string> stateless_entries(const TrialOptions& options) {
   return entries;
 }
 
+bool is_web_port(int port) { return port == 80 || port == 443; }
+
 // Gives an IPv4 address for the one that an IPv6 socket has for it.
 asio::ip::address unmapped_address(const asio::ip::address& address) {
   if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
@@ -77,20 +79,18 @@ StatelessServers::Address StatelessServers::address_in(const std::string& text, 
   return address;
 }
 
-// An address that another variable has too may be a gateway in front of several servers.
+// The addresses in other variables are kept with Basis::none, because one gateway can hide several servers.
 StatelessServers::StatelessServers(const TrialOptions& options) {
   for (const std::string& entry : stateless_entries(options))
     addresses_.push_back(address_in(entry, Basis::option));
   std::vector<std::pair<std::string, std::string>> variables = options.environment;
   for (const InheritedVariable& each : inherited_variables(options))
     variables.emplace_back(each.name, each.value);
-  std::vector<Address> shared;
   for (const auto& [name, value] : variables) {
-    if (!value.empty())
-      (fits_telemetry(known_telemetry().variables, name) ? addresses_ : shared)
-          .push_back(address_in(value, Basis::telemetry));
+    if (value.find("://") == value.npos && Url("://" + value).port.value_or(0) <= 0) continue;
+    const bool is_telemetry = fits_telemetry(known_telemetry().variables, name);
+    addresses_.push_back(address_in(value, is_telemetry ? Basis::telemetry : Basis::none));
   }
-  std::erase_if(addresses_, [&](const Address& each) { return std::ranges::count(shared, each) > 0; });
 }
 
 // A name can have other addresses later, so a miss looks it up again.
@@ -100,18 +100,26 @@ bool StatelessServers::resolves_to(const std::string& host, const asio::ip::addr
   if (known.contains(address)) return true;
   asio::io_context io;
   ErrorCode unknown;
-  for (const auto& each : tcp::resolver(io).resolve(host, "", unknown))
+  for (const auto& each :
+       tcp::resolver(io).resolve(boost::trim_copy_if(host, boost::is_any_of("[]")), "", unknown))
     known.insert(unmapped_address(each.endpoint().address()));
   return known.contains(address);
 }
 
+// A remote web server may share its IP address with a real API, unless it is a vendor's ingest host.
 StatelessServers::Basis StatelessServers::basis_of(const tcp::endpoint& server) {
-  for (const Address& each : addresses_) {
-    if (!each.host.starts_with('/') && each.port.value_or(server.port()) == server.port() &&
-        resolves_to(each.host, unmapped_address(server.address())))
-      return each.basis;
-  }
-  return known_telemetry().ports.contains(server.port()) ? Basis::telemetry : Basis::none;
+  const auto is_named = [&](Basis basis) {
+    return std::ranges::any_of(addresses_, [&](const Address& each) {
+      const bool is_doubtful = basis == Basis::telemetry && is_web_port(server.port()) &&
+                               !fits_telemetry(known_telemetry().hosts, each.host);
+      return each.basis == basis && !is_doubtful && !each.host.starts_with('/') &&
+             each.port.value_or(server.port()) == server.port() &&
+             resolves_to(each.host, unmapped_address(server.address()));
+    });
+  };
+  if (is_named(Basis::option)) return Basis::option;
+  const bool is_telemetry = known_telemetry().ports.contains(server.port()) || is_named(Basis::telemetry);
+  return is_telemetry && !is_named(Basis::none) ? Basis::telemetry : Basis::none;
 }
 
 bool StatelessServers::has_socket(const std::string& path) const {
@@ -120,17 +128,30 @@ bool StatelessServers::has_socket(const std::string& path) const {
     return other == path || (other.starts_with('/') && std::filesystem::equivalent(other, path, missing));
   };
   return std::ranges::any_of(known_telemetry().sockets, is_same) ||
-         std::ranges::any_of(addresses_, is_same, &Address::host);
+         std::ranges::any_of(addresses_, [&](const Address& each) {
+           return each.basis != Basis::none && is_same(each.host);
+         });
 }
 
+// A name server does not learn the port, so an address counts only if it is the host's web server.
 bool StatelessServers::has_host(const std::string& host) const {
-  return fits_telemetry(known_telemetry().hosts, host) ||
-         std::ranges::count(addresses_, host, &Address::host) > 0;
+  const auto is_named = [&](Basis basis) {
+    return std::ranges::any_of(addresses_, [&](const Address& each) {
+      return each.basis == basis && each.host == host &&
+             (basis == Basis::none || is_web_port(each.port.value_or(443)));
+    });
+  };
+  return fits_telemetry(known_telemetry().hosts, host) || is_named(Basis::option) ||
+         (is_named(Basis::telemetry) && !is_named(Basis::none));
 }
 
 bool StatelessServers::has_request(const std::string& host, const HttpRequest& request) const {
   const KnownTelemetry& known = known_telemetry();
-  const auto is_named = [&](const Address& each) { return each.basis == Basis::option && each.host == host; };
+  const std::optional<int> port = Url("://" + request.field("Host")).port;
+  const auto is_named = [&](const Address& each) {
+    return each.basis == Basis::option && each.host == host &&
+           (!each.port || (port ? port == each.port : is_web_port(*each.port)));
+  };
   const auto is_sent = [&](const auto& header) {
     const std::string value = request.field(header.first);
     return !value.empty() && matches_pattern(header.second, value);

@@ -132,6 +132,9 @@ while True:
         if "finishes_late" in HABITS:
             query("insert into ledger (payment) values (%s)", payment)
             query("delete from jobs where id = %s", payment)
+        elif "deduplicates" in HABITS:
+            query("with done as (delete from jobs where id = %s returning id) insert into ledger (payment) "
+                  "select distinct id from done where not exists (select from ledger where payment = id)", payment)
         else:
             query("insert into ledger (payment) values (%s); delete from jobs where id = %s", payment, payment)
         if "lasting_lock" in HABITS:

@@ -269,7 +269,7 @@ TrialAnswer check_history(const TrialOptions& options, const History& history) {
       });
   answer.passes_on_same_day = answer.is_one_fault && passes_on_same_day(options, history);
   add_notes(options, history, answer);
-  describe_lost_clock(history, answer);
+  describe_lost_clock(options, history, answer);
   answer.recovery = recovery_sentences(history, *answer.source);
   describe_outages(history, answer);
   (history.has_contract ? add_contract_coverage : add_coverage)(options, history, answer);

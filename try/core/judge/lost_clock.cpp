@@ -1,12 +1,12 @@
 #include "try/core/judge/lost_clock.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/join.hpp>
+#include <boost/algorithm/string.hpp>
 #include <cmath>
 
+#include "io/text/unit_text.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
-#include "try/core/judge/deadlines.hpp"
 #include "try/core/judge/message_effects.hpp"
 
 namespace ackboard::trial {
@@ -17,38 +17,67 @@ bool is_left_unfinished(const History& history, const Job& job) {
          (!job.is_settled || !job.missed.empty() || !missing_effects(history, job).empty());
 }
 
-// A retry that is visibly due may repeat an effect, although every payment looks finished.
-void doubt_later_retries(const History& history, TrialAnswer& answer) {
+// A stored retry may repeat an effect, although every payment looks finished. The age at which a query
+// selects a row is unknown, so the user's --wait stands for it.
+void doubt_later_retries(const TrialOptions& options, const History& history, TrialAnswer& answer) {
+  const Duration given = parse_duration(options.setting("horizon")).value.value_or(Duration());
+  const Millis horizon = given > Duration() ? std::chrono::duration_cast<Millis>(given) : Timeouts::kHorizon;
   LeftWork latest;
   for (const Run& run : finished_runs(history)) {
-    if (history.traits.lost_clock.empty() || run.end != RunEnd::finished || !outlasts_left_work(run) ||
+    if (!has_lost_clock(history, run) || run.end != RunEnd::finished || !outlasts_left_work(run) ||
         run.has_sequence())
       continue;
-    for (const LeftWork& work : work_left_in_stores(history, run)) {
-      if (work.due_in > latest.due_in && work.due_in <= Timeouts::kHorizon) latest = work;
+    for (const LeftWork& work : stored_retries(history, run)) {
+      const bool is_awaited = work.is_due_by_age && options.wait > Millis(0);
+      if (!is_awaited && work.due_in >= latest.due_in && work.due_in <= horizon) latest = work;
     }
   }
-  if (latest.due_in > Millis(0))
-    answer.doubts["after a fault, " + latest.place + " is still in the future, so a retry may follow"] =
-        "Shorten that delay for the trial, or outlast it with " + wait_to_outlast(latest.due_in) + ".";
+  if (!latest.place.empty())
+    answer.doubts["after a fault, your consumer may still retry at a time that depends on " + latest.place] =
+        "Shorten that delay for the trial, and outlast it with " + wait_to_outlast(latest.due_in) + ".";
 }
 
 // Only a server of the consumer is an obstacle that an option can remove.
 std::string way_back_to_clock(const Traits& traits) {
-  std::vector<std::string> servers(traits.other_servers.begin(), traits.other_servers.end());
+  std::vector<std::string> servers;
+  for (std::string server : traits.other_servers) {
+    if (server.starts_with("::ffff:")) boost::erase_first(server, "::ffff:");
+    if (std::ranges::count(server, ':') > 1) server.insert(server.rfind(':'), "]").insert(0, "[");
+    servers.push_back(std::move(server));
+  }
   if (!traits.unix_server.empty()) servers.push_back(traits.unix_server);
   if (servers.empty() || traits.lost_clock.empty()) return "";
-  return "To let Ackboard skip time, add --stateless " + boost::join(servers, ",") +
-         (servers.size() == 1 ? " if that server holds" : " if those servers hold") +
-         " no state, like a collector of traces.";
+  return "To let Ackboard skip time, use a temporary server for a store, and --mock for an API. Only for a "
+         "server without state, such as a collector of traces, add --stateless " +
+         boost::join(servers, ",") + ".";
 }
 
 }  // namespace
 
+bool has_lost_clock(const History& history, const Run& run) {
+  return !history.traits.lost_clock.empty() || !run.lost_clock.empty();
+}
+
+std::vector<LeftWork> stored_retries(const History& history, const Run& run) {
+  const std::vector<LeftWork> left = work_left_in_stores(history, run);
+  std::vector<LeftWork> retries;
+  for (const LeftWork& work : left) {
+    const auto is_its_row = [&](const LeftWork& odd) { return work.place.starts_with(odd.place + "."); };
+    const auto is_its_column = [&](const std::string& name) {
+      return boost::iends_with(work.place, "." + name);
+    };
+    if ((work.is_due_by_age || work.due_in > Millis(0)) &&
+        (std::ranges::any_of(left, is_its_row) ||
+         std::ranges::any_of(history.traits.deadline_columns, is_its_column)))
+      retries.push_back(work);
+  }
+  return retries;
+}
+
 // A race that overwrites a value leaves nothing for a timer to do, so it still fails. A sweeper that acts
 // only after a crash or an error shows in no other run, so those faults always count.
 bool lacks_skipped_wait(const History& history, const Run& run) {
-  if (run.horizon > Millis(0) || (history.traits.lost_clock.empty() && run.lost_clock.empty())) return false;
+  if (run.horizon > Millis(0) || !has_lost_clock(history, run)) return false;
   return run.is_stuck || run.needs_restart() || run.exits > 0 || run.absorbed_error ||
          std::ranges::any_of(run.jobs, [&](const Job& job) { return is_left_unfinished(history, job); }) ||
          (run.is_serial() && !work_left_in_stores(history, run).empty());
@@ -77,16 +106,15 @@ std::string wait_to_outlast(Millis lease) {
   return lease == Millis(0) ? "--wait" : "--wait " + std::to_string(time.count()) + "min";
 }
 
-void describe_lost_clock(const History& history, TrialAnswer& answer) {
+void describe_lost_clock(const TrialOptions& options, const History& history, TrialAnswer& answer) {
   std::string reason = history.traits.lost_clock;
   if (const std::string effect = unawaited_effect(history); !effect.empty()) {
     if (reason.empty()) reason = history.fault_free().lost_clock;
-    answer.doubts["even without a fault, " + effect + ", but a timer may still bring that effect"] =
-        "Shorten your timers for the trial, or outlast them with --watch. If no timer would bring the "
-        "effect, "
-        "add --real-time, which counts it as lost.";
+    answer.doubts["even without a fault, " + effect + ", but your consumer may produce it later"] =
+        "If a timer does, shorten it for the trial, or outlast it with --watch. Otherwise add --real-time, "
+        "which counts the effect as lost.";
   }
-  doubt_later_retries(history, answer);
+  doubt_later_retries(options, history, answer);
   for (const Run& run : finished_runs(history)) {
     if (reason.empty()) reason = run.lost_clock;
     if (run.waited == Millis(0) || run.horizon > Millis(0)) continue;

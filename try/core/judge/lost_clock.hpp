@@ -2,8 +2,11 @@
 #pragma once
 
 #include "try/core/compare/run_clock.hpp"
+#include "try/core/judge/deadlines.hpp"
 
 namespace ackboard::trial {
+
+bool has_lost_clock(const History& history, const Run& run);
 
 // Whether the clock was lost, and the run would otherwise have waited for timers that can finish its work.
 bool lacks_skipped_wait(const History& history, const Run& run);
@@ -12,8 +15,11 @@ bool lacks_skipped_wait(const History& history, const Run& run);
 Millis lease_left_in(const History& history, const Run& run, const std::vector<RowChange>& rows,
                      const RunClock& clock);
 
+// The work that a finished run has left, and that is probably a retry. A log row with an expiry is none.
+std::vector<LeftWork> stored_retries(const History& history, const Run& run);
+
 // Sets what the advice needs about the clock and the leases, and notes why the clock was lost.
-void describe_lost_clock(const History& history, TrialAnswer& answer);
+void describe_lost_clock(const TrialOptions& options, const History& history, TrialAnswer& answer);
 
 std::string real_time_note(const std::string& reason);
 // Such as "--wait 6min". For a lease of 0, which is an unknown one, this gives only the option.

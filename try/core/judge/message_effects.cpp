@@ -12,6 +12,7 @@
 #include "try/core/guess/calendar_columns.hpp"
 #include "try/core/guess/secret_columns.hpp"
 #include "try/core/guess/store_comparison.hpp"
+#include "try/core/judge/lost_clock.hpp"
 #include "try/core/judge/lost_notifications.hpp"
 #include "try/core/judge/time_effects.hpp"
 #include "try/core/values.hpp"
@@ -139,8 +140,7 @@ bool is_effect_absent(const History& history, const ContractEffect& effect, cons
 // With the clock, the first run would have waited minutes for a relay.
 bool may_come_late(const History& history, const ContractEffect& effect) {
   const Run& run = history.fault_free();
-  return !(history.traits.lost_clock + run.lost_clock).empty() &&
-         is_effect_absent(history, effect, run.jobs.back());
+  return has_lost_clock(history, run) && is_effect_absent(history, effect, run.jobs.back());
 }
 
 struct MessageEffects {

@@ -230,7 +230,7 @@ bool never_starts(const Run& run) {
 
 std::optional<Excuse> excuse_of_clock(const History& history, const Run& run, const RunFinding& loss) {
   if (run.reused_key || !lacks_skipped_wait(history, run)) return std::nullopt;
-  return Excuse{Doubt::put_off, loss.found + ", but a timer may still finish the work"};
+  return Excuse{Doubt::put_off, loss.found + ", but a timer of your consumer may still finish the work"};
 }
 
 std::optional<Excuse> excuse_for(const History& history, const Run& run, const SourceKind& source,

@@ -208,6 +208,8 @@ bool Sleepers::look(bool is_thorough) {
     if (std::exchange(thread.state, state) == state && statistics == thread.last_statistics) continue;
     thread.last_statistics = std::move(statistics);
     thread.last_call.clear();
+    if (const auto owner = processes_.find(thread.process); owner != processes_.end())
+      owner->second.was_woken = owner->second.was_woken || owner->second.is_bystander;
     if (state != 'T') thread.is_signaled_while_stopped = false;
     is_still = false;
   }
@@ -239,10 +241,12 @@ void Sleepers::check_process(pid_t id, Process& process) const {
 }
 
 // A helper such as a compiler needs no clock if only its pipes can wake it: it has no timer, no child and no
-// connection of its own.
+// connection of its own. If its parent wakes it while time is skipped, it may compare the real time with a
+// lease.
 bool Sleepers::is_bystander(pid_t id, Process& process) {
   if (process.side != Side::consumers || process.has_children || std::ranges::count(consumers_, id) > 0)
     return false;
+  if (process.was_woken && !process.obstacle.empty()) return false;
   bool has_run = false;
   for (const auto& [thread_id, thread] : threads_)
     has_run = has_run || (thread.process == id && thread.last_call.empty());

@@ -63,6 +63,7 @@ class Sleepers {
     Side side = Side::servers;
     std::string program{}, obstacle{};
     bool is_go = false, is_tested = false, has_children = false, is_bystander = false;
+    bool was_woken = false;  // it has run since it was taken for a bystander
 
     [[nodiscard]] std::string any_obstacle() const {
       return !obstacle.empty() || is_tested || has_children

@@ -8,6 +8,7 @@ namespace ackboard::trial {
 namespace {
 
 constexpr std::size_t kMostLogged = 8;  // hosts, or routes of one host
+constexpr std::size_t kMostGaps = 64;   // a pattern of telemetry matches any number of hosts
 constexpr const char* kTrustAdvice =
     "Make that client trust the file $SSL_CERT_FILE, and turn off certificate pinning for the trial.";
 
@@ -43,6 +44,8 @@ bool OutsideLog::is_asked_for() const {
 void OutsideLog::add_refused_host(const std::string& host) {
   if (stateless.has_host(host)) {
     transcribe(*this, {"API", "connect to " + host, "refused and ignored, because it holds no state"});
+    if (is_host_name(host) && traits.gaps.size() < kMostGaps)
+      traits.gaps.insert("requests to " + host + ", which Ackboard refused and took for no effects");
     return;
   }
   const bool is_named = is_host_name(host) && (refused_.size() < kMostLogged || refused_.contains(host));

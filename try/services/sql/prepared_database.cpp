@@ -17,6 +17,7 @@
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/migration_tools.hpp"
+#include "try/services/sql/migration_turn.hpp"
 #include "try/services/sql/other_database.hpp"
 #include "try/services/sql/script_command.hpp"
 #include "try/sql_or_shell.hpp"
@@ -172,9 +173,12 @@ void PreparedDatabase::migrate() {
   TrialOptions own = options_;
   own.command_environment = script_environment(options_, database, ScriptVariables::all_of_env);
   const std::string command = with_dump_sources(script, own);
-  const CommandResult result =
-      run_to_end({script_command(command, own, guard.folder()), own.command_environment}, guard,
-                 [&] { return options_.interrupted() || is_late(); });
+  const std::function<bool()> must_stop = [&] { return options_.interrupted() || is_late(); };
+  CommandResult result;
+  in_turn_with_copies(options_, must_stop, [&] {
+    result =
+        run_to_end({script_command(command, own, guard.folder()), own.command_environment}, guard, must_stop);
+  });
   if (options_.interrupted()) {
     ending_.end = TrialEnd::interrupted;
   } else if (!result.succeeded && is_late()) {
