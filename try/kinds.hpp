@@ -90,7 +90,7 @@ inline constexpr std::array kCommonOptions{
     OptionSpec{"real-time", "", "Do not skip idle time",
                "Whether to wait in real time instead of skipping idle time.", OptionSpec::Scope::portable,
                OptionSpec::Form::flag},
-    OptionSpec{"stateless", "SERVERS", "Servers without state, whose requests are no effects: HOST:PORT,...",
+    OptionSpec{"stateless", "SERVERS", "Ignore these servers without state: HOST:PORT, separated by commas",
                "Servers that hold no state of your consumer, such as a collector of traces, separated by "
                "commas. Each is HOST:PORT, a remote HOST or the path of a Unix socket. Their requests are no "
                "effects, and do not stop the skipping of idle time."},

@@ -126,6 +126,9 @@ class Bystanders(Trials):
         self.check(HELPER="(sh -c 'sleep 0.2; cat /proc/$(cut -d\" \" -f4 /proc/$$/stat)/comm > parent' &)")
         self.assertEqual((self.folder / "parent").read_text(), "ackboard\n")
 
+    def test_a_local_server_needs_its_port(self):
+        self.assertIn("Add the port", self.trial(2, "", "--stateless", "localhost"))
+
     def test_a_collector_of_traces(self):
         address = self.collector()
         self.check(OTEL_EXPORTER_OTLP_ENDPOINT=f"http://{address}",

@@ -28,6 +28,7 @@
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/prepared_database.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/services/stateless_servers.hpp"
 #include "try/sources/message/sequence.hpp"
 #include "try/verdict.hpp"
 
@@ -73,6 +74,7 @@ class Runner {
     const Events events = events_of(options);
     const bool has_queue = source_of(options).has_queue;
     if (!events.error.empty()) loop_.refuse(events.error);
+    if (const std::string error = stateless_error(options); !error.empty()) loop_.refuse(error);
     FurtherFaults& further = history_.traits.further;
     const std::string account = options.setting("account"), given = options.setting("payload");
     const std::string payload = !has_queue      ? events.usual
