@@ -48,7 +48,7 @@ MaybeDiagnosis diagnosis_of(const Symptom& seen) {
         "Each new process of your consumer exits before it takes a message.",
         "It started before the kill. Read its output to find what it now lacks or finds in its way."};
   if (MaybeDiagnosis known = diagnosis_of_sender(seen)) return known;
-  if (seen.shows(Clue::undone_change) && seen.harm == Harm::wrong_state &&
+  if (seen.shows(Clue::undone_change) && seen.shows(Clue::accepted) && seen.harm == Harm::wrong_state &&
       !seen.row.harms.contains(Harm::missing_charge))
     return Diagnosis{"undone_change", shown::kDeliveries | shown::kWrites | shown::kCalls,
                      "A second row undid the payment's change of " + seen.text_of(Clue::undone_change) +

@@ -48,28 +48,27 @@ Diagnosis acknowledged_too_early(const TrialAnswer& answer) {
           "The message is acknowledged before the work is done.", advice_on_loss(answer)};
 }
 
-bool is_silent_until_horizon(const TrialRow& row) {
+// Whether a request named a damaged payment in this time after the fault. A commit does not count, because
+// that of a periodic task is attributed to the waiting job too.
+bool has_step_between(const TrialRow& row, Millis from, Millis to) {
+  constexpr std::array kSteps{MomentKind::delivered, MomentKind::queried, MomentKind::requested,
+                              MomentKind::mailing,   MomentKind::called,  MomentKind::written};
   const auto fault = std::ranges::find(row.story, StoryLine::Kind::fault, &StoryLine::kind);
-  return row.horizon > Millis(0) && std::none_of(fault, row.story.end(), [&](const StoryLine& line) {
-           return line.moment && !is_unnamed_step(line.moment->kind) && line.at < row.horizon;
-         });
+  return std::any_of(fault, row.story.end(), [&](const StoryLine& line) {
+    const auto at = std::chrono::floor<Millis>(line.at);
+    return line.moment && std::ranges::count(kSteps, line.moment->kind) > 0 && at >= from && at < to &&
+           (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, line.moment->job) > 0);
+  });
 }
 
-// Whether a damaged payment got its effect after the horizon, when Ackboard had started another worker.
+bool is_silent_until_horizon(const TrialRow& row) {
+  return row.horizon > Millis(0) && !has_step_between(row, Millis(0), row.horizon);
+}
+
+// Ackboard starts another worker after the horizon, for the next run.
 bool works_after_horizon(const TrialRow& row) {
-  return row.horizon > Millis(0) &&
-         std::ranges::any_of(row.story,
-                             [&](const StoryLine& line) {
-                               constexpr std::array kWork{MomentKind::queried, MomentKind::requested,
-                                                          MomentKind::mailing, MomentKind::called};
-                               return line.moment && line.at >= row.horizon &&
-                                      std::ranges::count(kWork, line.moment->kind) > 0 &&
-                                      std::ranges::count(row.broken_jobs, line.moment->job) > 0;
-                             }) &&
-         !std::ranges::any_of(row.story, [&](const StoryLine& line) {
-           return line.moment && !is_unnamed_step(line.moment->kind) && line.at >= row.horizon / 2 &&
-                  line.at < row.horizon;
-         });
+  return row.horizon > Millis(0) && !has_step_between(row, row.horizon / 2, row.horizon) &&
+         has_step_between(row, row.horizon, Millis::max());
 }
 
 MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
@@ -118,7 +117,8 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
       is_silent_until_horizon(seen.row))
     return Diagnosis{
         "job_not_resumed", shown::kDeliveries | shown::kWrites,
-        "The job stays in its queue, and the restarted worker does not work on it within --horizon."};
+        "The job stays in its queue, and the restarted worker does not work on it within --horizon.",
+        in_own_terms(seen.answer, "restart", "")};
   return std::nullopt;
 }
 

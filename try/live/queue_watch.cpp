@@ -99,8 +99,9 @@ std::string QueueWatch::due_later(const Job& job) const {
 }
 
 QueueEntries QueueWatch::entries_of_nobody() const {
-  QueueEntries entries =
-      state_.entries_of(0, changes_between({}, last_, stores_.known_ids(), nullptr, IdSearch::also_encoded));
+  RowChanges rows = changes_between({}, last_, stores_.known_ids(), nullptr, IdSearch::also_encoded);
+  recorder.row_numbers.follow(history, rows);
+  QueueEntries entries = state_.entries_of(0, rows);
   std::erase_if(entries, [](const QueueEntry& each) { return each.library == nullptr || !each.is_open(); });
   return entries;
 }
@@ -241,6 +242,8 @@ void QueueWatch::record_fate(Job& job) {
                                                                                    : QueueFate::none;
     if (fate > job.in_queue.fate) job.in_queue = {fate, entry.row.place.name, is_unlisted(entry)};
   }
+  if (Run& run = recorder.run_of(job); job.in_queue.is_unlisted && run.end == RunEnd::horizon)
+    run.trouble = "the job of " + job.name() + " is in no list of its queue";
 }
 
 void QueueWatch::separate(Run& run, const Snapshot& snapshot) {

@@ -6,7 +6,7 @@ FINAL, MAY_REFUSE = ("--final-status", "4xx"), ("--final-status", "422", "--may-
 
 
 def program(name, fault, *options):
-    return temporary("causes.sql", "--fault", fault + " of job 1", *options,
+    return temporary("causes.sql", "--fault", fault + " of job 1", "--horizon", "1min", *options,
                      "--", "python3", "causes.py", *name.split())
 
 
@@ -32,7 +32,7 @@ CASES = {
            says=("inside a transaction", 'Repeated mail: "Thank you"')),
     **pair("unchecked_update", endpoint("conditional_update", "twin at the 2nd query", *ORDER),
            says=("conditional update", r"causes.py:\d+.{0,60}: update orders")),
-    **pair("default_after_error", program("bonuses", "fail at the query", "--cron", "--horizon", "1min", *ORDER),
+    **pair("default_after_error", program("bonuses", "fail at the query", "--cron", *ORDER),
            says=("goes on with other values",)),
     "two_letters": Case(program("letters", "republish after the acknowledgment", "--smtp", "--enqueue",
                                 """psql -qc "insert into letters (address) values ('{id}')" """), FAIL,

@@ -128,9 +128,9 @@ class EvidenceFinder {
       row_.clues[Clue::unchecked_update] = *update;
     // The transaction in which a queue claims or deletes its job is not the payment's.
     const bool has_transaction = std::ranges::any_of(job_.requests, [this](const Request& each) {
-      const auto is_written = [&](const std::string& queue) { return writes_to(each, {"", queue}); };
-      return each.kind == Request::Kind::write && each.is_in_transaction &&
-             std::ranges::none_of(history_.stores.queue_places, is_written);
+      return each.is_in_transaction &&
+             std::ranges::any_of(history_.fault_free().stores.rows,
+                                 [&](const RowChange& row) { return writes_to(each, row.place); });
     });
     const bool commits_all_twice =
         difference.kind == Difference::Kind::repeated &&
