@@ -167,7 +167,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")
-  foreach(part Aws Mongo Supabase)
+  foreach(part Aws CeleryOnSqs Mongo Supabase)
     ackboard_script_test("other stores: ${part}" long try/other_stores.py $<TARGET_FILE:ackboard> "${PROJECT_SOURCE_DIR}/build/stores" ${part})
   endforeach()
   ackboard_script_test("try runs a killed Celery task again" extended-try try/job_workers.py $<TARGET_FILE:ackboard>

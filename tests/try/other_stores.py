@@ -52,6 +52,26 @@ class Trials(unittest.TestCase):
         return f"{self.program}:{len((before + '.').splitlines())}\\b"
 
 
+class CeleryOnSqs(Trials):
+    def task(self, status, pattern, fault, *options, delay=3):
+        stack = self.enterContext(contextlib.ExitStack())
+        address = serve(stack, lambda port: ["moto_server", "-H", "127.0.0.1", "-p", port])
+        self.store = ["--emulator", "http://" + address, "--env", f"DELAY={delay}",
+                      "--env", f"SHOP_DB={stack.enter_context(tempfile.TemporaryDirectory())}/shop.db", "--migrate",
+                      'sqlite3 $SHOP_DB "create table applied (id primary key); create table ledger (payment, amount)"']
+        self.trial(status, pattern, "--sqs", "celery", "--task", "pay", "--fault", fault + " of job 1", *options,
+                   "--", "python", "-B", "-m", "celery", "-A", "celery_shop", "worker", "-c", "1")
+
+    def test_a_task_without_deduplication_fails(self):
+        self.task(FAIL, "ledger twice", "kill after the SQLite commit", "--env", "BROKEN=1")
+
+    def test_a_retry_is_awaited(self):
+        self.task(PASS, "PASS", "fail before the SQLite write")
+
+    def test_a_retry_that_comes_too_late_is_no_loss(self):
+        self.task(INCONCLUSIVE, "retry", "fail before the SQLite write", delay=180)
+
+
 class Aws(Trials):
     program = "aws.cjs"
 
