@@ -176,6 +176,7 @@ class SqsSource : public Source, private SourceContext {
       if (!backlog.is_endless && std::ranges::all_of(queue_.messages, is_held_retry))
         backlog = {.trouble = "", .patience = retry_patience_, .is_retry = true};
       if (referee.gives_up(consumer, backlog)) {
+        for (const auto& each : queue_.messages) each.second.job->is_retry = backlog.is_retry;
         if (run.awaits_retry)
           retry_patience_ = 2 * Timeouts::kQueueHop;  // later runs do not wait so long again
         co_return;
