@@ -26,7 +26,7 @@ std::string mysql_server_program(const std::string& preferred) {
 }
 
 // $0 is the server, $1 the SQL for its first start, and the rest its arguments. MariaDB's installer splits
-// arguments at spaces, so it gets only those that the data depends on.
+// all but --datadir at spaces, so it gets only those that the data depends on.
 constexpr const char* kCreateMysqlData = R"sh(
 printf '%s\n' "$1" >first.sql && shift || exit
 case $("$0" --no-defaults --version) in
@@ -36,11 +36,12 @@ esac
 for each; do
   shift
   case $each in
+    --no-defaults | --datadir=*) set -- "$@" "$each" ;;
     *" "*) ;;
-    --no-defaults | --datadir=* | --tmpdir=* | --innodb* | --loose-innodb* | --lower?case*) set -- "$@" "$each" ;;
+    --innodb* | --loose-innodb* | --lower?case*) set -- "$@" "$each" ;;
   esac
 done
-PATH=${0%/*}:${0%/*}/../bin:${0%/*}/../scripts:$PATH
+export TMPDIR="$PWD" PATH="${0%/*}:${0%/*}/../bin:${0%/*}/../scripts:$PATH"
 installer=$(command -v mariadb-install-db || command -v mysql_install_db) || {
   echo "mariadb-install-db is missing. Install it (on Debian: apt-get install mariadb-server)."
   exit 1

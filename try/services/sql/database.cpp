@@ -28,6 +28,10 @@ constexpr std::string_view kReservedSettings =
     "bind_address "
     "socket datadir pid_file init_file log_error skip_networking user defaults_file defaults_extra_file ";
 
+// These may name a path outside the server's folder, because the server only loads code from there.
+constexpr std::string_view kLibrarySettings =
+    " plugin_dir dynamic_library_path extension_control_path shared_preload_libraries ";
+
 constexpr std::array kConnectionErrors{
     ServiceError{.trace = "The database refuses the connection: too many clients."}};
 constexpr std::array kQueryErrors{
@@ -149,7 +153,11 @@ std::string database_setting_error(const TrialOptions& options) {
     if (name.empty() || !boost::is_alpha()(name.front()) ||
         !boost::all(name, boost::is_alnum() || boost::is_any_of("_-.")))
       return "--database-setting takes NAME=VALUE without leading dashes, such as max_connections=200";
-    if (is_among(boost::to_lower_copy(boost::replace_all_copy(name, "-", "_")), kReservedSettings))
+    const std::string plain =
+        boost::erase_first_copy(boost::to_lower_copy(boost::replace_all_copy(name, "-", "_")), "loose_");
+    const bool is_outside = value.starts_with('/') || value.starts_with('~') || boost::contains(value, "../");
+    if (is_among(plain, kReservedSettings) || plain.ends_with("_command") ||
+        (is_outside && !is_among(plain, kLibrarySettings)))
       return "--database-setting cannot set " + name +
              ", because Ackboard chooses the server's address and files" +
              (name == "port" ? ". For a fixed port, add --listen database=" + value : "");

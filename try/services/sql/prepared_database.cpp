@@ -84,6 +84,10 @@ PreparedDatabase::PreparedDatabase(TrialOptions given) : options_(std::move(give
     refuse_other_databases();  // the command may have written files
     return;
   }
+  if (const std::string error = database_setting_error(options_); !error.empty()) {
+    ending_ = {TrialEnd::bad_input, error, "", ""};
+    return;
+  }
   // These describe the login of another server, which only a dump may need. The temporary one has
   // neither a trusted certificate nor passwords.
   for (const char* const name : {"PGSSLMODE", "PGREQUIRESSL", "PGSSLNEGOTIATION", "PGGSSENCMODE",
