@@ -111,9 +111,10 @@ class Temporary(Trials):
     def test_the_server_takes_settings_but_not_another_address(self):
         report = self.trial(2, "", "--database", "temporary", "--database-setting", "work_mem=7MB",
                             "--migrate", "psql -Atc 'show work_mem'; exit 1", "--", "true")
-        self.assertIn("7MB", report["output"])
-        report = self.trial(2, "", "--database", "temporary", "--database-setting", "listen_addresses=*", "--", "true")
-        self.assertIn("cannot set listen_addresses", report["text"] + report["answer"])
+        self.assertIn("| 7MB", report["text"])
+        for name, value in {"listen_addresses": "*", "loose-log-error": "x", "log_directory": "/nowhere"}.items():
+            report = self.trial(2, "", "--database", "temporary", "--database-setting", f"{name}={value}", "--", "true")
+            self.assertIn("cannot set " + name, report["answer"])
 
 
 def rows_of(url, query):
@@ -506,7 +507,7 @@ class Mysql(MysqlTrials):
         self.check_lines("pymysql", "kill after the commit", *self.database)
 
 
-@NEEDS_MYSQL
+@needs(f"which mariadb-install-db && {sys.executable} -c 'import pymysql'")
 class TemporaryMysql(Trials):
     def test_it_takes_settings_runs_files_and_is_removed(self):
         (self.folder / "schema.sql").write_text(TABLES)
@@ -517,9 +518,12 @@ class TemporaryMysql(Trials):
         self.assertEqual(connections, "77")
         self.assertFalse(Path(data).exists())
 
-    def test_an_unknown_setting_is_named(self):
-        report = self.trial(2, "", "--database", "temporary:mysql", "--database-setting", "colour=red", "--", "true")
-        self.assertIn("unknown variable 'colour=red'", report["output"])
+    def test_an_unknown_setting_is_named_also_in_a_folder_with_a_space(self):
+        with tempfile.TemporaryDirectory(" tmp") as folder:
+            os.chmod(folder, 0o755)
+            report = self.trial(2, "", "--database", "temporary:mysql", "--database-setting", "colour=red",
+                                "--", "true", TMPDIR=folder)
+        self.assertIn("unknown variable 'colour=red'", report["text"])
 
 
 @needs("ruby -rpg -rmysql2 -rsqlite3 -rwebrick -e '' && "
@@ -531,10 +535,12 @@ class PhpAndRuby(Trials):
                 with self.subTest(client=client, database=database):
                     self.check_lines(client, "kill after the commit", "--database", database, "--migrate", TABLES)
 
-    def test_sqlite_gives_lines(self):
+    def test_sqlite_gives_lines_beside_an_idle_process(self):
+        (self.folder / "idle.php").write_text("<?php while (true) usleep(500000);")
         for client in "php", "ruby":
             places = self.trial(1, "kill after the SQLite commit", "--env", f"SHOP_DB={client}.db", "--migrate",
-                                f"sqlite3 $SHOP_DB '{TABLES}'", *shop(client, ""))["causes"][0]["places"]
+                                f"sqlite3 $SHOP_DB '{TABLES}'", "--", "sh", "-c", 'php idle.php & exec "$@"', "sh",
+                                *shop(client, "")[1:])["causes"][0]["places"]
             self.assertEqual(places[-1].get("line"), line_of(client, "first commit"), client)
 
 

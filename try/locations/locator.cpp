@@ -150,9 +150,9 @@ std::string Locator::advice_on_missing_lines() const {
     }
   }
   if (has_php_ && located.empty())
-    return seen.empty()
-               ? ""
-               : "No line of code was found. PHP must wait for each response, as the user who runs Ackboard.";
+    return seen.empty() ? ""
+                        : "No line of code was found. PHP must run as the same user as Ackboard, and must "
+                          "not use an event loop.";
   if (!has_preload_)
     return runtime_ == Runtime::jvm && !seen.empty() && located.empty()
                ? "No thread of your code was waiting for these requests, so they have no line. For a JVM, "
@@ -166,7 +166,9 @@ std::string Locator::advice_on_missing_lines() const {
   if (seen.contains(MomentKind::queried) && !located.contains(MomentKind::queried))
     return "The SQL has no line of code, because native code or another process sends it. A driver in "
            "JavaScript, Python or Ruby gives one, such as a driver adapter of Prisma.";
-  return "";
+  return !seen.empty() && located.empty()
+             ? "No line of code was found, because only a library's code sent these requests."
+             : "";
 }
 
 std::vector<LocatedRun> Locator::runs() const {
@@ -273,7 +275,7 @@ CodeLocation Locator::locate_in_php(const StoryLine& line, const Connection& con
   }
   CodeLocation only;
   for (const PhpStack& stack : stacks) {
-    CodeLocation lines = stack.read();
+    CodeLocation lines = stack.read(!has_socket);
     if (!only.empty() && !lines.empty()) return {};
     if (!lines.empty()) only = std::move(lines);
   }

@@ -97,6 +97,15 @@ std::string file_of_php_function(const BinaryFile& memory, std::uint64_t functio
   return "";
 }
 
+// A process that sleeps or runs an event loop has left the line that sent the request.
+bool can_send_request(const BinaryFile& memory, std::uint64_t function, bool is_sqlite) {
+  constexpr std::uint64_t kName = 8, kClassOfFunction = 16;
+  const std::string name = php_string(memory, memory.at(function + kName)),
+                    type = php_string(memory, memory.at(memory.at(function + kClassOfFunction) + kName));
+  return is_sqlite ? type.starts_with("PDO") || type.starts_with("SQLite3")
+                   : name != "stream_select" && name != "sleep";
+}
+
 }  // namespace
 
 std::optional<PhpStack> PhpStack::of(pid_t process) {
@@ -115,8 +124,8 @@ std::optional<PhpStack> PhpStack::of(pid_t process) {
   return std::nullopt;
 }
 
-CodeLocation PhpStack::read() const {
-  constexpr std::uint64_t kFunctionOfFrame = 24, kCallerOfFrame = 48, kLineOfOpcode = 24, kNameOfFunction = 8;
+CodeLocation PhpStack::read(bool is_sqlite) const {
+  constexpr std::uint64_t kFunctionOfFrame = 24, kCallerOfFrame = 48, kLineOfOpcode = 24;
   constexpr std::uint8_t kInternalFunction = 1;
   constexpr std::size_t kMostFrames = 300;
   const BinaryFile memory("/proc/" + std::to_string(process_) + "/mem");
@@ -127,10 +136,7 @@ CodeLocation PhpStack::read() const {
        frame = memory.at(frame + kCallerOfFrame), ++depth) {
     const std::uint64_t function = memory.at(frame + kFunctionOfFrame);
     const bool is_internal = memory.at<std::uint8_t>(function) == kInternalFunction;
-    // A process that runs PHP code or an event loop has left the line that sent the request.
-    if (depth == 0 &&
-        (!is_internal || php_string(memory, memory.at(function + kNameOfFunction)) == "stream_select"))
-      return {};
+    if (depth == 0 && (!is_internal || !can_send_request(memory, function, is_sqlite))) return {};
     if (function == 0 || is_internal) continue;
     const auto line = memory.at<std::uint32_t>(memory.at(frame) + kLineOfOpcode);
     std::string file = file_of_php_function(memory, function, line);

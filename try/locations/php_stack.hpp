@@ -15,7 +15,8 @@ class PhpStack {
   static std::optional<PhpStack> of(pid_t process);
 
   // The lines outside of libraries, from the innermost one. The process must be waiting for a response.
-  [[nodiscard]] CodeLocation read() const;
+  // With `is_sqlite`, there are none unless it is inside a method of PDO or SQLite3.
+  [[nodiscard]] CodeLocation read(bool is_sqlite) const;
 
  private:
   PhpStack(pid_t process, std::uint64_t globals) : process_(process), globals_(globals) {}

@@ -2,7 +2,8 @@
 # This file loads no gem, not even json, because Bundler must choose their versions.
 module AckboardLocations
   TRIAL_FOLDER = File.dirname(__dir__)
-  LOG = File.open(File.join(TRIAL_FOLDER, "locations.log"), "ab").tap { |file| file.sync = true }
+  LOG_PATH = File.join(TRIAL_FOLDER, "locations.log")
+  LOG = File.open(File.writable?(LOG_PATH) ? LOG_PATH : File::NULL, "ab").tap { |file| file.sync = true }
   WORKING_FOLDER = "#{Dir.pwd}/"
   MOST_FRAMES = 80
   NAME_OF = Module.instance_method(:name)
