@@ -213,6 +213,20 @@ class Runtimes(Trials):
         self.check("php", str(WORKER.with_name("waits.php")), "php")
         self.assertEqual([each.read_text() for each in self.folder.glob("wrong_waits")], [])
 
+    def test_the_timeouts_of_nginx_and_php_fpm(self):
+        """The first request ends with nginx's 504, and the second with a 502 when PHP-FPM ends its worker."""
+        (self.folder / "slow.php").write_text("<?php sleep(3600);")
+        (self.folder / "ask.sh").write_text(f"""
+            ask() {{
+              PORT=$(php -r 'echo parse_url(stream_socket_get_name(stream_socket_server("127.0.0.1:0"), false), 2);')
+              export PORT
+              mkdir "$1" && cd "$1" && env "$2" "$3" sh {WORKER.with_name("php_fpm.sh")} {self.folder}/slow.php &
+              php -d default_socket_timeout=3600 -r 'while (!($got = @get_headers($argv[1]))) usleep(100000);
+                exit(+!strpos($got[0], $argv[2]));' "http://127.0.0.1:$PORT" "$1"
+            }}
+            ask 504 NGINX_TIMEOUT=590 FPM_TIMEOUT=0 && ask 502 NGINX_TIMEOUT=3600 FPM_TIMEOUT=30""")
+        self.check("sh", "ask.sh")
+
     def test_a_library_is_still_found_beside_its_caller(self):
         """The preload replaces dlopen() for PHP, and the loader searches the RUNPATH of that function's caller."""
         (self.folder / "lib").mkdir()

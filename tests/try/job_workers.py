@@ -185,6 +185,14 @@ class Laravel(Library, Trials):
             self.trial("Laravel", PASS, "PASS: ", "--quick", PHP_INI_SCAN_DIR=":" + folder)
             self.assertLessEqual(len(starts.read_text()), 20)
 
+    def test_a_job_is_followed_by_the_id_of_its_model(self):
+        self.trial("Laravel", FAIL, "ledger twice.* Repeated at laravel.php", "--fault", self.repeat,
+                   BROKEN="1", MODEL="1")
+
+    def test_a_worker_that_keeps_a_lost_transaction_is_stuck(self):
+        self.trial("Laravel", FAIL, "already an active transaction", "--horizon", "3min",
+                   "--fault", "cut after the 2nd commit of job 1", STALE="1")
+
 
 if __name__ == "__main__":
     main()

@@ -20,7 +20,21 @@ bool can_be_row_key(std::string_view word) {
          (word.size() == kUuid.size() && has_shape(word, kUuid));
 }
 
+// PHP's serialize() puts a length before each text, so only properties such as id and orderId count:
+// `s:2:"id";i:5;`. The quotes may be escaped.
+void add_serialized_keys(std::set<std::string>& keys, std::string_view text) {
+  for (std::size_t end = text.find("\";"); end != text.npos; end = text.find("\";", end + 1)) {
+    const std::string_view name = text.substr(0, text.substr(0, end).find_last_not_of('\\') + 1);
+    std::string_view value = text.substr(end + 2);
+    if (!name.ends_with("id") && !name.ends_with("Id") && !name.ends_with("ID")) continue;
+    value.remove_prefix(value.starts_with("s:") ? value.find('"') + 1 : value.find(':') + 1);
+    value = value.substr(0, value.find_first_of("\\\";"));
+    if (can_be_row_key(value)) keys.emplace(value);
+  }
+}
+
 void add_row_keys(std::set<std::string>& keys, std::string_view text) {
+  if (text.starts_with("O:") || text.starts_with("\"O:")) return add_serialized_keys(keys, text);
   std::size_t start = 0;
   for (std::size_t end = 0; end <= text.size(); ++end) {
     if (end < text.size() && (text[end] == '-' || std::isalnum(static_cast<unsigned char>(text[end])) != 0))

@@ -48,6 +48,9 @@ void QueueWatch::recognize(const Snapshot& snapshot) {
   for (const auto& [place, table] : snapshot.tables) {
     if (table->info.is_key_value || place.name.find_first_of("_.") != std::string::npos)
       places.push_back(place);
+    if (table->info.is_key_value) continue;
+    for (const std::string& column : table->info.unique)
+      places.push_back({place.store, place.name + "(" + column + ")"});
   }
   recognize_queues(places, history.stores);
   recorder.row_numbers.set_argument_names(argument_names(history.stores));

@@ -1,5 +1,6 @@
 create table applied (payment varchar(64) primary key);
 create table ledger (id serial primary key, payment varchar(64) not null, amount int not null);
+create table orders (id serial primary key, payment varchar(64) not null unique);
 
 -- The tables of Laravel's own migrations.
 create table jobs (id serial primary key, queue varchar(255) not null, payload longtext not null,

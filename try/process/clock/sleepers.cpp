@@ -26,8 +26,8 @@ namespace {
 
 // A runtime could wait through the C library and still read the time past it, which nothing here would show.
 // So each process of a consumer must be a runtime that the tests cover, a plain tool, or a parent of others.
-constexpr std::array kClockRuntimes{"python", "node", "ruby", "java", "php", "php-fpm", "php-cgi"};
-constexpr std::array kClockTools{"sh", "dash", "bash", "sleep", "cat", "tee", "nginx"};
+constexpr std::array kClockRuntimes{"python", "node", "ruby", "java", "php", "php-fpm", "php-cgi", "nginx"};
+constexpr std::array kClockTools{"sh", "dash", "bash", "sleep", "cat", "tee"};
 
 bool is_tested_program(const std::string& name) {
   const std::string stem = name.substr(0, name.find_first_of("0123456789"));
