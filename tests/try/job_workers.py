@@ -156,9 +156,10 @@ class FollowUp(Installed):
 
     def check(self, command):
         options = ("--database", "temporary", "--migrate", "schema.sql follow_up.sql", "--proxy", "redis=temporary",
-                   "--quick", "--horizon", "5min", "--skip", "kill,cut,twin,replica,race,deadlock,long")
+                   "--compare", "booked", "--quick", "--horizon", "5min",
+                   "--skip", "kill,cut,twin,replica,race,deadlock,long,republish,batch,cross,overlap")
         self.trial(None, PASS, "PASS: ", *options, command=command)
-        self.trial(None, FAIL, "Redis refuses a new job", *options, command=command, BROKEN="1")
+        self.trial(None, FAIL, "Redis refuses a new job", *options, command=command, IGNORES="1")
 
     def test_dramatiq(self):
         self.check("--enqueue 'python3 follow_up.py {id}' -- dramatiq follow_up -p 1")

@@ -1,4 +1,4 @@
-"""A Dramatiq task that adds a job without the payment's ID. BROKEN=1 ignores an error of Redis there."""
+"""A Dramatiq task that adds a job without the payment's ID. IGNORES=1 ignores an error of Redis there."""
 import os
 import sys
 
@@ -13,18 +13,18 @@ dramatiq.set_broker(RedisBroker(url=os.environ["REDIS_URL"]))
 
 
 @dramatiq.actor
-def book_all():
+def book():
     with psycopg.connect(os.environ["DATABASE_URL"]) as db:
-        db.execute("insert into booked select payment from ledger on conflict do nothing")
+        db.execute("select book_next()")
 
 
 @dramatiq.actor
 def pay(payment):
     credit(payment)
     try:
-        book_all.send()
+        book.send()
     except redis.RedisError:
-        if not os.environ.get("BROKEN"):
+        if not os.environ.get("IGNORES"):
             raise
 
 
