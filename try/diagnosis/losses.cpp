@@ -138,7 +138,10 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   const std::string retry =
       in_own_terms(seen.answer, "retry", std::string(seen.answer.source->advice_on_error));
   const auto is_refused_job = [&](const Sight& each) {
-    return each.queue.adds_job && each.operation == seen.row.request;
+    // A new process sends a script with EVAL, and later with EVALSHA.
+    return each.queue.adds_job &&
+           (each.operation == seen.row.request ||
+            (each.operation.starts_with("EVAL") && seen.row.request.starts_with("EVAL")));
   };
   if (seen.makes(Move::fail) && std::ranges::any_of(seen.answer.sights, is_refused_job))
     return {"job_refused", shown::kWrites, "Redis refuses a new job, and nothing adds it again.",

@@ -397,6 +397,17 @@ class Runner {
            std::ranges::count_if(consumer.connections, is_to_database) > 2;
   }
 
+  // A connection that the handler opens for each payment is always set up by the same code. So is one of a
+  // worker's client for Redis.
+  [[nodiscard]] bool may_have_new_setup(const Run& run, const Sight& cut) const {
+    if (cut.queue.is_of_library ||
+        (cut.service == ServiceId::redis && source_has(options_, SourceProperty::hides_deliveries)))
+      return false;
+    return !run.is_reused || std::ranges::any_of(lasting_connections_, [](const ConnectionPointer& each) {
+      return !each->socket.is_open();
+    });
+  }
+
   // Only a consumer whose work ends with its acknowledgment can serve another run. A relay would mix two
   // runs.
   [[nodiscard]] bool may_keep_process(const Run& run, const Consumer& consumer) const {
@@ -405,7 +416,7 @@ class Runner {
     const bool has_reconnected =
         run.exits == 0 && std::ranges::any_of(run.faults, [&](const TrialFault& each) {
           return kind_of(each.action).makes(Move::cut) && run.is_serial() &&
-                 !sight_at(run, each.moment).queue.is_of_library &&
+                 may_have_new_setup(run, sight_at(run, each.moment)) &&
                  !library_reconnects(consumer, party_at(each.moment.kind));
         });
     if (!source_->can_keep_processes() ||
@@ -442,6 +453,11 @@ class Runner {
     Run& run = recorder_.start_run(schedule);
     run.is_reused = reuses;
     if (!reuses) supervisor_.set_current(nullptr);
+    lasting_connections_.clear();
+    for (std::size_t i = 0; reuses && i < kept->connections.size(); ++i) {
+      const ConnectionPointer connection = kept->connections[i].lock();
+      if (connection && connection->socket.is_open()) lasting_connections_.push_back(connection);
+    }
     for (const ConsumerPointer& consumer : supervisor_.all()) {
       consumer->run = &run;
       consumer->last_job = nullptr;
@@ -498,7 +514,8 @@ class Runner {
   Locator locator_{context_};
   std::unique_ptr<Source> source_;
   Driver driver_{context_, *source_, late_work_, late_rows_};
-  std::optional<History> judged_;  // as it was before the cleanup
+  std::vector<ConnectionPointer> lasting_connections_;  // a reused process had them before the run
+  std::optional<History> judged_;                       // as it was before the cleanup
   std::vector<std::unique_ptr<Service>> services_;
   FirstRunReport first_run_{context_, *source_, services_};
   Stages stages_{context_, late_work_, [this](const FaultSchedule& schedule, bool may_reuse) {

@@ -48,7 +48,7 @@ int strength_of_link(const RowLink& link, const RowChange& row, const StoreCatal
   if (row.after.at(link.column).size() >= kShortestRandomId) return 4;
   if (from_job && refers_to_table(link.column, link.job_place)) return 3;
   if (from_row && refers_to_table(link.job_column, link.place)) return 2;
-  const bool is_same_id = link.column == link.job_column && has_word(link.column, " id ") &&
+  const bool is_same_id = link.column == link.job_column && has_word(link.column, " id uuid ") &&
                           (link.column != "id" || from_row) && from_job;
   return is_same_id && name_space_of(link.place.name) == name_space_of(link.job_place.name) ? 1 : 0;
 }

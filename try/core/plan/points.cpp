@@ -9,12 +9,19 @@
 namespace ackboard::trial {
 namespace {
 
-// A relay can change the order of the steps, a pool their connections, and chance their keys.
-auto steps_taken_by(const Job& job) {
+// A relay can change the order of the steps, a pool their connections, and chance their keys. A client sends
+// a Redis script in another way, or twice, until the server has it.
+auto steps_taken_by(const Job& job, bool counts_unnamed = true) {
   std::multiset<std::tuple<MomentKind, std::string, bool, bool>> steps;
+  std::set<std::pair<MomentKind, std::uint32_t>> scripts;
   for (const Sight& sight : job.sights) {
-    if (sight.kind != MomentKind::connecting && !is_unnamed_read(sight.kind) && !sight.queue.is_of_library)
-      steps.emplace(sight.kind, sight.operation, sight.key.empty(), sight.key.find('{') == std::string::npos);
+    if (sight.kind == MomentKind::connecting || is_unnamed_read(sight.kind) || sight.queue.is_of_library ||
+        (!counts_unnamed && is_unnamed_step(sight.kind)))
+      continue;
+    const bool is_script = sight.form != 0 && sight.operation.starts_with("EVAL");
+    if (!is_script || scripts.emplace(sight.kind, sight.form).second)
+      steps.emplace(sight.kind, is_script ? "EVAL" : sight.operation, sight.key.empty(),
+                    sight.key.find('{') == std::string::npos);
   }
   return steps;
 }
@@ -55,9 +62,12 @@ bool may_depend_on_process_age(const History& history) {
   const auto has_other_key = [](const Sight& each) {
     return !each.key.empty() && each.key.find('{') == std::string::npos;
   };
+  // Without a visible delivery, the polls of an unlisted queue are among a job's unnamed steps.
+  const auto steps_of = [](const Job& job) {
+    return steps_taken_by(job, std::ranges::count(job.sights, MomentKind::delivered, &Sight::kind) > 0);
+  };
   return jobs.size() < 2 || std::ranges::any_of(jobs.front().sights, has_other_key) ||
-         std::ranges::any_of(
-             jobs, [&](const Job& each) { return steps_taken_by(each) != steps_taken_by(jobs.front()); });
+         std::ranges::any_of(jobs, [&](const Job& each) { return steps_of(each) != steps_of(jobs.front()); });
 }
 
 bool is_left_to_library(const History& history, const TrialFault& fault) {

@@ -146,6 +146,7 @@ class Singles {
   [[nodiscard]] bool is_new_case(const TrialFault& fault) const {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.interleaves || kind.workload == WorkloadKind::backlog) return true;
+    if (kind.makes(Move::redeliver) && follows_end_in_queue(fault.moment)) return false;
     if (kind.spread == Spread::dependency) return is_first_request_to_dependency(kind, fault.moment);
     if (rival_of(fault) == Form::older) return !older_points_.empty();
     if (rival_of(fault) == Form::siblings) return !sibling_steps_.empty();
@@ -162,6 +163,31 @@ class Singles {
     const Run* const run =
         choices_.run_of({FaultAction::fail, {MomentKind::requested, fault.moment.job, fault.moment.count}});
     return run != nullptr && (!choices_.options.provider.knows_keys || !retry_with_same_key(*run));
+  }
+
+  // A second worker cannot get a job that its queue has finished. The last payment shows that best, because
+  // the first one only teaches what a finished job looks like.
+  [[nodiscard]] bool follows_end_in_queue(const Moment& moment) const {
+    if (!source_has(choices_.options, SourceProperty::hides_deliveries) ||
+        !choices_.options.setting("exhaustive").empty() || !choices_.options.setting("unfinished").empty())
+      return false;
+    const Run& run = choices_.history.fault_free();
+    const Job& last = run.jobs.back();
+    if (count_of(run.jobs.at(moment.job - 1).seen, moment.kind) != count_of(last.seen, moment.kind))
+      return false;
+    std::uint32_t count = 0;
+    const auto at = std::ranges::find_if(
+        last.sights, [&](const Sight& each) { return each.kind == moment.kind && ++count == moment.count; });
+    const auto holds_job = [](const Sight& each) { return each.queue.holds_job == true; };
+    const auto is_no_work = [](const Sight& each) {
+      return each.queue.holds_job == false &&
+             (party_at(each.kind) == Party::source ||
+              (is_unnamed_step(each.kind) && each.operation.starts_with("EVAL")));
+    };
+    return at != last.sights.end() && at->queue.holds_job == false &&
+           std::any_of(last.sights.begin(), at, holds_job) &&
+           std::all_of(at + 1, last.sights.end(), is_no_work) &&
+           (is_no_work(*at) || at->kind == MomentKind::committed);
   }
 
   [[nodiscard]] bool is_first_request_to_dependency(const FaultKind& kind, const Moment& moment) const {
