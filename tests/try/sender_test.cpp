@@ -120,6 +120,23 @@ TEST_CASE("a duplicate of --enqueue has its own cause, which comes after the wor
   CHECK(causes[1].fixes.at(0).find("--skip republish") != std::string::npos);
 }
 
+TEST_CASE("a job waits for a restart only if a later worker took it") {
+  using std::chrono::minutes;
+  TrialAnswer answer;
+  answer.source = &Enqueue::kKind;
+  TrialRow row;
+  row.faults = {{FaultAction::kill, {MomentKind::committing}}};
+  row.outcome = Outcome::lost;
+  row.harms = {Harm::missing_effect, Harm::no_recovery};
+  row.broken_jobs = {1};
+  row.horizon = minutes(120);
+  row.story = {{.at = minutes(1), .text = "", .kind = StoryLine::Kind::fault},
+               {.at = minutes(105), .text = "", .moment = Moment{MomentKind::committed}}};
+  CHECK(cause_of_failure(answer, row).ids.at(0) == "job_not_resumed");
+  row.story.push_back({.at = minutes(121), .text = "", .moment = Moment{MomentKind::queried}});
+  CHECK(cause_of_failure(answer, row).ids.at(0) == "waits_for_restart");
+}
+
 TEST_CASE("a job with the number of a row belongs to that row's payment") {
   History history;
   recognize_queues({{"redis", "_kombu.binding.celery"}}, history.stores);
