@@ -3,11 +3,25 @@
 #include <algorithm>
 
 namespace ackboard::trial {
+namespace {
+
+// A crash, a shutdown and a connection reset all interrupt the work.
+bool is_same_trouble(const TrialRow& one, const TrialRow& other) {
+  const auto trouble_in = [](const TrialRow& row) -> std::string {
+    const std::string family = row.families.empty() ? "" : row.families.back();
+    return family == "shutdown" || family.starts_with("cut of ") ? "crash" : family;
+  };
+  return trouble_in(one) == trouble_in(other);
+}
+
+}  // namespace
 
 bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& other,
                      const TrialRow& other_run) {
-  // A text without a fix only tells what happened in one run.
-  if (one.fixes != other.fixes || (!one.fixes.empty() && one.text != other.text)) return false;
+  // A run without a known cause joins one in which the same kind of thing happened.
+  if (other.fixes.empty() ? !is_same_trouble(its_run, other_run)
+                          : one.fixes.empty() || one.ids.front() != other.ids.front())
+    return false;
   const auto is_shared = [&](const DamagedPlace& each) {
     return each.stake == stake_of(other_run) && its_run.damage.contains(each);
   };

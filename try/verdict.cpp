@@ -210,7 +210,7 @@ std::string known_count(const TrialAnswer& answer) {
 
 std::string known_sentence(const TrialAnswer& answer) {
   const std::string count = known_count(answer);
-  return count.empty() ? "" : " That leaves out " + count + ".";
+  return count.empty() ? "" : " The baseline accepts " + count + ".";
 }
 
 std::string gone_sentence(const TrialAnswer& answer) {

@@ -83,7 +83,7 @@ std::string read_known_failures(std::string_view source, trial::KnownFailures& k
            advice;
   if (report.value("schema_version", Json()) != kSchemaVersion)
     return name + " has a different schema version, from " + printable(engine) + advice;
-  if (report.at("for_baseline").is_null()) return name + " is from a trial that tested no fault" + advice;
+  if (report.at("for_baseline").is_null()) return name + " is from a trial that stopped early" + advice;
   if (const std::string member = read_summary(report.at("for_baseline"), known); !member.empty())
     return name + " is damaged in for_baseline." + member + advice;
   if (known.source == source) return "";

@@ -310,7 +310,11 @@ std::string json_of_trial(const TrialReport& report) {
                   {"failures", problem.runs.size()}});
     json["problems"].push_back(std::move(entry));
   }
-  json["for_baseline"] = trial_summary_json(answer.summary);
+  // A baseline that lacks some faults would make old bugs look new.
+  const bool has_new_failure =
+      answer.comparison ? !answer.comparison->added.empty() : trial::first_failure(answer) != nullptr;
+  const bool is_whole = (answer.keeps_going || !has_new_failure) && trial::why_incomplete(answer).empty();
+  json["for_baseline"] = is_whole ? trial_summary_json(answer.summary) : Json();
   if (answer.comparison) json["baseline"] = comparison_json(*answer.comparison);
   json["effects"] = effects_json(answer);
   json["wrong_effects"] = Json::array();

@@ -175,7 +175,8 @@ class TrialText {
       text +=
           is_verbose_ ? "\n" + failure(problems_[each], "Another failure") : other_problem(problems_[each]);
     if (shown_problems_ < problems_.size())
-      text += "Also: " + counted(problems_.size() - shown_problems_, "further problem") + ".\n";
+      text += "Also: " + counted(problems_.size() - shown_problems_, "further problem") +
+              ", which --verbose lists.\n";
     return text;
   }
 

@@ -3,6 +3,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/try/scripted_trial.hpp"
 #include "try/core/judge/regressions.hpp"
+#include "try/core/judge/trial_demands.hpp"
 #include "try/problems.hpp"
 
 namespace ackboard::trial::known_failures_test {
@@ -93,10 +94,29 @@ TEST_CASE("baseline: a fixed failure is gone, but a skipped one is a regression"
   CHECK(skipped.comparison.value().gone.empty());
 }
 
+TEST_CASE("baseline: a weaker contract or a shorter wait is a regression, and a longer wait is none") {
+  const auto weakenings = [](const std::string& contract, int watch_s) {
+    TrialOptions options;
+    options.settings = {{"queue", "payments"}, {"contract", R"({"effects": {"ledger": 1}})"}};
+    options.watch = std::chrono::seconds(3);
+    options.known = KnownFailures{demands_of(options, {}), "known.json", true};
+    options.settings["contract"] = contract;
+    options.watch = std::chrono::seconds(watch_s);
+    TrialAnswer answer;
+    compare_with_known(options, {}, {}, answer);
+    return answer.comparison.value().weakenings;
+  };
+  CHECK(weakenings(R"({"effects": {"ledger": 1, "orders": 1}})", 10).empty());
+  CHECK(weakenings(R"({"accept": {"mail": ["missing"]}})", 1) ==
+        std::vector<std::string>{"--watch is 1 s instead of 3 s", "it lacks the contract's effect ledger: 1",
+                                 "it allows the difference mail: missing"});
+}
+
 TEST_CASE("baseline: an entry excuses only its own place, kind and certainty") {
   TrialOptions options;
   KnownFailures& known = options.known.emplace();
   known.are_accepted = true;
+  options.environment = {{"SHOP", "Acme-Shop-Ltd"}};
   known.failures = {{false, "mail[subject=Your $SHOP order]", "missing", "crash"},
                     {false, "lock:*", "wrong", "crash"},
                     {true, "ledger", "missing", "crash"}};
@@ -109,7 +129,8 @@ TEST_CASE("baseline: an entry excuses only its own place, kind and certainty") {
     mark_if_known(options, row);
     return row;
   };
-  const DamagedPlace mail{Stake::mail, "mail[subject=Your Acme order]", "missing"};
+  const DamagedPlace mail{Stake::mail, "mail[subject=Your Acme-Shop-Ltd order]", "missing"};
+  CHECK(is_new_failure(marked({Stake::mail, "mail[subject=Your other order]", "missing"})));
   CHECK(marked(mail).is_known);
   CHECK(is_new_failure(marked({Stake::mail, mail.place, "duplicate"})));
   CHECK(is_new_failure(marked({Stake::effect, "lock:*:owner", "wrong"})));

@@ -122,7 +122,8 @@ class Merger {
     for (std::size_t position = 0; const Run& run : finished_runs(history_)) {
       const std::optional<Outcome> own = shard.outcomes.at(position++);
       const TakenSchedule& taken = shard.taken.at(key_of(run));
-      const bool fails = own && is_break(*own);
+      const bool fails = own && is_break(*own) &&
+                         !(options_.known && row_of(options_, history_, run).value_or(TrialRow()).is_known);
       if (!taken.is_owned && !fails) continue;
       ShardRun& known = runs_[key_of(run)];
       if (known.fails && number < first_rerun_) continue;

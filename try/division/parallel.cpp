@@ -148,7 +148,9 @@ class ParallelTrial {
     if (alone.ending.end != TrialEnd::tried) return "";
     std::set<ScheduleKey> passed;
     for (std::size_t position = 0; const Run& run : finished_runs(alone.history)) {
-      if (!is_break(alone.outcomes.at(position++).value_or(Outcome::holds))) passed.insert(key_of(run));
+      if (!is_break(alone.outcomes.at(position++).value_or(Outcome::holds)) ||
+          row_of(options_, alone.history, run).value_or(TrialRow()).is_known)
+        passed.insert(key_of(run));
     }
     std::string name;
     for (const Runs& runs : unconfirmed_failures()) {

@@ -139,6 +139,7 @@ Task<bool> Stages::run_stages() {
     if (has_failed || (!had_failed && passed_over_ == 0)) continue;
     planned_ -= std::exchange(passed_over_, 0);
     problems_.clear();
+    waiter.skipper.has_verdict = false;
     next = 0;
   }
   co_return true;
@@ -167,10 +168,10 @@ Task<> Stages::run_plan(const Plan& plan) {
   std::vector<std::size_t> taken;
   std::optional<std::set<TrialFault>> promising;
   for (auto next = order.begin(); next != order.end() && goes_on(); ++next) {
-    if (options.stops_early() && !problems_.empty()) {
+    if (is_serial && options.stops_early() && !problems_.empty()) {
       if (!promising) promising = promising_faults(Choices(options, history));
       if (!is_one_of(plan.schedules[*next], *promising)) {
-        if (is_serial) ++passed_over_;
+        ++passed_over_;
         continue;
       }
     }
@@ -409,7 +410,9 @@ Task<> Stages::review(std::size_t& run) {
        is_repeat = true) {
     Run& seen = history.runs[run];
     const std::optional<TrialRow> row = row_of(options, history, seen);
-    if (!row || row->outcome == Outcome::holds || row->doubt == Doubt::drift || row->is_known) co_return;
+    if (!row || row->outcome == Outcome::holds || row->doubt == Doubt::drift ||
+        (row->is_known && options.known->are_accepted))
+      co_return;
     const bool fails = is_break(row->outcome);
     Cause cause = fails ? cause_of_failure(check_history(options, history), *row) : Cause();
     if (fails && is_confirmed(cause, *row)) co_return;
@@ -472,14 +475,15 @@ void Stages::doubt_replaced_run(const Run& reused, const Run& fresh) {
 
 void Stages::compare_with_confirmation(const TrialRow& reused, Run& earlier, const Run& fresh) {
   const std::optional<TrialRow> row = row_of(options, history, fresh);
-  if (row && (row->outcome == reused.outcome || row->doubt == Doubt::drift)) return;
+  const bool is_refuted = row && row->is_known && is_new_failure(reused);  // only its known damage came again
+  if (row && !is_refuted && (row->outcome == reused.outcome || row->doubt == Doubt::drift)) return;
   trusts_reuse_ = false;
-  if (!is_break(reused.outcome) || (row && is_break(row->outcome))) return;
+  if (!is_break(reused.outcome) || (row && is_new_failure(*row))) return;
   const bool came_late = std::ranges::any_of(history.runs, [&](const Run& first) {
     const std::optional<TrialRow> now = first.faults == fresh.faults && first.index < fresh.index
                                             ? row_of(options, history, first)
                                             : std::nullopt;
-    return now && now->outcome == Outcome::holds;
+    return now && (now->outcome == Outcome::holds || now->is_known);
   });
   traits.has_relay = traits.has_relay || came_late;
   earlier.is_unconfirmed = !came_late && reused.is_acceptable;
@@ -546,8 +550,11 @@ Task<> Stages::end_stage() {
     }
     done_ -= std::erase(history.finished, 0U);
   }
-  // --fail-fast must not leave out stages for a failure that was taken back.
-  if (options.fails_fast && unfinished() == 0 && !has_counted_failure(options, history)) problems_.clear();
+  // A trial must not leave out stages for a failure that was taken back.
+  if (!options.stops_early() || unfinished() > passed_over_ || has_counted_failure(options, history))
+    co_return;
+  problems_.clear();
+  waiter.skipper.has_verdict = false;
 }
 
 }  // namespace ackboard::trial

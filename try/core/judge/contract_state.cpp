@@ -62,6 +62,11 @@ Damage sent_damage(const History& history, const Deviation& each) {
   return {wrong, "also " + verb, 0, {}, "unlike without the fault"};
 }
 
+// One destination can get several types of message.
+std::string sent_place(const Deviation& each) {
+  return each.place.store == kMessageStore && each.column.empty() ? entry_for(each).text() : each.place.name;
+}
+
 class ContractState : public EndState {
  public:
   ContractState(const History& history, const Run& run) : history_(history), run_(run) {}
@@ -74,7 +79,7 @@ class ContractState : public EndState {
       };
       if (is_sent(each.place) && each.owners.contains(job.id) &&
           std::ranges::none_of(run_.jobs, is_later_owner))
-        add_damage(damages, sent_damage(history_, each).at(each.place.name, each.column), &job);
+        add_damage(damages, sent_damage(history_, each).at(sent_place(each), each.column), &job);
     }
   }
 

@@ -162,7 +162,9 @@ void note_refusals(const History& history, TrialAnswer& answer) {
   if (refusals > 0)
     answer.notes.push_back("Under " + counted(refusals, "fault") +
                            ", your consumer refused a payment for good, which --may-refuse allows.");
-  if (statuses.empty() || std::ranges::any_of(runs_of(answer), is_break, &TrialRow::outcome)) return;
+  if (statuses.empty() ||
+      std::ranges::any_of(runs_of(answer), [](const TrialRow* row) { return is_new_failure(*row); }))
+    return;
   const std::string status = alternatives(std::vector<std::string>(statuses.begin(), statuses.end()));
   answer.assumptions.push_back("the sender retries after status " + status);
   answer.notes.push_back("Under \"" + first +

@@ -5,28 +5,15 @@
 
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/trial_demands.hpp"
+#include "try/secrets/secrets.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// A report has "$NAME" or "***" in place of a secret, and those stand for any text.
-bool matches_stored(const std::string& stored, const std::string& text) {
-  if (stored == text) return true;
-  const auto is_in_name = boost::is_upper() || boost::is_digit() || boost::is_any_of("_");
-  std::string pattern;
-  for (std::size_t at = 0; at < stored.size(); ++at) {
-    const bool is_variable = stored[at] == '$' && at + 1 < stored.size() && is_in_name(stored[at + 1]);
-    if (is_variable) {
-      while (at + 1 < stored.size() && is_in_name(stored[at + 1])) ++at;
-      pattern += '*';
-    } else if (stored.compare(at, 3, "***") == 0) {
-      at += 2;
-      pattern += '*';
-    } else {
-      pattern += stored[at] == '*' ? '\1' : stored[at];
-    }
-  }
-  return matches_pattern(pattern, boost::replace_all_copy(text, "*", "\1"));
+// A report has "$NAME" or "***" in place of a secret. Masking is slow, so only such a text needs it.
+bool matches_stored(const TrialOptions& options, const std::string& stored, const std::string& text) {
+  return stored == text || ((boost::contains(stored, "$") || boost::contains(stored, "***")) &&
+                            Secrets(options).mask(text, Secrets::Text::evidence) == stored);
 }
 
 // One damage or open result of a run, with the families that may explain it.
@@ -34,14 +21,14 @@ struct Sighting {
   KnownFailure own;
   std::vector<std::string> families;
 
-  [[nodiscard]] bool is_of(const KnownFailure& entry) const {
+  [[nodiscard]] bool is_of(const TrialOptions& options, const KnownFailure& entry) const {
     return entry.kind == own.kind && std::ranges::count(families, entry.family) > 0 &&
-           matches_stored(entry.place, own.place);
+           matches_stored(options, entry.place, own.place);
   }
   // An inconclusive entry does not excuse a failure.
-  [[nodiscard]] bool is_among(const std::set<KnownFailure>& entries) const {
-    return std::ranges::any_of(entries, [this](const KnownFailure& each) {
-      return is_of(each) && (own.is_inconclusive || !each.is_inconclusive);
+  [[nodiscard]] bool is_among(const TrialOptions& options, const std::set<KnownFailure>& entries) const {
+    return std::ranges::any_of(entries, [&](const KnownFailure& each) {
+      return is_of(options, each) && (own.is_inconclusive || !each.is_inconclusive);
     });
   }
 };
@@ -62,7 +49,10 @@ std::vector<Sighting> sightings_in(const TrialRow& row) {
 Sighting sighting_of_doubt(const std::string& doubt) {
   std::vector<std::string> words;
   boost::split(words, doubt, boost::is_space());
-  std::erase_if(words, [](const std::string& word) { return std::ranges::any_of(word, boost::is_digit()); });
+  std::erase_if(words, [](const std::string& word) {
+    const std::string bare = boost::trim_copy_if(word, boost::is_punct());
+    return !bare.empty() && boost::is_digit()(bare.front()) && std::ranges::count(bare, '.') < 2;
+  });
   return {{true, boost::join(words, " "), "doubt", ""}, {""}};
 }
 
@@ -95,31 +85,59 @@ bool is_gone(const KnownFailure& entry, const std::vector<TrialRow>& rows) {
          std::ranges::none_of(rows, is_open);
 }
 
-std::vector<std::string> weakenings_of(const TrialSummary& now, const TrialSummary& before) {
+std::vector<std::string> weakenings_of(const TrialOptions& options, const TrialSummary& now,
+                                       const TrialSummary& before) {
   std::vector<std::string> found;
   for (const std::string& check : before.checks) {
-    if (std::ranges::none_of(now.checks,
-                             [&](const std::string& each) { return matches_stored(check, each); }))
+    const auto is_kept = [&](const std::string& each) { return matches_stored(options, check, each); };
+    if (std::ranges::any_of(now.checks, is_kept)) continue;
+    const std::size_t at = check.find(kAtLeast);
+    const std::string start = at == check.npos ? "" : check.substr(0, at + kAtLeast.size());
+    const auto other = now.checks.lower_bound(start);
+    if (start.empty() || other == now.checks.end() || !other->starts_with(start)) {
       found.push_back("it lacks " + check);
+      continue;
+    }
+    const std::string amount = other->substr(start.size()), least = check.substr(start.size());
+    if (std::strtod(amount.c_str(), nullptr) < std::strtod(least.c_str(), nullptr))
+      found.push_back(check.substr(0, at).append(" is ").append(amount).append(" instead of ").append(least));
   }
   for (const std::string& exemption : now.exemptions) {
     // A longer start of a fault's name skips less.
     const auto allows = [&](const std::string& each) {
-      return matches_stored(each, exemption) || (each.starts_with("--skip ") && exemption.starts_with(each));
+      return matches_stored(options, each, exemption) ||
+             (each.starts_with("--skip ") && exemption.starts_with(each));
     };
-    if (std::ranges::none_of(before.exemptions, allows)) found.push_back("it adds " + exemption);
+    if (std::ranges::none_of(before.exemptions, allows))
+      found.push_back((exemption.starts_with("--") ? "it adds " : "it allows ") + exemption);
   }
   return found;
 }
 
-void excuse_known_doubts(const std::set<KnownFailure>& known, TrialAnswer& answer) {
+// A known miss must not excuse a family of which little was tested.
+void doubt_missed_families(const std::vector<TrialRow>& rows, TrialAnswer& answer) {
+  std::map<std::string, int> surplus;
+  for (const TrialRow& row : rows) {
+    const bool is_missed =
+        row.is_known && row.outcome == Outcome::inconclusive && row.miss != Miss::not_testable;
+    surplus[row.families.front()] += is_missed ? 1 : -1;
+  }
+  for (const auto& [family, missed] : surplus) {
+    if (missed > 1)
+      answer.doubts["most faults of the family \"" + family + "\" could not be injected"] =
+          "Make the handler repeatable, or leave these faults out with --skip.";
+  }
+}
+
+void excuse_known_doubts(const TrialOptions& options, const std::set<KnownFailure>& known,
+                         TrialAnswer& answer) {
   std::erase_if(answer.doubts, [&](const auto& doubt) {
-    return doubt.first != kCannotGoOn && sighting_of_doubt(doubt.first).is_among(known);
+    return doubt.first != kCannotGoOn && sighting_of_doubt(doubt.first).is_among(options, known);
   });
-  if (sighting_of_doubt(kSharedTransaction).is_among(known)) answer.shares_transactions = false;
+  if (sighting_of_doubt(kSharedTransaction).is_among(options, known)) answer.shares_transactions = false;
   for (std::vector<std::string>* const effects : {&answer.unseen_effects, &answer.unchanged_states})
     std::erase_if(*effects,
-                  [&](const std::string& each) { return sighting_of_unseen(each).is_among(known); });
+                  [&](const std::string& each) { return sighting_of_unseen(each).is_among(options, known); });
 }
 
 }  // namespace
@@ -127,12 +145,19 @@ void excuse_known_doubts(const std::set<KnownFailure>& known, TrialAnswer& answe
 void mark_if_known(const TrialOptions& options, TrialRow& row) {
   if (!options.known || row.outcome == Outcome::holds) return;
   std::vector<Sighting> added = sightings_in(row);
-  std::erase_if(added, [&](const Sighting& each) { return each.is_among(options.known->failures); });
-  row.is_known = added.empty();
+  std::erase_if(added, [&](const Sighting& each) { return each.is_among(options, options.known->failures); });
+  row.is_known = added.empty() && (is_break(row.outcome) || row.doubt != Doubt::slow_start);
+  if (added.empty()) return;
+  // Only new damage decides how bad the run is.
+  for (DamagedPlace each : std::exchange(row.damage, {})) {
+    const auto is_it = [&](const Sighting& other) {
+      return other.own.place == each.place && other.own.kind == each.kind;
+    };
+    if (options.known->are_accepted && std::ranges::none_of(added, is_it)) each.stake = Stake::mail;
+    row.damage.insert(std::move(each));
+  }
   const auto is_open = [](const Sighting& each) { return each.own.is_inconclusive; };
-  if (row.is_known || !is_break(row.outcome) || !options.known->are_accepted ||
-      !std::ranges::all_of(added, is_open))
-    return;
+  if (!is_break(row.outcome) || !options.known->are_accepted || !std::ranges::all_of(added, is_open)) return;
   const KnownFailure& open = added.front().own;
   const bool is_request = open.kind == kind_of_doubt(Doubt::other_call);
   row.outcome = Outcome::inconclusive;
@@ -149,26 +174,30 @@ void compare_with_known(const TrialOptions& options, const History& history,
   answer.summary = demands_of(options, history);
   const std::vector<Sighting> seen = sightings_of_trial(rows, answer);
   for (const Sighting& each : seen) {
-    if (!each.is_among(answer.summary.failures)) answer.summary.failures.insert(each.own);
+    if (!each.is_among(options, answer.summary.failures)) answer.summary.failures.insert(each.own);
   }
   if (!options.known) return;
   const KnownFailures& before = *options.known;
   BaselineComparison& result =
       answer.comparison.emplace(BaselineComparison{before.file, before.are_accepted});
   for (const Sighting& each : seen) {
-    if (!each.is_among(before.failures) && !each.is_among(result.added)) result.added.insert(each.own);
+    if (!each.is_among(options, before.failures) && !each.is_among(options, result.added))
+      result.added.insert(each.own);
   }
-  result.weakenings = weakenings_of(answer.summary, before);
+  result.weakenings = weakenings_of(options, answer.summary, before);
   const bool has_stopped = !options.keeps_going && std::ranges::any_of(rows, is_new_failure);
   const bool is_whole = !has_stopped && result.weakenings.empty() && !answer.doubts.contains(kCannotGoOn);
   for (const KnownFailure& entry : before.failures) {
-    if (std::ranges::any_of(seen, [&](const Sighting& each) { return each.is_of(entry); })) {
+    if (std::ranges::any_of(seen, [&](const Sighting& each) { return each.is_of(options, entry); })) {
       result.known.insert(entry);
     } else if (is_whole && is_gone(entry, rows)) {
       result.gone.insert(entry);
     }
   }
-  if (before.are_accepted) return excuse_known_doubts(before.failures, answer);
+  if (before.are_accepted) {
+    excuse_known_doubts(options, before.failures, answer);
+    return doubt_missed_families(rows, answer);
+  }
   for (std::vector<TrialRow>* const list : {&answer.rows, &answer.pairs}) {
     for (TrialRow& row : *list) row.is_known = false;
   }

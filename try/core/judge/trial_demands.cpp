@@ -2,6 +2,7 @@
 
 #include <sstream>
 
+#include "io/text/unit_text.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare_rule.hpp"
 #include "try/core/values.hpp"
@@ -17,7 +18,7 @@ void add_contract_demands(const TrialOptions& options, TrialSummary& summary) {
                           (each.number ? number_text(*each.number) : each.value));
   for (const Acceptance& each : contract.accepted) {
     for (const Allowance kind : each.kinds)
-      summary.exemptions.insert("the accepted difference " + each.place.text() + ": " + name_of(kind));
+      summary.exemptions.insert("the difference " + each.place.text() + ": " + name_of(kind));
   }
   const CompareRule rule(options.setting("compare"));
   for (const CompareRule::Entry& each : rule.entries())
@@ -26,20 +27,36 @@ void add_contract_demands(const TrialOptions& options, TrialSummary& summary) {
 }
 
 void add_fault_demands(const TrialOptions& options, TrialSummary& summary) {
-  std::istringstream skipped(options.setting("skip"));
-  for (std::string start; std::getline(skipped >> std::ws, start, ',');) {
-    if (!start.empty()) summary.exemptions.insert("--skip " + start);
+  for (const std::string name : {"skip", "stateless", "key"}) {
+    std::istringstream list(options.setting(name));
+    for (std::string item; std::getline(list >> std::ws, item, ',');) {
+      if (!item.empty()) summary.exemptions.insert(("--" + name + " ").append(item));
+    }
   }
   if (!options.fault.empty()) summary.exemptions.insert("--fault " + options.fault);
   if (options.is_quick) summary.exemptions.emplace("--quick");
   if (options.replicas == 1) summary.exemptions.emplace("--replicas 1");
   if (options.replicas == 2) summary.checks.emplace("--replicas 2");
   if (options.most_faults > 1) summary.checks.emplace("--faults 2");
-  if (options.wait > Millis(0)) summary.checks.emplace("--wait");
-  for (std::uint32_t jobs = 2; jobs <= options.jobs; ++jobs)
-    summary.checks.insert("payment " + std::to_string(jobs) + " of --jobs");
-  if (const std::string horizon = options.setting("horizon"); !horizon.empty())
+}
+
+void add_amount_demands(const TrialOptions& options, TrialSummary& summary) {
+  const auto add = [&](std::string option, const std::string& amount) {
+    summary.checks.insert(option.append(kAtLeast).append(amount));
+  };
+  const auto in_seconds = [](auto time) {
+    return number_text(std::chrono::duration<double>(time).count()) + " s";
+  };
+  add("--jobs", std::to_string(options.jobs));
+  add("--wait", in_seconds(options.wait));
+  add("--watch", in_seconds(options.watch));
+  const Parsed<Duration> outage = parse_duration(options.setting("outage"));
+  add("--outage", outage ? in_seconds(*outage.value) : in_seconds(std::chrono::minutes(1)));
+  // A longer horizon allows a later recovery, and a shorter one misses a later duplicate.
+  if (const std::string horizon = options.setting("horizon"); !horizon.empty()) {
+    summary.checks.insert("--horizon " + horizon);
     summary.exemptions.insert("--horizon " + horizon);
+  }
 }
 
 }  // namespace
@@ -48,11 +65,19 @@ TrialSummary demands_of(const TrialOptions& options, const History& history) {
   TrialSummary summary;
   summary.source = source_of(options).selector.name;
   for (const std::string name : {"contract", "database", "emulator", "smtp", "worker", "sequence", "older",
-                                 "account", "every", "strict", "exhaustive", "fresh"}) {
+                                 "account", "objects", "every", "strict", "exhaustive", "fresh"}) {
     if (!options.setting(name).empty()) summary.checks.insert("--" + name);
   }
-  if (const std::string list = options.setting("final-status"); !list.empty())
-    summary.checks.insert("--final-status " + list);
+  for (const std::string name : {"final-status", "event", "github", "shopify"}) {
+    if (!options.setting(name).empty()) summary.checks.insert("--" + name + " " + options.setting(name));
+  }
+  if (history.traits.replica_fails) summary.exemptions.emplace("a second process that does not start");
+  // A response file can declare that a host's requests are no effects.
+  for (const auto& mock : options.pairs("mock")) {
+    const auto is_to_host = [&](const std::string& each) { return each.find(mock.first) != each.npos; };
+    if (std::ranges::any_of(history.baseline.operations, is_to_host))
+      summary.checks.insert("an effect at " + mock.first);
+  }
   if (!options.setting("may-refuse").empty()) summary.exemptions.emplace("--may-refuse");
   for (const std::string name : {"proxy", "mock"}) {
     for (const auto& each : options.pairs(name)) summary.checks.insert("--" + name + " " + each.first);
@@ -65,6 +90,7 @@ TrialSummary demands_of(const TrialOptions& options, const History& history) {
   }
   add_contract_demands(options, summary);
   add_fault_demands(options, summary);
+  add_amount_demands(options, summary);
   return summary;
 }
 

@@ -5,6 +5,9 @@
 
 namespace ackboard::trial {
 
+// Stands between an option and its amount in a check that a larger amount also meets.
+inline constexpr std::string_view kAtLeast = " at least ";
+
 // Fills in all but the failures. The texts have no command, address or payload, which could be a secret.
 TrialSummary demands_of(const TrialOptions& options, const History& history);
 

@@ -266,7 +266,13 @@ const Run* Choices::run_of(const TrialFault& fault) const {
 }
 
 bool Choices::has_passed(const Run& run) const {
-  return run.has_hit() && !run.is_stuck && (run.account || !has_wrong_effects(history, run)) &&
+  // A known failure counts as a pass, and so does each one while the baseline is written.
+  const auto is_excused = [&] {
+    return options.keeps_going ||
+           (options.known && row_of(options, history, run).value_or(TrialRow()).is_known);
+  };
+  return run.has_hit() && !run.is_stuck &&
+         (run.account || !has_wrong_effects(history, run) || is_excused()) &&
          gap_of(options, history, run).empty();
 }
 

@@ -78,9 +78,12 @@ class Pairs {
     for (const Run& run : runs) {
       if (can_extend(run)) extend(run);
     }
-    // A shard cannot know which of its revealed points the whole trial prefers.
+    // A shard cannot know which of its revealed points the whole trial prefers. A baseline must cover any
+    // such choice.
+    const TrialOptions& options = choices_.options;
+    const bool takes_all = options.share != nullptr || options.keeps_going || options.known;
     for (const PairQuota* const quota : {&revealed_, &redeliveries_})
-      quota->grant(choices_.options.share != nullptr ? found_.size() : allowed_runs(), found_);
+      quota->grant(takes_all ? found_.size() : allowed_runs(), found_);
     workloads_.grant(allowed_runs(), found_);
     std::stable_partition(found_.begin(), found_.end(), [](const Candidate& each) {
       return each.schedule.faults.front().moment.job == each.schedule.faults.back().moment.job;
