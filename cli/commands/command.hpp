@@ -53,7 +53,7 @@ void add_switch_options(CLI::App& app, SwitchRequest& request);
 
 // Adds --report, --baseline, --fail-on and --quiet. `arguments` must outlive the parsing.
 void add_gate_options(CLI::App& app, GateArguments& arguments);
-// --baseline and --fail-on, which are among them.
+// Adds --baseline and --fail-on.
 void add_baseline_options(CLI::App& app, std::optional<std::string>& baseline, bool& fails_on_regression);
 
 // --report alone, with these of report_formats().

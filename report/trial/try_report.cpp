@@ -280,6 +280,8 @@ std::string json_of_trial(const TrialReport& report) {
   for (const trial::EquivalentFault& each : answer.equivalents) {
     Json fault = row_json(substitute_row(answer, each));
     fault.update({{"fault", each.name}, {"same_as", each.substitute}});
+    for (const char* const key : {"action", "dependency", "family"})
+      fault.erase(key);  // they are the substitute's
     json["faults"].insert(json["faults"].begin() + each.position, std::move(fault));
   }
   json["quick"] = answer.is_quick;

@@ -147,11 +147,11 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
   CHECK(said.out.find("kill after the charge   twice      holds") != std::string::npos);
   CHECK(said.out.find("differ on 6 of 11 faults") != std::string::npos);
   CHECK(
-      said.out.starts_with("FAIL: 6 of 11 single faults cause a duplicate charge.\n\nFirst failure: kill "
+      said.out.starts_with("FAIL: 10 of 19 single faults cause a duplicate charge.\n\nFirst failure: kill "
                            "after the charge of job 1\n"));
   CHECK(contains(said.out, "\nFix: Send an Idempotency-Key"));
-  CHECK(contains(said.out, "The other 5 faults caused no duplicate or loss."));
-  CHECK_FALSE(contains(said.out, "at the delivery"));
+  CHECK(contains(said.out, "The other 9 faults caused no duplicate or loss."));
+  CHECK_FALSE(contains(said.out, "kill at the delivery"));
   CHECK(contains(said.out, "cut: connection reset   twin: concurrent duplicate"));
   CHECK(contains(said.out, "Not tested:\n  - crashes around database commits"));
   // The comment stays, the handler is the one that was seen.
@@ -160,7 +160,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
             "[{\"step\": \"call\", \"requests\": 1}, \"ack\"]}") != std::string::npos);
   const auto json = nlohmann::json::parse(content(report + ".json"));
   CHECK(json["status"] == 1);
-  CHECK(json["faults"].size() == 17);  // with one equivalent kill and five SIGTERMs
+  CHECK(json["faults"].size() == 25);  // with one equivalent kill and five SIGTERMs
   CHECK(json["faults"][0]["same_as"] == "kill before the charge of job 1");
   const auto place_with = [](const char* role) {
     return nlohmann::json{
@@ -175,11 +175,15 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
             {"fault", "kill after the charge of job 1"},
             {"outcome", "twice"},
             {"found", "payment 1 charged twice"},
+            {"action", "kill"},
+            {"dependency", "provider"},
+            {"family", "crash"},
+            {"damage", nlohmann::json::parse(R"([{"place": "/v1/charges", "kind": "duplicate"}])")},
             {"evidence", nlohmann::json::array({"Delivery 1: /v1/charges, amount 999, no idempotency key",
                                                 "Delivery 2: /v1/charges, amount 999, no idempotency key"})},
             {"places", nlohmann::json::array({place_with("repeated"), place_with("fault")})},
             {"on_the_board", "holds"}});
-  CHECK(content(report + ".xml").find("tests=\"11\" failures=\"6\" errors=\"0\"") != std::string::npos);
+  CHECK(content(report + ".xml").find("tests=\"19\" failures=\"10\" errors=\"0\"") != std::string::npos);
   CHECK(content(report + ".md").find("killed after the provider charged payment 1") != std::string::npos);
   CHECK(
       content(report + ".csv").find("twice,kill after the charge of job 1,payment 1 charged twice,holds\n") !=
