@@ -12,6 +12,7 @@
 #include "try/core/compare/standard.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/planner.hpp"
+#include "try/core/plan/promising.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::history_test {
@@ -175,6 +176,10 @@ TEST_CASE("the planner asks for exactly the runs of each saved history") {
           return schedule.faults == run.faults && schedule.pace == run.pace &&
                  schedule.job_count == run.job_count;
         });
+        // A saved history may lack the promising faults that follow a failure.
+        if (found == left.end() && has_counted_failure(trial.options, replayed) &&
+            is_one_of(schedule, promising_faults(Choices(trial.options, replayed))) && stage > Stage::singles)
+          continue;
         REQUIRE(found != left.end());
         replayed.finished.push_back(*found);
         left.erase(found);
@@ -184,7 +189,7 @@ TEST_CASE("the planner asks for exactly the runs of each saved history") {
   }
 }
 
-TEST_CASE("history: an endpoint without keys charges twice, and nothing further is planned") {
+TEST_CASE("history: an endpoint without keys charges twice, and only promising faults follow") {
   const SavedTrial trial("webhook-naive");
   CHECK(trial.answer().equivalents.at(0).name == "kill at the delivery of job 1");
   CHECK(names_of(trial.answer(), Outcome::holds) == Names{"cut at the delivery", "kill before the charge",
@@ -193,8 +198,8 @@ TEST_CASE("history: an endpoint without keys charges twice, and nothing further 
   CHECK(names_of(trial.answer(), Outcome::twice) == Names{"twin before the charge", "kill after the charge",
                                                           "cut after the charge", "twin after the charge",
                                                           "kill before the answer", "cut before the answer"});
-  for (const Stage stage :
-       {Stage::late_errors, Stage::extras, Stage::pairs, Stage::concurrent, Stage::concurrent_faults})
+  CHECK(trial.planned(Stage::late_errors, 11) == Names{"rate limit before the charge of job 1"});
+  for (const Stage stage : {Stage::pairs, Stage::concurrent, Stage::concurrent_faults})
     CHECK(trial.planned(stage, 11).empty());
 }
 
