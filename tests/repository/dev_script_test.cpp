@@ -1,4 +1,5 @@
-// What ./dev says while it builds.
+// What ./dev says while it builds, and what it builds and runs for a folder or a stage.
+#include <sstream>
 #include <string>
 
 #include "tests/support/catch.hpp"
@@ -12,6 +13,16 @@ std::string announced(int steps, const std::string& from = "") {
   const std::string count = std::to_string(steps);
   return shell_says("bash -c 'source \"" + source_path("dev") + "\" help >/dev/null; for i in $(seq " +
                     count + "); do echo \"[$i/" + count + "] Building\"; done | announce_work " + from + "'")
+      .out;
+}
+
+// Runs one of the script's functions, and prints what it would build and test.
+std::string planned(const std::string& call) {
+  return shell_says("bash -c 'source \"" + source_path("dev") + "\" help >/dev/null; " +
+                    R"(need() { :; }; need_extended_tests() { :; }; need_long_try_tests() { :; };
+                       build() { echo build "$@"; }; run_ctest() { echo ctest "$@"; };
+                       run_parts() { echo parts "$@"; }; )" +
+                    call + " 2>&1'")
       .out;
 }
 
@@ -32,6 +43,29 @@ TEST_CASE("a build of a few changed files says only that it is one") {
 
 TEST_CASE("a build from nothing says so before its first step is done") {
   CHECK(announced(0, "nothing") == "dev: building; from nothing this takes some minutes\n");
+}
+
+TEST_CASE("the tests of a folder build only that folder's program") {
+  CHECK(planned("command_test sim/ -R lease") ==
+        "build release ackboard_sim_tests\nctest release --label-regex ^sim$ -R lease\n");
+  CHECK(planned("command_test simm").starts_with("dev: no tests for the folder 'simm'; there are: "));
+}
+
+TEST_CASE("a stage runs its parts, and a part runs alone") {
+  CHECK(planned("test_stage clients -R Celery") == "parts workers kafka stores applications -R Celery\n");
+  CHECK(planned("test_stage known") ==
+        "build release ackboard\nctest release-all --label-regex ^(long-known)$\n");
+  CHECK(planned("test_stage sanitizers-player") ==
+        "build asan ackboard_gui_tests\nctest asan-all --label-regex ^((extended-)?(gui))$\n");
+  CHECK(planned("test_stage client").starts_with("dev: no stage 'client'; there are: quick extended"));
+}
+
+TEST_CASE("a run of all stages has every part of each night") {
+  const std::string all = planned("test_all");
+  std::istringstream nights(planned("echo ${every_night[*]} ${by_day[*]}"));
+  int parts = 0;
+  for (std::string part; nights >> part; ++parts) CHECK(all.find(" " + part + " ") != std::string::npos);
+  CHECK(parts > 7);
 }
 
 }  // namespace ackboard::testing::dev_script_test
