@@ -1,0 +1,4 @@
+class Flat:
+    @classmethod
+    def get_tax_rate(cls, *_arguments, **_options):
+        return None, True
