@@ -42,6 +42,7 @@ class PromisingFaults {
     take(Action::kill, 2, is_at(MomentKind::charged));
     take(Action::kill, 3,
          [&](const Moment& each) { return is_after_durable(each) && each.kind != MomentKind::charged; });
+    take(Action::kill, 1, is_at(MomentKind::mailing));  // it may follow a claim that Ackboard cannot see
     take(Action::cut, 1, is_after_durable);
     take(Action::fail, 2, is_at(MomentKind::requested));
     take(Action::fail, 1, is_at(MomentKind::mailing));
