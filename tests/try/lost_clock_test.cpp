@@ -116,7 +116,8 @@ TEST_CASE("telemetry and the servers of --stateless hold no state", "[state]") {
   CHECK_FALSE(servers.has_request("logs.test", {"POST", "/", "", {{"Host", "logs.test"}}}));
   CHECK(servers.has_socket("/agent/apm.socket"));
   CHECK_FALSE(servers.has_socket("/agent/other.socket"));
-  CHECK(servers.has_host("errors.test"));
+  CHECK_FALSE(servers.has_host("errors.test"));
+  CHECK(servers.has_host("flags.test"));
   CHECK(servers.has_host("o1.ingest.de.sentry.io"));
   CHECK_FALSE(servers.has_host("api.datadoghq.com"));
   CHECK(servers.has_request("flags.test", {"POST", "/", "", {}}));

@@ -134,15 +134,12 @@ bool StatelessServers::has_socket(const std::string& path) const {
 }
 
 // A name server does not learn the port, so an address counts only if it is the host's web server.
+// A variable is no evidence, because its host may also serve an API whose address is in the code.
 bool StatelessServers::has_host(const std::string& host) const {
-  const auto is_named = [&](Basis basis) {
-    return std::ranges::any_of(addresses_, [&](const Address& each) {
-      return each.basis == basis && each.host == host &&
-             (basis == Basis::none || is_web_port(each.port.value_or(443)));
-    });
-  };
-  return fits_telemetry(known_telemetry().hosts, host) || is_named(Basis::option) ||
-         (is_named(Basis::telemetry) && !is_named(Basis::none));
+  return fits_telemetry(known_telemetry().hosts, host) ||
+         std::ranges::any_of(addresses_, [&](const Address& each) {
+           return each.basis == Basis::option && each.host == host && is_web_port(each.port.value_or(443));
+         });
 }
 
 bool StatelessServers::has_request(const std::string& host, const HttpRequest& request) const {
