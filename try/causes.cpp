@@ -43,10 +43,9 @@ MaybeDiagnosis diagnosis_of_refused_key(const Symptom& seen) {
 
 MaybeDiagnosis diagnosis_of(const Symptom& seen) {
   if (seen.row.never_started)
-    return Diagnosis{
-        "no_restart", shown::kDeliveries,
-        "Each new process of your consumer exits before it takes a message.",
-        "It started before the kill. Read its output to find what it now lacks or finds in its way."};
+    return Diagnosis{"no_restart", shown::kDeliveries,
+                     "Each new process of your consumer exits before it takes a message.",
+                     "Your consumer could start before the kill. Its output may say why it now exits."};
   if (MaybeDiagnosis known = diagnosis_of_sender(seen)) return known;
   if (seen.shows(Clue::undone_change) && seen.shows(Clue::accepted) && seen.harm == Harm::wrong_state &&
       !seen.row.harms.contains(Harm::missing_charge))

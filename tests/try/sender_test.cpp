@@ -3,6 +3,7 @@
 #include "tests/support/catch.hpp"
 #include "try/core/compare/undone_changes.hpp"
 #include "try/core/guess/evidence.hpp"
+#include "try/core/guess/refusal_records.hpp"
 #include "try/core/judge/refusals.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/core/row_numbers.hpp"
@@ -65,6 +66,74 @@ TEST_CASE("a refused payment has no net effect only if everything is undone") {
   CHECK(effect_of_refused(history, job) == "charged");
   job.charges["/v1/refunds"] = {Values{{"amount", "40"}}};
   CHECK(effect_of_refused(history, job).empty());
+  job.charges.erase("/v1/charges");
+  CHECK(effect_of_refused(history, job) == "refunded");
+  job.charges = {{"/v1/transfers", {Values{{"amount", "40"}}}}};
+  CHECK_FALSE(effect_of_refused(history, job).empty());
+}
+
+TEST_CASE("a refusal may not keep a fee, a shared change, a credit or an earlier delivery's record") {
+  History history;
+  const auto entry = [](const char* amount, const char* fee, JobId owner) {
+    return new_row("PostgreSQL", "ledger", {{"amount", amount}, {"fee", fee}}, owner);
+  };
+  const auto marker = [](JobId owner) {
+    return new_row("PostgreSQL", "processed", {{"kind", "event"}}, owner);
+  };
+  const RowChange upgrade{{"PostgreSQL", "accounts"}, Values{{"plan", "free"}}, Values{{"plan", "pro"}}, 0};
+  add_run(history, {kUsual}).stores.rows = {entry("-40", "-2", kUsual), marker(kUsual), upgrade};
+  Run& run = add_run(history, {kFirst});
+  Job& job = run.jobs.front();
+  run.stores.rows = {entry("-40", "-2", kFirst), entry("40", "0", kFirst)};
+  CHECK(effect_of_refused(history, job) == "written to ledger");
+  run.stores.rows.back() = entry("40", "2", kFirst);
+  CHECK(effect_of_refused(history, job).empty());
+  run.stores.rows = {upgrade};
+  CHECK(effect_of_refused(history, job) == "written to accounts");
+
+  history.baseline.stores = std::make_shared<ExpectedState>();
+  run.stores.rows = {new_row("PostgreSQL", "wallet_credits", {{"amount", "40"}}, kFirst)};
+  CHECK(effect_of_refused(history, job) == "written to wallet_credits");
+  run.stores.rows = {marker(kFirst)};
+  job.attempts = 1;
+  CHECK(effect_of_refused(history, job).empty());
+  job.attempts = 2;
+  CHECK(effect_of_refused(history, job) == "written to processed");
+}
+
+TEST_CASE("a failure word does not excuse a row that also has a part of the success") {
+  const auto says_failed = [](const Values& before, const Values& success, const Values& after) {
+    const StorePlace place{"PostgreSQL", "orders"};
+    Run run;
+    run.stores.rows = {{place, before, success, kUsual}, {place, before, after, kFirst}};
+    const ChangeSum usual = sum_of_changes(run, {kUsual}), changes = sum_of_changes(run, {kFirst});
+    return says_payment_failed(place, sum_at(changes, place), sum_at(usual, place));
+  };
+  const Values paid{{"status", "paid"}, {"mail_status", "sent"}};
+  for (const Values& before : {Values{}, Values{{"status", "new"}, {"mail_status", "none"}}}) {
+    CHECK(says_failed(before, paid, {{"status", "failed"}, {"mail_status", "none"}}));
+    CHECK_FALSE(says_failed(before, paid, {{"status", "paid"}, {"mail_status", "failed"}}));
+  }
+  CHECK_FALSE(
+      says_failed({}, {{"amount", "999"}, {"sync", "done"}}, {{"amount", "999"}, {"sync", "failed"}}));
+}
+
+TEST_CASE("only a payment that met a fault or a race may stay refused") {
+  TrialOptions options;
+  options.settings["may-refuse"] = "true";
+  History history;
+  Run& run = add_run(history, {kFirst, kSecond});
+  for (Job& job : run.jobs) job.refused_with = 409;
+  run.hits = 1;
+  run.faults = {{FaultAction::fail, {MomentKind::queried}}};
+  CHECK(may_stay_refused(options, run, run.jobs[0]));
+  run.faults = {{FaultAction::related, {MomentKind::settled}}};
+  for (const Job& job : run.jobs) CHECK_FALSE(may_stay_refused(options, run, job));
+  run.faults.clear();
+  run.pace = Pace::saturated;
+  CHECK_FALSE(may_stay_refused(options, run, run.jobs[0]));
+  run.jobs[1].refused_with = 0;
+  CHECK(may_stay_refused(options, run, run.jobs[0]));
 }
 
 TEST_CASE("a reversal is no duplicate, but a second pair of entries is") {
@@ -160,6 +229,7 @@ TEST_CASE("a job with the number of a row belongs to that row's payment") {
   numbers.follow(history, rows);
   CHECK(rows.back().owner == kSecond);
   CHECK(numbers.payment_in(task("(2,)")) == kSecond);
+  CHECK_FALSE(numbers.payment_in(task("(1, 2)")));
 }
 
 }  // namespace ackboard::trial::sender_test

@@ -96,8 +96,8 @@ bool RowNumbers::is_needed(const History& history) const {
          (history.runs.size() <= history.fault_free_runs || !matches_.empty());
 }
 
-// Several tables can have a row with one number. The table that has fitted most jobs wins, and then the
-// latest payment. A job keeps its payment when a later row gets the same number.
+// Several tables can have a row with one number. The table that has fitted most jobs wins, and then that
+// of the latest payment. A job keeps its payment when a later row gets the same number.
 std::optional<JobId> RowNumbers::payment_with(const Numbers& numbers) {
   if (payments_.contains(numbers)) return payments_.at(numbers);
   std::vector<Row> candidates;
@@ -107,9 +107,19 @@ std::optional<JobId> RowNumbers::payment_with(const Numbers& numbers) {
     }
   }
   if (candidates.empty() || awaits_rows) return std::nullopt;
-  const JobId payment = std::ranges::max(candidates, {}, [this](const Row& each) {
-                          return std::pair(count_of(matches_, each.place), each.owner);
-                        }).owner;
+  const StorePlace best = std::ranges::max(candidates, {}, [this](const Row& each) {
+                            return std::pair(count_of(matches_, each.place), each.owner);
+                          }).place;
+  std::set<JobId> owners;
+  for (const Row& each : candidates) {
+    if (each.place == best) owners.insert(each.owner);
+  }
+  // If the arguments fit several rows of that table, only a payment without a job can be meant.
+  if (owners.size() > 1) {
+    for (const auto& known : payments_) owners.erase(known.second);
+  }
+  if (owners.size() != 1) return std::nullopt;
+  const JobId payment = *owners.begin();
   for (const Row& each : candidates) {
     if (each.owner == payment) ++matches_[each.place];
   }

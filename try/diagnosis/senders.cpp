@@ -33,7 +33,10 @@ MaybeDiagnosis diagnosis_of_sender(const Symptom& seen) {
         "worker. If two jobs rightly do the work twice, add --skip republish."};
   }
   if (seen.is_duplicate()) return std::nullopt;
-  if (seen.shows(Clue::final_status)) return diagnosis_of_final_status(seen);
+  // The record of an earlier delivery is the cause then, and another status would not help.
+  const bool is_taken_for_duplicate =
+      seen.row.was_redelivered && seen.shows(Clue::kept_record) && seen.shows(Clue::effect_of_refused);
+  if (seen.shows(Clue::final_status) && !is_taken_for_duplicate) return diagnosis_of_final_status(seen);
   if (seen.shows(Clue::deleted_queue))
     return Diagnosis{"queue_deleted", shown::kDeliveries,
                      "The queue is " + seen.text_of(Clue::deleted_queue) +

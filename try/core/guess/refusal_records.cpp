@@ -1,31 +1,70 @@
 #include "try/core/guess/refusal_records.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 namespace ackboard::trial {
+
+namespace {
+
+constexpr std::string_view kRefusalWords =
+    " error failure failed declined rejected refused canceled cancelled reversed ";
+
+// A column such as mail_status describes only one step of the payment.
+bool is_status_of_payment(const std::string& column) {
+  const std::string leaf = column.substr(column.rfind('.') + 1);
+  return has_word(leaf, " status state result outcome ") &&
+         (words_in(leaf).size() == 1 || has_word(leaf, " payment charge transfer order "));
+}
+
+}  // namespace
+
+bool says_payment_failed(const StorePlace& place, const PlaceSum& changes, const PlaceSum& usual) {
+  const bool is_new = changes.added > 0;
+  bool names_failure = false;
+  for (const auto& [name, sum] : changes.columns) {
+    if (is_new && !is_status_of_payment(name)) continue;
+    const ColumnSum& success = usual.column(name);
+    bool is_like_success = (sum.has_time && sum.filled > 0 && success.filled > 0) ||
+                           std::abs(sum.days) >= 1 ||
+                           (!is_new && sum.is_number() && !is_same_number(sum.net(), 0));
+    for (const auto& [value, rows] : sum.values) {
+      if (success.times(value) > 0) {
+        is_like_success = is_like_success || !sum.has_time;
+      } else if (rows >= changes.added && has_word(value, kRefusalWords)) {
+        names_failure = true;
+      }
+    }
+    if (is_like_success && !may_count_attempts(place, name)) return false;
+  }
+  return names_failure && changes.removed == 0;
+}
 
 bool only_records_refusal(const History& history, const StorePlace& place, const PlaceSum& changes,
                           bool is_shared) {
   if (!history.baseline.stores) return false;
   const ExpectedState& state = *history.baseline.stores;
   const auto& compared = is_shared ? state.shared : state.own;
-  if (!compared.contains(place)) return true;
+  if (!compared.contains(place)) {
+    const auto moves_amount = [&](const auto& column) {
+      return role_of_column(place, column.first) == ColumnRole::amount &&
+             !is_same_number(column.second.net(), 0);
+    };
+    return (is_shared ? state.ignored_shared : state.ignored_own).contains(place) ||
+           !state.rule.says(place.name).value_or(true) || has_word(place.name, kRefusalWords) ||
+           std::ranges::none_of(changes.columns, moves_amount) || says_payment_failed(place, changes, {});
+  }
   const ExpectedPlace& expected = compared.at(place);
   if (expected.is_forced) return false;
   if (expected.is_marker && !state.has_one_effect() && expected.role != PlaceRole::business) return true;
-  const auto names_failure = [&](const auto& column) {
-    return std::ranges::any_of(column.second.values, [&](const auto& value) {
-      return value.second >= changes.added && expected.step.column(column.first).times(value.first) == 0 &&
-             has_word(value.first,
-                      " error failure failed declined rejected refused canceled cancelled reversed ");
-    });
-  };
-  const auto moves_amount = [&](const auto& column) {
-    return changes.added == 0 && column.second.is_number() && !is_same_number(column.second.net(), 0) &&
-           !may_count_attempts(place, column.first);
-  };
-  return std::ranges::any_of(changes.columns, names_failure) &&
-         std::ranges::none_of(changes.columns, moves_amount);
+  return says_payment_failed(place, changes, expected.step);
+}
+
+// A running balance does not add up to 0 after a reversal.
+bool may_be_booked_amount(const StorePlace& place, const std::string& column) {
+  const ColumnRole role = role_of_column(place, column);
+  return (role == ColumnRole::amount || (role == ColumnRole::unnamed && !names_moment(column))) &&
+         !has_word(column, " balance ");
 }
 
 bool may_count_attempts(const StorePlace& place, const std::string& column) {

@@ -8,6 +8,10 @@ namespace ackboard::trial {
 // Whether these changes of a refused payment are bookkeeping, a deduplication record, or say that it failed.
 bool only_records_refusal(const History& history, const StorePlace& place, const PlaceSum& changes,
                           bool is_shared);
+// Whether the rows say that the payment failed, and have no part of a success. `usual` is a success.
+bool says_payment_failed(const StorePlace& place, const PlaceSum& changes, const PlaceSum& usual);
+// Whether the column may hold money or another quantity that a reversal must cancel.
+bool may_be_booked_amount(const StorePlace& place, const std::string& column);
 // Whether a number that the payment changed may be bookkeeping, such as a count of attempts.
 bool may_count_attempts(const StorePlace& place, const std::string& column);
 

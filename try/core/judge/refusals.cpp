@@ -17,20 +17,29 @@ namespace {
 // A request is undone by one refund or cancellation of the same amount, or of all.
 std::string send_of_refused(const History& history, const Job& job) {
   const std::vector<std::string>& usual = history.baseline.operations;
-  std::vector<Values> reversals;
+  std::vector<std::pair<std::string, Values>> reversals;
+  const auto is_reversal = [&](const std::string& operation) {
+    return reverses_charge(operation) && std::ranges::count(usual, operation) == 0;
+  };
   for (const auto& [operation, executions] : job.charges) {
-    if (reverses_charge(operation) && std::ranges::count(usual, operation) == 0)
-      reversals.insert(reversals.end(), executions.begin(), executions.end());
+    if (!is_reversal(operation)) continue;
+    for (const Values& terms : executions) reversals.emplace_back(operation, terms);
   }
   for (const auto& [operation, executions] : job.charges) {
-    if (std::ranges::count(usual, operation) == 0 || is_preparation(operation, usual)) continue;
+    const bool is_effect = std::ranges::count(usual, operation) > 0 || is_payment_operation(operation);
+    if (!is_effect || is_reversal(operation) || is_preparation(operation, usual)) continue;
     for (const Values& terms : executions) {
-      const auto reversal = std::ranges::find_if(reversals, [&](const Values& each) {
-        return !each.contains("amount") || std::ranges::count(terms, *each.find("amount")) > 0;
+      const auto reversal = std::ranges::find_if(reversals, [&](const auto& each) {
+        return !each.second.contains("amount") || std::ranges::count(terms, *each.second.find("amount")) > 0;
       });
       if (reversal == reversals.end()) return charge_verb(history, operation);
       reversals.erase(reversal);
     }
+  }
+  // A cancellation that is left over moves no money, but a refund does.
+  for (const auto& [operation, terms] : reversals) {
+    if (operation.find("cancel") == operation.npos && operation.find("void") == operation.npos)
+      return "refunded";
   }
   for (const std::string& destination : history.baseline.destinations) {
     if (count_of(job.messages, destination) > 0) return "published to " + destination;
@@ -46,8 +55,34 @@ bool is_record_of_refusal(const History& history, const StorePlace& place, const
   if (!history.has_contract || !history.baseline.standard)
     return only_records_refusal(history, place, changes, is_shared);
   const Standard& standard = *history.baseline.standard;
-  return !(is_shared ? standard.shared : standard.own).contains(place) ||
-         is_accepted(history, {Allowance::declined, place});
+  if (is_accepted(history, {Allowance::declined, place})) return true;
+  // The contract has left out a place only if the fault-free run changes it.
+  return !(is_shared ? standard.shared : standard.own).contains(place) &&
+         std::ranges::count(history.fault_free().stores.rows, place, &RowChange::place) > 0;
+}
+
+bool is_fully_undone(const History& history, const Job& job, const StorePlace& place,
+                     const PlaceSum& changes) {
+  return undone_change(history, job, place) && std::ranges::all_of(changes.columns, [&](const auto& each) {
+           return !each.second.is_number() || is_same_number(each.second.net(), 0) ||
+                  !may_be_booked_amount(place, each.first);
+         });
+}
+
+// A place with a new row that an earlier delivery may have left, so that the last one was refused as a
+// duplicate. A reversal shows that the consumer gave the payment up on purpose.
+std::string place_that_blocks_retry(const History& history, const Job& job, const ChangeSum& own,
+                                    const ChangeSum& usual) {
+  const auto is_undone = [&](const auto& each) {
+    return undone_change(history, job, each.first).has_value();
+  };
+  if ((job.attempts <= 1 && job.seen_of_copy.empty()) || std::ranges::any_of(own, is_undone)) return "";
+  for (const auto& [place, changes] : own) {
+    const PlaceSum& success = sum_at(usual, place);
+    if (changes.added > 0 && success.added > 0 && !says_payment_failed(place, changes, success))
+      return place.name;
+  }
+  return "";
 }
 
 // Whether an update has left only times, and numbers that are as before or count attempts.
@@ -56,7 +91,8 @@ bool has_no_net_change(const History& history, const StorePlace& place, const Pl
   return changes.added == 0 && changes.removed == 0 &&
          std::ranges::all_of(changes.columns, [&](const auto& each) {
            const auto& [name, sum] = each;
-           if (!usual.columns.contains(name) || (!history.has_contract && may_count_attempts(place, name)))
+           if (!history.has_contract && may_count_attempts(place, name)) return true;
+           if (!usual.columns.contains(name) && role_of_column(place, name) != ColumnRole::amount)
              return true;
            return sum.is_number() ? is_same_number(sum.net(), 0)
                                   : sum.has_time && sum.days == 0 && sum.filled == 0;
@@ -66,6 +102,9 @@ bool has_no_net_change(const History& history, const StorePlace& place, const Pl
 // Whether shared rows have changed by more than the other payments explain.
 bool exceeds_other_payments(const History& history, const StorePlace& place, const PlaceSum& changes,
                             const PlaceSum& step, double others) {
+  if (others == 0 || (step.columns.empty() && step.added == 0 && step.removed == 0))
+    return !has_no_net_change(history, place, changes, step);
+  if (step.removed > 0 && changes.removed / step.removed > others + 0.5) return true;
   if (step.added > 0) return changes.added / step.added > others + 0.5;
   return std::ranges::any_of(step.columns, [&](const auto& each) {
     const auto& [name, usual] = each;
@@ -79,11 +118,15 @@ bool exceeds_other_payments(const History& history, const StorePlace& place, con
 std::string change_of_refused(const History& history, const Job& job) {
   const Run &run = history.runs[job.run], &first = history.fault_free();
   const ChangeSum usual = sum_of_changes(first, {first.jobs.back().id});
-  for (const auto& [place, changes] : sum_of_changes(run, {job.id})) {
-    if (!is_record_of_refusal(history, place, changes, false) && !undone_change(history, job, place) &&
+  const ChangeSum own = sum_of_changes(run, {job.id});
+  for (const auto& [place, changes] : own) {
+    if (!is_record_of_refusal(history, place, changes, false) &&
+        !is_fully_undone(history, job, place, changes) &&
         !has_no_net_change(history, place, changes, sum_at(usual, place)))
       return "written to " + place.name;
   }
+  if (const std::string place = place_that_blocks_retry(history, job, own, usual); !place.empty())
+    return "written to " + place;
   const auto others = [&](bool of_account) {
     return static_cast<double>(std::ranges::count_if(run.jobs, [&](const Job& each) {
       return &each != &job && run.owes(each) && (!of_account || each.account == job.account);
@@ -105,6 +148,19 @@ std::string change_of_refused(const History& history, const Job& job) {
   return "";
 }
 
+// A workload alone is no reason to refuse a payment. In a burst, chance decides which payments meet.
+bool has_reason_to_refuse(const Run& run, const Job& job) {
+  if (!run.is_serial())
+    return std::ranges::any_of(run.jobs,
+                               [](const Job& each) { return each.is_settled && each.refused_with == 0; });
+  return std::ranges::any_of(
+      std::span(run.faults).first(std::min(run.hits, run.faults.size())), [&](const TrialFault& each) {
+        const FaultKind& kind = kind_of(each.action);
+        return kind.has_moves() && (each.moment.job == job.number || (kind.spread == Spread::next_payment &&
+                                                                      each.moment.job + 1 == job.number));
+      });
+}
+
 bool needs_retry_after_4xx(const Run& run, const Job& job) {
   constexpr std::array kEffects{MomentKind::charged, MomentKind::committed, MomentKind::written,
                                 MomentKind::called,  MomentKind::mailed,    MomentKind::published};
@@ -124,7 +180,7 @@ std::string effect_of_refused(const History& history, const Job& job) {
   for (const Effect& effect : history.baseline.effects) {
     if (effect.kind != Effect::Kind::mail && has_named_effect(history, effect, run, job))
       return effect.kind == Effect::Kind::rows || effect.kind == Effect::Kind::line
-                 ? "counted"
+                 ? "counted by --effects"
                  : "counted as " + effect.name;
   }
   return change_of_refused(history, job);
@@ -132,7 +188,7 @@ std::string effect_of_refused(const History& history, const Job& job) {
 
 bool may_stay_refused(const TrialOptions& options, const Run& run, const Job& job) {
   return job.refused_with != 0 && job.role == JobRole::usual && !run.is_fresh(job) && !run.has_sequence() &&
-         (run.hits > 0 || !run.is_serial()) && !options.setting("may-refuse").empty();
+         has_reason_to_refuse(run, job) && !options.setting("may-refuse").empty();
 }
 
 void add_refusal_clues(const TrialOptions& options, const History& history, const Run& run, TrialRow& row) {

@@ -375,6 +375,7 @@ class WebhookSender : public Source, private SourceContext {
   void note_success(Job& job) {
     succeeded_.insert(job.id);
     job.refused_with = 0;
+    if (job.role == JobRole::refused) job.role = JobRole::usual;
   }
 
   void give_up(Run& run, SentEvent& event, int status) {
@@ -441,8 +442,9 @@ class WebhookSender : public Source, private SourceContext {
       event.rejected_with = response->status;
       record_rejection(run, job, *response);
     } else {
+      // A consumer that has accepted the payment owes it, even if the sender never receives that response.
+      if (is_of_payment(event)) note_success(job);
       const bool is_received = co_await injector.at(MomentKind::acknowledged, &job, connection);
-      if (is_received && is_of_payment(event)) note_success(job);
       if (is_received) finish_event(event);
       if (is_received) co_await injector.at(MomentKind::settled, &job, connection);
     }
