@@ -126,6 +126,67 @@ TEST_CASE_METHOD(Unlisted, "of a library's own schema, only the state of each jo
   CHECK(step.after.empty());
 }
 
+TEST_CASE_METHOD(Unlisted,
+                 "an event that the worker adds to its own stream is compared, and a retry is not") {
+  const std::string id = id_text(kTwo);
+  state.learn_enqueued(
+      kOne, {added("events", kOne,
+                   {{kStreamStateColumn, "waiting"}, {"type", "placed"}, {"order", id_text(kOne)}})});
+  state.learn_finished(kOne, {});
+  const RowChange job = added("events", kTwo, {{"type", "placed"}, {"order", id}}),
+                  retry = added("events", kTwo, {{"type", "placed"}, {"order", id}, {"attempt", "2"}}),
+                  mail = added("events", kTwo, {{"type", "mail"}, {"order", id}}),
+                  payout = added("events", kTwo, {{"payout", id}, {"amount", "999"}});
+  RowChanges rows{payout, mail, job, retry, payout};
+  state.remove_enqueued(rows, {{kTwo, 1}}, [](const StorePlace&) { return false; });
+  std::erase_if(rows, [&](const RowChange& row) { return state.is_side_row(row, {}); });
+  std::vector<Values> left;
+  for (const RowChange& row : rows) left.push_back(row.after.copy());
+  CHECK(left == std::vector{payout.after.copy(), mail.after.copy(), payout.after.copy()});
+}
+
+TEST_CASE_METHOD(Unlisted, "a table of results is compared unless it repeats the job's payload") {
+  const std::string id = id_text(kOne);
+  state.learn_enqueued(kOne, {added("report_jobs", kOne, {{"payload.order", id}})});
+  const RowChanges rows{added("report_archive", kOne, {{"payload.order", id}}),
+                        added("report_results", kOne, {{"body.order", id}, {"body.amount", "999"}}),
+                        added("report_mail_results", kOne, {{"body.order", id}}),
+                        added("report_pdf_results", kOne, {{"payload.order", id}, {"payload.file", "a"}})};
+  state.learn_finished(kOne, rows);
+  for (const RowChange& row : rows) CHECK(state.is_side_row(row, {}) == (&row == &rows.front()));
+}
+
+TEST_CASE_METHOD(Unlisted, "the effects of a service with its own schema are compared") {
+  has_key("notify.email_jobs", "id");
+  has_key("notify._prisma_migrations", "id");
+  const RowChange job = added("notify.email_jobs", 0, {{"id", "1"}, {"status", "sent"}, {"attempts", "1"}}),
+                  mail =
+                      added("notify.sent_emails", kOne, {{"email_job_id", "1"}, {"order_id", id_text(kOne)}}),
+                  fee = added("notify.sent_emails", 0, {{"email_job_id", "1"}, {"amount", "999"}});
+  QueueSchemas schemas;
+  schemas.learn({job, mail}, stores);
+  for (const RowChange& row : {mail, fee}) {
+    RowChange reduced = row;
+    schemas.reduce(reduced);
+    CHECK(reduced.after.copy() == row.after.copy());
+  }
+}
+
+TEST_CASE_METHOD(Unlisted, "a job is pending while its receipt is only partly written") {
+  has_key("jobs", "id");
+  const auto job = [](JobId id, const char* key) {
+    return added("jobs", id, {{"id", key}, {"payment", id_text(id)}});
+  };
+  state.learn_enqueued(kOne, {job(kOne, "1")});
+  state.learn_finished(
+      kOne, {job(kOne, "1"),
+             added("job_runs", 0, {{"job_id", "1"}, {"started_at", "10:00"}, {"finished_at", "10:01"}})});
+  const QueueEntries entries = state.entries_of(
+      kTwo, {job(kTwo, "2"), added("job_runs", 0, {{"job_id", "2"}, {"started_at", "10:02"}})});
+  REQUIRE(entries.size() == 1);
+  CHECK(entries.front().status == QueueEntry::Status::pending);
+}
+
 TEST_CASE("a stream's entry is finished when each group has received and acknowledged it") {
   const std::vector<StreamGroup> groups = stream_groups_in(
       "*1\r\n*6\r\n$4\r\nname\r\n$1\r\ng\r\n$7\r\npending\r\n:1\r\n"

@@ -172,6 +172,10 @@ void QueueSchemas::learn(const std::vector<RowChange>& rows, const StoreCatalog&
 
 void QueueSchemas::reduce(RowChange& row) const {
   const auto key = job_keys_.find(row.place);
+  // A service can have its own schema too, so a row that may be an effect stays as it is.
+  const RowChange last{row.place, {}, row.after.empty() ? row.before : row.after, row.owner};
+  const bool names_payment = row.owner != 0 && !has_only_encoded_payment(last);
+  if (may_be_business_row(last) || (key == job_keys_.end() && names_payment)) return;
   for (RowValues* const version : {&row.before, &row.after}) {
     Values kept = version->copy();
     std::erase_if(kept, [&](const auto& cell) {

@@ -19,7 +19,7 @@ std::string name_space_of(const std::string& name);
 bool may_be_business_row(const RowChange& row);
 // Whether the row names its payment only in an encoding such as Base64.
 bool has_only_encoded_payment(const RowChange& row);
-// Whether the row has a task's arguments and its outcome, as a library's table of results does.
+// Whether the row has an outcome and no column for the payment, as a library's table of results does.
 bool is_task_result(const RowChange& row);
 
 // The rows of `place` belong to the job whose row in `job_place` has the same value in these columns.
@@ -40,7 +40,8 @@ class QueueSchemas {
   [[nodiscard]] bool has(const StorePlace& place) const {
     return job_keys_.contains(place) || others_.contains(place);
   }
-  // Leaves only a job's key and state, which show whether it still has to run. Any other row becomes empty.
+  // Leaves only a job's key and state, which show whether it still has to run. Any other row becomes empty,
+  // unless it names a payment in plain text. A row with business data stays whole.
   void reduce(RowChange& row) const;
 
  private:

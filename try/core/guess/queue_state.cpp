@@ -107,6 +107,54 @@ std::string member_in(const RowValues& row, const std::string& name) {
   return "";
 }
 
+// "data" for "data.order".
+std::string field_of_member(const std::string& column) { return column.substr(0, column.find('.')); }
+
+bool has_amount_beyond(const RowChange& row, const Values& job) {
+  return std::ranges::any_of(row.after, [&](const auto& cell) {
+    return !job.contains(cell.first) && role_of_column(row.place, cell.first) == ColumnRole::amount;
+  });
+}
+
+// Whether a stream's entry has the fields of this job. A retry may add its count and its error.
+bool has_fields_of_job(const RowChange& row, const Values& job) {
+  const auto fields = [](const Values& values) {
+    std::set<std::string> names;
+    for (const auto& cell : values) {
+      const std::string name = field_of_member(cell.first);
+      if (name != kStreamStateColumn && !has_word(name, " attempt retry retries error ")) names.insert(name);
+    }
+    return names;
+  };
+  return fields(row.after.copy()) == fields(job) && !has_amount_beyond(row, job);
+}
+
+// Whether a stream's entry is a job like this one. Another type of event differs in a field or in a word.
+bool is_job_in_stream(const RowChange& row, const Values& job) {
+  return job.contains(kStreamStateColumn) && has_fields_of_job(row, job) &&
+         std::ranges::all_of(job, [&](const auto& cell) {
+           const auto& [column, value] = cell;
+           const bool is_word = value.size() > 2 && value != "null" && can_be_state(value);
+           return !is_word || column == kStreamStateColumn || cell_or_empty(row.after, column) == value;
+         });
+}
+
+// Whether the row names its payment only in a copy of a job's payload: the same column with the same members.
+bool has_payload_of_job(const RowChange& row, const Values& job) {
+  const auto members = [](const Values& values, const std::string& field) {
+    std::set<std::string> names;
+    for (const auto& cell : values) {
+      if (field_of_member(cell.first) == field) names.insert(cell.first);
+    }
+    return names;
+  };
+  return !has_amount_beyond(row, job) && std::ranges::all_of(row.after, [&](const auto& cell) {
+    const std::string field = field_of_member(cell.first);
+    return !boost::contains(cell.second, std::to_string(row.owner)) || job.contains(field) ||
+           members(job, field) == members(row.after.copy(), field);
+  });
+}
+
 }  // namespace
 
 QueueState::Marks QueueState::marks_of(const RowChange& row) const {
@@ -142,8 +190,8 @@ void QueueState::learn_enqueued(JobId job, const RowChanges& written) {
   for (const RowChange& row : rows) {
     if (!is_new_row_of(row, job) || !row.before.empty() || library_of(stores_, row.place)) continue;
     ++homes_.try_emplace(row.place, Home{row.after.copy()}).first->second.enqueued;
-    if (row.after.contains(kStreamStateColumn)) side_places_.insert(row.place);
-    if (has_only_encoded_payment(row) && !may_be_business_row(row)) record_places_.insert(row.place);
+    if (!row.after.contains(kStreamStateColumn) && has_only_encoded_payment(row) && !may_be_business_row(row))
+      record_places_.insert(row.place);
   }
   learn_step(job, rows);
   for (auto& each : homes_) each.second.is_touched = false;  // --enqueue wrote all these rows
@@ -177,11 +225,14 @@ void QueueState::follow_links(RowChanges& rows) {
   }
 }
 
+// An application can have a table of results too, but only a library's repeats the job's arguments.
 void QueueState::learn_result(const RowChange& row) {
   const auto is_its_queue = [&](const auto& each) {
     const StorePlace& place = each.first;
     return place != row.place && place.store == row.place.store && holds_jobs(place) &&
-           name_space_of(place.name) == name_space_of(row.place.name);
+           name_space_of(place.name) == name_space_of(row.place.name) &&
+           has_payload_of_job(row, each.second.first) &&
+           (first_job_ == 0 || !has_only_encoded_payment(row) || record_places_.contains(place));
   };
   const auto home = homes_.find(row.place);
   if ((home == homes_.end() || home->second.enqueued == 0) && is_task_result(row) &&
@@ -189,7 +240,7 @@ void QueueState::learn_result(const RowChange& row) {
     record_places_.insert(row.place);
 }
 
-// The runs without faults have been compared with the other places, so those must stay.
+// A place that a run without faults changes is part of the expected state, so it cannot become the queue's.
 void QueueState::learn_after_fault(JobId job, const RowChanges& rows) {
   RowChanges unusual = rows;
   std::erase_if(unusual, [this](const RowChange& row) { return usual_places_.contains(row.place); });
@@ -319,6 +370,9 @@ void QueueState::learn_side_places(const RowChange& entry, const RowChanges& row
 // A result or an error may be stored only after a fault, and a job that is popped at once is never in a row.
 bool QueueState::is_side_row(const RowChange& row, const PoppedIds& ids) const {
   if (side_places_.contains(row.place)) return true;
+  if (const auto home = homes_.find(row.place);
+      home != homes_.end() && home->second.enqueued > 0 && home->second.first.contains(kStreamStateColumn))
+    return is_job_in_stream(row, home->second.first);
   if (record_places_.contains(row.place)) return !may_be_business_row(row);
   std::string id = cell_or_empty(row.after, row.after.contains("member") ? "member" : "key");
   id.erase(0, id.find_last_of(":.") + 1);
@@ -394,8 +448,13 @@ std::optional<EntryStatus> QueueState::status_elsewhere(const RowChange& row, co
     std::multiset<Values> found;
     for (const RowChange& each : all) {
       if (!receipt.link.joins(row, each)) continue;
-      if (has_unfinished_state(each) && !receipt.rows.contains(words_of_receipt(each))) continue;
-      found.insert(words_of_receipt(each));
+      const Values words = words_of_receipt(each);
+      // A worker may insert the row when it claims the job, and fill the other columns at the end.
+      const bool is_partial = std::ranges::any_of(receipt.rows, [&](const Values& whole) {
+        return words.size() < whole.size() &&
+               std::ranges::all_of(words, [&](const auto& cell) { return whole.contains(cell.first); });
+      });
+      if (receipt.rows.contains(words) || !(is_partial || has_unfinished_state(each))) found.insert(words);
     }
     if (found.size() < receipt.rows.size()) return EntryStatus::pending;
     if (status != EntryStatus::unusual)
@@ -496,8 +555,7 @@ std::optional<TimeUse> QueueState::use_as_due_time(const RowChange& row, const s
   if (history.traits.deadline_columns.contains(in_sql) || names_deadline(name))
     return TimeUse::maybe_deadline;
   if (has_word(name, " started created updated enqueued ")) return std::nullopt;
-  // Code that Ackboard cannot read may wait for any other time, but that must lie ahead in each possible
-  // zone.
+  // Code that Ackboard cannot read may wait for any other time that lies ahead in every time zone.
   return TimeUse::stamp;
 }
 
@@ -532,11 +590,16 @@ void QueueState::remove_enqueued(RowChanges& rows, const std::map<JobId, std::si
   std::map<std::pair<StorePlace, JobId>, std::size_t> present, removed;
   // Where the enqueued row stays as it is, any other row is one that the consumer has added.
   const auto may_be_enqueued = [&](const RowChange& row) {
-    const auto home = homes_.find(row.place);
-    return row.before.empty() && home != homes_.end() && home->second.enqueued > 0 &&
-           (!home->second.finished.contains({}) || home->second.finished.size() == 1 ||
-            marks_of(row).empty());
+    const auto found = homes_.find(row.place);
+    if (!row.before.empty() || found == homes_.end() || found->second.enqueued == 0) return false;
+    const Home& home = found->second;
+    if (home.first.contains(kStreamStateColumn)) return has_fields_of_job(row, home.first);
+    return !home.finished.contains({}) || home.finished.size() == 1 || marks_of(row).empty();
   };
+  // A stream's jobs come first, so that an event of the consumer is not removed in the place of one.
+  std::ranges::stable_partition(rows, [this](const RowChange& row) {
+    return homes_.contains(row.place) && is_job_in_stream(row, homes_.at(row.place).first);
+  });
   for (const RowChange& row : rows) present[{row.place, row.owner}] += may_be_enqueued(row) ? 1U : 0U;
   std::erase_if(rows, [&](const RowChange& row) {
     if (!may_be_enqueued(row)) return false;

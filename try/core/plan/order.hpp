@@ -22,4 +22,8 @@ std::vector<Candidate> all_single_faults(const Choices& choices);
 // The finished runs in the order that they would have without samples.
 std::vector<std::reference_wrapper<const Run>> runs_in_planned_order(const Choices& choices);
 
+// Whether a script hands out the jobs and no request to Redis names a payment. Redis then seems to serve only
+// the queue's library, so the default pairs put no second fault on it.
+bool has_unlisted_script_queue(const Choices& choices);
+
 }  // namespace ackboard::trial

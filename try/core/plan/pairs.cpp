@@ -181,22 +181,9 @@ class Pairs {
     const bool is_in_handler = place({MomentKind::delivered, point.moment.job}) < place(point.moment) &&
                                place(point.moment) < place({MomentKind::settled, point.moment.job});
     if (!choices_.options.setting("exhaustive").empty()) return false;
-    return is_of_unlisted_library(point) ||
+    return (point.service == ServiceId::redis && has_unlisted_script_queue(choices_)) ||
            ((step.is_of_library || step.is_deferred) && !(step.stores_job && is_in_handler) &&
             !own_.contains(point.identity));
-  }
-
-  // If a script hands out the jobs and no request to Redis names a payment, only the queue's library uses
-  // Redis.
-  [[nodiscard]] bool is_of_unlisted_library(const Point& point) const {
-    const std::vector<Sight>& usual = choices_.history.fault_free().jobs.back().sights;
-    const auto hands_out_job = [](const Sight& each) {
-      return each.kind == MomentKind::called && each.operation.starts_with("EVAL");
-    };
-    return point.service == ServiceId::redis && choices_.history.stores.queue_libraries.empty() &&
-           source_has(choices_.options, SourceProperty::hides_deliveries) &&
-           std::ranges::any_of(usual, hands_out_job) &&
-           std::ranges::count(usual, MomentKind::calling, &Sight::kind) == 0;
   }
 
   // A write that may be lost without harm can still be what stops a duplicate. Only a redelivery shows that.
@@ -244,5 +231,16 @@ class Pairs {
 }  // namespace
 
 std::vector<Candidate> fault_pairs(const Choices& choices) { return Pairs(choices).list(); }
+
+bool has_unlisted_script_queue(const Choices& choices) {
+  const std::vector<Sight>& usual = choices.history.fault_free().jobs.back().sights;
+  const auto hands_out_job = [](const Sight& each) {
+    return each.kind == MomentKind::called && each.operation.starts_with("EVAL");
+  };
+  return choices.history.stores.queue_libraries.empty() &&
+         source_has(choices.options, SourceProperty::hides_deliveries) &&
+         std::ranges::any_of(usual, hands_out_job) &&
+         std::ranges::count(usual, MomentKind::calling, &Sight::kind) == 0;
+}
 
 }  // namespace ackboard::trial

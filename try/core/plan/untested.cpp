@@ -118,6 +118,10 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   if (omitted.of_library > 0)
     answer.add_standing_limit(counted(omitted.of_library, "fault") +
                               " among the queue library's own requests (add --exhaustive)");
+  if (choices.options.most_faults == 1 && choices.options.setting("exhaustive").empty() &&
+      has_unlisted_script_queue(choices))
+    gaps.emplace_back(
+        "a second fault at Redis, which only your queue's library seems to use (add --faults 2)");
   if (omitted.in_loops > 0)
     answer.add_standing_limit(counted(omitted.in_loops, "fault") +
                               " at later rounds of a repeated read (add --exhaustive)");

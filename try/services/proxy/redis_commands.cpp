@@ -231,7 +231,9 @@ void RedisCommands::follow_publish(ProxyLink& link, std::string_view request, co
 
 std::string RedisCommands::dry_run_before(ProxyLink& link, const ProxyLink::Request& request,
                                           std::string_view bytes, const std::string& command) {
-  if (!is_script_call(command) || is_resp_read(command) || !request.sight.acts_as.empty() ||
+  // A script that has only read so far may write at a later call.
+  const bool has_known_write = !request.sight.acts_as.empty() && request.sight.acts_as != "GET";
+  if (!is_script_call(command) || is_resp_read(command) || has_known_write ||
       (request.job == nullptr && request.queued_job == nullptr))
     return "";
   const std::vector<std::string> words = resp_words(bytes);
@@ -243,7 +245,7 @@ std::string RedisCommands::dry_run_before(ProxyLink& link, const ProxyLink::Requ
 // The call that caused the dry run has already been recorded as a step.
 void RedisCommands::record_dry_run(const Sight& script, std::string_view reply) {
   const std::optional<std::string> write = RedisScripts::first_write_in(reply);
-  if (!write) return;
+  if (!write || (*write == "GET" && first_writes_.contains(script.form))) return;
   first_writes_[script.form] = *write;
   for (Job& job : history.runs.front().jobs) {
     for (Sight& each : job.sights) {

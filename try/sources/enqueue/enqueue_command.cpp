@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/trim.hpp>
 #include <cstring>
+#include <nlohmann/json.hpp>
 
 #include "try/sources/enqueue/queue_libraries.hpp"
 
@@ -17,13 +18,16 @@ constexpr const char* kLineProtocol =
     "With --enqueue-stdin, it must add a job for each line of its input, then print that line and flush its "
     "output.";
 
+// A command can have its own variable with such a name, so this is only a hint after a failure.
+std::string hint_on_placeholders(const std::string& command) {
+  const bool has_placeholder =
+      fill_template(command, 1) != command || command.find("PAYLOAD") != command.npos;
+  return has_placeholder ? " It starts only once, so it gets no {id} or $PAYLOAD." : "";
+}
+
 }  // namespace
 
-EnqueueCommand::EnqueueCommand(const SourceContext& context) : SourceContext(context) {
-  if (reads_input_ && (fill_template(command_, 1) != command_ || command_.find("$PAYLOAD") != command_.npos))
-    loop.refuse(std::string("the --enqueue command starts only once, so it gets no {id} or $PAYLOAD. ") +
-                kLineProtocol);
-}
+EnqueueCommand::EnqueueCommand(const SourceContext& context) : SourceContext(context) {}
 
 EnqueueCommand::~EnqueueCommand() {
   if (reader_ <= 0) return;
@@ -37,6 +41,12 @@ Task<> EnqueueCommand::add(const Job& job, Form form) {
   if (reads_input_) {
     const bool has_payload = !options.setting("payload").empty() || !options.sequence.empty();
     std::string line = has_payload ? payload : id_text(job.id);
+    // Only the first run checks this, because a later one may send an unreadable payload on purpose.
+    if (history.runs.size() == 1 && boost::trim_right_copy(line).find_first_of("\r\n") != line.npos &&
+        !nlohmann::json::accept(line)) {
+      loop.refuse("--enqueue-stdin sends one line for each job, so only a JSON payload may have line breaks");
+      co_return;
+    }
     std::ranges::replace(line, '\n', ' ');
     std::ranges::replace(line, '\r', ' ');
     boost::trim(line);
@@ -52,16 +62,15 @@ void EnqueueCommand::suggest_one_start(Elapsed time) {
   constexpr Millis kWorthAChange{15'000};
   constexpr const char* kNote =
       "Starting the --enqueue command took over a quarter of this trial. With --enqueue-stdin it starts "
-      "once, "
-      "reads each ID from a line of its input, and prints that line when the job is added.";
+      "once, reads each ID from a line of its input, and prints that line when the job is added.";
   spent_ += time;
   traits.notes.erase(kNote);
   if (spent_ > kWorthAChange && 4 * spent_ > loop.now()) traits.notes.insert(kNote);
 }
 
-// A log line can name the payment before its job is stored, so only the whole line confirms it.
 void EnqueueCommand::launch_reader() {
   output_ = std::make_unique<OutputCapture>(loop);
+  // A log line can name the payment before its job is stored, so only the whole line confirms it.
   output_->on_output = [this](std::string_view bytes) {
     for (const char each : bytes) {
       if (each != '\n' && printed_.size() <= awaited_.size()) printed_ += each;
@@ -103,7 +112,8 @@ Task<> EnqueueCommand::send_line(std::string line) {
     if (has_exited || loop.now() > end)
       loop.fail(TrialEnd::guest_failed,
                 std::string("the --enqueue command ") +
-                    (has_exited ? "exited. " : "did not confirm a job. ") + kLineProtocol,
+                    (has_exited ? "exited. " : "did not confirm a job. ") + kLineProtocol +
+                    hint_on_placeholders(command_),
                 output_->tail());
     co_await loop.changed(Timeouts::kFastPoll);
   }
