@@ -1,0 +1,118 @@
+#!/usr/bin/python3 -B
+"""Runs trials of published Python and Go applications, before and after their fixes: corpus.py ACKBOARD FOLDER [TEST...]
+
+A class is one case. It installs its pinned versions into FOLDER, and runs them unmodified and without a network.
+"""
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+from suite import NO_NAMESPACES, main, skip
+
+ACKBOARD, INSTALLED = Path(sys.argv.pop(1)).resolve(), Path(sys.argv.pop(1)).resolve()
+PROJECTS = Path(__file__).resolve().with_suffix("")
+PASS, FAIL = 0, 1
+
+
+class Case(unittest.TestCase):
+    settings = None  # the trial's file in corpus/
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(PROJECTS, self.folder, dirs_exist_ok=True)
+
+    def trial(self, version, status, *options):
+        """Returns the JSON report. `version` names a file in corpus/requirements."""
+        subprocess.run([PROJECTS / "install.sh", INSTALLED, version], check=True)
+        settings, report = self.folder / self.settings, self.folder / "report.json"
+        environment = {**os.environ, "PATH": f"{INSTALLED / version}/bin:{os.environ['PATH']}"}
+        environment.pop("PYTHONDONTWRITEBYTECODE", None)  # each start would compile Django again
+        began = time.monotonic()
+        trial = subprocess.run([ACKBOARD, "try", settings.name, "--jobs", "1", "--report", f"json={report}", *options],
+                               cwd=settings.parent, env=environment)
+        print(f"==== {self.id()}, {version}: {time.monotonic() - began:.0f} s", flush=True)
+        self.assertEqual(trial.returncode, status)
+        return json.loads(report.read_text())
+
+    def check(self, problem, place, kind, line):
+        self.assertIn({"place": place, "kind": kind}, problem["damage"])
+        frames = [frame for each in problem["places"] for frame in (each, *each.get("callers", []))]
+        self.assertRegex(" ".join(f"{frame.get('file')}:{frame.get('line')} " for frame in frames), f"{line} ")
+
+    def check_green_with_baseline(self, version):
+        """Returns the report that is the baseline."""
+        report = self.trial(version, FAIL, "--quick", "--keep-going")
+        known = shutil.copy(self.folder / "report.json", self.folder / "known.json")
+        self.trial(version, PASS, "--quick", "--baseline", known, "--fail-on", "regression")
+        return report
+
+
+class Renewal(Case):
+    settings, overlap = "plans/renewal.json", "twin before the commit of job 1"
+
+    def test_double_charges_come_before_a_spare_invoice(self):
+        problems = self.trial("plans-2.3.1", FAIL, "--quick")["problems"]
+        charges_twice = [{"place": "/v1/charges", "kind": "duplicate"} in each["damage"] for each in problems]
+        self.assertEqual(charges_twice, sorted(charges_twice, reverse=True))
+        self.assertEqual(problems[-1]["damage"], [{"place": "plans_invoice", "kind": "duplicate"}])
+        overlap, = (each for each in problems if each["cause_id"] == "overlapping_runs")
+        self.check(overlap, "/v1/charges", "duplicate", "plans/tasks.py:106")
+
+    def test_overlapping_runs_charge_once_after_the_fix(self):
+        self.trial("plans-2.5.1", PASS, "--fault", self.overlap)
+
+
+class Checkout(Case):
+    settings = "plans/checkout.json"
+
+    def test_a_mail_is_sent_inside_a_transaction(self):
+        problems = self.trial("plans-2.1.6", FAIL, "--fault", "cut after the 2nd mail of job 1")["problems"]
+        self.assertEqual([each["cause_id"] for each in problems], ["mail_in_transaction"])
+
+
+class OneCustomer(Case):
+    settings, race = "plans/one-customer.json", ("--fault", "race at the 4th query of job 1")
+
+    def test_two_payments_lose_an_extension(self):
+        problem = self.trial("plans-2.1.6", FAIL, *self.race)["problems"][0]
+        self.check(problem, "plans_userplan.expire", "missing", "plans/base/models.py:446")
+
+    def test_both_payments_extend_the_account_after_the_fix(self):
+        self.trial("plans-2.1.7", PASS, *self.race)
+
+
+class DrfStripe(Case):
+    settings = "drf-stripe/trial.json"
+
+    def test_an_older_event_wins_and_a_baseline_accepts_that(self):
+        problem = self.check_green_with_baseline("drf-stripe")["problems"][0]
+        self.check(problem, "drf_stripe_subscription.status", "changed", "customer_subscription.py:19")
+
+
+class Yubin(Case):
+    settings = "yubin/trial.json"
+
+    def test_a_second_run_of_the_sender_is_not_blamed_on_the_worker(self):
+        problem, = self.trial("yubin", FAIL, "--fault", "republish after the acknowledgment of job 1")["problems"]
+        self.assertIn("--skip republish", " ".join(problem["fixes"]))
+
+
+class Miniflux(Case):
+    settings = "miniflux/trial.json"
+
+    def test_a_webhook_is_lost_and_a_baseline_accepts_that(self):
+        problems = self.check_green_with_baseline("miniflux")["problems"]
+        self.assertIn({"place": "POST hooks.example.com/new", "kind": "missing"},
+                      [damage for each in problems for damage in each["damage"]])
+
+
+if __name__ == "__main__":
+    if subprocess.run("unshare --map-root-user --net true", shell=True, capture_output=True).returncode:
+        skip(NO_NAMESPACES)
+    main()

@@ -1,4 +1,0 @@
-from djstripe.models import WebhookEndpoint
-
-WebhookEndpoint.objects.create(id="we_1", djstripe_uuid="11111111-1111-4111-8111-111111111111", secret="whsec_test",
-                               livemode=False, enabled_events=["*"])
