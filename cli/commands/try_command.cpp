@@ -104,7 +104,7 @@ CommandAction declare_try(CLI::App& app) {
     const std::string name(spec.name), flag = "--" + name, type(spec.value_name), help(spec.help);
     const auto add_pair = [options, name, flag, type](const std::string& text) {
       const std::size_t equals = text.find('=');
-      if (equals == std::string::npos || !trial::is_pair_name(text.substr(0, equals)))
+      if (equals == std::string::npos || !trial::is_pair_name(text.substr(0, equals), name))
         throw CLI::ValidationError(flag, in_quotes(masked_argument(text)) + " is not " + type);
       options->add_pair(name, text);
     };

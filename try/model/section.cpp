@@ -143,7 +143,7 @@ class SectionReader {
     for (const Member& pair : option.value.members) {
       const bool is_given =
           std::any_of(given.begin(), given.end(), [&](const auto& each) { return each.first == pair.name; });
-      if (!is_pair_name(pair.name))
+      if (!is_pair_name(pair.name, option.name))
         add(pair.place, path, "a name must consist of letters, digits and underscores");
       const bool is_plain = pair.value.kind == Node::Kind::integer || pair.value.kind == Node::Kind::boolean;
       if ((is_plain || expect(pair.value, Node::Kind::string, path + "." + pair.name)) && !is_given)
@@ -222,9 +222,11 @@ Json stored_json_option(std::string_view name, const std::string& value) {
 
 }  // namespace
 
-bool is_pair_name(std::string_view name) {
-  return !name.empty() && std::all_of(name.begin(), name.end(), [](unsigned char each) {
-    return std::isalnum(each) != 0 || each == '_';
+// A server's setting can be named like pg_stat_statements.track or sql-mode.
+bool is_pair_name(std::string_view name, std::string_view option) {
+  const std::string_view signs = option == "database-setting" ? "_.-" : "_";
+  return !name.empty() && std::all_of(name.begin(), name.end(), [&](char each) {
+    return std::isalnum(static_cast<unsigned char>(each)) != 0 || signs.find(each) != signs.npos;
   });
 }
 

@@ -14,7 +14,7 @@ namespace ackboard::trial {
 inline constexpr const char* kEmptyPayload = "the payload is empty; leave it out to send the default body";
 
 // Whether this can be the NAME of an option of the form NAME=VALUE.
-bool is_pair_name(std::string_view name);
+bool is_pair_name(std::string_view name, std::string_view option = "");
 
 // Fills what the options do not say yet. `file` is the whole scenario. Returns all that is wrong, with its
 // place.
