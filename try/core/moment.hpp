@@ -56,6 +56,7 @@ enum class MomentKind : std::uint8_t {
   // Reads that name no payment and have no point above, as in a background worker.
   unnamed_redis_read,
   unnamed_api_read,
+  unnamed_script,  // a queue library's script that may add a job, and has no point above
 };
 
 inline bool is_publish(MomentKind kind) {
@@ -70,7 +71,8 @@ inline bool is_sqlite_write(MomentKind kind) {
 inline bool is_unnamed_read(MomentKind kind) {
   return kind == MomentKind::unnamed_read || kind == MomentKind::unnamed_lookup ||
          kind == MomentKind::unnamed_http || kind == MomentKind::unnamed_redis_read ||
-         kind == MomentKind::unnamed_api_read || kind == MomentKind::unnamed_aws;
+         kind == MomentKind::unnamed_api_read || kind == MomentKind::unnamed_aws ||
+         kind == MomentKind::unnamed_script;
 }
 
 // Whether only its time ties such a step to a payment, so that it could also be a rare heartbeat.

@@ -44,11 +44,13 @@ class Recorder {
   // A text that names only a shared account belongs to the job in progress.
   Job* job_named_in(std::string_view text) {
     Job* named = job_or_account_in(text);
-    if (named == nullptr && follows_row_numbers) {
-      if (const std::optional<JobId> id = row_numbers.payment_in(text)) named = jobs_.at(*id);
-    }
     if (named != nullptr && named->run + 1 == history.runs.size()) ++mentions_;
     return named != nullptr && accounts_.contains(named->id) ? run_of(*named).current() : named;
+  }
+  // A job that carries only a row's number does not make its request a named one, because that would
+  // renumber the faults.
+  bool carries_job(std::string_view text) {
+    return job_named_in(text) != nullptr || (follows_row_numbers && row_numbers.payment_in(text).has_value());
   }
   Job* job_or_account_in(std::string_view text) {
     Job* const job = named_in(text, jobs_);

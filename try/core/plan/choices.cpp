@@ -23,6 +23,7 @@ std::optional<MomentKind> named_form_of(MomentKind point) {
                               std::pair(MomentKind::unnamed_entry, MomentKind::batch_entry),
                               std::pair(MomentKind::unnamed_http, MomentKind::http_requested),
                               std::pair(MomentKind::unnamed_redis_read, MomentKind::calling),
+                              std::pair(MomentKind::unnamed_script, MomentKind::calling),
                               std::pair(MomentKind::unnamed_api_read, MomentKind::looked_up),
                               std::pair(MomentKind::unnamed_aws, MomentKind::aws_requested)};
   for (const auto& [unnamed, named] : kForms) {

@@ -30,6 +30,7 @@ struct ProxyLink {
     Job* queued_job = nullptr;  // stands in for `job` in a queue worker's request that names no payment
     TranscriptEntry transcribed{};
     Job* reader = nullptr;    // stands in for `job` in a read of Redis that names no payment
+    Job* adder = nullptr;     // the same in a script that may add a job, and is otherwise no step
     std::string refusal{};    // an injected error, which replaces the server's reply
     bool is_dry_run = false;  // the proxy itself asks what the script of `sight` does
   };

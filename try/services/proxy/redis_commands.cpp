@@ -115,6 +115,15 @@ void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request,
   sight.queue = queue_step_of(link, bytes, command);
   link.is_in_multi = command == "MULTI" || (link.is_in_multi && command != "EXEC" && command != "DISCARD");
   request.queued_job = follow_write(link, bytes, command, request.job != nullptr, sight.queue.is_of_library);
+  // A library may have one script for its polls and for its new jobs. Only the latter has a payload.
+  if (request.job == nullptr && request.queued_job == nullptr && sight.queue.is_of_library &&
+      !link.is_in_multi && has_payload_argument(words, command)) {
+    const UnnamedWrites::Write addition{
+        .form = link.target.name + " " + command_form(words, command) + " with a payload",
+        .is_of_library = true,
+        .may_add_job = true};
+    request.adder = unnamed_.job_of(*link.client->consumer->run, addition, loop.now());
+  }
   if (link.client->consumer->run->is_baseline()) {
     scripts_.note_text(command, words);
     link.target.speaks_redis = true;
@@ -162,7 +171,7 @@ QueueStep RedisCommands::queue_step_of(ProxyLink& link, std::string_view request
     if (!words[i].empty() && !library_of(history.stores, {link.target.name, redis_key_form(words[i])}))
       step.is_of_library = false;
   }
-  step.stores_job = step.is_of_library && !is_resp_read(command) && recorder.job_named_in(request) != nullptr;
+  step.stores_job = step.is_of_library && !is_resp_read(command) && recorder.carries_job(request);
   link.multi.is_of_library = link.multi.is_of_library && step.is_of_library;
   link.multi.stores_job = link.multi.stores_job || step.stores_job;
   if (step.is_of_library && !is_script) {
@@ -191,13 +200,8 @@ Job* RedisCommands::follow_write(ProxyLink& link, std::string_view request, cons
     return nullptr;
   Run& run = *link.client->consumer->run;
   const bool is_named = recorder.job_named_in(request) != nullptr;
-  // A library may have one script for its polls and for its new jobs.
-  const bool has_payload = is_of_library && has_payload_argument(words, command);
-  const UnnamedWrites::Write write{
-      .form = link.target.name + " " + command_form(words, command) + (has_payload ? " with a payload" : ""),
-      .may_be_setup = may_initialize(words, command),
-      .is_of_library = is_of_library,
-      .may_add_job = has_payload};
+  const UnnamedWrites::Write write{link.target.name + " " + command_form(words, command),
+                                   may_initialize(words, command), false, is_of_library};
   Job* const job = is_named ? nullptr : unnamed_.job_of(run, write, loop.now());
   if (job != nullptr) link.queued_in_multi = job;
   const std::string key = redis_key_form(resp_key(words, command));
@@ -234,7 +238,7 @@ std::string RedisCommands::dry_run_before(ProxyLink& link, const ProxyLink::Requ
   // A script that has only read so far may write at a later call.
   const bool has_known_write = !request.sight.acts_as.empty() && request.sight.acts_as != "GET";
   if (!is_script_call(command) || is_resp_read(command) || has_known_write ||
-      (request.job == nullptr && request.queued_job == nullptr))
+      (request.job == nullptr && request.queued_job == nullptr && request.adder == nullptr))
     return "";
   const std::vector<std::string> words = resp_words(bytes);
   if (words.size() < 3) return "";

@@ -44,6 +44,9 @@ constexpr std::array kProxyPoints{
     InjectionPoint{MomentKind::unnamed_redis_read, PointFaults::none, "at the unnamed read",
                    "when it sent a request for {}", "Your consumer sends a request for {}", "request for {}",
                    false, kRedisErrors},
+    InjectionPoint{MomentKind::unnamed_script, PointFaults::none, "at the unnamed script",
+                   "when it added a job for {}", "Your consumer adds a job for {}", "new job for {}", false,
+                   kRedisErrors},
     InjectionPoint{MomentKind::unnamed_calling, PointFaults::kill_child, "before the unnamed request",
                    "while its request for {} was in flight", "Your consumer sends a request for {}",
                    "request for {}", false, kRedisErrors, "when it sent a request for {}"},
@@ -270,6 +273,12 @@ class AnyProxy : public Service, private ServiceContext {
     if (request.reader != nullptr && point == MomentKind::calling) {
       request.job = request.reader;
       point = MomentKind::unnamed_redis_read;
+    } else if (request.adder != nullptr && point == MomentKind::calling) {
+      request.job = request.adder;
+      point = MomentKind::unnamed_script;
+      // The handler sends it, so it is not the library's bookkeeping. Its only fault comes before it is sent.
+      request.sight.queue = {.adds_job = true};
+      request.sight.durability = Durability::read;
     } else if (request.job == nullptr) {
       request.job = request.queued_job;
       point = point == MomentKind::http_requested ? MomentKind::unnamed_http
@@ -296,7 +305,9 @@ class AnyProxy : public Service, private ServiceContext {
     } else if (!continues && request.job == nullptr) {
       request.queued_job = queued_job_of(link, bytes);
     }
-    const Job* const unnamed_job = request.queued_job != nullptr ? request.queued_job : request.reader;
+    const Job* const unnamed_job = request.queued_job != nullptr ? request.queued_job
+                                   : request.adder != nullptr    ? request.adder
+                                                                 : request.reader;
     if (const Job* const job = request.job != nullptr ? request.job : unnamed_job) {
       request.shown = name + " " + request_target(bytes, command, job->id) + "to " + link.target.name;
     } else if (!continues && link.client->consumer->run->is_baseline()) {
