@@ -59,7 +59,8 @@ class UnnamedWrites {
     const bool is_near = follows_named_step(*job, now);
     // A library also writes on timers that are too slow to show before the first payment.
     const bool may_fetch = has_stored_queue_ || (has_worker_ && write.may_be_claim);
-    const bool is_expected = is_taken(*job) ? write.may_add_job && !job->is_settled : may_fetch;
+    const bool is_expected =
+        write.may_add_job ? is_taken(*job) && !job->is_settled : may_fetch && !is_taken(*job);
     if (write.is_of_library) return is_near || (is_expected && run.hits == 0) ? job : nullptr;
     if (!is_near && is_heartbeat(*job, write.form)) return nullptr;
     return !job->is_settled || is_near || (has_worker_ && write.may_be_claim) ? job : nullptr;
