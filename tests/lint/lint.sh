@@ -23,6 +23,17 @@ check() {
   ((${#chosen[@]} == 0)) || "${@:4}" "${chosen[@]}" || failed+=("$name")
 }
 
+# prints_only PATTERN PROGRAM OPTION FILE...: for a program that checks one file, and exits with 0 after a warning.
+prints_only() {
+  local file output status=0
+  for file in "${@:4}"; do
+    output=$("$2" "$3" "$file" 2>&1) || true
+    # shellcheck disable=SC2053  # the first argument is a pattern
+    [[ $output == $1 ]] || { echo "$output" && status=1; }
+  done
+  return "$status"
+}
+
 # Files with the same name here are read as one unit, so their private names must differ.
 unit_of() {
   case $1 in
@@ -61,6 +72,8 @@ check mypy "$source_files" '\.py$' mypy --strict --cache-dir=build/mypy
 check eslint "$files" '\.[cm]?js$' "$tools/.bin/eslint" --config tests/lint/eslint.config.js
 check "tsc --checkJs" "$source_files" '\.([cm]?js|ts)$' "$tools/.bin/tsc" --noEmit --allowJs --checkJs --strict \
   --target es2022 --module nodenext --typeRoots "$tools/@types" --types node
+check "ruby -wc" "$files" '\.rb$' prints_only "Syntax OK" ruby -wc
+check "php -l" "$files" '\.php$' prints_only "No syntax errors detected in *" php -l
 check clang-tidy "$files" '\.[ch]pp$' tidy
 
 if ((${#failed[@]})); then

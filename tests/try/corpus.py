@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""Runs trials of published Python and Go applications, before and after their fixes: corpus.py ACKBOARD FOLDER [TEST...]
+"""Tries published applications before and after their fixes: corpus.py ACKBOARD FOLDER [TEST...]
 
 A class is one case. It installs its pinned versions into FOLDER, and runs them unmodified and without a network.
 """

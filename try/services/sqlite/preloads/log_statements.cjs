@@ -103,6 +103,6 @@ if (Module.isBuiltin?.("node:sqlite")) {
   // Some releases warn that the module is experimental, which would confuse a consumer that never uses it.
   const { emitWarning } = process;
   process.emitWarning = () => {};
-  logStatements(module.require("node:sqlite").DatabaseSync.prototype);
+  logStatements(Module.createRequire(__filename)("node:sqlite").DatabaseSync.prototype);
   process.emitWarning = emitWarning;
 }
