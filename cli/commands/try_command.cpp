@@ -36,20 +36,18 @@ void set_try_help(CLI::App& app) {
         "--verbose"},
        {"Send messages",
         "--event --stripe-version --github --shopify --kafka --sqs --lambda --enqueue --cron --every --id "
-        "--secret "
-        "--headers --signed --final-status "
-        "--sequence --older --account --message --broker --task --topics --trigger --function --unfinished "
-        "--enqueue-stdin"},
+        "--secret --headers --signed --final-status --sequence --older --account --message --broker --task "
+        "--topics --trigger --function --unfinished --enqueue-stdin"},
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
        {"Connect stores and APIs",
-        "--setup --proxy --emulator --mock --smtp --objects --key --stateless --allow-host"},
+        "--setup --database-setting --proxy --emulator --mock --smtp --objects --key --stateless "
+        "--allow-host"},
        {"Say what is right",
         "--contract --compare --effects --effect --state --may-refuse --strict --exercise"},
        {"Choose faults",
         "--fail-fast --keep-going --skip --faults --exhaustive --jobs --wait --watch --horizon --outage "
-        "--real-time "
-        "--fresh"},
+        "--real-time --fresh"},
        {"Report and run in CI",
         "--format --report --baseline --fail-on --budget --parallel --shard --save --mermaid --write-board "
         "--all"}});

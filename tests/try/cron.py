@@ -25,7 +25,8 @@ class Trials(FolderTrials):
 class Runs(Trials):
     def test_overlapping_runs_book_twice(self):
         self.assertIn("overlapping", self.trial(1, ""))
-        self.assertEqual(self.faults("twice", "lost"), {"twin before the SQLite write"})
+        self.assertEqual(self.faults("twice", "lost"),
+                         {"twin before the SQLite write", "overlap before the SQLite write"})
 
     def test_a_claim_passes_also_from_a_settings_file(self):
         self.trial(0, "claims", *STRICT, "--save", "trial.json")

@@ -109,8 +109,8 @@ class Temporary(Trials):
         self.assertIn("immediate shutdown", report["text"])
 
     def test_the_server_takes_settings_but_not_another_address(self):
-        report = self.trial(2, "", "--database", "temporary", "--database-setting", "shop.limit=7MB",
-                            "--migrate", "psql -Atc 'show shop.limit'; exit 1", "--", "true")
+        report = self.trial(2, "", "--database", "temporary", "--database-setting", "shop.quota=7MB",
+                            "--migrate", "psql -Atc 'show shop.quota'; exit 1", "--", "true")
         self.assertIn("| 7MB", report["text"])
         for name, value in {"listen_addresses": "*", "loose-log-error": "x", "log_directory": "/nowhere"}.items():
             report = self.trial(2, "", "--database", "temporary", "--database-setting", f"{name}={value}", "--", "true")
