@@ -1,5 +1,5 @@
 // Writes the playground's page, scripts, styles and schema into a folder: node bundle.js FOLDER
-import {copyFileSync, readFileSync, writeFileSync} from 'node:fs';
+import {readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {build} from 'esbuild';
 
@@ -10,4 +10,5 @@ await build({
 });
 const header = readFileSync('../page/site_header.html', 'utf8').replaceAll('{{root}}', '');
 writeFileSync(join(outdir, 'playground.html'), readFileSync('index.html', 'utf8').replace('{{header}}', () => header));
-copyFileSync('../../docs/scenario.schema.json', join(outdir, 'scenario.schema.json'));
+const schema = JSON.parse(readFileSync('../../docs/scenario.schema.json', 'utf8'));
+writeFileSync(join(outdir, 'scenario.schema.json'), JSON.stringify(schema));
