@@ -144,7 +144,7 @@ TEST_CASE("a trial stands beside its board, mends it, and is reported", "[real]"
                                  scenario + " -- python3 examples/webhook_naive.py");
   INFO(said.out);
   CHECK(said.status == 1);
-  CHECK(said.out.find("kill after the charge   twice      holds") != std::string::npos);
+  CHECK(said.out.find("kill after the charge          twice      holds") != std::string::npos);
   CHECK(said.out.find("differ on 6 of 11 faults") != std::string::npos);
   CHECK(
       said.out.starts_with("FAIL: 10 of 19 single faults cause a duplicate charge.\n\nFirst failure: kill "

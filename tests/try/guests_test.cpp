@@ -77,9 +77,10 @@ TEST_CASE("an endpoint that remembers in memory forgets when it is killed", "[re
   const TrialAnswer answer = run_trial(webhook_trial({"node", example("webhook.js")}));
   INFO(answer.trouble << answer.output);
   CHECK(answer.end == TrialEnd::tried);
-  CHECK(names_of(answer, Outcome::twice) == Names{"twin before the charge", "kill after the charge",
-                                                  "cut after the charge", "twin after the charge",
-                                                  "kill before the answer"});
+  CHECK(names_of(answer, Outcome::twice) ==
+        Names{"twin before the charge", "kill after the charge", "cut after the charge",
+              "twin after the charge", "kill before the answer", "early event at the delivery",
+              "second event after the answer", "late event after the answer", "replay after the answer"});
 }
 
 TEST_CASE("the example in Java holds where others charge twice", "[real]") {
@@ -420,6 +421,6 @@ TEST_CASE("a shim is passed once, and what it stands for is started directly fro
   std::filesystem::permissions(shim, std::filesystem::perms::owner_all);
   const TrialAnswer answer = run_trial(webhook_trial({shim, example("webhook_naive.py")}));
   INFO(answer.trouble << answer.output);
-  CHECK(names_of(answer, Outcome::twice).size() == 6);
+  CHECK(names_of(answer, Outcome::twice).size() == 10);
   CHECK(std::filesystem::file_size(starts) == 1);
 }

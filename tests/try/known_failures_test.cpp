@@ -13,7 +13,7 @@ Task<bool> send_mail(ScriptedTrial& trial, Job& job, const char* subject) {
   if (!arrives) co_return false;
   ++job.mails;
   AcceptedMail& mail = job.accepted_mails.emplace_back();
-  mail.form = static_cast<std::uint32_t>(subject[0]);
+  mail.form = static_cast<unsigned char>(subject[0]);
   mail.moments_before = trial.recorder.run_of(job).moments.size();
   mail.fields["subject"] = subject + (" " + std::to_string(job.run));
   co_return co_await trial.reach(MomentKind::mailed, job);

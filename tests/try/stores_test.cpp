@@ -206,7 +206,7 @@ TEST_CASE_METHOD(Shop, "retries hide a swallowed error from one failure, but not
   options.settings["skip"] = "kill, cut, twin";
   options.environment.emplace_back("SMTP_PORT", "{smtps_port}");
   const TrialAnswer answer = trial("mail_with_tls_and_retries");
-  CHECK(names_of(answer, Outcome::holds) == Names{"fail before the mail"});
+  CHECK(names_of(answer, Outcome::holds) == Names{"fail before the mail", "race before the mail"});
   CHECK(names_of(answer, Outcome::lost) == Names{"outage before the mail"});
 }
 

@@ -53,8 +53,8 @@ std::string_view leading_json_value(std::string_view text) {
     if (each == '"') is_quoted = !is_quoted;
     if (is_quoted) continue;
     if (each == '[' || each == '{') ++depth;
-    if (((each == ']' || each == '}') && --depth < 0) || (each == ',' && depth == 0))
-      return text.substr(0, at);
+    if (each == ']' || each == '}') --depth;
+    if (depth < 0 || (each == ',' && depth == 0)) return text.substr(0, at);
   }
   return text;
 }

@@ -103,7 +103,9 @@ std::optional<std::string> repeated_conditional_update(const History& history, c
   });
   const auto write = first_write_of(sights, place);
   if (write == sights.end() || sent < 2) return std::nullopt;
-  for (auto step = write; step != sights.begin() && (--step)->kind != MomentKind::committed;) {
+  for (auto step = write; step != sights.begin();) {
+    --step;
+    if (step->kind == MomentKind::committed) break;
     if (step->kind == MomentKind::queried && is_conditional_update(step->operation))
       return traced_request(history, step);
   }
