@@ -204,7 +204,7 @@ def build(manual: Path) -> None:
 
 def add_tour(front_page: Path) -> None:
     """Fills the place that `ackboard page --demo` leaves empty. The trial is the README's, whose output is tested."""
-    blocks = [block[3] for block in FENCE.finditer((ROOT / "README.md").read_text("utf-8"))]
+    blocks = [block[3] for block in FENCE.finditer((ROOT / "README.md").read_text("utf-8")) if block[2] == "console"]
     trial = next(block for block in blocks if block.startswith("$ ackboard try")).removesuffix("...\n").rstrip()
     marked = re.sub(r"(?m)^(FAIL:.*|Cause:|Fix:)", r"<b>\1</b>", escape(trial))
     tour = (ROOT / "docs/site/tour.html").read_text("utf-8").replace("{{trial}}", marked)
