@@ -67,6 +67,10 @@ bool may_be_booked_amount(const StorePlace& place, const std::string& column) {
          !has_word(column, " balance ");
 }
 
+bool may_describe_refusal(const StorePlace& place, const std::string& column, const PlaceSum& usual) {
+  return !usual.columns.contains(column) && role_of_column(place, column) != ColumnRole::amount;
+}
+
 bool may_count_attempts(const StorePlace& place, const std::string& column) {
   return role_of_column(place, column) == ColumnRole::bookkeeping;
 }

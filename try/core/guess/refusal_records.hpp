@@ -14,5 +14,7 @@ bool says_payment_failed(const StorePlace& place, const PlaceSum& changes, const
 bool may_be_booked_amount(const StorePlace& place, const std::string& column);
 // Whether a number that the payment changed may be bookkeeping, such as a count of attempts.
 bool may_count_attempts(const StorePlace& place, const std::string& column);
+// Whether the column is no amount, and a success leaves it alone.
+bool may_describe_refusal(const StorePlace& place, const std::string& column, const PlaceSum& usual);
 
 }  // namespace ackboard::trial

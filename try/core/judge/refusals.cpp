@@ -91,8 +91,8 @@ bool has_no_net_change(const History& history, const StorePlace& place, const Pl
   return changes.added == 0 && changes.removed == 0 &&
          std::ranges::all_of(changes.columns, [&](const auto& each) {
            const auto& [name, sum] = each;
-           if (!history.has_contract && may_count_attempts(place, name)) return true;
-           if (!usual.columns.contains(name) && role_of_column(place, name) != ColumnRole::amount)
+           if (!history.has_contract &&
+               (may_count_attempts(place, name) || may_describe_refusal(place, name, usual)))
              return true;
            return sum.is_number() ? is_same_number(sum.net(), 0)
                                   : sum.has_time && sum.days == 0 && sum.filled == 0;
