@@ -14,10 +14,12 @@
 namespace ackboard::trial::sender_test {
 
 constexpr JobId kUsual = 100'000'001, kFirst = 100'000'002, kSecond = 100'000'003;
+constexpr std::int64_t kSnapshotTime = 1'800'000'000;  // at time 0, any value would look like a time
 
 Run& add_run(History& history, const std::vector<JobId>& ids) {
   Run& run = history.runs.emplace_back();
   run.index = history.runs.size() - 1;
+  run.stores.unix_time_s = kSnapshotTime;
   for (const JobId id : ids) {
     Job& job = run.jobs.emplace_back();
     job.id = id;
@@ -32,7 +34,7 @@ RowChange new_row(const char* store, const char* table, Values values, JobId own
   return {{store, table}, {}, std::move(values), owner};
 }
 
-TEST_CASE("--final-status takes 4xx or a list of such statuses") {
+TEST_CASE("the option --final-status takes 4xx or a list of such statuses") {
   const auto read = [](const char* list, const char* may_refuse = "") {
     TrialOptions options;
     options.settings = {{"webhook", "/"}, {"final-status", list}, {"may-refuse", may_refuse}};
@@ -105,6 +107,7 @@ TEST_CASE("a failure word does not excuse a row that also has a part of the succ
   const auto says_failed = [](const Values& before, const Values& success, const Values& after) {
     const StorePlace place{"PostgreSQL", "orders"};
     Run run;
+    run.stores.unix_time_s = kSnapshotTime;
     run.stores.rows = {{place, before, success, kUsual}, {place, before, after, kFirst}};
     const ChangeSum usual = sum_of_changes(run, {kUsual}), changes = sum_of_changes(run, {kFirst});
     return says_payment_failed(place, sum_at(changes, place), sum_at(usual, place));

@@ -81,13 +81,13 @@ void EnqueueCommand::launch_reader() {
   std::array<int, 2> ends{};
   if (::pipe(ends.data()) != 0) throw std::runtime_error("cannot create a pipe");
   for (const int end : ends) fcntl(end, F_SETFD, FD_CLOEXEC);
+  reading_end_.assign(ends[0]);
   input_.assign(ends[1]);
   input_.non_blocking(true);
   Launch command{supervisor.scripts.command(command_), supervisor.scripts.variables, output_->descriptor()};
   command.environment.emplace_back("PYTHONUNBUFFERED", "1");
   command.input = ends[0];
   const Launched launched = supervisor.command_watch.start("enqueue", command, supervisor.guard());
-  close(ends[0]);
   if (launched.fault != 0)
     return loop.refuse(std::string("cannot start the --enqueue command: ") + std::strerror(launched.fault));
   reader_ = launched.group;

@@ -24,6 +24,8 @@ class EnqueueCommand : private SourceContext {
   const bool reads_input_ = !options.setting("enqueue-stdin").empty();
   std::unique_ptr<OutputCapture> output_;
   asio::posix::stream_descriptor input_{loop.io()};
+  // This stays open, so that a write after the command's exit raises no SIGPIPE.
+  asio::posix::stream_descriptor reading_end_{loop.io()};
   pid_t reader_ = -1;
   std::string awaited_, printed_;  // the line that it must print, and its unfinished line of output
   bool is_busy_ = false;
