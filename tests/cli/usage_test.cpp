@@ -10,7 +10,7 @@
 namespace ackboard::testing::usage_test {
 namespace {
 
-TEST_CASE("-h fits a screen, and help is a command", "[usage]") {
+TEST_CASE("the short help fits a screen, and help is a command", "[usage]") {
   for (const Answer& help : {ackboard_says({"-h"}), ackboard_says({"try", "-h"})}) {
     CHECK(help.status == 0);
     CHECK(std::count(help.out.begin(), help.out.end(), '\n') <= 40);
