@@ -154,18 +154,19 @@ class Unlisted(Installed):
 class FollowUp(Installed):
     """The job that the handler adds does not name the payment."""
 
-    def check(self, command):
+    def check(self, command, failure):
         options = ("--database", "temporary", "--migrate", "schema.sql follow_up.sql", "--proxy", "redis=temporary",
                    "--compare", "booked", "--quick", "--horizon", "5min",
                    "--skip", "kill,cut,twin,replica,race,deadlock,long,republish,batch,cross,overlap")
         self.trial(None, PASS, "PASS: ", *options, command=command)
-        self.trial(None, FAIL, "Redis refuses a new job", *options, command=command, IGNORES="1")
+        self.trial(None, FAIL, failure, *options, command=command, IGNORES="1")
 
     def test_dramatiq(self):
-        self.check("--enqueue 'python3 follow_up.py {id}' -- dramatiq follow_up -p 1")
+        self.check("--enqueue 'python3 follow_up.py {id}' -- dramatiq follow_up -p 1",
+                   "fail at the unnamed script of job 1: payment 1 never written to booked")
 
     def test_bullmq(self):
-        self.check("--enqueue 'node follow_up.cjs {id}' -- node follow_up.cjs")
+        self.check("--enqueue 'node follow_up.cjs {id}' -- node follow_up.cjs", "Redis refuses a new job")
 
 
 @needs("which sidekiq && ruby -rpg -e ''")
