@@ -92,7 +92,7 @@ class DrfStripe(Case):
 
     def test_an_older_event_wins_and_a_baseline_accepts_that(self):
         problem = self.check_green_with_baseline("drf-stripe")["problems"][0]
-        self.check(problem, "drf_stripe_subscription.status", "changed", "customer_subscription.py:19")
+        self.check(problem, "drf_stripe_subscription.status", "wrong", "customer_subscription.py:19")
 
 
 class Yubin(Case):
@@ -108,8 +108,8 @@ class Miniflux(Case):
 
     def test_a_webhook_is_lost_and_a_baseline_accepts_that(self):
         problems = self.check_green_with_baseline("miniflux")["problems"]
-        self.assertIn({"place": "POST hooks.example.com/new", "kind": "missing"},
-                      [damage for each in problems for damage in each["damage"]])
+        loss = next(each for each in problems if each["family"] == "crash")
+        self.check(loss, "hooks.example.com/new", "missing", "webhook/webhook.go:127")
 
 
 if __name__ == "__main__":
