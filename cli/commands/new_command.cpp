@@ -1,6 +1,7 @@
 // ackboard new: a scenario of one's own, to begin with.
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <ostream>
 #include <sstream>
@@ -11,9 +12,12 @@
 
 #include "cli/commands/command.hpp"
 #include "cli/input.hpp"
+#include "io/document/document.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/spot.hpp"
 #include "io/files/embedded.hpp"
 #include "io/files/whole_file.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/shell_words.hpp"
 #include "report/reference/scenario_schema.hpp"
@@ -88,21 +92,32 @@ ExitStatus write_new(const NewArguments& arguments, Console& console) {
   return ExitStatus::all_met;
 }
 
+// Lists each template with the summary from its file.
+std::string template_help() {
+  constexpr std::size_t kNameWidth = 28;
+  std::string text =
+      "Without --template, the scenario has a queue and a worker that charges a payment\n"
+      "provider and writes to a database. An existing file is never overwritten.\n\nTemplates:\n";
+  for (const EmbeddedFile& design : design_files()) {
+    const ParsedDocument parsed = parse_document(design.text);
+    text += paragraph("  " + padded(design.name, kNameWidth),
+                      parsed.root ? text_at(*parsed.root, "summary") : "", Style{}.columns);
+  }
+  return text;
+}
+
 CommandAction declare_new(CLI::App& app) {
   const auto arguments = std::make_shared<NewArguments>();
   app.add_option("FILE", arguments->file, "The file to create (default: board.json)")
       ->check(not_empty("the file name is empty"))
       ->type_name("");
-  std::string names;
-  for (const std::string_view name : design_names()) names += "\n  " + std::string(name);
   app.add_option("--template", arguments->design, "Start from this template; a unique prefix is enough")
       ->check(not_empty("the template name is empty"))
       ->type_name("NAME");
+  // CLI11 calls the function only for the help, and puts its text before the fixed footer.
+  app.footer(std::function<std::string()>(template_help));
   app.footer(
-      "Without --template, the scenario has a queue and a worker that charges a payment\n"
-      "provider and writes to a database. An existing file is never overwritten.\n\nTemplates:" +
-      names +
-      "\n\nExamples:\n"
+      "Examples:\n"
       "  ackboard new\n"
       "  ackboard new payments.json --template rabbitmq");
   return [arguments](Console& console) { return write_new(*arguments, console); };

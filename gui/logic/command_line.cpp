@@ -59,7 +59,8 @@ std::string command_line_help() {
   std::ostringstream text;
   text << say("usage: ackboard-player [FILE | LEVEL | LINK | CODE] [OPTIONS]") << "\n\n"
        << say("Opens a scenario file, a level, or a shared link or code. The default is the first level.")
-       << "\n\n"
+       << "\n"
+       << say("In the player, F1 lists all keys, and I switches a scenario's ID check on and off.") << "\n\n"
        << visible_options() << "\n"
        << say("Examples:")
        << "\n  ackboard-player scenarios/mini-board.json --at break\n"

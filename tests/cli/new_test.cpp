@@ -68,6 +68,15 @@ TEST_CASE("each design is a template, and its first word is enough") {
       contains(ackboard_says({"new", folder.file("b.json"), "--template", "sqs"}).error, "\"sqs-workers\""));
 }
 
+TEST_CASE("the help of new describes each template") {
+  const std::string help = ackboard_says({"new", "--help"}).out;
+  for (const EmbeddedFile& design : design_files()) {
+    const std::string summary = nlohmann::json::parse(design.text, nullptr, true, true)["summary"];
+    CHECK(says(help, std::string(design.name) + " " + summary));
+  }
+  CHECK(help.find("Templates:") < help.find("Examples:"));
+}
+
 TEST_CASE("a --set with the name of a part alone suggests the whole path") {
   const Answer answer = ackboard_says({"run", mini_board(), "--set", "payments.workers=8"});
   CHECK(answer.status == 2);

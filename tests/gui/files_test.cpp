@@ -347,6 +347,10 @@ TEST_CASE("the command line says what to open and how", "[player][files]") {
   CHECK(read_command_line({"--at", "break"}).line.at_break);
 }
 
+TEST_CASE("the help names the cheat sheet and the ID check", "[player][files]") {
+  for (const char* word : {"F1", "ID check"}) CHECK(command_line_help().find(word) != std::string::npos);
+}
+
 TEST_CASE("each wrong word of the command line gets a sentence", "[player][files]") {
   for (const std::vector<std::string>& words : std::vector<std::vector<std::string>>{{"--at", "soon"},
                                                                                      {"--size", "big"},

@@ -8,7 +8,7 @@ namespace ackboard::trial {
 struct TcpProxy {
   static constexpr std::array kOptions{OptionSpec{
       "proxy", "NAME=HOST:PORT",
-      "Proxy this TCP service, such as Redis, at $NAME_HOST and $NAME_PORT (repeatable)",
+      "Proxy this TCP service at $NAME_HOST and $NAME_PORT; redis=temporary starts a Redis (repeatable)",
       "Test servers to proxy, each as HOST:PORT or as a URL. Ackboard injects faults around their requests.",
       OptionSpec::Scope::local, OptionSpec::Form::pairs}};
   static const ServiceKind kKind;

@@ -26,7 +26,8 @@ struct Webhook {
                  "The text that an HMAC in headers signs, such as {time}.{body}. The default is {body}."},
       OptionSpec{"final-status", "LIST", "The sender does not retry after these statuses: 4xx, or 400,422",
                  "The statuses after which the sender does not retry: 4xx, or a list such as 400,422."},
-      OptionSpec{"may-refuse", "", "Accept a payment with such a status if it has no net effect",
+      OptionSpec{"may-refuse", "",
+                 "Accept a payment that gets a status of --final-status if it has no net effect",
                  "Whether a payment that a fault makes your endpoint refuse with a final status may have no "
                  "net effect.",
                  OptionSpec::Scope::portable, OptionSpec::Form::flag}};
