@@ -181,6 +181,15 @@ void WrittenKeys::restore(std::vector<Problem>& problems) const {
   }
 }
 
+void use_usual_terms(Node& scenario) {
+  visit_scopes(scenario, "", kinds_of_parts(scenario), [](Node& object, KeyScope scope, const std::string&) {
+    for (Member& member : object.members.own()) {
+      member.name = usual_key(member.name, scope);
+      if (member.name == kKindMember) member.value.text = std::string(usual_name(member.value.text));
+    }
+  });
+}
+
 std::string with_current_part_names(const Node& scenario, std::string_view text) {
   std::optional<KindsOfParts> parts;  // few texts need them
   return with_short_cdk_names(text, [&](const std::string& name) {

@@ -32,6 +32,10 @@ class WrittenKeys {
   std::map<Place, std::string> usual_;
 };
 
+// Gives the keys and the kinds of parts the terms that the manual uses, such as "max_attempts" and
+// "producer".
+void use_usual_terms(Node& scenario);
+
 // Replaces the former names of imported parts (cdk_names.hpp) in a path or value of --set.
 std::string with_current_part_names(const Node& scenario, std::string_view text);
 

@@ -29,7 +29,7 @@ std::string table_text(const AnswerResult& result, const Style& style) {
 }
 
 std::string changes_text(const AnswerResult& result, const Style& style) {
-  const std::vector<std::string> words = change_words(*result.level, result.answer.changes);
+  const std::vector<std::string> words = change_words(*result.level, result.answer.changes, KeyNames::usual);
   if (words.empty()) return paragraph("", "You changed nothing.", style.columns);
   std::string text = "Your changes:\n";
   for (const std::string& each : words) text += paragraph("  ", printable(each), style.columns);
@@ -200,7 +200,7 @@ Json answer_json(const AnswerResult& result) {
           {"level", result.level->original_name},
           {"retired", result.level->is_retired},
           {"code", board_code(*result.level, result.answer.changes)},
-          {"changes", change_words(*result.level, result.answer.changes)},
+          {"changes", change_words(*result.level, result.answer.changes, KeyNames::stored)},
           {"met", judgement.report.met},
           {"dodged", judgement.dodged},
           {"stars", std::move(stars)},

@@ -5,9 +5,12 @@
 
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/spot.hpp"
+#include "io/scenario/standard_words.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "io/text/usual_terms.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
@@ -90,14 +93,23 @@ std::string heading(const std::string& words, const Style& style) {
 std::string board_text(const Level& level) {
   Node board = level.untouched.document;
   std::erase_if(board.members.own(), [](const Member& member) { return member.name == "goals"; });
+  use_usual_terms(board);
   return document_text(board);
+}
+
+// "queue.max_attempts", or "queue.tries" with the stored keys.
+std::string setting_name(const Level& level, const ChangeRule& rule, KeyNames names) {
+  std::string name = rule.path.substr(rule.path.find('.') + 1);
+  if (names == KeyNames::stored) return name;
+  const Node& part = node_at(node_at(level.untouched.document, "board"), rule.part);
+  return usual_key(name, text_at(part, "kind") == "worker" ? KeyScope::worker : KeyScope::part);
 }
 
 std::string rules_text(const Level& level, const Style& style) {
   std::string text = heading("You may change", style);
   for (const ChangeRule& rule : level.lesson.may_change) {
     text += paragraph("  ",
-                      rule.path.substr(rule.path.find('.') + 1) + ": " + allowed_words(rule) + "; now " +
+                      setting_name(level, rule, KeyNames::usual) + ": " + allowed_words(rule) + "; now " +
                           words_of(*rule.spec, value_on(level.untouched.board, rule)) + '.',
                       style.columns);
   }
@@ -130,7 +142,8 @@ std::string concept_text(const Level& level, const Concept& taught, const Style&
 
 std::string solution_text(const Level& level, const Style& style) {
   std::string text = heading("Solution", style);
-  for (const std::string& words : change_words(level, changes_between(level, level.solution.board))) {
+  for (const std::string& words :
+       change_words(level, changes_between(level, level.solution.board), KeyNames::usual)) {
     text += paragraph("  ", words, style.columns);
   }
   const Debrief& debrief = level.lesson.debrief;
@@ -156,11 +169,11 @@ std::string solution_text(const Level& level, const Style& style) {
 
 }  // namespace
 
-std::vector<std::string> change_words(const Level& level, const Changes& changes) {
+std::vector<std::string> change_words(const Level& level, const Changes& changes, KeyNames names) {
   std::vector<std::string> words;
   for (const Change& change : changes) {
     const ChangeRule& rule = level.lesson.may_change[change.rule];
-    words.push_back(rule.path.substr(rule.path.find('.') + 1) + ": " +
+    words.push_back(setting_name(level, rule, names) + ": " +
                     words_of(*rule.spec, value_on(level.untouched.board, rule)) + " -> " +
                     words_of(*rule.spec, change.value));
   }
@@ -168,7 +181,9 @@ std::vector<std::string> change_words(const Level& level, const Changes& changes
 }
 
 std::string board_file_text(const Level& level, const Variant& board) {
-  return document_text(variant_file(board, level.original_name, level.summary, level.seed));
+  Node file = variant_file(board, level.original_name, level.summary, level.seed);
+  use_usual_terms(file);
+  return document_text(file);
 }
 
 Json board_file_json(const Level& level, const Variant& board) {

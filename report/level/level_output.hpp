@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -31,8 +32,11 @@ std::string level_text(const Level& level, const LevelParts& parts, const Style&
 std::string board_file_text(const Level& level, const Variant& board);
 Json board_file_json(const Level& level, const Variant& board);
 
+// Text uses the manual's terms for keys. JSON reports keep the stored ones.
+enum class KeyNames : std::uint8_t { usual, stored };
+
 // "payments.prefetch: 3 -> 1", one for each change.
-std::vector<std::string> change_words(const Level& level, const Changes& changes);
+std::vector<std::string> change_words(const Level& level, const Changes& changes, KeyNames names);
 
 // The board and the goals are a scenario of their own, which can be written to a file and run.
 Json level_json(const Level& level, const LevelParts& parts);

@@ -90,7 +90,9 @@ TEST_CASE("levels show tells a program the same") {
   CHECK(json["par"]["steps"].is_null());
   CHECK(json["par"]["goals"]["completion_time"] == level.lesson.par.goals.front().text);
   CHECK(json["scenario"]["name"] == level.name);
-  CHECK(json["solution"].dump() == nlohmann::json::parse(solution_of(1)).dump());
+  CHECK(levels({"code", "--level", "2", "-"}, json["solution"].dump()).out ==
+        levels({"code", "--level", "2", "-"}, solution_of(1)).out);
+  CHECK(levels({"check", "--level", "2", "--board", "-"}, json["solution"].dump()).status == 0);
   CHECK(json["idea"] == level.lesson.idea);
 }
 
@@ -100,6 +102,19 @@ TEST_CASE("the board of a level is a scenario that can be run and judged") {
   const Answer answer = levels({"check", "--level", "3", "--board", "-"}, board);
   CHECK(answer.status == 1);
   CHECK(says(answer.out, "You changed nothing."));
+}
+
+TEST_CASE("levels prints the manual's terms, and its JSON keeps the stored ones") {
+  const std::string board = board_of("poison", R"("max_attempts": "unlimited")", R"("max_attempts": 2)");
+  CHECK(contains(board, R"("kind": "producer")"));
+  CHECK(says(levels({"show", "poison"}).out, "queue.max_attempts: 1, 2"));
+  CHECK(says(levels({"show", "two-hands"}).out, "worker.concurrency: 2, 3"));
+  CHECK(says(levels({"check", "--level", "poison", "--board", "-"}, board).out,
+             "queue.max_attempts: unlimited -> 2"));
+  const auto json =
+      nlohmann::json::parse(levels({"code", "--level", "poison", "-", "--format", "json"}, board).out);
+  CHECK(json["changes"][0] == "queue.tries: unlimited -> 2");
+  CHECK(json["scenario"]["board"]["queue"]["tries"] == 2);
 }
 
 TEST_CASE("a right board wins three stars, and the status says so") {
