@@ -1,7 +1,5 @@
 #include "tests/sim/fidelity/fidelity.hpp"
 
-#include <algorithm>
-#include <tuple>
 #include <utility>
 
 #include "tests/support/catch.hpp"
@@ -9,13 +7,8 @@
 namespace ackboard::fidelity {
 namespace {
 
-struct Comparison {
-  std::string_view rule;
-  void (*compare)();
-};
-
 struct Log {
-  std::vector<Comparison> comparisons;
+  std::vector<void (*)()> comparisons;
   std::string record;
   Finding finding;
 };
@@ -47,20 +40,15 @@ void agree_nearly(std::string_view what, const nlohmann::json& simulated, const 
   log().finding.records.insert(log().record);
 }
 
-Registered::Registered(std::string_view rule, void (*compare)()) {
-  log().comparisons.push_back({rule, compare});
-}
+Registered::Registered(void (*compare)()) { log().comparisons.push_back(compare); }
 
 std::vector<Finding> findings() {
   std::vector<Finding> all;
-  for (const Comparison& comparison : log().comparisons) {
-    log().finding = {std::string(comparison.rule), false, {}};
-    comparison.compare();
+  for (const auto compare : log().comparisons) {
+    log().finding = {};
+    compare();
     if (!log().finding.records.empty()) all.push_back(std::exchange(log().finding, {}));
   }
-  std::sort(all.begin(), all.end(), [](const Finding& one, const Finding& other) {
-    return std::tie(*one.records.begin(), one.rule) < std::tie(*other.records.begin(), other.rule);
-  });
   return all;
 }
 

@@ -27,25 +27,24 @@ void agree_nearly(std::string_view what, const nlohmann::json& simulated, const 
                   bool is_near);
 
 struct Registered {
-  Registered(std::string_view rule, void (*compare)());
+  explicit Registered(void (*compare)());
 };
 
 // Everything that one COMPARISON checked.
 struct Finding {
-  std::string rule;
   bool is_derived = false;
   std::set<std::string> records;  // the IDs of the recordings
 };
 
-// Runs all comparisons again. Returns those that compared something, sorted by their first ID and their rule.
+// Runs all comparisons again. Returns those that compared something.
 std::vector<Finding> findings();
 
 }  // namespace ackboard::fidelity
 
-#define ACKBOARD_COMPARISON(function, rule)                                \
-  static void function();                                                  \
-  static const fidelity::Registered function##_registered{rule, function}; \
-  TEST_CASE(rule) { function(); }                                          \
+#define ACKBOARD_COMPARISON(function, rule)                          \
+  static void function();                                            \
+  static const fidelity::Registered function##_registered{function}; \
+  TEST_CASE(rule) { function(); }                                    \
   static void function()
 #define ACKBOARD_COMPARISON_OF(number, rule) ACKBOARD_COMPARISON(comparison_##number, rule)
 #define ACKBOARD_COMPARISON_AT(number, rule) ACKBOARD_COMPARISON_OF(number, rule)

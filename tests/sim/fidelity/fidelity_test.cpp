@@ -2,7 +2,6 @@
 #include "tests/sim/fidelity/fidelity.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdlib>
 #include <fstream>
 #include <set>
@@ -55,73 +54,86 @@ const System* system_of(std::string_view id) {
   return &kRabbitMq;
 }
 
-// Recordings that no test compares.
+// Recordings that no test compares. They are not in the repository.
 struct LeftOut {
   const System* system;
   std::size_t records;
-  const char* what;
-  const char* why;
 };
 
 constexpr LeftOut kLeftOut[] = {
-    {&kRabbitMq, 3,
-     "A quorum queue that accepts an unconfirmed burst beyond its length limit; per-message TTL; a retry "
-     "queue",
-     "The model overshoots a limit by a fixed count and has one TTL per broker."},
-    {&kRabbitMq, 10, "What was on disk when the broker was killed just after a publish or acknowledgment",
-     "The model has only the two ends of this race: confirmed messages survive, unconfirmed ones do not."},
-    {&kRabbitMq, 4, "`basic.recover`; acknowledging twice", "Simulated handlers do neither."},
-    {&kRabbitMq, 4,
-     "Transaction races without a unique index, decided in microseconds; a lock on another row",
-     "The model gives one outcome per event order; the lock has no comparison."},
-    {&kRabbitMq, 7, "Size and write time of deduplication rows",
-     "No count depends on them; set times with `takes`."},
-    {&kRabbitMq, 1, "Nacks in a custom order", "A simulated handler nacks only its current delivery."},
-    {&kRabbitMq, 1, "A client killed in the middle of a write", "Simulated crashes fall between steps."},
-    {&kRabbitMq, 2, "Unroutable dead letters", "A simulated dead-letter queue accepts every message."},
-    {&kJetStream, 7,
-     "Recreated, late or successive consumers; in-memory streams; a delayed NAK that is pending",
-     "Simulated consumers exist from the start; the other cases have no comparison."},
-    {&kRedis, 10,
-     "Trimming, deleted consumers, history reads, late groups, explicit IDs, restarts, effects in Redis",
-     "The model has no such commands; the restart has no comparison."},
-    {&kBeanstalkd, 3, "Buried and delayed jobs; `DEADLINE_SOON`", "The model has none of these."},
-    {&kSqs, 2, "FIFO message groups and deduplication IDs",
-     "`message_groups` and `drops_repeats_for` model them, but no test compares these recordings."},
-    {&kKafka, 2, "A clean close; offsets stored in a database",
-     "Simulated processes stop only by crashing; `store_offset` has no comparison."},
-    {&kKafka, 9, "Failed or custom commits; offset resets; offsets out of range",
-     "A simulated consumer commits only what it acknowledged; the other cases have no comparison."},
-    {&kKafka, 4, "Producers that crash, reorder messages or use another hash",
-     "Simulated producers do not crash, send in order and use murmur2."},
+    // A quorum queue that accepts an unconfirmed burst beyond its length limit; per-message TTL; a retry
+    // queue. The model overshoots a limit by a fixed count and has one TTL per broker.
+    {&kRabbitMq, 3},
+    // What was on disk when the broker was killed just after a publish or acknowledgment. The model has only
+    // the two ends of this race: confirmed messages survive, unconfirmed ones do not.
+    {&kRabbitMq, 10},
+    // `basic.recover`; acknowledging twice. Simulated handlers do neither.
+    {&kRabbitMq, 4},
+    // Transaction races without a unique index, decided in microseconds; a lock on another row. The model
+    // gives one outcome per event order; the lock has no comparison.
+    {&kRabbitMq, 4},
+    // Size and write time of deduplication rows. No count depends on them; set times with `takes`.
+    {&kRabbitMq, 7},
+    // Nacks in a custom order. A simulated handler nacks only its current delivery.
+    {&kRabbitMq, 1},
+    // A client killed in the middle of a write. Simulated crashes fall between steps.
+    {&kRabbitMq, 1},
+    // Unroutable dead letters. A simulated dead-letter queue accepts every message.
+    {&kRabbitMq, 2},
+    // Recreated, late or successive consumers; in-memory streams; a delayed NAK that is pending. Simulated
+    // consumers exist from the start; the other cases have no comparison.
+    {&kJetStream, 7},
+    // Trimming, deleted consumers, history reads, late groups, explicit IDs, restarts, effects in Redis. The
+    // model has no such commands; the restart has no comparison.
+    {&kRedis, 10},
+    // Buried and delayed jobs; `DEADLINE_SOON`. The model has none of these.
+    {&kBeanstalkd, 3},
+    // FIFO message groups and deduplication IDs. `message_groups` and `drops_repeats_for` model them, but no
+    // test compares these recordings.
+    {&kSqs, 2},
+    // A clean close; offsets stored in a database. Simulated processes stop only by crashing; `store_offset`
+    // has no comparison.
+    {&kKafka, 2},
+    // Failed or custom commits; offset resets; offsets out of range. A simulated consumer commits only what
+    // it acknowledged; the other cases have no comparison.
+    {&kKafka, 9},
+    // Producers that crash, reorder messages or use another hash. Simulated producers do not crash, send in
+    // order and use murmur2.
+    {&kKafka, 4},
 };
 
-constexpr const char* kLimits = R"(
-- Nothing was measured on AWS, on a real Kafka broker, or on Service Bus, Pub/Sub, Celery or RabbitMQ 4.x. Those models follow the
-  products' documentation; the [reference](reference.md#products) gives each source. Kafka transactions were not measured.
-- No webhook sender, Lambda function or DynamoDB table was measured. They follow their documentation and Powertools' source.
+constexpr const char* kLimitsAndBehaviours = R"(
+- The model was developed against these recordings. They guard against regressions, but they are not an independent validation.
+- Nothing was measured on AWS, on a real Kafka broker, on a webhook sender, or on Service Bus, Pub/Sub, Celery or RabbitMQ 4.x, nor were Kafka transactions.
+  Those models follow the products' documentation or source; the [reference](reference.md#products) gives each source.
 - Redis was killed as a process, on one node. A power failure or a failover can also lose keys that an append-only file keeps here.
 - Every payment provider in these recordings is a mock.
-- The model was developed against these recordings. They guard against regressions, but they are not an independent validation.
+- Most of the recordings that are not compared show what the model lacks, such as per-message TTL, trimmed streams, a clean shutdown or the state of a disk during a crash.
+  Others, such as those of FIFO groups and stored offsets, have no test. [This file](../tests/sim/fidelity/fidelity_test.cpp) lists each with its reason.
 
 ## Measured behaviour
 
-Each recording is a small client that loses, crashes or repeats something at a known point. The setups and results are in
-[real-broker.json](../tests/data/real-broker.json), [real-lease-offset.json](../tests/data/real-lease-offset.json) and
-[real-redis.json](../tests/data/real-redis.json), which [a script](../tests/recorders/record_redis.py) records again.
-Each row below is a test of the same name. Counts and orders must match exactly, and times and rates within a tolerance.
-)";
+Each recording is a small client that loses, crashes or repeats something at a known point. Counts and orders must match exactly, and times and rates within a tolerance.
+The recordings are the files `real-*.json` in [tests/data](../tests/data), and [scripts](../tests/recorders) record some of them again.
+Each test in [tests/sim/fidelity](../tests/sim/fidelity) is named after the behaviour that it compares.
 
-constexpr const char* kNotesOnReplicas = R"(
+| System | Behaviours |
+| --- | --- |
+| RabbitMQ | Lost publishes, confirms and acknowledgments; the order of redeliveries; delivery limits and dead letters; full queues; timeouts and heartbeats; broker crashes; throughput |
+| PostgreSQL | Concurrent inserts of one key; a crash between any two handler steps; lost updates, row locks, deadlocks and serializable isolation |
+| JetStream, Redis Streams, beanstalkd, SQS | Lease expiry and renewal; crashes; lost acknowledgments; the order of reads |
+| Kafka | Offsets after a crash or rebalance; poll timeouts; producer retries; partitioning |
+| Redis as a cache | Concurrent, expired and released claims; the keys that survive a crash |
+
+### RabbitMQ and PostgreSQL
+
 Replicas that die together have no single right count. When one signal killed three replicas, twice, a message had 3 to 6 deliveries in 50 runs.
 RabbitMQ can pass the message to a dead replica before it notices that connection's end, and that counts as an attempt.
 The simulator gives the lowest count. The highest is that of a rolling stop, one attempt for each replica, so leave room for it in `max_attempts`.
-[A script](../tests/recorders/record_replica_crashes.py) records [real-replica-crashes.json](../tests/data/real-replica-crashes.json) again.
-)";
 
-constexpr const char* kNotesOnTotals = R"(
-[A script](../tests/recorders/record_postgres.py) records
-[real-postgres.json](../tests/data/real-postgres.json) again. Every final balance matches. The tests leave out two known differences:
+### Totals in PostgreSQL
+
+Every final balance matches. The tests leave out two known differences:
 
 - `PG.serializable.snapshot`: With two debits of 60 from 100, PostgreSQL reads from the transaction's snapshot, fails the update, and declines the debit on the retry.
   A simulated read sees the latest commit, so the first attempt declines it.
@@ -161,29 +173,6 @@ std::string summary(const std::set<std::string>& ids) {
          " from an emulator or a mock broker. The tests generate the rest of this page.\n" + table;
 }
 
-// The comparisons whose first recording is of this system.
-std::string rules_table(const std::vector<Finding>& findings, const std::string& title,
-                        const std::set<const System*>& systems) {
-  std::string text = "\n### " + title + "\n\n| Behaviour | Recordings |\n| --- | --- |\n";
-  for (const Finding& finding : findings) {
-    if (finding.is_derived || !systems.contains(system_of(*finding.records.begin()))) continue;
-    std::string rule = finding.rule;
-    rule.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(rule.front())));
-    text += "| " + rule + " | " + std::to_string(finding.records.size()) + " |\n";
-  }
-  return text;
-}
-
-std::string left_out_section() {
-  std::string text =
-      "\n## Recordings that are not compared\n\nThese recordings are not in the repository.\n\n"
-      "| System | Recordings | Subject | Reason |\n| --- | --- | --- | --- |\n";
-  for (const LeftOut& each : kLeftOut)
-    text += "| " + std::string(each.system->name) + " | " + std::to_string(each.records) + " | " + each.what +
-            " | " + each.why + " |\n";
-  return text;
-}
-
 std::string derived_section(const std::vector<Finding>& findings) {
   std::size_t variants = 0;
   for (const Finding& finding : findings) variants += finding.is_derived ? finding.records.size() : 0;
@@ -209,14 +198,8 @@ std::string trial_section() {
 
 std::string page() {
   const std::vector<Finding> findings = fidelity::findings();
-  return trial_section() + summary(measured_ids(findings)) + kLimits +
-         rules_table(findings, "RabbitMQ and PostgreSQL", {&kRabbitMq}) + kNotesOnReplicas +
-         rules_table(findings, "JetStream, Redis Streams, beanstalkd and the SQS emulator",
-                     {&kJetStream, &kRedis, &kBeanstalkd, &kSqs}) +
-         rules_table(findings, "Kafka client with a mock broker", {&kKafka}) +
-         rules_table(findings, "Redis as a cache", {&kRedisCache}) +
-         rules_table(findings, "Totals in PostgreSQL", {&kTotals}) + kNotesOnTotals + left_out_section() +
-         real_workers::markdown() + derived_section(findings);
+  return trial_section() + summary(measured_ids(findings)) + kLimitsAndBehaviours + real_workers::markdown() +
+         derived_section(findings);
 }
 
 }  // namespace
