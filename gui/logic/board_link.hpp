@@ -1,4 +1,10 @@
-// A whole scenario as a code that fits into the fragment of a link. docs/web.md specifies the format.
+// A whole scenario as a code that fits into the fragment of a link.
+//
+// The code is "ABS1_", followed by these bytes in base64url without padding:
+//   4    The length of the payload, big-endian.
+//   any  The payload as a zlib stream (RFC 1950): the selected variant's name, which may be empty, a zero
+//        byte, and the scenario file in UTF-8.
+//   4    XXH32 with seed 0 of all the bytes above, big-endian.
 //
 // A solution to a level has a shorter code of its own: see levels/level/board_code.hpp.
 #pragma once

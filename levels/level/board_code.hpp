@@ -1,6 +1,11 @@
 // A board as a short text that can be copied, mailed and put into a link: "AB1_" and the level's name with
 // the player's changes, as CBOR and with a checksum, in base64url (RFC 4648) without padding.
 //
+// The CBOR value is [level name, {path: value}], and its big-endian XXH32 follows it. It has only the changed
+// parameters, in base units (nanoseconds, bytes, thousandths of a vCPU, millionths of a USD). Choices and
+// steps are names, and a step with options is [name, {option: value}]. So a code survives changes to the text
+// format.
+//
 // Equal boards have equal codes, and a code that is not exactly the one of its board is refused, so a code
 // that lost a character never becomes another board.
 #pragma once

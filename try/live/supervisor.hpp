@@ -1,4 +1,7 @@
 // Starts, kills and restarts the consumer, and reads its output. Also runs the shell commands of options.
+//
+// A restart that times out is tried again with three times the limit, and at least 225 s. The trial fails if
+// the consumer keeps exiting, or if that attempt times out although a usual start takes under a tenth of it.
 #pragma once
 
 #include "try/core/compare/effects.hpp"

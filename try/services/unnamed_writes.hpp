@@ -1,5 +1,11 @@
 // Finds the payment of a write that names none. A queue worker often claims or deletes a job by the queue's
 // own ID, and may do so outside any delivery that Ackboard can see.
+//
+// With --enqueue, such a write gets faults while the queue holds the payment, and for 1 s after the payment's
+// last other step. A known library's write gets them only until the job is taken, and for that second. With
+// --worker, it gets them for that second, or until the next payment if it is SQL. With a broker, it gets them
+// during a delivery, and for 0.3 s after other work that follows the acknowledgment. A commit that changes a
+// row always gets them.
 #pragma once
 
 #include <algorithm>

@@ -2,6 +2,11 @@
 //
 // A tally counts a time only roughly, as "{clock}" or "{now}+8d", because that must hold on any day. If a
 // column's times are constant or move with the clock, they are also compared exactly.
+//
+// After a fault, a constant may have moved as the clock has, unless the contract lists it or the runs before
+// and after still have it. A time that follows the clock must keep its distance from the present. Once a new
+// day may have begun, "in one month" can have moved by several days, so a date need only be within 3.5 days
+// or half of its period, and agree with the other payments of its run.
 #pragma once
 
 #include "try/core/compare/fact.hpp"

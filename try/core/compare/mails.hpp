@@ -2,6 +2,10 @@
 // can keep that gap small: it records each mail, or acknowledges the message, before its next call or mail.
 // A lock keeps a concurrent copy out of it. The same holds for an API whose effect is "once unless
 // interrupted".
+//
+// A lease excuses a repeated mail if the copy was first rejected or kept polling, if it began later than a
+// measured lease, or if the queue took the message from the paused worker. A relay may also repeat a mail
+// during a pause.
 #pragma once
 
 #include "try/core/history.hpp"

@@ -1,5 +1,8 @@
 // Copies each file from before a trial when the trial is about to change it, and puts it back at the end.
 // An empty temporary database or a skipped week can wake the cleanups of an application.
+//
+// A file that another process creates during the trial is protected too, unless it appears before the first
+// watched start or in a folder that the trial made.
 #pragma once
 
 #include "try/process/files/copy_folder.hpp"

@@ -1,5 +1,10 @@
 // The variables of the commands of options, such as --setup. Every command reaches the stores that the
 // consumer gets.
+//
+// An entry of --env locates a store if it is a URL, a host with a port, a file or a placeholder; has a name
+// such as DB_NAME or RAILS_ENV; begins with "test"; or is a login that the shell does not export. PYTHONPATH,
+// values with {port} or {provider}, and a container's addresses do not. With --isolate or --listen
+// database=PORT, commands get the server's own address in the standard variables, even if --env sets them.
 #pragma once
 
 #include "try/core/database_address.hpp"

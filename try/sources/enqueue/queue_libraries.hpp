@@ -1,4 +1,8 @@
 // Shell commands that end the locks of BullMQ and pg-boss without waiting for their timers.
+//
+// A trial in real time uses them for the job of a killed or frozen worker. If a running worker drops a job,
+// BullMQ recovers it by itself. For pg-boss, Ackboard retries or dead-letters it after 10 idle seconds, or a
+// longer --wait. A dead letter that no worker takes in 10 s is lost.
 #pragma once
 
 #include "try/live/queue_watch.hpp"

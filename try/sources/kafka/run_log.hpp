@@ -1,4 +1,6 @@
 // The records and committed offsets of the current run. The consumer sees no other records.
+//
+// Several groups get each record in the order of their names, and the last commit acknowledges it.
 #pragma once
 
 #include <list>
