@@ -2,7 +2,10 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <ostream>
 #include <system_error>
+
+#include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -46,6 +49,27 @@ std::string report_file_conflict(const std::vector<ReportTarget>& targets,
     }
   }
   return {};
+}
+
+std::string baseline_conflict(const std::optional<std::string>& baseline, bool fails_on_regression,
+                              std::vector<ReportTarget> targets) {
+  if (!baseline) return fails_on_regression ? "--fail-on regression needs a --baseline to compare with" : "";
+  std::erase_if(targets, [](const ReportTarget& target) { return target.format->id == ReportKind::json; });
+  return report_file_conflict(targets, {*baseline});
+}
+
+std::vector<ReportTarget> reports_sparing_baseline(std::vector<ReportTarget> targets,
+                                                   const std::optional<std::string>& baseline,
+                                                   ExitStatus status, std::string_view how_to_accept,
+                                                   std::ostream& errors) {
+  if (!baseline || status == ExitStatus::all_met) return targets;
+  const std::string& file = *baseline;
+  if (std::erase_if(targets,
+                    [&](const ReportTarget& each) { return name_one_regular_file(each.file, file); }) > 0)
+    errors << "ackboard: the baseline " << printable(file)
+           << " was not replaced, because the check did not pass. To accept this result, write the report "
+           << how_to_accept << ".\n";
+  return targets;
 }
 
 ExitStatus status_of_unwritable(const std::string& file) {

@@ -1,7 +1,10 @@
 // Detects reports that would overwrite each other or an input.
 #pragma once
 
+#include <iosfwd>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/report_files.hpp"
@@ -16,6 +19,18 @@ bool name_one_regular_file(const std::string& one, const std::string& other);
 // link. Empty if there is no conflict. Standard output and devices can take several reports.
 std::string report_file_conflict(const std::vector<ReportTarget>& targets,
                                  const std::vector<std::string>& inputs);
+
+// An error message if --baseline and --fail-on do not fit together or with the reports. Only a JSON report
+// may replace the baseline, which has been read by then: that is how a baseline is updated.
+std::string baseline_conflict(const std::optional<std::string>& baseline, bool fails_on_regression,
+                              std::vector<ReportTarget> targets);
+
+// Leaves out a report that would replace the baseline after a failure, because a retry of the same CI job
+// would then pass. `how_to_accept` ends the message on `errors`.
+std::vector<ReportTarget> reports_sparing_baseline(std::vector<ReportTarget> targets,
+                                                   const std::optional<std::string>& baseline,
+                                                   ExitStatus status, std::string_view how_to_accept,
+                                                   std::ostream& errors);
 
 // The status for an output file that why_unwritable() refuses: bad_input if the name belongs to something
 // that must not be replaced, and internal_fault if the system does not allow the write.

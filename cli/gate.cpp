@@ -15,18 +15,6 @@
 #include "report/text/result_text.hpp"
 
 namespace ackboard {
-namespace {
-
-// A JSON report may replace the baseline, which has been read by then: that is how a baseline is updated.
-std::string conflict_of_reports(const GateArguments& arguments) {
-  std::string conflict = report_file_conflict(arguments.reports, {});
-  if (!conflict.empty() || !arguments.baseline) return conflict;
-  std::vector<ReportTarget> others = arguments.reports;
-  std::erase_if(others, [](const ReportTarget& target) { return target.format->id == ReportKind::json; });
-  return report_file_conflict(others, {*arguments.baseline});
-}
-
-}  // namespace
 
 Gate::Gate(std::string_view command, const GateArguments& arguments, Console& console)
     : arguments_(arguments),
@@ -54,10 +42,11 @@ ExitStatus Gate::refusal() {
   if (!given_.empty.empty())
     return refuse("there are no scenario files in the folder " + in_quotes(given_.empty.front()));
   if (baseline_ && !baseline_->fault.empty()) return refuse(baseline_->fault);
-  if (arguments_.fails_on_regression && !baseline_)
-    return refuse("--fail-on regression needs a --baseline to compare with");
-  if (const std::string conflict = conflict_of_reports(arguments_); !conflict.empty())
-    return refuse(conflict);
+  for (const std::string& conflict :
+       {report_file_conflict(arguments_.reports, {}),
+        baseline_conflict(arguments_.baseline, arguments_.fails_on_regression, arguments_.reports)}) {
+    if (!conflict.empty()) return refuse(conflict);
+  }
   const std::vector<std::string> unwritable = why_reports_are_unwritable(arguments_.reports);
   if (unwritable.empty()) return ExitStatus::all_met;
   refuse(unwritable.front());
@@ -145,17 +134,8 @@ std::string Gate::report_text(ReportKind kind) const {
 }
 
 void Gate::write_all_reports() {
-  std::vector<ReportTarget> targets = arguments_.reports;
-  // If a failure became its own baseline, a retry of the same CI job would pass.
-  const auto replaces_baseline = [this](const ReportTarget& target) {
-    return !report_file_conflict({target}, {baseline_->file}).empty();
-  };
-  if (baseline_ && report_.status != ExitStatus::all_met && std::erase_if(targets, replaces_baseline) > 0) {
-    shown_.error
-        << "ackboard: the baseline " << printable(baseline_->file)
-        << " was not replaced, because the check did not pass. To accept this result, write the report "
-           "without --baseline.\n";
-  }
+  const std::vector<ReportTarget> targets = reports_sparing_baseline(
+      arguments_.reports, arguments_.baseline, report_.status, "without --baseline", shown_.error);
   for (const std::string& fault : write_reports(
            targets, [this](ReportKind kind) { return report_text(kind); }, console_.out)) {
     shown_.error << "ackboard: " << printable(fault) << "\n";

@@ -208,13 +208,9 @@ std::string check_empty_options(const std::set<std::string>& empty, const trial:
 }
 
 std::string read_trial_baseline(const TryArguments& arguments, trial::TrialOptions& options) {
-  if (!arguments.baseline)
-    return arguments.fails_on_regression ? "--fail-on regression needs a --baseline to compare with" : "";
-  // A JSON report may replace the baseline, which is how a baseline is updated.
-  std::vector<ReportTarget> others = arguments.reports;
-  std::erase_if(others, [](const ReportTarget& target) { return target.format->id == ReportKind::json; });
-  if (std::string conflict = report_file_conflict(others, {*arguments.baseline}); !conflict.empty())
-    return conflict;
+  std::string conflict =
+      baseline_conflict(arguments.baseline, arguments.fails_on_regression, arguments.reports);
+  if (!conflict.empty() || !arguments.baseline) return conflict;
   trial::KnownFailures& known = options.known.emplace();
   known.file = *arguments.baseline;
   known.are_accepted = arguments.fails_on_regression;

@@ -72,21 +72,6 @@ std::string write_shared_board(const std::string& file, const trial::TrialAnswer
   return error;
 }
 
-// If a failure became its own baseline, a retry of the same CI job would pass.
-std::vector<ReportTarget> reports_to_write(const TryArguments& arguments, ExitStatus status,
-                                           Console& console) {
-  std::vector<ReportTarget> targets = arguments.reports;
-  if (!arguments.baseline || status == ExitStatus::all_met) return targets;
-  const std::string& baseline = *arguments.baseline;
-  if (std::erase_if(targets, [&](const ReportTarget& each) {
-        return !report_file_conflict({each}, {baseline}).empty();
-      }) > 0)
-    console.error << "ackboard: the baseline " << printable(baseline)
-                  << " was not replaced, because the trial did not pass. To accept this result, write the "
-                     "report with --keep-going and without --baseline.\n";
-  return targets;
-}
-
 }  // namespace
 
 std::string consumer_file(const trial::TrialOptions& options, const TrialBoard& board) {
@@ -123,7 +108,8 @@ ExitStatus report_trial(const TryArguments& arguments, const TrialReport& report
         << '\n'
         << solved_text(report.options.setting("exercise"), report.options.command);
   const std::vector<std::string> unwritten = write_reports(
-      reports_to_write(arguments, report.status, console),
+      reports_sparing_baseline(arguments.reports, arguments.baseline, report.status,
+                               "with --keep-going and without --baseline", console.error),
       [&](ReportKind kind) { return masked.mask(trial_report_text(report, kind)); }, plain_out);
   for (const std::string& why : unwritten) report_bad_input(why, "", Format::text, console);
   if (!why_no_board.empty())

@@ -254,19 +254,28 @@ bool is_report(const Json& report) {
 
 }  // namespace
 
-Baseline read_baseline(const std::string& file, std::string_view command) {
-  Baseline baseline{file, {}, {}};
+Baseline read_stored_report(const std::string& file) {
+  const std::string name = "the baseline " + in_quotes(file);
   const std::optional<std::string> text = read_whole_file(file);
-  if (!text) {
-    baseline.fault = "the baseline " + in_quotes(file) + " cannot be read";
-    return baseline;
-  }
+  if (!text) return {file, {}, name + " cannot be read"};
+  Baseline baseline{file, {}, {}};
   baseline.report = parsed_json(strict_json(as_utf8(*text)), true);
   const Json& report = baseline.report;
+  if (!has_text(report, "engine")) {
+    baseline.fault = name + " is not a JSON report of Ackboard";
+  } else if (report.value("schema_version", Json()) != kSchemaVersion) {
+    baseline.fault =
+        name + " has a different schema version, from " + printable(report["engine"].get<std::string>());
+  }
+  return baseline;
+}
+
+Baseline read_baseline(const std::string& file, std::string_view command) {
+  Baseline baseline = read_stored_report(file);
+  const Json& report = baseline.report;
   const std::string wanted = "`ackboard " + std::string(command) + "`";
-  if (has_text(report, "engine") && report.value("schema_version", Json()) != kSchemaVersion) {
-    baseline.fault = in_quotes(file) + " has a different schema version, from " +
-                     report["engine"].get<std::string>() + "; write it again with --report json=FILE";
+  if (!baseline.fault.empty()) {
+    baseline.fault += "; write one with --report json=FILE";
   } else if (!is_report(report)) {
     baseline.fault =
         in_quotes(file) + " is not a JSON report of " + wanted + "; write one with --report json=FILE";

@@ -15,6 +15,9 @@ struct Baseline {
   std::string fault;  // why it is none: a sentence; empty: it is one
 };
 
+// Reads a JSON report of any command, if it has the present schema version.
+Baseline read_stored_report(const std::string& file);
+
 // `command` is the one that must have written the report.
 Baseline read_baseline(const std::string& file, std::string_view command);
 
