@@ -2,6 +2,8 @@
 #include <boost/algorithm/string/join.hpp>
 
 #include "tests/try/shared_servers.hpp"
+#include "try/core/guess/evidence_order.hpp"
+#include "try/kinds.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial::causes_test {
@@ -27,6 +29,42 @@ void check_cause(const TestDatabase& postgres, const Case& each) {
   INFO(each.design << ": " << answer.trouble << answer.output << text);
   for (const std::string& part : each.says) CHECK(text.find(part) != text.npos);
   CHECK(text.find(each.never_says) == text.npos);
+}
+
+Cause cause_of_lost_job(const std::string& library, const std::vector<Clue>& clues) {
+  TrialAnswer answer;
+  answer.source = &Enqueue::kKind;
+  answer.queue_library = library;
+  TrialRow row;
+  row.faults = {{FaultAction::kill, {MomentKind::committed}}};
+  row.outcome = Outcome::lost;
+  row.harms = {Harm::missing_effect};
+  row.was_redelivered = true;
+  for (const Clue clue : clues) row.clues[clue] = "";
+  Cause cause = cause_of_failure(answer, row);
+  cause.runs.clear();
+  return cause;
+}
+
+TEST_CASE("a job that should have followed the commit is the cause, and no relay") {
+  History history;
+  Job& job = history.runs.emplace_back().jobs.emplace_back();
+  Sight addition{MomentKind::called};
+  addition.queue.stores_job = true;
+  history.baseline.sights = {Sight{MomentKind::committed}, addition};
+  CHECK_FALSE(omitted_job_addition(history, job).has_value());
+  job.sights = {Sight{MomentKind::committed}};
+  CHECK(omitted_job_addition(history, job).has_value());
+  job.sights.push_back(addition);
+  CHECK_FALSE(omitted_job_addition(history, job).has_value());
+  CHECK(cause_of_lost_job("", {Clue::unadded_job, Clue::accepted, Clue::pending_row}).ids.at(0) ==
+        "job_after_commit");
+}
+
+TEST_CASE("a job that RQ has popped gets RQ's remedy") {
+  const Cause cause = cause_of_lost_job("RQ", {Clue::unlisted_job});
+  CHECK(cause.ids.at(0) == "pop_window");
+  CHECK(cause.fixes.at(0).find("one queue") != std::string::npos);
 }
 
 TEST_CASE("a cause cites the requests, and asks for nothing that they show", "[real][state]") {
