@@ -22,6 +22,7 @@
 #include "try/division/parallel.hpp"
 #include "try/division/review_shares.hpp"
 #include "try/division/shard_file.hpp"
+#include "try/model/fingerprints.hpp"
 #include "try/model/settings_file.hpp"
 #include "try/process/spring/spring_variables.hpp"
 #include "try/secrets/secrets.hpp"
@@ -330,11 +331,13 @@ ExitStatus run_try(const TryArguments& arguments, Console& plain) {
   if (const std::string error = check_empty_options(empty_options, options, console); !error.empty())
     return report_bad_input(error, "", arguments.format, console);
   print_input_warnings(options, console);
+  const trial::TrialOptions unexpanded = options;
   if (const std::string error = trial::expand_shorthands(options); !error.empty())
     return report_bad_input(error, "", arguments.format, console);
   const std::vector<std::string> errors = errors_of(arguments, options, board);
   report_errors(errors, arguments.format, console);
   if (!errors.empty()) return worse(ExitStatus::bad_input, status_of_unwritable(arguments.reports));
+  options.fingerprints = trial::fingerprints_of(unexpanded);
   if (const std::string error = read_trial_baseline(arguments, options); !error.empty())
     return report_bad_input(error, "", arguments.format, console);
   if (!save_options(arguments, as_given, console)) return ExitStatus::bad_input;

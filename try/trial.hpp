@@ -54,6 +54,7 @@ struct TrialOptions {
   bool fails_fast = false;
   bool keeps_going = false;            // --keep-going: no failure shortens the trial
   std::optional<KnownFailures> known;  // --baseline: these failures do not shorten it
+  Fingerprints fingerprints;           // of the options as the user gave them
   bool probes = false;                 // --probe: the trial ends after its first run
   bool is_quick = false;               // --quick
   bool reviews = false;                // the trial goes on past differences that the user may still accept
@@ -232,6 +233,9 @@ struct TrialRow {
   std::vector<std::string> families{};   // see families_of()
   bool is_known = false;                 // it does not pass, and the baseline has all that is wrong with it
   bool has_known_damage = false;         // it would be a known failure, but has a new open place
+  // In a run with new damage too, the damage that the baseline accepts. No other member describes it.
+  std::set<DamagedPlace> accepted_damage{};
+  std::map<DamagedPlace, Extent> extents{};
 };
 
 inline bool is_new_failure(const TrialRow& row) { return is_break(row.outcome) && !row.is_known; }

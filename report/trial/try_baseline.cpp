@@ -1,13 +1,19 @@
 #include "report/trial/try_baseline.hpp"
 
-#include "io/document/strict_json.hpp"
-#include "io/files/whole_file.hpp"
+#include <array>
+
 #include "io/text/encoding.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/verdict.hpp"
+#include "verdict/baseline/baseline.hpp"
 
 namespace ackboard {
 namespace {
+
+constexpr std::array kExtentCounts{std::pair("effects", &trial::Extent::effects),
+                                   std::pair("misses", &trial::Extent::misses)};
+constexpr std::array kExtentFlags{std::pair("several_payments", &trial::Extent::has_several_payments),
+                                  std::pair("several_repeats", &trial::Extent::has_several_repeats)};
 
 Json known_failures_json(const std::set<trial::KnownFailure>& failures) {
   Json list = Json::array();
@@ -15,6 +21,12 @@ Json known_failures_json(const std::set<trial::KnownFailure>& failures) {
     list.push_back(
         {{"place", valid_utf8(each.place)}, {"kind", each.kind}, {"family", valid_utf8(each.family)}});
     if (each.is_inconclusive) list.back()["inconclusive"] = true;
+    for (const auto& [name, count] : kExtentCounts) {
+      if (each.extent.*count > 1) list.back()[name] = each.extent.*count;
+    }
+    for (const auto& [name, flag] : kExtentFlags) {
+      if (each.extent.*flag) list.back()[name] = true;
+    }
   }
   return list;
 }
@@ -22,6 +34,17 @@ Json known_failures_json(const std::set<trial::KnownFailure>& failures) {
 bool read_summary_text(const Json& object, const char* name, std::string& text) {
   if (!object.is_object() || !object.contains(name) || !object.at(name).is_string()) return false;
   text = object.at(name).get<std::string>();
+  return true;
+}
+
+bool read_extent(const Json& failure, trial::Extent& extent) {
+  for (const auto& [name, count] : kExtentCounts) {
+    if (!failure.contains(name)) continue;
+    if (!failure.at(name).is_number_unsigned()) return false;
+    extent.*count = failure.at(name).get<std::uint32_t>();
+  }
+  for (const auto& [name, flag] : kExtentFlags)
+    extent.*flag = failure.contains(name) && failure.at(name) == true;
   return true;
 }
 
@@ -34,7 +57,7 @@ std::string read_summary(const Json& json, trial::TrialSummary& summary) {
   for (const Json& each : json.at("failures")) {
     trial::KnownFailure failure;
     if (!read_summary_text(each, "place", failure.place) || !read_summary_text(each, "kind", failure.kind) ||
-        !read_summary_text(each, "family", failure.family))
+        !read_summary_text(each, "family", failure.family) || !read_extent(each, failure.extent))
       return "failures";
     failure.is_inconclusive = each.contains("inconclusive") && each.at("inconclusive") != false;
     summary.failures.insert(std::move(failure));
@@ -46,6 +69,13 @@ std::string read_summary(const Json& json, trial::TrialSummary& summary) {
       texts->insert(each.get<std::string>());
     }
   }
+  if (!json.contains("fingerprints")) return "";
+  if (!json.at("fingerprints").is_object()) return "fingerprints";
+  trial::Fingerprints& fingerprints = summary.fingerprints.emplace();
+  for (const auto& each : json.at("fingerprints").items()) {
+    if (!each.value().is_string()) return "fingerprints";
+    fingerprints[each.key()] = each.value().get<std::string>();
+  }
   return "";
 }
 
@@ -56,7 +86,8 @@ Json trial_summary_json(const trial::TrialSummary& summary) {
   return {{"source", summary.source},
           {"failures", known_failures_json(summary.failures)},
           {"checks", summary.checks},
-          {"exemptions", summary.exemptions}};
+          {"exemptions", summary.exemptions},
+          {"fingerprints", summary.fingerprints.value_or(trial::Fingerprints())}};
 }
 
 Json comparison_json(const trial::BaselineComparison& comparison) {
@@ -70,19 +101,14 @@ Json comparison_json(const trial::BaselineComparison& comparison) {
 std::string read_known_failures(std::string_view source, trial::KnownFailures& known) {
   const std::string name = "the baseline " + in_quotes(known.file),
                     advice = "; write one with ackboard try --keep-going --report json=FILE";
-  const std::optional<std::string> text = read_whole_file(known.file);
-  if (!text) return name + " cannot be read" + advice;
-  const Json report = parsed_json(strict_json(as_utf8(*text)), true);
-  std::string engine;
-  if (!read_summary_text(report, "engine", engine))
-    return name + " is not a JSON report of Ackboard" + advice;
+  const Baseline stored = read_stored_report(known.file);
+  if (!stored.fault.empty()) return stored.fault + advice;
+  const Json& report = stored.report;
   if (!report.contains("for_baseline"))
     return name +
            (report.contains("many_at_once") ? " is from an earlier version of Ackboard"
                                             : " is not a report of `ackboard try`") +
            advice;
-  if (report.value("schema_version", Json()) != kSchemaVersion)
-    return name + " has a different schema version, from " + printable(engine) + advice;
   if (report.at("for_baseline").is_null()) return name + " is from a trial that stopped early" + advice;
   if (const std::string member = read_summary(report.at("for_baseline"), known); !member.empty())
     return name + " is damaged in for_baseline." + member + advice;
@@ -98,8 +124,12 @@ std::vector<std::string> baseline_lines(const trial::TrialAnswer& answer, std::s
   const auto add = [&](const char* label, const std::set<trial::KnownFailure>& failures) {
     if (!failures.empty()) lines.push_back(label + trial::known_failures_text(failures, most) + ".");
   };
-  add("New: ", comparison.added);
-  add("Known: ", comparison.known);
+  std::set<trial::KnownFailure> added, worse, known = comparison.known;
+  for (const trial::KnownFailure& each : comparison.added)
+    (known.erase(each) > 0 ? worse : added).insert(each);
+  add("New: ", added);
+  add("Known, but now with more effects, payments, repeats or faults: ", worse);
+  add("Known: ", known);
   // A verdict without a failure has said these.
   if (trial::first_failure(answer) == nullptr && answer.wrong_effects.empty() && comparison.accepts_known)
     return lines;

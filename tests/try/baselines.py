@@ -4,6 +4,7 @@ import json
 import shutil
 import subprocess
 import sys
+import tempfile
 
 import suite
 from folder_trials import ACKBOARD, GUESTS, FolderTrials
@@ -44,6 +45,7 @@ class Gate(Reminders):
         self.assertIn({**LOSS, "family": "crash"}, self.report()["for_baseline"]["failures"])
         self.assertNotIn("no lost mail", self.trial(0, "", *GATE))
         known = (self.folder / "known.json").read_text()
+        self.assertNotIn(tempfile.gettempdir() + "/", known)
         self.assertIn("was not replaced", self.trial(1, "keeps_claim", *GATE, "--report", "json=known.json"))
         self.assertIn({**LOSS, "family": "fail of mail"}, self.report()["baseline"]["new"])
         self.assertEqual((self.folder / "known.json").read_text(), known)
@@ -79,6 +81,31 @@ class Problems(Reminders):
                 shard = self.ackboard(0, "try", *self.words(habits, "--shard", f"{number}/2", *GATE))
                 (self.folder / number).write_text(shard.stdout)
             self.ackboard(status, "merge", "1", "2", *GATE)
+
+
+class Endpoint(FolderTrials):
+    def test_copies_and_shards_share_a_baseline_without_secrets(self):
+        self.new_folder()
+        secrets = ("whsec_Kq7Lm2Zx91", "hdr_Pq81Lm33Zz", "tok_Zq81xxPw77", "hunter2x9")
+        options = ("--webhook", "/webhook", "--jobs", "1", "--watch", "0s", "--quick", "--secret", secrets[0],
+                   "--headers", json.dumps({"Authorization": "Bearer " + secrets[1]}),
+                   "--env", "API_TOKEN=" + secrets[2])
+        setup = ("--setup", f"true postgres://shop:{secrets[3]}@localhost/shop")
+        command = ("--", sys.executable, "-S", GUESTS.parents[2] / "examples/webhook_naive.py")
+        self.run_try(1, *options, *setup, "--keep-going", "--parallel", "2", *command)
+        known = (self.folder / "report.json").rename(self.folder / "known.json").read_text()
+        for text in (*secrets, str(self.folder), str(GUESTS.parents[2]) + "/"):
+            self.assertNotIn(text, known)
+        self.run_try(0, *options, *setup, "--parallel", "2", *GATE, *command)
+        for given, status in ((setup, 0), (("--setup", "true other"), 1)):
+            for number in "12":
+                with open(self.folder / number, "w") as shard:
+                    subprocess.run([ACKBOARD, "try", *options, *given, "--shard", f"{number}/2", *GATE, *command],
+                                   cwd=self.folder, stdout=shard, timeout=300, check=True)
+            merged = subprocess.run([ACKBOARD, "merge", "1", "2", *GATE], cwd=self.folder, text=True, timeout=300,
+                                    capture_output=True)
+            self.assertEqual(merged.returncode, status, merged.stdout + merged.stderr)
+        self.assertIn("it changes --setup", " ".join(merged.stdout.split()))
 
 
 if __name__ == "__main__":

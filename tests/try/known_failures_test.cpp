@@ -1,9 +1,12 @@
 // Tests the order of problems and --baseline, with scripts and a fake clock.
+#include "report/trial/try_baseline.hpp"
 #include "report/trial/try_report.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/try/scripted_trial.hpp"
+#include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/regressions.hpp"
 #include "try/core/judge/trial_demands.hpp"
+#include "try/model/fingerprints.hpp"
 #include "try/problems.hpp"
 
 namespace ackboard::trial::known_failures_test {
@@ -31,6 +34,20 @@ Task<bool> at_most_once(ScriptedTrial& trial, Job& job, Form form) {
   bool is_sent = co_await send_mail(trial, job, "Receipt");
   if (is_sent && Which == Bug::second_mail) is_sent = co_await send_mail(trial, job, "Voucher");
   co_return is_sent;
+}
+
+// Its charges have no idempotency key.
+template <int Charges, bool ClaimsMail>
+Task<bool> charges_again(ScriptedTrial& trial, Job& job, Form form) {
+  if (form == Form::unreadable) co_return true;
+  for (int each = 0; each < Charges; ++each) {
+    const int status = co_await trial.post(job);
+    if (job.seen.contains(MomentKind::charged))
+      job.charges["/v1/charges"].resize(job.seen.at(MomentKind::charged));
+    if (status != 200) co_return status == 402;
+  }
+  if (ClaimsMail ? job.seen.contains(MomentKind::mailing) : job.mails > 0) co_return true;
+  co_return co_await send_mail(trial, job, "Receipt");
 }
 
 TrialAnswer judged(ScriptedTrial::Script script, const std::function<void(TrialOptions&)>& change) {
@@ -136,6 +153,142 @@ TEST_CASE("baseline: an entry excuses only its own place, kind and certainty") {
   CHECK(is_new_failure(marked({Stake::effect, "lock:*:owner", "wrong"})));
   CHECK(is_new_failure(marked({Stake::effect, "ledger", "missing"})));
   CHECK(is_new_doubt(marked(mail, {{Stake::effect, "/v1/transfers", "unexpected request"}})));
+}
+
+TrialAnswer against_double_charge(ScriptedTrial::Script script) {
+  static const TrialSummary summary =
+      judged(charges_again<1, false>, [](TrialOptions& options) { options.keeps_going = true; }).summary;
+  return judged(script, [&](TrialOptions& options) {
+    options.known = KnownFailures{summary, "known.json", true};
+  });
+}
+
+TEST_CASE("baseline: a second request to a damaged route is a regression") {
+  CHECK(status_of(against_double_charge(charges_again<1, false>)) == ExitStatus::all_met);
+  const TrialAnswer answer = against_double_charge(charges_again<2, false>);
+  CHECK(status_of(answer) == ExitStatus::goal_missed);
+  const std::set<KnownFailure>& added = answer.comparison.value().added;
+  const auto entry = added.find({false, "/v1/charges", "duplicate", "crash"});
+  REQUIRE(entry != added.end());
+  CHECK(entry->extent.effects == 2);
+}
+
+TEST_CASE("baseline: the result and the cause are those of a run's new damage") {
+  const TrialAnswer answer = against_double_charge(charges_again<1, true>);
+  const TrialRow* const row = first_failure(answer);
+  REQUIRE(row != nullptr);
+  CHECK(row->accepted_damage == std::set<DamagedPlace>{{Stake::overcharge, "/v1/charges", "duplicate"}});
+  CHECK(row->harms == std::set{Harm::missing_mail});
+  CHECK(row->found == "payment 1 never mailed");
+  const TrialAnswer alone = judged(at_most_once<Bug::none>, [](TrialOptions& /*options*/) {});
+  CHECK(cause_of_failure(answer, *row).ids == problems_of(alone).at(0).ids);
+}
+
+TEST_CASE("baseline: more rows, payments or repeats at a known place are a regression") {
+  const StorePlace ledger{"PostgreSQL", "ledger"};
+  const auto is_known = [&](std::size_t rows, JobId payments, std::uint32_t times,
+                            std::vector<std::string> families) {
+    History history;
+    Run& run = history.runs.emplace_back();
+    Differences differences;
+    for (JobId id = 1; id <= payments; ++id) {
+      Job& job = run.jobs.emplace_back();
+      job.id = id;
+      job.number = static_cast<std::uint32_t>(id);
+      run.stores.rows.insert(run.stores.rows.end(), rows, RowChange{ledger, {}, {}, id});
+      differences.push_back({Difference::Kind::repeated, true, ledger, "", "", times, {id}});
+    }
+    TrialRow row;
+    row.outcome = Outcome::twice;
+    row.families = std::move(families);
+    row.damage = damaged_places(history, run, {}, differences);
+    row.extents = extents_of(history, run, {}, differences);
+    TrialOptions options;
+    KnownFailures& known = options.known.emplace();
+    known.fingerprints.emplace();
+    known.failures = {{false, "ledger", "duplicate", "crash"}};
+    mark_if_known(options, row);
+    return row.is_known;
+  };
+  CHECK(is_known(1, 1, 2, {"crash"}));
+  CHECK_FALSE(is_known(2, 1, 2, {"crash"}));
+  CHECK_FALSE(is_known(1, 2, 2, {"crash"}));
+  CHECK_FALSE(is_known(1, 1, 3, {"crash"}));
+  CHECK(is_known(1, 2, 3, {"crash, then crash", "crash", "crash"}));
+  CHECK_FALSE(is_known(2, 1, 2, {"crash, then crash", "crash", "crash"}));
+}
+
+TEST_CASE("baseline: a fault that was not injected excuses no other one") {
+  TrialOptions options;
+  options.settings["queue"] = "payments";
+  const auto compared = [&](const std::vector<MomentKind>& missed) {
+    std::vector<TrialRow> rows(missed.size() + 3);
+    for (std::size_t at = 0; at < rows.size(); ++at) {
+      TrialRow& row = rows[at];
+      Run run;
+      row.faults =
+          run.faults = {{FaultAction::kill, {at < missed.size() ? missed[at] : MomentKind::charged}}};
+      row.families = {"crash"};
+      row.outcome = at < missed.size() ? Outcome::inconclusive : Outcome::holds;
+      row.miss = Miss::point_not_reached;
+      complete_damage(run, source_of(options), row);
+      mark_if_known(options, row);
+    }
+    TrialAnswer answer;
+    compare_with_known(options, {}, rows, answer);
+    answer.rows = rows;
+    return answer;
+  };
+  const auto passes = [&](const std::vector<MomentKind>& missed) {
+    const TrialAnswer answer = compared(missed);
+    return answer.doubts.empty() && std::ranges::none_of(answer.rows, is_new_doubt);
+  };
+  options.known =
+      KnownFailures{compared({MomentKind::queried, MomentKind::queried}).summary, "known.json", true};
+  CHECK(passes({MomentKind::queried}));
+  CHECK(passes({MomentKind::queried, MomentKind::queried}));
+  CHECK_FALSE(passes({MomentKind::queried, MomentKind::queried, MomentKind::queried}));
+  CHECK_FALSE(passes({MomentKind::queried, MomentKind::committed}));
+}
+
+TEST_CASE("baseline: a changed command or mock rule is a regression, and a new response or address is none") {
+  using Settings = std::map<std::string, std::string>;
+  using Texts = std::vector<std::string>;
+  const auto pair = [](const std::string& text) { return text + '\0'; };
+  const auto mock = [&](const std::string& routes) {
+    return Settings{{"mock", pair("a.test={" + routes + "}")}};
+  };
+  const std::string send = R"("GET /send": {"effect": "once", "body": "sent"})";
+  const auto options_with = [&](Settings settings) {
+    TrialOptions options;
+    settings.merge(mock(send));
+    settings.merge(Settings{{"queue", "payments"},
+                            {"effect", pair("credit=/home/a/count postgres://a:hunter2x9@db:1/a credits")}});
+    options.settings = std::move(settings);
+    options.fingerprints = fingerprints_of(options);
+    return options;
+  };
+  const TrialSummary summary = demands_of(options_with({}), {});
+  const auto weakenings = [&](const Settings& settings) {
+    TrialOptions options = options_with(settings);
+    options.known = KnownFailures{summary, "known.json", true};
+    TrialAnswer answer;
+    compare_with_known(options, {}, {}, answer);
+    return answer.comparison.value().weakenings;
+  };
+  CHECK(json_line(trial_summary_json(summary)).find("hunter2x9") == std::string::npos);
+  CHECK(weakenings({{"effect", pair("credit=/ci/count  postgres://b:other7x22@db:2/b credits")}}).empty());
+  CHECK(weakenings({{"effect", pair("credit=/home/a/count postgres://a:hunter2x9@db:1/a orders")}}) ==
+        Texts{"it changes --effect credit"});
+  CHECK(weakenings({{"effect", ""}}) == Texts{"it lacks --effect credit"});
+  CHECK(weakenings({{"state", pair("status=select 1")}, {"migrate", "new.sql"}}).empty());
+  CHECK(weakenings({{"payload", "{id}"}}) == Texts{"it adds --payload"});
+  CHECK(
+      weakenings(mock(R"("GET /user": {"body": 1}, "GET /send": {"effect": "once", "body": "ok"})")).empty());
+  for (const std::string& routes :
+       {std::string(R"("GET /send": {"effect": "idempotent"})"), R"("GET /*": {"body": 1}, )" + send,
+        R"("key_header": "X-Request-Id", )" + send})
+    CHECK(weakenings(mock(routes)) == Texts{"it changes the rules of --mock a.test"});
 }
 
 }  // namespace ackboard::trial::known_failures_test

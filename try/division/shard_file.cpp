@@ -100,7 +100,8 @@ class Archive {
     }
     transfer_all(options.command, options.provider, options.part, options.jobs, options.replicas,
                  options.most_faults, options.tries_many_at_once, options.fails_fast, options.is_quick,
-                 options.keeps_going, options.adds_second_job, options.wait, options.watch);
+                 options.keeps_going, options.adds_second_job, options.wait, options.watch,
+                 options.fingerprints);
   }
 
  private:
@@ -265,6 +266,8 @@ std::map<std::string, std::string> identity_of(const TrialOptions& options) {
                                               {"--wait", std::to_string(options.wait.count())},
                                               {"--keep-going", options.keeps_going ? "true" : ""},
                                               {"--watch", std::to_string(options.watch.count())}};
+  for (const auto& [name, fingerprint] : options.fingerprints)
+    identity["the content of " + name] = fingerprint;
   const Secrets secrets(options);
   for (const OptionSpec& option : text_options()) {
     const std::string value = options.setting(option.name);

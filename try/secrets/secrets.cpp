@@ -338,6 +338,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
     hide_evidence(row.found);
     hide_evidence(row.request);
     hide_in_places(row.damage, hide_evidence);
+    hide_in_places(row.accepted_damage, hide_evidence);
     std::ranges::for_each(row.evidence, hide_evidence);
     std::ranges::for_each(row.requests, hide_evidence);
     for (auto& clue : row.clues) hide_evidence(clue.second);

@@ -90,12 +90,20 @@ class EvidenceFinder {
       row_.clues[Clue::other_api] = first.text;
   }
 
+  [[nodiscard]] bool has_only_accepted_damage(const std::string& operation) const {
+    const auto is_there = [&](const DamagedPlace& each) {
+      return each.place == operation || each.place.starts_with(operation + ".");
+    };
+    return std::ranges::any_of(row_.accepted_damage, is_there) && std::ranges::none_of(row_.damage, is_there);
+  }
+
   void show_operations() {
     std::map<std::string, std::vector<const Request*>> sent;
     for (const Request& request : job_.requests) {
       if (request.kind == Request::Kind::provider) sent[request.text].push_back(&request);
     }
     for (auto& [operation, requests] : sent) {
+      if (has_only_accepted_damage(operation)) continue;
       const bool is_usual = std::ranges::count(history_.baseline.operations, operation) > 0;
       const auto difference = is_usual ? compare_operation(history_, job_, operation) : std::nullopt;
       if (!difference && !run_.reused_key && job_.can_succeed() &&

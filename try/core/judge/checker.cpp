@@ -36,9 +36,11 @@ std::string request_at_fault(const Run& run) {
   return std::ranges::count(kRequests, moment.kind) > 0 ? sight_at(run, moment).operation : "";
 }
 
-TrialRow judge(const TrialOptions& options, const History& history, const Run& run) {
+TrialRow judge(const TrialOptions& options, const History& history, const Run& run,
+               const std::set<DamagedPlace>& accepted_damage = {}) {
   const SourceKind& source = source_of(options);
   TrialRow row;
+  row.accepted_damage = accepted_damage;
   row.faults = run.faults;
   row.exhausts_pool = run.pace == Pace::saturated;
   row.name = run.name(source);
@@ -65,6 +67,20 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
       !exhausted_retries(run).empty())
     row.clues[Clue::exhausted_retries] = exhausted_retries(run);
   return row;
+}
+
+// Judges the run as if it had only its new damage, so that the summary, the evidence and the cause are of
+// that.
+void describe_new_damage(const TrialOptions& options, const History& history, const Run& run, TrialRow& row) {
+  std::optional<TrialRow> rest =
+      reported_row(options, history, run, judge(options, history, run, row.accepted_damage));
+  if (!rest || !is_break(rest->outcome)) return;
+  rest->damage = std::move(row.damage);
+  rest->open_places = std::move(row.open_places);
+  rest->extents = std::move(row.extents);
+  rest->families = std::move(row.families);
+  rest->dependency = std::move(row.dependency);
+  row = std::move(*rest);
 }
 
 TrialAnswer::Store store_of(const TrialOptions& options, const History& history) {
@@ -181,10 +197,11 @@ std::string gap_of(const TrialOptions& options, const History& history, const Ru
 std::optional<TrialRow> row_of(const TrialOptions& options, const History& history, const Run& run) {
   std::optional<TrialRow> row = reported_row(options, history, run, judge(options, history, run));
   if (!row) return row;
-  complete_damage(*row);
+  complete_damage(run, source_of(options), *row);
   row->families = families_of(options, run);
   if (!run.faults.empty()) row->dependency = dependency_at(options, run, run.faults.back());
   mark_if_known(options, *row);
+  if (!row->accepted_damage.empty()) describe_new_damage(options, history, run, *row);
   return row;
 }
 

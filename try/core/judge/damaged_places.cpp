@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 
+#include "try/core/compare/fact.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/operations.hpp"
+#include "try/core/kind.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -109,6 +111,30 @@ void add_mail_places(const History& history, const Job& job, Harm harm, std::set
   if (harm == Harm::missing_mail && repeats_mail_avoidably(history, job)) add(Harm::duplicate_mail, false);
 }
 
+std::size_t effects_sent_to(const History& history, const Job& job, const std::string& place) {
+  std::size_t count =
+      count_of(job.charges, place) + count_of(job.counts, place) + mail_places(history, job).count(place);
+  if (place.starts_with(kMessagePrefix)) count += count_of(job.messages, place.substr(kMessagePrefix.size()));
+  return count;
+}
+
+std::size_t rows_added_to(const Run& run, const Job& job, const Difference& difference) {
+  const std::size_t equals = difference.selector.find('=');
+  const std::string column = difference.selector.substr(0, equals);
+  return static_cast<std::size_t>(std::ranges::count_if(run.stores.rows, [&](const RowChange& row) {
+    return row.place == difference.place && row.owner == job.id && row.before.empty() &&
+           (equals == std::string::npos ||
+            (row.after.contains(column) && row.after.at(column) == difference.selector.substr(equals + 1)));
+  }));
+}
+
+// A relay may repeat a message even without faults, so the payment with the fewest effects counts.
+std::uint32_t usual_effects(const History& history, const std::function<std::size_t(const Job&)>& count) {
+  std::set<std::size_t> counts;
+  for (const Job& job : history.fault_free().jobs) counts.insert(count(job));
+  return counts.empty() ? 1 : std::max(1U, static_cast<std::uint32_t>(*counts.begin()));
+}
+
 }  // namespace
 
 std::string kind_of_doubt(Doubt doubt) {
@@ -143,12 +169,66 @@ std::set<DamagedPlace> damaged_places(const History& history, const Run& run, co
   return places;
 }
 
-void complete_damage(TrialRow& row) {
+std::map<DamagedPlace, Extent> extents_of(const History& history, const Run& run, const Damages& damages,
+                                          const Differences& differences) {
+  std::map<DamagedPlace, Extent> extents;
+  std::map<DamagedPlace, std::set<JobId>> payments;
+  const auto add = [&](const DamagedPlace& place, std::uint32_t effects, std::uint32_t times) {
+    Extent& extent = extents[place];
+    extent.effects = effects;
+    extent.has_several_payments = payments[place].size() > 1;
+    extent.has_several_repeats = extent.has_several_repeats || times > 2;
+  };
+  for (const Damage& each : damages) {
+    for (const DamagedPlace& place : damaged_places(history, run, {each}, {})) {
+      for (const std::uint32_t job : each.jobs) payments[place].insert(job);
+      const auto count = [&](const Job& job) {
+        return effects_sent_to(history, job, each.field.empty() ? place.place : each.place);
+      };
+      add(place, usual_effects(history, count), each.count);
+    }
+  }
+  for (const Difference& each : differences) {
+    for (const DamagedPlace& place : damaged_places(history, run, {}, {each})) {
+      for (const Job& job : run.jobs) {
+        if (each.owners == Owners{job.id}) payments[place].insert(job.number);
+      }
+      const auto count = [&](const Job& job) { return rows_added_to(history.fault_free(), job, each); };
+      add(place, usual_effects(history, count), each.times);
+    }
+  }
+  return extents;
+}
+
+void leave_out_damage(const History& history, const Run& run, const std::set<DamagedPlace>& places,
+                      Damages& damages, Differences& differences) {
+  const auto is_left_out = [&](const std::set<DamagedPlace>& its_places) {
+    return !its_places.empty() && std::ranges::includes(places, its_places);
+  };
+  std::erase_if(differences, [&](const Difference& each) {
+    return is_left_out(damaged_places(history, run, {}, {each}));
+  });
+  // The summary names only a few tables, and may have passed over those that are left.
+  std::erase_if(damages, [&](const Damage& each) {
+    return each.is_in_store || is_left_out(damaged_places(history, run, {each}, {}));
+  });
+  add_store_damage(damages, differences, run);
+}
+
+void complete_damage(const Run& run, const SourceKind& source, TrialRow& row) {
   if (row.outcome == Outcome::holds) return row.damage.clear();
   for (const Harm harm : {Harm::never_accepted, Harm::no_recovery}) {
     if (row.harms.contains(harm)) row.damage.insert({Stake::effect, "delivery", kind_of_harm(harm)});
   }
-  if (!is_break(row.outcome)) row.open_places.insert({Stake::effect, "result", kind_of_doubt(row.doubt)});
+  if (!is_break(row.outcome)) {
+    const bool has_missed_point = row.doubt == Doubt::not_hit && row.miss != Miss::not_testable &&
+                                  run.is_serial() && !run.faults.empty() &&
+                                  !is_extra(run.faults.front().action);
+    const std::string place =
+        has_missed_point ? "fault " + std::string(point_of(run.faults.front().moment.kind, source).name)
+                         : "result";
+    row.open_places.insert({Stake::effect, place, kind_of_doubt(row.doubt)});
+  }
   if (is_break(row.outcome) && row.damage.empty()) row.damage.insert({Stake::effect, "result", "wrong"});
 }
 

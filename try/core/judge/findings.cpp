@@ -224,9 +224,11 @@ Differences judge_end_state(const History& history, const Run& run, TrialRow& ro
   const Damages outside_stores = damages;
   Damages unsaid;  // the user's own names describe the damage best
   Differences differences = state->judge_stores(has_named_damage ? unsaid : damages);
+  if (!row.accepted_damage.empty()) leave_out_damage(history, run, row.accepted_damage, damages, differences);
   if (!damages.empty()) describe(damages, run.is_serial(), row);
   row.damage = damaged_places(history, run, damages, differences);
   row.damage.merge(damaged_places(history, run, unsaid, {}));
+  row.extents = extents_of(history, run, damages, differences);
   row.is_acceptable = history.has_contract && !damages.empty() && !has_named_damage && !run.is_stuck &&
                       !has_lost_notification;
   // The comparison under a contract has already allowed for dates.

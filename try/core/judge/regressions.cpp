@@ -16,6 +16,12 @@ bool matches_stored(const TrialOptions& options, const std::string& stored, cons
                             Secrets(options).mask(text, Secrets::Text::evidence) == stored);
 }
 
+// The number of misses is compared for the whole trial, in doubt_further_misses().
+bool covers_extent(const Extent& known, const Extent& seen) {
+  return known.effects >= seen.effects && (known.has_several_payments || !seen.has_several_payments) &&
+         (known.has_several_repeats || !seen.has_several_repeats);
+}
+
 // One damage or open result of a run, with the families that may explain it.
 struct Sighting {
   KnownFailure own;
@@ -26,21 +32,46 @@ struct Sighting {
            matches_stored(options, entry.place, own.place);
   }
   // An inconclusive entry does not excuse a failure.
-  [[nodiscard]] bool is_among(const TrialOptions& options, const std::set<KnownFailure>& entries) const {
+  [[nodiscard]] bool is_among(const TrialOptions& options, const std::set<KnownFailure>& entries,
+                              bool has_extents = true) const {
     return std::ranges::any_of(entries, [&](const KnownFailure& each) {
-      return is_of(options, each) && (own.is_inconclusive || !each.is_inconclusive);
+      return is_of(options, each) && (own.is_inconclusive || !each.is_inconclusive) &&
+             (!has_extents || covers_extent(each.extent, own.extent));
     });
   }
+  [[nodiscard]] bool is_known(const TrialOptions& options) const {
+    return is_among(options, options.known->failures, options.known->fingerprints.has_value());
+  }
+  // Adds a new entry, or widens the extent of its own.
+  void add_to(const TrialOptions& options, std::set<KnownFailure>& entries) const {
+    if (is_among(options, entries)) return;
+    KnownFailure entry = own;
+    if (const auto old = entries.extract(own)) {
+      const Extent& other = old.value().extent;
+      entry.extent.effects = std::max(entry.extent.effects, other.effects);
+      entry.extent.has_several_payments = entry.extent.has_several_payments || other.has_several_payments;
+      entry.extent.has_several_repeats = entry.extent.has_several_repeats || other.has_several_repeats;
+    }
+    entries.insert(std::move(entry));
+  }
 };
+
+// A pair, an outage or a burst repeats the harm of its simpler faults any number of times.
+Extent extent_at(const TrialRow& row, const DamagedPlace& place) {
+  if (!row.extents.contains(place)) return {};
+  return row.families.size() == 1 ? row.extents.at(place) : Extent{row.extents.at(place).effects};
+}
 
 std::vector<Sighting> sightings_in(const TrialRow& row) {
   std::vector<Sighting> all;
   if (row.outcome == Outcome::holds) return all;
   const auto add = [&](const std::set<DamagedPlace>& places, bool is_inconclusive) {
     for (const DamagedPlace& each : places)
-      all.push_back({{is_inconclusive, each.place, each.kind, row.families.front()}, row.families});
+      all.push_back({{is_inconclusive, each.place, each.kind, row.families.front(), extent_at(row, each)},
+                     row.families});
   };
   add(row.damage, !is_break(row.outcome) && !row.has_known_damage);
+  add(row.accepted_damage, false);
   add(row.open_places, true);
   return all;
 }
@@ -56,6 +87,7 @@ Sighting sighting_of_doubt(const std::string& doubt) {
   return {{true, boost::join(words, " "), "doubt", ""}, {""}};
 }
 
+constexpr const char* kAdviceOnMisses = "Make the handler repeatable, or leave these faults out with --skip.";
 constexpr const char* kSharedTransaction = "two handlers shared one transaction";
 
 Sighting sighting_of_unseen(const std::string& effect) { return {{true, effect, "unobserved", ""}, {""}}; }
@@ -85,6 +117,23 @@ bool is_gone(const KnownFailure& entry, const std::vector<TrialRow>& rows) {
          std::ranges::none_of(rows, is_open);
 }
 
+// Ackboard cannot tell which of two commands or files is stricter, so each change counts.
+void add_changed_options(const Fingerprints& now, const Fingerprints& before,
+                         std::vector<std::string>& found) {
+  for (const auto& [name, fingerprint] : before) {
+    const std::string lack = "it lacks " + name;
+    if (!now.contains(name) && std::ranges::count(found, lack) == 0) found.push_back(lack);
+    if (now.contains(name) && now.at(name) != fingerprint) found.push_back("it changes " + name);
+  }
+  for (const auto& [name, fingerprint] : now) {
+    const std::string option = name.substr(0, name.find(' '));
+    constexpr std::array kFurtherChecks{"--effects", "--effect",  "--state",
+                                        "--older",   "--account", "--sequence"};
+    if (!before.contains(name) && std::ranges::count(kFurtherChecks, option) == 0)
+      found.push_back("it adds " + name);
+  }
+}
+
 std::vector<std::string> weakenings_of(const TrialOptions& options, const TrialSummary& now,
                                        const TrialSummary& before) {
   std::vector<std::string> found;
@@ -111,7 +160,38 @@ std::vector<std::string> weakenings_of(const TrialOptions& options, const TrialS
     if (std::ranges::none_of(before.exemptions, allows))
       found.push_back((exemption.starts_with("--") ? "it adds " : "it allows ") + exemption);
   }
+  if (now.fingerprints && before.fingerprints)
+    add_changed_options(*now.fingerprints, *before.fingerprints, found);
   return found;
+}
+
+// A miss has no step number, so only its count tells a new one from a known one at the same kind of point.
+void count_misses(const std::vector<TrialRow>& rows, std::set<KnownFailure>& entries) {
+  for (KnownFailure entry : std::exchange(entries, {})) {
+    const auto has_it = [&](const TrialRow& row) {
+      return row.faults.size() == 1 && row.families.front() == entry.family &&
+             row.open_places.contains({Stake::effect, entry.place, entry.kind});
+    };
+    if (entry.kind == kind_of_doubt(Doubt::not_hit) && entry.family != kCrowdName)
+      entry.extent.misses = std::max(1U, static_cast<std::uint32_t>(std::ranges::count_if(rows, has_it)));
+    entries.insert(std::move(entry));
+  }
+}
+
+void doubt_further_misses(const std::vector<TrialRow>& rows, const KnownFailures& before,
+                          TrialAnswer& answer) {
+  if (!before.fingerprints) return;
+  std::set<KnownFailure> now = before.failures;
+  count_misses(rows, now);
+  for (const KnownFailure& each : now) {
+    const std::uint32_t known = before.failures.find(each)->extent.misses;
+    if (each.extent.misses <= known) continue;
+    answer.comparison->added.insert(each);
+    if (before.are_accepted)
+      answer.doubts[std::to_string(each.extent.misses) + " faults of the family \"" + each.family +
+                    "\" could not be injected, and the baseline accepts " + std::to_string(known)] =
+          kAdviceOnMisses;
+  }
 }
 
 // A known miss must not excuse a family of which little was tested.
@@ -124,8 +204,7 @@ void doubt_missed_families(const std::vector<TrialRow>& rows, TrialAnswer& answe
   }
   for (const auto& [family, missed] : surplus) {
     if (missed > 1)
-      answer.doubts["most faults of the family \"" + family + "\" could not be injected"] =
-          "Make the handler repeatable, or leave these faults out with --skip.";
+      answer.doubts["most faults of the family \"" + family + "\" could not be injected"] = kAdviceOnMisses;
   }
 }
 
@@ -145,19 +224,18 @@ void excuse_known_doubts(const TrialOptions& options, const std::set<KnownFailur
 void mark_if_known(const TrialOptions& options, TrialRow& row) {
   if (!options.known || row.outcome == Outcome::holds) return;
   std::vector<Sighting> added = sightings_in(row);
-  std::erase_if(added, [&](const Sighting& each) { return each.is_among(options, options.known->failures); });
+  std::erase_if(added, [&](const Sighting& each) { return each.is_known(options); });
   row.is_known = added.empty() && (is_break(row.outcome) || row.doubt != Doubt::slow_start);
-  if (added.empty()) return;
-  // Only new damage decides how bad the run is.
-  for (DamagedPlace each : std::exchange(row.damage, {})) {
-    const auto is_it = [&](const Sighting& other) {
-      return other.own.place == each.place && other.own.kind == each.kind;
-    };
-    if (options.known->are_accepted && std::ranges::none_of(added, is_it)) each.stake = Stake::mail;
-    row.damage.insert(std::move(each));
+  if (added.empty() || !is_break(row.outcome) || !options.known->are_accepted) return;
+  if (!std::ranges::all_of(added, [](const Sighting& each) { return each.own.is_inconclusive; })) {
+    for (const DamagedPlace& each : std::exchange(row.damage, {})) {
+      const auto is_it = [&](const Sighting& other) {
+        return other.own.place == each.place && other.own.kind == each.kind;
+      };
+      (std::ranges::any_of(added, is_it) ? row.damage : row.accepted_damage).insert(each);
+    }
+    return;
   }
-  const auto is_open = [](const Sighting& each) { return each.own.is_inconclusive; };
-  if (!is_break(row.outcome) || !options.known->are_accepted || !std::ranges::all_of(added, is_open)) return;
   const KnownFailure& open = added.front().own;
   const bool is_request = open.kind == kind_of_doubt(Doubt::other_call);
   row.outcome = Outcome::inconclusive;
@@ -173,16 +251,14 @@ void compare_with_known(const TrialOptions& options, const History& history,
                         const std::vector<TrialRow>& rows, TrialAnswer& answer) {
   answer.summary = demands_of(options, history);
   const std::vector<Sighting> seen = sightings_of_trial(rows, answer);
-  for (const Sighting& each : seen) {
-    if (!each.is_among(options, answer.summary.failures)) answer.summary.failures.insert(each.own);
-  }
+  for (const Sighting& each : seen) each.add_to(options, answer.summary.failures);
+  count_misses(rows, answer.summary.failures);
   if (!options.known) return;
   const KnownFailures& before = *options.known;
   BaselineComparison& result =
       answer.comparison.emplace(BaselineComparison{before.file, before.are_accepted});
   for (const Sighting& each : seen) {
-    if (!each.is_among(options, before.failures) && !each.is_among(options, result.added))
-      result.added.insert(each.own);
+    if (!each.is_known(options)) each.add_to(options, result.added);
   }
   result.weakenings = weakenings_of(options, answer.summary, before);
   const bool has_stopped = !options.keeps_going && std::ranges::any_of(rows, is_new_failure);
@@ -196,8 +272,10 @@ void compare_with_known(const TrialOptions& options, const History& history,
   }
   if (before.are_accepted) {
     excuse_known_doubts(options, before.failures, answer);
-    return doubt_missed_families(rows, answer);
+    doubt_missed_families(rows, answer);
   }
+  doubt_further_misses(rows, before, answer);
+  if (before.are_accepted) return;
   for (std::vector<TrialRow>* const list : {&answer.rows, &answer.pairs}) {
     for (TrialRow& row : *list) row.is_known = false;
   }

@@ -8,8 +8,8 @@ namespace ackboard::trial {
 // The doubt of a trial that had to end before its plan did. No baseline excuses it.
 inline constexpr const char* kCannotGoOn = "a failure kept the remaining faults from running";
 
-// Sets TrialRow::is_known. A failure whose damage is known becomes inconclusive if it also has a new result
-// that Ackboard cannot judge.
+// Sets TrialRow::is_known, and moves the known damage of a new failure to TrialRow::accepted_damage. A
+// failure whose damage is known becomes inconclusive if it also has a new result that Ackboard cannot judge.
 void mark_if_known(const TrialOptions& options, TrialRow& row);
 
 // `rows` has every judged run, also the bursts that the answer leaves out.

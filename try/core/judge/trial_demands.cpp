@@ -64,6 +64,7 @@ void add_amount_demands(const TrialOptions& options, TrialSummary& summary) {
 TrialSummary demands_of(const TrialOptions& options, const History& history) {
   TrialSummary summary;
   summary.source = source_of(options).selector.name;
+  summary.fingerprints = options.fingerprints;
   for (const std::string name : {"contract", "database", "emulator", "smtp", "worker", "sequence", "older",
                                  "account", "objects", "every", "strict", "exhaustive", "fresh"}) {
     if (!options.setting(name).empty()) summary.checks.insert("--" + name);
@@ -78,7 +79,9 @@ TrialSummary demands_of(const TrialOptions& options, const History& history) {
     if (std::ranges::any_of(history.baseline.operations, is_to_host))
       summary.checks.insert("an effect at " + mock.first);
   }
-  if (!options.setting("may-refuse").empty()) summary.exemptions.emplace("--may-refuse");
+  for (const std::string name : {"may-refuse", "real-time"}) {
+    if (!options.setting(name).empty()) summary.exemptions.insert("--" + name);
+  }
   for (const std::string name : {"proxy", "mock"}) {
     for (const auto& each : options.pairs(name)) summary.checks.insert("--" + name + " " + each.first);
   }
