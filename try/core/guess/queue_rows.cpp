@@ -1,9 +1,10 @@
 #include "try/core/guess/queue_rows.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/guess/names.hpp"
-#include "try/core/known_queues.hpp"
+#include "try/core/values.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -71,6 +72,30 @@ bool is_finished_job_record(const RowChange& row) {
 
 std::string cell_or_empty(const RowValues& row, const std::string& column) {
   return row.contains(column) ? row.at(column) : "";
+}
+
+bool is_new_row_of(const RowChange& row, JobId job) { return row.owner == job && !row.after.empty(); }
+
+bool lists_job(const RowChange& row, const KnownQueue::Names& sets, const RowChange& job) {
+  return row.place.store == job.place.store && row.after.contains("member") &&
+         cell_or_empty(job.after, "key").ends_with(":" + row.after.at("member")) &&
+         std::ranges::any_of(sets,
+                             [&](const std::string& each) { return matches_pattern(each, row.place.name); });
+}
+
+bool has_payment_in_key(const RowChange& row) {
+  return boost::contains(cell_or_empty(row.after, "key"), std::to_string(row.owner));
+}
+
+Values words_of_receipt(const RowChange& row) {
+  Values words;
+  for (const auto& [column, value] : row.after) {
+    if (column.find('.') != column.npos) continue;
+    const bool is_word = can_be_state(value) && (value.size() > 2 || value == "t" || value == "f") &&
+                         !has_word(column, " worker host hostname owner by id message error ");
+    words[column] = is_word || names_state(column) ? value : "*";
+  }
+  return words;
 }
 
 bool can_be_state(const std::string& value) {

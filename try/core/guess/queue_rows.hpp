@@ -4,10 +4,18 @@
 #include <optional>
 
 #include "try/core/facts.hpp"
+#include "try/core/known_queues.hpp"
 
 namespace ackboard::trial {
 
 std::string cell_or_empty(const RowValues& row, const std::string& column);
+bool is_new_row_of(const RowChange& row, JobId job);
+// Whether the row is a member of one of these sets, and has the ID at the end of the job's key.
+bool lists_job(const RowChange& row, const KnownQueue::Names& sets, const RowChange& job);
+// A Redis key with the payment's ID is a lock or a record of the application, unless --enqueue wrote it.
+bool has_payment_in_key(const RowChange& row);
+// The row's words, with "*" for each value that differs between jobs, such as a worker's name or an error.
+Values words_of_receipt(const RowChange& row);
 // A word or a small number can be a state. Anything else is an ID, a time or data.
 bool can_be_state(const std::string& value);
 bool names_state(const std::string& column);
