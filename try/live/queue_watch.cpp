@@ -6,6 +6,7 @@
 #include "io/text/quoted_text.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/net/trial_time.hpp"
+#include "try/core/script_calls.hpp"
 #include "try/live/time_zone.hpp"
 
 namespace ackboard::trial {
@@ -29,9 +30,7 @@ void mark_move(std::vector<Sight>& sights, std::size_t response) {
 }
 
 // Only the stores show whether a library's script adds a job.
-bool is_possible_addition(const Sight& step) {
-  return step.queue.adds_job && (step.operation.starts_with("EVAL") || step.operation.starts_with("FCALL"));
-}
+bool is_possible_addition(const Sight& step) { return step.queue.adds_job && is_script_call(step.operation); }
 
 }  // namespace
 

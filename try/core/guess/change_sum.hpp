@@ -27,6 +27,11 @@ struct ColumnSum {
   [[nodiscard]] double times_added(const std::string& element) const {
     return elements.contains(element) ? elements.at(element) : 0;
   }
+  // Whether the row lacks the one value that these changes leave in its column.
+  [[nodiscard]] bool is_missing_in(const RowValues& row, const std::string& column) const {
+    if (!row.contains(column)) return times("null") == 0;
+    return !has_time && !has_id && values.size() == 1 && times(row.at(column)) == 0;
+  }
 };
 
 struct PlaceSum {

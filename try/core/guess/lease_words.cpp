@@ -22,10 +22,8 @@ bool is_unfinished_row(const History& history, const RowChange& row) {
   return !usual.contains(row.place) ||
          std::ranges::any_of(usual.at(row.place).columns, [&](const auto& each) {
            const auto& [name, sum] = each;
-           if (role_of_column(row.place, name) == ColumnRole::bookkeeping) return false;
-           if (!row.after.contains(name)) return sum.times("null") == 0;
-           return !sum.has_time && !sum.has_id && sum.values.size() == 1 &&
-                  sum.times(row.after.at(name)) == 0;
+           return role_of_column(row.place, name) != ColumnRole::bookkeeping &&
+                  sum.is_missing_in(row.after, name);
          });
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/predicate.hpp>
 
+#include "try/core/contract.hpp"
 #include "try/core/guess/names.hpp"
 #include "try/core/values.hpp"
 

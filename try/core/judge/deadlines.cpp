@@ -48,7 +48,8 @@ class UsualRows {
   }
 
   // Whether the row differs from all usual rows in a null, a flag, or a word such as their status.
-  // Other numbers may count attempts.
+  // Other numbers may count attempts. Unlike in a lease's row, a value where there usually is none counts
+  // too.
   [[nodiscard]] bool is_unfinished(const RowChange& row) const {
     const auto is_new = [this](const auto& cell) { return !values_.contains(cell.first); };
     return std::ranges::any_of(row.after, is_new) || std::ranges::any_of(values_, [&](const auto& each) {

@@ -22,10 +22,7 @@ bool lacks_final_value(const History& history, const RowChange& row) {
     for (const Job& job : run.jobs) usual.add(sum_at(sum_of_changes(run, {job.id}), row.place), 1);
   }
   return usual.columns.empty() || std::ranges::any_of(usual.columns, [&](const auto& each) {
-           const auto& [name, sum] = each;
-           if (!row.after.contains(name)) return sum.times("null") == 0;
-           return !sum.has_time && !sum.has_id && sum.values.size() == 1 &&
-                  sum.times(row.after.at(name)) == 0;
+           return each.second.is_missing_in(row.after, each.first);
          });
 }
 

@@ -7,6 +7,7 @@
 #include "try/core/known_queues.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/popped_jobs.hpp"
+#include "try/core/script_calls.hpp"
 #include "try/core/unnamed_sends.hpp"
 #include "try/services/proxy/redis_errors.hpp"
 #include "try/services/proxy/redis_tables.hpp"

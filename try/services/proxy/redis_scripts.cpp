@@ -29,10 +29,6 @@ return {ok = "first write " .. (ackboard.write or "GET")})";
 
 }  // namespace
 
-bool is_script_call(const std::string& command) {
-  return command.starts_with("EVAL") || command.starts_with("FCALL");
-}
-
 std::string script_digest(const std::string& script) {
   std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
   SHA1(reinterpret_cast<const unsigned char*>(script.data()), script.size(), digest.data());

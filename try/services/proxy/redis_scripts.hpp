@@ -8,7 +8,6 @@
 
 namespace ackboard::trial {
 
-bool is_script_call(const std::string& command);
 std::string script_digest(const std::string& script);  // the SHA-1 by which EVALSHA calls it
 
 class RedisScripts {

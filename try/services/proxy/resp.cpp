@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "try/core/limits.hpp"
+#include "try/core/script_calls.hpp"
 
 namespace ackboard::trial {
 
@@ -89,7 +90,7 @@ std::vector<std::string> resp_words(std::string_view command) {
 }
 
 std::string resp_key(const std::vector<std::string>& words, const std::string& command) {
-  const std::size_t key = command.starts_with("EVAL") || command.starts_with("FCALL") ? 3 : 1;
+  const std::size_t key = is_script_call(command) ? 3 : 1;
   return key < words.size() && (key == 1 || words[2] != "0") ? words[key] : "";
 }
 
