@@ -2,6 +2,8 @@
 
 #include <boost/crc.hpp>
 #include <cctype>
+#include <span>
+#include <utility>
 
 namespace ackboard::trial {
 
@@ -31,6 +33,43 @@ Job* owner_of_send(Run& run, const std::function<bool(const Job&)>& lacks_it) {
   if (current == nullptr || is_due(*current) || (run.has_race() && run.is_stalled)) return current;
   const auto due = std::ranges::find_if(run.jobs, is_due);
   return due == run.jobs.end() ? current : &*due;
+}
+
+void drop_unnamed_messages(Run& run, const std::function<bool(const Sight&)>& is_dropped) {
+  std::map<Moment, Moment> renamed;  // of the messages that stay
+  for (Job& job : run.jobs) {
+    std::map<MomentKind, std::uint32_t> old_counts;
+    std::erase_if(job.seen, [](const auto& each) { return is_unnamed_message(each.first); });
+    for (Sight& sight : std::exchange(job.sights, {})) {
+      if (is_unnamed_message(sight.kind)) {
+        const Moment old{sight.kind, job.number, ++old_counts[sight.kind]};
+        if (is_dropped(sight)) continue;
+        renamed[old] = {sight.kind, job.number, ++job.seen[sight.kind]};
+      }
+      job.sights.push_back(std::move(sight));
+    }
+  }
+  const auto is_gone = [&](const Moment& each) {
+    return is_unnamed_message(each.kind) && !renamed.contains(each);
+  };
+  const auto move_index = [&](std::size_t& index) {
+    const auto before = std::span(run.moments).first(std::min(index, run.moments.size()));
+    index = before.size() - static_cast<std::size_t>(std::ranges::count_if(before, is_gone));
+  };
+  move_index(run.moments_of_first_wave);
+  move_index(run.moments_at_hit);
+  for (Job& job : run.jobs) {
+    move_index(job.retried.moments_before);
+    for (AcceptedMail& mail : job.accepted_mails) move_index(mail.moments_before);
+  }
+  std::erase_if(run.moments, is_gone);
+  std::erase_if(run.story, [&](const StoryLine& line) { return line.moment && is_gone(*line.moment); });
+  for (Moment& moment : run.moments) {
+    if (renamed.contains(moment)) moment = renamed.at(moment);
+  }
+  for (StoryLine& line : run.story) {
+    if (line.moment && renamed.contains(*line.moment)) line.moment = renamed.at(*line.moment);
+  }
 }
 
 }  // namespace ackboard::trial

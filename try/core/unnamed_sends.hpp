@@ -15,4 +15,11 @@ std::uint32_t form_of_text(std::string_view text);
 // delivery.
 Job* owner_of_send(Run& run, const std::function<bool(const Job&)>& lacks_it);
 
+inline bool is_unnamed_message(MomentKind kind) {
+  return kind == MomentKind::unnamed_publish || kind == MomentKind::unnamed_entry;
+}
+// Removes the steps of these messages from the run. The other messages get new numbers, and each index into
+// Run::moments keeps its place among the remaining steps.
+void drop_unnamed_messages(Run& run, const std::function<bool(const Sight&)>& is_dropped);
+
 }  // namespace ackboard::trial

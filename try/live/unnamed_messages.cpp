@@ -102,33 +102,15 @@ void UnnamedMessages::decide(const std::string& name, Destination& destination) 
   for (const Sent& each : sent) record_message(*each.job, destination.effect, each.content);
 }
 
-// Later runs have no points at these messages, so the others must get the numbers that they have there.
-void UnnamedMessages::drop_points_of_routine() {
-  Run& run = history.runs.front();
-  const auto is_message = [](MomentKind kind) {
-    return kind == MomentKind::unnamed_publish || kind == MomentKind::unnamed_entry;
-  };
-  const auto is_routine = [&](const Sight& sight) {
-    if (!is_message(sight.kind)) return false;
-    const Destination& destination = destinations_[sight.operation];
-    return destination.effect.empty() || destination.idle_forms.contains(sight.form);
-  };
-  std::erase_if(run.moments,
-                [&](const Moment& each) { return is_message(each.kind) && is_routine(sight_at(run, each)); });
-  run.moments_of_first_wave = std::min(run.moments_of_first_wave, run.moments.size());
-  for (Job& job : run.jobs) {
-    std::erase_if(job.sights, is_routine);
-    std::erase_if(job.seen, [&](const auto& each) { return is_message(each.first); });
-  }
-  for (Moment& moment : run.moments) {
-    if (is_message(moment.kind)) moment.count = ++run.jobs.at(moment.job - 1).seen[moment.kind];
-  }
-}
-
 void UnnamedMessages::end_first_run() {
   is_learning_ = false;
   for (auto& [name, destination] : destinations_) decide(name, destination);
-  drop_points_of_routine();
+  // Later runs have no points at routine messages, so the others must get the numbers that they have there.
+  drop_unnamed_messages(history.runs.front(), [this](const Sight& message) {
+    const auto to = destinations_.find(message.operation);
+    return to == destinations_.end() || to->second.effect.empty() ||
+           to->second.idle_forms.contains(message.form);
+  });
 }
 
 }  // namespace ackboard::trial

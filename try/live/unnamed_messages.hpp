@@ -34,7 +34,6 @@ class UnnamedMessages : private TrialContext {
   };
 
   void decide(const std::string& name, Destination& destination);
-  void drop_points_of_routine();
 
   std::map<std::string, Destination> destinations_;
   bool is_learning_ = true;
