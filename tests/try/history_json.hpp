@@ -68,7 +68,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     charges, messages, lines, counts, states, mails, uncommitted_messages, missed, delay, message_terms,
     put_aside, role, is_withheld, account, seeks, is_answered, accepted_mails, charge_fields, message_fields,
     requests, is_out, due_later, notifications, parked_in, in_queue, newest_form, is_sent_early, settled_at,
-    last_seen_at, first_rejected_at, is_in_same_second, refused_with, retried, enqueued_in, deleted_with)
+    last_seen_at, first_rejected_at, is_in_same_second, refused_with, retried, enqueued_in, deleted_with,
+    batch_messages)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Outage, errors, end, length, last_error)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Message, payment, form)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Wave, messages, is_batch)

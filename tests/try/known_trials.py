@@ -11,12 +11,12 @@ import sys
 from pathlib import Path
 
 import trials
-from known import arrival_cases, cases, cause_cases, queue_cases
+from known import arrival_cases, cases, cause_cases, follow_on_cases, queue_cases
 from known.cases import REDIS
 from lived_in import LivedIn
 from servers import NotInstalled, program
 
-CASES = cases.CASES | arrival_cases.CASES | cause_cases.CASES | queue_cases.CASES
+CASES = cases.CASES | arrival_cases.CASES | cause_cases.CASES | follow_on_cases.CASES | queue_cases.CASES
 CONSUMERS = Path(__file__).resolve().parent / "known"
 MODULE_OF_OPTION = {"--kafka": "confluent_kafka", "--database": "psycopg2", "--task": "celery",
                     "credits.mysql": "pymysql", "wallets.py": "redis", "stream": "redis", "store": "redis",

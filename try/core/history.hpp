@@ -62,6 +62,8 @@ struct Job {
   std::map<std::string, std::vector<Values>> message_terms;  // their distinct amounts and currencies
   // All fields that are not secret, of the first executions and of the first messages.
   std::map<std::string, std::vector<Values>> charge_fields, message_fields;
+  // By destination, the size of Run::moments at each message without an ID that its batch has sent.
+  std::map<std::string, std::vector<std::size_t>> batch_messages;
   std::map<std::string, std::uint32_t> notifications;  // PUBLISH and NOTIFY, by channel
   std::vector<Request> requests;                       // the evidence for a cause
   // The latest output of --effects, by the form of each line, and of --effect and --state, by name.

@@ -1,7 +1,7 @@
 #include "try/live/unnamed_messages.hpp"
 
 #include "io/text/quoted_text.hpp"
-#include "try/core/compare/runs.hpp"
+#include "try/core/compare/batch_messages.hpp"
 #include "try/core/guess/messages.hpp"
 #include "try/core/known_queues.hpp"
 #include "try/core/unnamed_sends.hpp"
@@ -67,6 +67,7 @@ void UnnamedMessages::record(const std::string& destination, std::string_view co
   if (job == nullptr) return;
   to.forms[job->id].insert(message.form);
   record_message(*job, is_learning_ ? effect_apart(message.operation) : to.effect, content);
+  if (!is_learning_) offer_message_to_batch(history, *job, to.effect);
 }
 
 void UnnamedMessages::decide(const std::string& name, Destination& destination) {

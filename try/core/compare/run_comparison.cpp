@@ -3,6 +3,7 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/compare/sequence.hpp"
@@ -98,7 +99,10 @@ class RunComparison {
     for (const auto& each : habits) facts[each.first];
     for (const auto& each : others) facts[each.first];
     for (const auto& [place, own] : facts) {
-      if (!was_read(place)) continue;
+      if (!was_read(place) ||
+          (place.store == kMessageStore &&
+           shares_batch_message(history_, job_, place.name.substr(kMessagePrefix.size()))))
+        continue;
       const bool is_known = habits.contains(place);
       const Habit& habit = is_known ? habits.at(place) : unchanged;
       PlaceMeasures measures =

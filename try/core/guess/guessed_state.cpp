@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/mails.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/compare/undone_changes.hpp"
@@ -75,7 +76,9 @@ class GuessedState : public EndState {
       if (difference && difference->harm == Harm::missing_charge) missing.insert(operation);
     }
     for (const std::string& destination : history_.baseline.destinations) {
-      if (job.account == 0 && !job.messages.contains(destination)) missing.insert(destination);
+      if (job.account == 0 && !job.messages.contains(destination) &&
+          !shares_batch_message(history_, job, destination))
+        missing.insert(destination);
     }
     if (const Effect* const mail = mail_effect();
         mail != nullptr && judged_times(history_, *mail, run_, job) == 0)
@@ -131,6 +134,7 @@ class GuessedState : public EndState {
     }
     for (const std::string& destination :
          history_.baseline.destinations) {  // a repeated message is only a note
+      if (shares_batch_message(history_, job, destination)) continue;
       if (job.account == 0 && run_.owes(job) &&
           (job.missed.contains(destination) || count_of(job.messages, destination) == 0))
         add_damage(

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/effects.hpp"
 #include "try/core/compare/fact.hpp"
 #include "try/core/guess/expected_state.hpp"
@@ -95,7 +96,7 @@ void record_message(Job& job, const std::string& destination, std::string_view c
 // or a returning customer may have other prices.
 std::string wrong_message_terms(const History& history, const Job& job, const std::string& destination) {
   const Run& run = history.runs.at(job.run);
-  if (run.reference != 0) return "";
+  if (run.reference != 0 || shares_batch_message(history, job, destination)) return "";
   const std::set<Values> usual = compared_prices(history, history.fault_free().jobs.front(), destination),
                          actual = compared_prices(history, job, destination);
   const bool lacks_usual =

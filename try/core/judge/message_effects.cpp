@@ -6,6 +6,7 @@
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "try/core/compare/account.hpp"
+#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/run_comparison.hpp"
 #include "try/core/compare/runs.hpp"
 #include "try/core/elements.hpp"
@@ -462,7 +463,10 @@ std::size_t absent_effects(const Contract& contract, const History& history, con
 
 bool falls_short(const History& history, const ContractEffect& effect, const Run& run) {
   const double step = effect.number.value_or(0), owed = step * payments_of(run).least;
-  if (step == 0) return false;
+  const std::string& name = effect.place.name;
+  if (step == 0 || (name.starts_with(kMessagePrefix) &&
+                    has_batch_message(history, run, name.substr(kMessagePrefix.size()))))
+    return false;
   const double actual = read_effect(history, effect, run, all_owners(run)).number;
   return (owed - actual) / step > 0 && !is_same_number(actual, owed) &&
          contract_effect_error(history, effect).empty();

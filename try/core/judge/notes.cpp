@@ -3,6 +3,7 @@
 
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
+#include "try/core/compare/batch_messages.hpp"
 #include "try/core/compare/sibling_events.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/findings.hpp"
@@ -50,6 +51,19 @@ void add_assumptions(const History& history, TrialAnswer& answer) {
       answer.assumptions.push_back(assumption);
       answer.notes.push_back(("Ackboard assumed that " + assumption + ". ").append(advice));
     }
+  }
+}
+
+// No setting can confirm this, so it also leaves a pass under a contract.
+void note_batch_messages(const History& history, TrialAnswer& answer) {
+  for (const std::string& destination : history.baseline.destinations) {
+    const auto has_one = [&](const Run& run) { return has_batch_message(history, run, destination); };
+    if (std::ranges::none_of(finished_runs(history), has_one)) continue;
+    answer.assumptions.push_back("one message to " + destination + " stands for a whole batch");
+    answer.notes.push_back(
+        "For a batch, your consumer published fewer messages to " + destination +
+        " than it received payments. They name no payment, so Ackboard cannot tell whether "
+        "they cover each one. To test that, put the payments' IDs into the message.");
   }
 }
 
@@ -156,6 +170,7 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
   add_observations(history, answer.notes);
   add_margins(history, answer);
   add_assumptions(history, answer);
+  note_batch_messages(history, answer);
   note_refusals(history, answer);
   note_lost_notifications(history, answer);
   note_prevented_effects(history, answer);
