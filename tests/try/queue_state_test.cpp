@@ -158,6 +158,28 @@ TEST_CASE_METHOD(Queue, "a time in a job's row is its due time only on evidence"
     CHECK(hours_ahead(-5, {{"run_at", "2027-01-15 06:00:00"}}) == 1);
     CHECK(hours_ahead(-5, {{"run_at", "2027-01-15 08:05:00"}}) == 0);
   }
+  SECTION("of a query, whatever the column's name") {
+    history.traits.aged_columns = {"enqueued_for"};
+    CHECK(hours_ahead(0, {{"enqueued_for", "2027-01-15 17:00:00+00"}}) == 7);
+    CHECK(hours_ahead(2, {{"enqueued_for", "2027-01-15 11:00:00"}}) == 0);
+  }
+  SECTION("of the first run") {
+    const Values leased{{"bis", "2027-01-15 11:00:00"}}, postponed{{"updated_at", "2027-01-15 17:00:00+00"}},
+        with_token{{"token_until", "2027-02-14 08:00:00+00"}, {"frist", "2027-01-15 08:00:00+00"}};
+    CHECK(hours_ahead(2, leased) == 0);
+    CHECK(hours_ahead(0, postponed) == 0);
+    CHECK(hours_ahead(0, with_token) > 0);
+    state.learn_times(kFirst,
+                      {row("jobs", kFirst,
+                           {{"bis", "2027-01-15 08:05:00"},
+                            {"updated_at", "2027-01-15 08:00:00+00"},
+                            {"token_until", "2027-02-14 08:00:00+00"}})},
+                      {kBegin, kBegin, 2 * kHour});
+    CHECK(hours_ahead(2, leased) == 1);
+    CHECK(hours_ahead(0, postponed) == 7);
+    CHECK(hours_ahead(0, with_token) == 0);
+    CHECK(hours_ahead(0, {{"token_until", "2027-02-14 08:00:00+00"}}) > 0);
+  }
   SECTION("that it will come") {
     for (const char* const never : {"9999-12-31 23:59:59", "2099-01-01", "2147483647", "infinity"})
       CHECK(hours_ahead(0, {{"run_at", never}}) == 0);

@@ -165,6 +165,7 @@ Task<> QueueWatch::at_step(Job& job) {
   job.sights[index].queue.holds_job.reset();
   if (is_read) {
     state_.learn_step(job.id, rows_);
+    state_.learn_times(job.id, rows_, clock_during(history.runs.at(job.run)));
     job.sights[index].queue.holds_job = std::ranges::any_of(
         entries_of(job), [this](const QueueEntry& each) { return each.is_open() && !is_unlisted(each); });
     has_moved = std::exchange(summaries_[job.id], summary_of(job)) != summary_of(job);

@@ -27,6 +27,21 @@ bool is_unfinished_row(const History& history, const RowChange& row) {
          });
 }
 
+// Whether a query compares this future time with the present. Where no SQL is visible, the consumer must have
+// set it ahead in every time zone.
+bool is_set_as_deadline(const History& history, const RowChange& row, const std::string& column,
+                        const RunClock& clock) {
+  const std::string& value = row.after.at(column);
+  if (history.traits.deadline_columns.contains(boost::to_lower_copy(column)))
+    return clock.seconds_until(value, row, TimeUse::maybe_deadline) > 0;
+  const bool sees_sql = history.traits.sees_commits && !info_at(history, row.place).is_key_value;
+  const bool is_new =
+      column != kExpiryColumn && (!row.before.contains(column) || row.before.at(column) != value);
+  // The clock is rounded down to a second, and the consumer may round up.
+  return !sees_sql && is_new && names_work_of_relay(row.place) &&
+         clock.seconds_until(value, row, TimeUse::stamp) >= 2;
+}
+
 std::string delay_in(const History& history, const RowChange& row, const RunClock& clock) {
   constexpr double kLongestDelaySeconds = 12 * 3'600;  // a later time is business data, or a retention period
   const bool is_key = info_at(history, row.place).is_key_value;
@@ -42,6 +57,8 @@ std::string delay_in(const History& history, const RowChange& row, const RunCloc
       return "your consumer selects rows by the age of " + name;
     } else if (!history.traits.sees_commits && names_lock(column)) {  // no SQL shows how it is used
       return name + " may be the start of a lease";
+    } else if (*ahead < kLongestDelaySeconds && is_set_as_deadline(history, row, column, clock)) {
+      return name + " is still in the future";
     }
   }
   return "";

@@ -35,12 +35,41 @@ std::optional<TimeUse> QueueState::use_as_due_time(const RowChange& row, const s
     if (first.seconds_until(home->second.first.at(column), {}, TimeUse::stamp) > kHourSeconds)
       return std::nullopt;
   }
-  const std::string in_sql = boost::to_lower_copy(column), name = column.substr(column.rfind('.') + 1);
-  if (history.traits.deadline_columns.contains(in_sql) || names_deadline(name))
-    return TimeUse::maybe_deadline;
-  if (has_word(name, " started created updated enqueued ")) return std::nullopt;
-  // Code that Ackboard cannot read may wait for any other time that lies ahead in every time zone.
-  return TimeUse::stamp;
+  // The clock is rounded down to a second. A lead of an hour or more may only be another time zone.
+  constexpr double kShortestLead = 2, kLongestClearLead = kHourSeconds - 300,
+                   kLongestLease = 12 * kHourSeconds;
+  const Traits& traits = history.traits;
+  if (traits.deadline_columns.contains(boost::to_lower_copy(column))) return TimeUse::maybe_deadline;
+  const auto is_compared = [&](const std::string& each) {
+    const std::string in_sql = boost::to_lower_copy(each);
+    return traits.deadline_columns.contains(in_sql) || traits.aged_columns.contains(in_sql);
+  };
+  const auto lead = leads_.find({row.place, column});
+  const bool is_seen = lead != leads_.end(), has_clear_lead = is_seen && lead->second < kLongestClearLead;
+  if (has_clear_lead && lead->second >= kShortestLead) return TimeUse::maybe_deadline;
+  // A job without faults had such a far time too, and the queue's SQL waits for another column.
+  if (is_seen && lead->second >= kLongestLease && !is_compared(column) &&
+      std::ranges::any_of(row.after, is_compared, &RowValues::Cell::first))
+    return std::nullopt;
+  // From here on, a time counts if it lies ahead in every time zone. A name only settles a doubt about the
+  // zone.
+  const std::string name = column.substr(column.rfind('.') + 1);
+  if (names_deadline(name)) return TimeUse::maybe_deadline;
+  const bool may_be_other_zone =
+      !is_compared(column) && !has_clear_lead && has_word(name, " started created updated enqueued ");
+  return may_be_other_zone ? std::nullopt : std::optional(TimeUse::stamp);
+}
+
+void QueueState::learn_times(JobId job, const RowChanges& rows, const RunClock& clock) {
+  for (const RowChange& row : rows) {
+    if (!is_new_row_of(row, job)) continue;
+    for (const auto& [column, value] : row.after) {
+      const std::optional<double> ahead = clock.seconds_until(value, row, TimeUse::stamp);
+      if (!ahead) continue;
+      double& lead = leads_[{row.place, column}];
+      lead = std::max(lead, *ahead);
+    }
+  }
 }
 
 std::optional<std::int64_t> QueueState::due_at(JobId job, const RowChanges& rows, const History& history,

@@ -40,6 +40,8 @@ class QueueState {
   void learn_step(JobId job, const RowChanges& rows);
   void learn_finished(JobId job, const RowChanges& rows);
   void forget_finished();
+  // Takes a step of the first run, to learn which times the consumer sets into the future.
+  void learn_times(JobId job, const RowChanges& rows, const RunClock& clock);
   // A queue may have a place that only a failed job reaches.
   void learn_after_fault(JobId job, const RowChanges& rows);
   // Gives a job's state to its payment, if --enqueue writes it to another table than the payload.
@@ -117,6 +119,8 @@ class QueueState {
   std::vector<RowLink> links_;
   std::map<std::pair<StorePlace, std::string>, JobId> linked_owners_;  // by a link's place and value
   std::map<StorePlace, Receipt> receipts_;
+  // By place and column, the most seconds by which a time lay ahead in the first run.
+  std::map<std::pair<StorePlace, std::string>, double> leads_;
 };
 
 }  // namespace ackboard::trial
