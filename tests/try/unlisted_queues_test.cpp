@@ -145,6 +145,50 @@ TEST_CASE_METHOD(Unlisted,
   CHECK(left == std::vector{payout.after.copy(), mail.after.copy(), payout.after.copy()});
 }
 
+TEST_CASE_METHOD(Unlisted,
+                 "a job that the worker adds to a queue with encoded payloads is told from the others") {
+  has_key("jobs", "id");
+  int key = 0;
+  const auto row = [&](JobId id, const char* payload, const char* status) {
+    return added(
+        "jobs", id,
+        {{"id", std::to_string(id == kOne ? ++key : 100 + ++key)}, {"payload", payload}, {"status", status}});
+  };
+  const auto follow_ups = [&](const RowChanges& rows, std::size_t times) {
+    const auto places = state.encoded_rows_of(kTwo, rows, times);
+    return places.empty() ? 0 : places.begin()->second.follow_ups.size();
+  };
+  RowChange first = row(kOne, "cGF5IDEx", "new");
+  state.learn_enqueued(kOne, {first});
+  first = added("jobs", kOne, {{"id", "1"}, {"payload", "cGF5IDEx"}, {"status", "done"}});
+  const RowChange job = row(kTwo, "cGF5IDIy", "done"), waiting = row(kTwo, "cGF5IDIy", "new"),
+                  mail = row(kTwo, "bWFpbCAyMg==", "new");
+  SECTION("by its payload") {
+    state.learn_finished(kOne, {row(kOne, "bWFpbCAxMQ==", "new"), first});
+    CHECK(follow_ups({mail, job, mail}, 1) == 2);
+    CHECK(follow_ups({mail, job, mail, job}, 2) == 2);
+    CHECK(follow_ups({job, mail, job}, 2) == 1);
+    CHECK(follow_ups({job, mail, waiting}, 1) == 1);
+    CHECK(follow_ups({job}, 1) == 0);
+  }
+  SECTION("by its number, if it looks like the job") {
+    state.learn_finished(kOne, {first, row(kOne, "YWNrIDEx", "done")});
+    CHECK(follow_ups({job, job, job}, 1) == 2);
+    CHECK(follow_ups({job, job, job}, 2) == 1);
+    CHECK(follow_ups({job, job}, 2) == 1);
+    CHECK(follow_ups({job}, 1) == 0);
+  }
+  SECTION("if the queue deletes the job") {
+    state.learn_finished(kOne, {row(kOne, "bWFpbCAxMQ==", "new")});
+    CHECK(follow_ups({mail, mail}, 2) == 2);
+    CHECK(follow_ups({mail, waiting}, 1) == 1);
+  }
+  SECTION("but a retry is none") {
+    state.learn_finished(kOne, {first});
+    CHECK(follow_ups({job, job}, 1) == 0);
+  }
+}
+
 TEST_CASE_METHOD(Unlisted, "a table of results is compared unless it repeats the job's payload") {
   const std::string id = id_text(kOne);
   state.learn_enqueued(kOne, {added("report_jobs", kOne, {{"payload.order", id}})});

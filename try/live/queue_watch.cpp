@@ -4,6 +4,8 @@
 #include <boost/algorithm/string/predicate.hpp>
 
 #include "io/text/quoted_text.hpp"
+#include "try/core/elements.hpp"
+#include "try/core/guess/names.hpp"
 #include "try/core/judge/recovery.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/script_calls.hpp"
@@ -31,6 +33,15 @@ void mark_move(std::vector<Sight>& sights, std::size_t response) {
 
 // Only the stores show whether a library's script adds a job.
 bool is_possible_addition(const Sight& step) { return step.queue.adds_job && is_script_call(step.operation); }
+
+// The summary of a long value's rest depends on the row's owner, which only one of the two may have.
+bool is_same_stored_row(const RowChange& one, const RowChange& other) {
+  return one.place == other.place &&
+         std::ranges::equal(one.after, other.after, [](const auto& left, const auto& right) {
+           return left.first == right.first &&
+                  (left.second == right.second || left.first.ends_with(kRestOfValue));
+         });
+}
 
 }  // namespace
 
@@ -269,11 +280,41 @@ void QueueWatch::separate(Run& run, const Snapshot& snapshot) {
   const std::set<StorePlace> changed = places_of(run.stores.rows);
   remove_enqueued(run);
   remove_queue_state(run.stores.rows);
+  if (!history.has_contract && !rule_.ignores_everything()) compare_follow_ups(run);
   const std::set<StorePlace> left = places_of(run.stores.rows);
   for (const StorePlace& place : changed) {
     if (left.contains(place) || run.end == RunEnd::undecided) continue;
     const std::optional<LibraryPlace> known = library_of(history.stores, place);
     history.stores.queue_places.insert(known ? known->library->name + " in " + place.store : place.name);
+  }
+}
+
+// The comparison finds no payment in an encoded payload, so such rows get their owners here. The jobs that
+// the consumer adds are then compared as they would be in plain text.
+void QueueWatch::compare_follow_ups(Run& run) {
+  for (const Job& job : run.jobs) {
+    const std::size_t times = enqueues_.contains(job.id) ? enqueues_.at(job.id) : 0;
+    for (const auto& [place, found] : state_.encoded_rows_of(job.id, rows_, times)) {
+      if (!rule_.says(place.name).value_or(true)) continue;
+      for (const RowChanges* const kind : {&found.jobs, &found.follow_ups}) {
+        for (const RowChange& row : *kind)
+          std::erase_if(run.stores.rows,
+                        [&](const RowChange& each) { return is_same_stored_row(each, row); });
+      }
+      // A later run may finish and delete a follow-up job, as a relay does with the rows of an outbox.
+      for (const RowChange& row : rows_) {
+        if (row.place == place && row.owner != 0 && row.after.empty())
+          history.stores.places[place].is_drained = true;
+      }
+      const bool is_named = is_named_by_user(place);
+      if (is_named && !found.jobs.empty()) run.stores.rows.push_back(found.jobs.front());
+      run.stores.rows.insert(run.stores.rows.end(), found.follow_ups.begin(), found.follow_ups.end());
+      // The comparison allows a repeated row in a table that is named like a queue.
+      if (!is_named && run.end != RunEnd::undecided && found.follow_ups.size() > found.usual_follow_ups &&
+          role_of_place(place, {}, {}) == PlaceRole::outbox)
+        traits.assumptions["a job that your consumer adds to " + place.name + " may run twice"] =
+            "It added one again after a fault. If that does harm, add --compare \"" + place.name + "\".";
+    }
   }
 }
 

@@ -49,6 +49,7 @@ class QueueWatch : private TrialContext {
   [[nodiscard]] bool is_unlisted(const QueueEntry& entry) const;
   void record_fate(Job& job);
   void remove_enqueued(Run& run);
+  void compare_follow_ups(Run& run);
   void state_guess(const std::string& place);
 
   StoreWatch& stores_;

@@ -17,8 +17,11 @@ void QueueState::learn_enqueued(JobId job, const RowChanges& written) {
   for (const RowChange& row : rows) {
     if (!is_new_row_of(row, job) || !row.before.empty() || library_of(stores_, row.place)) continue;
     ++homes_.try_emplace(row.place, Home{row.after.copy()}).first->second.enqueued;
-    if (!row.after.contains(kStreamStateColumn) && has_only_encoded_payment(row) && !may_be_business_row(row))
+    if (!row.after.contains(kStreamStateColumn) && has_only_encoded_payment(row) &&
+        !may_be_business_row(row)) {
       record_places_.insert(row.place);
+      homes_.at(row.place).is_encoded = true;
+    }
   }
   learn_step(job, rows);
   for (auto& each : homes_) each.second.is_touched = false;  // --enqueue wrote all these rows
@@ -62,12 +65,20 @@ void QueueState::check_invariants() const {
   for (const auto& [place, home] : homes_) {
     require(home.enqueued == 0 || first_job_ != 0, "a queue has enqueued rows without --enqueue");
     require(!home.first.empty(), "a queue's place has never had a job");
+    require(!home.is_encoded || (home.enqueued > 0 && record_places_.contains(place)),
+            "an encoded payload is in no queue");
   }
   for (const RowLink& link : links_)
     require(link.place != link.job_place && is_enqueued(link.job_place), "a job's state has no payload");
   for (const auto& [place, receipt] : receipts_)
     require(is_enqueued(receipt.link.job_place) && !receipt.rows.empty(), "a job's receipt is incomplete");
   require(!cursor_ || is_enqueued(cursor_->of), "a reader's position belongs to no queue");
+  require(!cursor_ || side_places_.contains(cursor_->place), "a reader's position counts as an effect");
+  for (const auto& [place, follow_ups] : follow_ups_)
+    require(is_enqueued(place) && !follow_ups.rows.empty(), "a follow-up job is in no queue");
+  for (const auto& [link, owner] : linked_owners_)
+    require(owner != 0 && std::ranges::count(links_, link.first, &RowLink::place) == 1,
+            "a job's state has no owner or no link");
 }
 
 void QueueState::learn_step(JobId job, const RowChanges& rows) {
@@ -112,6 +123,7 @@ void QueueState::learn_finished(JobId job, const RowChanges& rows) {
   }
   const bool shows_any_end = std::ranges::any_of(
       homes_, [this](const auto& each) { return each.second.enqueued > 0 && shows_end(each.first); });
+  if (job == first_job_) learn_follow_ups(rows);
   receipts_.clear();
   for (const RowChange& row : rows) {
     if (is_new_row_of(row, job)) learn_result(row);

@@ -62,6 +62,14 @@ class QueueState {
   // ran for each payment. Rows for which `is_kept` is true stay.
   void remove_enqueued(RowChanges& rows, const std::map<JobId, std::size_t>& times,
                        const std::function<bool(const StorePlace&)>& is_kept) const;
+  // The rows of one payment in a queue with encoded payloads, to which the consumer adds jobs of its own.
+  struct EncodedRows {
+    RowChanges jobs, follow_ups;
+    std::size_t usual_follow_ups = 0;
+  };
+  // `times` says how often --enqueue ran for the payment.
+  [[nodiscard]] std::map<StorePlace, EncodedRows> encoded_rows_of(JobId job, const RowChanges& rows,
+                                                                  std::size_t times) const;
   // Places that seem to belong to an inferred queue, although they hold no job.
   [[nodiscard]] const std::set<StorePlace>& side_places() const { return side_places_; }
   // Whether the row is in such a place, or is filed under the ID that a queue gave to a popped job.
@@ -77,6 +85,7 @@ class QueueState {
     std::set<Marks> unfinished{};
     bool is_emptied = false;  // a finished job has no row here
     bool is_touched = false;  // the consumer changes the rows of the first payment
+    bool is_encoded = false;  // --enqueue names the payment only in an encoding such as Base64
   };
   // A shared row with the key of the last finished job, as a reader of a log keeps it.
   struct Cursor {
@@ -89,6 +98,13 @@ class QueueState {
     std::multiset<Values> rows;  // their words; "*" stands for any other value
   };
 
+  // The rows that the first payment has left in a queue with encoded payloads.
+  struct FollowUps {
+    std::optional<Values> job;  // the row of --enqueue, unless the queue has deleted it
+    std::vector<Values> rows;   // those that the consumer has added
+  };
+
+  void learn_follow_ups(const RowChanges& rows);
   [[nodiscard]] bool may_be_next_queue(const StorePlace& place) const;
   [[nodiscard]] bool holds_jobs(const StorePlace& place) const;
   [[nodiscard]] std::optional<QueueEntry::Status> inferred_status(const RowChange& row,
@@ -119,6 +135,7 @@ class QueueState {
   std::vector<RowLink> links_;
   std::map<std::pair<StorePlace, std::string>, JobId> linked_owners_;  // by a link's place and value
   std::map<StorePlace, Receipt> receipts_;
+  std::map<StorePlace, FollowUps> follow_ups_;
   // By place and column, the most seconds by which a time lay ahead in the first run.
   std::map<std::pair<StorePlace, std::string>, double> leads_;
 };
