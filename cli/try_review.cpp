@@ -192,8 +192,8 @@ bool ask_about_effects(const Review& review, Console& console) {
 }
 
 void ask_for_period(trial::TrialOptions& options, ReviewSaver& saver, Console& console) {
-  if (!trial::source_of(options).is_scheduled || !options.setting("every").empty() ||
-      !trial::may_skip_time(options))
+  if (!trial::source_has(options, trial::SourceProperty::finds_due_work) ||
+      !options.setting("every").empty() || !trial::may_skip_time(options))
     return;
   console.out << "How often does this job run? Press Enter if a failed run is repeated at once.\n";
   for (;;) {

@@ -30,7 +30,7 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
       if (answer.has_lost_clock)
         return "Shorten your leases and timers for the trial, or " + advice_on_waiting(answer) +
                ". If no timer would finish the work, add --real-time, which counts late work as lost.";
-      if (answer.source->is_scheduled)
+      if (source_has(*answer.source, SourceProperty::exits_after_work))
         return "Let Ackboard skip time, with temporary servers, or shorten your lock to less than 30 s "
                "for the trial. If the lock never expires, treat this as a failure. Remove it before "
                "the next trial.";
@@ -53,7 +53,7 @@ std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
       if (row.exhausts_pool)
         return "Look for a handler that takes a second connection from the pool while it holds the first.";
       if (row.faults.empty()) return "";  // a burst, in which the consumer may only be slow
-      if (answer.source->selector.name != "enqueue")
+      if (!source_has(*answer.source, SourceProperty::hides_deliveries))
         return "Shorten the retry delay to less than 30 s for the trial.";
       return "Shorten the queue's retry delay and locks for the trial, or " + advice_on_waiting(answer) +
              "." +

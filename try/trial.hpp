@@ -118,9 +118,10 @@ struct TrialOptions {
 
 const SourceKind& source_of(const TrialOptions& options);
 inline bool sends_default_event(const TrialOptions& options) {
-  return !source_of(options).has_queue && (options.setting("payload") + options.setting("event") +
-                                           options.setting("github") + options.setting("shopify"))
-                                              .empty();
+  return source_has(options, SourceProperty::sends_events) &&
+         (options.setting("payload") + options.setting("event") + options.setting("github") +
+          options.setting("shopify"))
+             .empty();
 }
 // The body of the event or message for a job.
 std::string payload_of(const TrialOptions& options, JobId id);

@@ -125,7 +125,8 @@ std::string doubt_summary(const TrialAnswer& answer) {
       case Doubt::put_off:
         if (row->harms.contains(Harm::never_accepted))
           return "after " + share + ", the payment is done once, but your consumer never accepts the retry";
-        if (row->harms.contains(Harm::no_recovery) && !answer.source->is_scheduled)
+        if (row->harms.contains(Harm::no_recovery) &&
+            !source_has(*answer.source, SourceProperty::exits_after_work))
           return "after " + share + ", your consumer still rejects a payment";
         return "after " + share + ", a payment may still be waiting for a lease or a retry";
       case Doubt::still_waits:
@@ -343,7 +344,7 @@ std::string cause_of(const TrialAnswer& answer, const TrialRow& row) {
   if (!is_crowd_run(answer, row))
     return with_request(fault_sentence(row.faults, *answer.source, told_moments(row)), row) + ".";
   if (row.was_overtaken) return "Your consumer was killed while one payment was slow and others overtook it.";
-  if (!answer.source->has_queue)
+  if (source_has(*answer.source, SourceProperty::responds_to_sender))
     return "Your consumer received several events at once, some of them more than once.";
   if (row.faults.empty()) return "Your consumer received many payments at once.";
   const bool is_kill = row.faults.front().action == FaultAction::kill;

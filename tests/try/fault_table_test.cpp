@@ -35,6 +35,23 @@ TEST_CASE("fault table: each cell is decided") {
   }
 }
 
+TEST_CASE("fault table: a source's kind has the properties of its options") {
+  for (const SourceKind* const source : Sources::all()) {
+    TrialOptions options;
+    options.settings = {{std::string(source->selector.name), "x"}, {"worker", "work"}};
+    for (const PropertyRow& row : kSourceProperties) {
+      INFO(source->selector.name << " " << row.sources);
+      if (row.property == SourceProperty::hands_to_worker) {
+        CHECK_THROWS_AS(source_has(*source, row.property), std::logic_error);
+      } else {
+        CHECK(source_has(*source, row.property) == source_has(options, row.property));
+      }
+    }
+    CHECK(source_has(options, SourceProperty::pulls_work) == source->has_queue);
+    CHECK(source_has(options, SourceProperty::exits_after_work) == source->is_scheduled);
+  }
+}
+
 struct Steps {
   Steps() {
     options.jobs = 1;

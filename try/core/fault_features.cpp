@@ -2,6 +2,8 @@
 
 #include <stdexcept>
 
+#include "try/core/require.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -123,8 +125,15 @@ SourceId source_id(const TrialOptions& options) {
 }
 
 bool source_has(const TrialOptions& options, SourceProperty property) {
-  return cell_in(kSourceProperties.at(static_cast<std::size_t>(property)).sources, source_id(options)) ==
-         Support::yes;
+  return has_property(source_id(options), property);
+}
+
+bool source_has(const SourceKind& source, SourceProperty property) {
+  require(has_property(SourceId::webhook, property) == has_property(SourceId::worker, property),
+          "a property that depends on --worker was read without the options");
+  const auto column = std::ranges::find(kSourceOptions, source.selector.name) - kSourceOptions.begin();
+  require(column < std::ssize(kSourceOptions), "a source has no column in the table of faults");
+  return has_property(static_cast<SourceId>(column), property);
 }
 
 std::optional<ServiceId> service_of(const TrialOptions& options, MomentKind point,

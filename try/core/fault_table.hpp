@@ -121,11 +121,19 @@ inline constexpr auto kFaultTable = std::to_array<FeatureRow>({
 
 // Code outside try/sources asks for one of these, and not for the kind of the source.
 enum class SourceProperty : std::uint8_t {
-  hides_deliveries,       // the consumer takes its jobs from a store, so Ackboard sees only requests
-  adds_by_command,        // each message costs the start of a program
-  retries_in_consumer,    // a second delivery can be a retry of the consumer or its library
-  hands_to_worker,        // the receiver of a message passes the work on to another program
-  claims_with_any_write,  // any write of the consumer may take its lock on the work
+  hides_deliveries,              // the consumer takes its jobs from a store, so only requests show
+  adds_by_command,               // each message costs the start of a program
+  retries_in_consumer,           // a second delivery can be a retry of the consumer or its library
+  hands_to_worker,               // the receiver of a message passes the work on to another program
+  claims_with_any_write,         // any write of the consumer may take its lock on the work
+  responds_to_sender,            // each delivery is a request, and the response settles it
+  sends_events,                  // the messages are a provider's events, such as those of --event
+  pulls_work,                    // the consumer takes work at its own pace, and later work waits
+  duplicates_in_second_process,  // only a second process can get a concurrent duplicate
+  finds_due_work,                // --setup makes a payment due, and any run may find it
+  exits_after_work,              // no process or timer of the consumer exists between two runs
+  uses_aws_api,                  // the source has the proxy for AWS, and works only in real time
+  has_inferred_board,            // the simulator can model the consumer from its steps
 };
 
 struct PropertyRow {
@@ -135,11 +143,27 @@ struct PropertyRow {
 
 // clang-format off
 inline constexpr auto kSourceProperties = std::to_array<PropertyRow>({
-    {SourceProperty::hides_deliveries,      "----y---"},
-    {SourceProperty::adds_by_command,       "----y---"},
-    {SourceProperty::retries_in_consumer,   "----yy--"},
-    {SourceProperty::hands_to_worker,       "-y------"},
-    {SourceProperty::claims_with_any_write, "-------y"},
+    //                                              webhook
+    //                                              |worker
+    //                                              ||rabbitmq
+    //                                              |||sqs
+    //                                              ||||enqueue
+    //                                              |||||kafka
+    //                                              ||||||lambda
+    //                                              |||||||cron
+    {SourceProperty::hides_deliveries,             "----y---"},
+    {SourceProperty::adds_by_command,              "----y---"},
+    {SourceProperty::retries_in_consumer,          "----yy--"},
+    {SourceProperty::hands_to_worker,              "-y------"},
+    {SourceProperty::claims_with_any_write,        "-------y"},
+    {SourceProperty::responds_to_sender,           "yy------"},
+    {SourceProperty::sends_events,                 "yy------"},
+    {SourceProperty::pulls_work,                   "--yyyyyy"},
+    {SourceProperty::duplicates_in_second_process, "--yyyyyy"},
+    {SourceProperty::finds_due_work,               "-------y"},
+    {SourceProperty::exits_after_work,             "-------y"},
+    {SourceProperty::uses_aws_api,                 "---y--y-"},
+    {SourceProperty::has_inferred_board,           "yyyy--y-"},
 });
 // clang-format on
 
@@ -154,8 +178,15 @@ constexpr bool supports(ServiceId service, Feature feature) {
          cell_in(feature_row(feature).services, service) == Support::yes;
 }
 
+constexpr bool has_property(SourceId source, SourceProperty property) {
+  return cell_in(kSourceProperties.at(static_cast<std::size_t>(property)).sources, source) == Support::yes;
+}
+
+struct SourceKind;
 struct TrialOptions;
 SourceId source_id(const TrialOptions& options);
 bool source_has(const TrialOptions& options, SourceProperty property);
+// A SourceKind does not show --worker, so this throws for a property that depends on that option.
+bool source_has(const SourceKind& source, SourceProperty property);
 
 }  // namespace ackboard::trial

@@ -66,7 +66,7 @@ std::string obstacle_to_copies(const TrialOptions& options) {
     return std::string(has_listen ? "--listen" : "--webhook") +
            " fixes a port. With --isolate, each copy has its own ports";
   if (copies_start_servers(options)) return "";
-  if (!options.setting("enqueue").empty())
+  if (source_has(options, SourceProperty::adds_by_command))
     return "the --enqueue command would add all payments to one queue. With temporary servers, each copy has "
            "its own";
   if (!options.setting("database").empty() && database_kind_of(database_of(options)) != &kPostgres)

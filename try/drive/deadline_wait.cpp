@@ -11,7 +11,7 @@ namespace ackboard::trial {
 LeftWork DeadlineWait::latest_work() {
   const Millis horizon = waiter.skipper.horizon(),
                usual_poll = std::max({Timeouts::kSlowRelay, options.watch, 2 * waiter.relay_period()}),
-               poll = is_scheduled_ ? Millis(0) : std::min(horizon, usual_poll);
+               poll = exits_after_work_ ? Millis(0) : std::min(horizon, usual_poll);
   const ConsumerPointer hit = injector.last_hit();
   LeftWork latest{"", may_leave_timer(run_) && hit && !hit->is_dead ? poll : Millis(0)};
   for (LeftWork work : work_left_in_stores(history, run_)) {
@@ -32,7 +32,7 @@ void DeadlineWait::leave_untested(const LeftWork& work, const std::string& reaso
 }
 
 Task<bool> DeadlineWait::skip_to(const LeftWork& work) {
-  if (is_scheduled_) {
+  if (exits_after_work_) {
     co_await waiter.idle_for(run_, work.due_in - wait_.elapsed());
     const Wave again{std::vector(1, run_.waves.back().messages.back())};
     if (loop.is_ok()) co_await source_.send(run_, again);
@@ -64,7 +64,7 @@ Task<> DeadlineWait::wait_in_real_time(const LeftWork& latest) {
   }
   if (due == Millis(0) || run_.is_stuck) co_return;
   const LeftWork awaited{latest.place, wait_.elapsed() + due + Timeouts::kMessageRelay};
-  if (is_scheduled_) {
+  if (exits_after_work_) {
     co_await skip_to(awaited);
     co_return;
   }

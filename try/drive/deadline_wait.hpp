@@ -23,7 +23,7 @@ class DeadlineWait : private SourceContext {
 
   Source& source_;
   Run& run_;
-  const bool is_scheduled_ = source_of(options).is_scheduled;
+  const bool exits_after_work_ = source_has(options, SourceProperty::exits_after_work);
   Patience wait_ = waiter.patience(run_);
 };
 

@@ -46,8 +46,8 @@ std::string FirstRunReport::hints_for(const Run& run, bool is_start_overdue) {
     last_advice_ =
         " Its error mentions Stripe. To send the requests of Stripe's SDK to the mock, add --provider "
         "stripe.";
-  if (!source_of(options).has_queue && run.jobs.front().first_rejected_at && recorder.mentions() == 0 &&
-      options.setting("ready").empty())
+  if (source_has(options, SourceProperty::responds_to_sender) && run.jobs.front().first_rejected_at &&
+      recorder.mentions() == 0 && options.setting("ready").empty())
     last_advice_ += " If your consumer responds like this while it starts, add --ready.";
   return (run.exits > 0 && run.jobs.front().is_settled ? "" : response_sentence(run)) + hints;
 }

@@ -72,23 +72,23 @@ class Runner {
     supervisor_.command_watch.privileged = known_.privileged_commands;
     injector_.set_source(*source_);
     const Events events = events_of(options);
-    const bool has_queue = source_of(options).has_queue;
+    const bool sends_events = source_has(options, SourceProperty::sends_events);
     if (!events.error.empty()) loop_.refuse(events.error);
     if (const std::string error = stateless_error(options); !error.empty()) loop_.refuse(error);
     FurtherFaults& further = history_.traits.further;
     const std::string account = options.setting("account"), given = options.setting("payload");
-    const std::string payload = !has_queue      ? events.usual
+    const std::string payload = sends_events    ? events.usual
                                 : given.empty() ? std::string(source_of(options).payload)
                                                 : given;
     if (const std::string error = account_error(payload, account); !error.empty()) loop_.refuse(error);
     further.relates =
-        can_relate(payload, !has_queue && !events.second.empty(), account) || setup_names_customer(options);
+        can_relate(payload, sends_events && !events.second.empty(), account) || setup_names_customer(options);
     further.may_reject_related = events.may_reject_related;
     further.may_ignore_related = events.may_ignore_related && account.empty();
     // Without a known format, no message is surely unreadable.
     further.sends_unreadable =
         further.sends_unreadable && Fields::parse(fill_template(payload, 1), nullptr, false).is_structured();
-    if (has_queue) further.sends_older_event = !options.setting("older").empty();
+    if (!sends_events) further.sends_older_event = !options.setting("older").empty();
     further.dates_sequence = can_share_second(options, Form::listed_1);
     further.dates_older_event = can_share_second(options, Form::older);
     further.sums_sequence = options.sequence.contains(Form::sum);
@@ -366,7 +366,8 @@ class Runner {
   // A process from the run before may hold a lock. A failure then only makes the run repeat.
   Task<> set_up(Run& run) {
     // A scheduled job would find all payments at once, so its source creates each in turn.
-    const std::string script = source_of(options_).is_scheduled ? "" : options_.setting("setup");
+    const std::string script =
+        source_has(options_, SourceProperty::finds_due_work) ? "" : options_.setting("setup");
     std::vector<const Job*> jobs;
     if (run.account) jobs.push_back(&*run.account);
     for (const Job& job : run.jobs) jobs.push_back(&job);
@@ -420,7 +421,7 @@ class Runner {
                  !library_reconnects(consumer, party_at(each.moment.kind));
         });
     if (!source_->can_keep_processes() ||
-        (source_of(options_).has_queue &&
+        (source_has(options_, SourceProperty::pulls_work) &&
          ((has_reconnected && !source_->invokes_processes()) || may_depend_on_process_age(history_))))
       return false;
     const bool may_follow = run.is_serial() || !source_->consumer_reconnects();  // a burst has resets too
@@ -470,14 +471,14 @@ class Runner {
     const ConsumerPointer last = supervisor_.current();
     if (!last) co_return;
     if (!run.is_next_day) supervisor_.skip_shim(*last);
-    const bool is_scheduled = source_of(options_).is_scheduled;
-    if (!is_scheduled) check_clock(run, *last);
+    const bool exits_after_work = source_has(options_, SourceProperty::exits_after_work);
+    if (!exits_after_work) check_clock(run, *last);
     const auto is_jvm = [](pid_t each) { return process_name(each) == "java"; };
     if (run.is_baseline() && std::ranges::any_of(processes_of(last->group), is_jvm))
       history_.traits.gaps.emplace("a Java Error, such as OutOfMemoryError, which no fault raises");
     is_start_overdue_ = last->start.is_overdue;
     for (const auto& service : services_) {
-      if (run.is_baseline() && (is_scheduled || !last->is_dead)) service->inspect(*last);
+      if (run.is_baseline() && (exits_after_work || !last->is_dead)) service->inspect(*last);
     }
     if (end == RunEnd::finished && !last->is_dead && !last->is_stopping && may_keep_process(run, *last)) {
       co_await waiter_.until_run_has_ended(run);

@@ -71,7 +71,8 @@ Task<> EffectProbe::at(MomentKind point, Job& job) {
   const bool ends_start =
       !is_unnamed_read(point) &&
       std::ssize(run.moments) - std::ranges::count_if(run.moments, is_unnamed_read, &Moment::kind) == 2 &&
-      run.moments.front().kind == MomentKind::delivered && !source_of(options).has_queue &&
+      run.moments.front().kind == MomentKind::delivered &&
+      source_has(options, SourceProperty::responds_to_sender) &&
       !point_of(point, source_of(options)).is_inbound && point != MomentKind::acknowledged &&
       loop.since(first_marked_at_) > Timeouts::kPoll;
   if ((run.moments.size() == 1 && point == MomentKind::delivered) || ends_start) {

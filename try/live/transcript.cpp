@@ -18,7 +18,7 @@ TranscriptEntry transcribe(const TrialContext& context, TranscriptLine line) {
   if (!is_transcribed(context.history)) return entry;
   // An endpoint has a current payment while it still starts.
   const Job* const job = context.history.runs.front().current();
-  if (job != nullptr && (source_of(context.options).has_queue || !job->seen.empty())) {
+  if (job != nullptr && (source_has(context.options, SourceProperty::pulls_work) || !job->seen.empty())) {
     entry->payment = job->number;
     entry->delivery = std::max(job->attempts, 1U);
   }

@@ -292,7 +292,8 @@ Task<> Locator::locate_by_dump(Run& run, ConnectionPointer connection) {
   const CodeLocation location = co_await stacks_.sender_on(connection);
   run.story[index].location = location;
   // A job must not stay in a queue on the user's server.
-  if (is_go && (options.setting("enqueue").empty() || waiter.skipper.is_on())) run.is_stuck = true;
+  if (is_go && (!source_has(options, SourceProperty::hides_deliveries) || waiter.skipper.is_on()))
+    run.is_stuck = true;
   loop.notify();
 }
 

@@ -43,7 +43,7 @@ std::vector<std::string> keys_of(const TrialAnswer& answer) {
     keys = names_job ? std::vector<std::string>{"business_id"}
                      : std::vector<std::string>{"business_id", "per_call", "fresh", "delivery_tag"};
     if (answer.changes_keys && !names_job) std::erase(keys, "business_id");
-    if (!answer.source->has_queue) std::erase(keys, "delivery_tag");
+    if (source_has(*answer.source, SourceProperty::responds_to_sender)) std::erase(keys, "delivery_tag");
     if ((follows_event && !answer.changes_keys) || sight.key.find(kMessageId) != std::string::npos)
       keys = {"message_id"};
   }

@@ -40,8 +40,7 @@ void compare_with_board(trial::TrialAnswer& answer, TrialBoard& board, const tri
   if (answer.rows.size() < 2) return;  // one fault was asked for
   // The commits of a queue's library cannot be told from those of the handler.
   // An inferred board has no offsets, and no other API than a payment provider.
-  if (options.setting("enqueue").empty() && options.setting("kafka").empty() && !answer.source->calls_api &&
-      !answer.source->is_scheduled)
+  if (trial::source_has(options, trial::SourceProperty::has_inferred_board) && !answer.source->calls_api)
     board.design = trial::design_of(answer);
   trial::BoardUnderTrial under;
   if (board.file) {

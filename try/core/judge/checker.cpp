@@ -47,7 +47,7 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.request = request_at_fault(run);
   row.story = without_repeated_attempts(run);
   row.never_started = run.end == RunEnd::exit_limit && run.is_serial() && !run.is_reused &&
-                      run.moments.empty() && options.setting("enqueue").empty();
+                      run.moments.empty() && !source_has(options, SourceProperty::hides_deliveries);
   row.horizon = run.horizon;
   row.was_refused = run.reused_key;
   row.was_overtaken = run.pace == Pace::overtaken;

@@ -196,7 +196,8 @@ void add_notes(const TrialOptions& options, const History& history, TrialAnswer&
       answer.counts_rows || std::ranges::any_of(finished_runs(history), stopped_duplicate);
   gap(traits.longest_lease + std::chrono::seconds(1) > Timeouts::kHold,
       "a handler that outlives its lease (shorten the lease to 5 s)");
-  gap(replica_matters && !answer.source->has_queue && !traits.further.has_replica && !traits.replica_fails,
+  gap(replica_matters && !source_has(*answer.source, SourceProperty::duplicates_in_second_process) &&
+          !traits.further.has_replica && !traits.replica_fails,
       "duplicates sent to a second process, which an in-memory lock cannot stop (add --replicas 2)");
   const bool sees_writes =
       traits.has_store() || std::ranges::count(answer.sights, MomentKind::written, &Sight::kind) > 0;

@@ -83,7 +83,8 @@ bool awaits_leases(const History& history, const Run& run, const SourceKind& sou
   const auto waits = [&](const Job& job) { return !job.is_settled && may_await_lease(history, run, job); };
   const auto is_excused = [&](const Job& job) {
     if (!run.has_sent(job)) return true;
-    return job.is_settled || waits(job) || source.has_queue;  // a queue keeps later messages behind it
+    // A queue keeps later messages behind it.
+    return job.is_settled || waits(job) || source_has(source, SourceProperty::pulls_work);
   };
   return std::ranges::any_of(run.jobs, waits) && std::ranges::all_of(run.jobs, is_excused);
 }
@@ -242,10 +243,11 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
   const std::string waited = loss.found + "; " + wait_text(run);
   // A queue retries a message that came too early, and its predecessor is sent only afterwards.
   if (run.has_sequence() && !is_interrupted_sequence(run) && !run.starts_with(FaultAction::sequence_only) &&
-      run.is_stuck && (source.has_queue || run.horizon > Millis(0)))
+      run.is_stuck && (source_has(source, SourceProperty::pulls_work) || run.horizon > Millis(0)))
     return Excuse{Doubt::still_waits, waited + ", and the message may be waiting for an earlier one"};
-  if (run.horizon > Millis(0) || source.is_scheduled) {
-    const std::string later = source.is_scheduled ? run.jobs.front().delay : work_due_later(history, run);
+  const bool has_exited = source_has(source, SourceProperty::exits_after_work);
+  if (run.horizon > Millis(0) || has_exited) {
+    const std::string later = has_exited ? run.jobs.front().delay : work_due_later(history, run);
     return later.empty() ? excuse_of_clock(history, run, loss)
                          : std::optional(Excuse{Doubt::put_off, waited + ", and " + later});
   }
@@ -266,7 +268,7 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
 bool may_be_heartbeat(const TrialOptions& options, const Moment& moment) {
   if (moment.kind == MomentKind::writing && !options.setting("worker").empty()) return true;
   if (moment.kind == MomentKind::writing || moment.kind == MomentKind::written)
-    return !options.setting("enqueue").empty();
+    return source_has(options, SourceProperty::hides_deliveries);
   return is_unnamed_step(moment.kind);
 }
 

@@ -34,11 +34,12 @@ std::string delay_sentence(const History& history, const SourceKind& source) {
     if (run.needs_restart()) after_crash = std::max(after_crash, recovery_in(run));
     if (action == FaultAction::cut || is_error(action)) after_error = std::max(after_error, recovery_in(run));
   }
-  const std::string event = source.has_queue ? "the job ran again " : "the work went on ";
+  const std::string event =
+      source_has(source, SourceProperty::pulls_work) ? "the job ran again " : "the work went on ";
   const bool tells_crash = after_crash >= Timeouts::kLateEffect,
              tells_error = after_error >= Timeouts::kLateEffect;
   // The pauses between runs double, so the lock may have expired earlier.
-  if (source.is_scheduled)
+  if (source_has(source, SourceProperty::exits_after_work))
     return tells_crash || tells_error ? "After a fault, the work went on within " +
                                             recovery_text(std::max(after_crash, after_error)) + "."
                                       : "";

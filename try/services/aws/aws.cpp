@@ -35,7 +35,9 @@ constexpr std::array kAwsPoints{
                    "items for {}", false, kAwsItemErrors}};
 
 std::unique_ptr<Service> make_aws_proxy(const ServiceContext& context) {
-  if (context.options.setting("emulator").empty() || has_aws_source(context.options)) return nullptr;
+  if (context.options.setting("emulator").empty() ||
+      source_has(context.options, SourceProperty::uses_aws_api))
+    return nullptr;
   return std::make_unique<AwsProxy>(context);
 }
 

@@ -60,10 +60,6 @@ void keep_queue_at_proxy(HttpAnswer& response, Consumer& consumer) {
   replace_aws_body(response, json_text(body));
 }
 
-bool has_aws_source(const TrialOptions& options) {
-  return !(options.setting("sqs") + options.setting("lambda")).empty();
-}
-
 void AwsProxy::attach(const ConsumerPointer& consumer) {
   traits.has_proxy = true;
   lead_to_aws_proxy(*consumer,
@@ -105,7 +101,7 @@ void AwsProxy::find_job(Step& step) {
   step.is_named = step.job != nullptr;
   if (step.is_named) return;
   Job* const current = run.is_serial() ? run.current() : nullptr;
-  const bool counts_polls = has_aws_source(options);
+  const bool counts_polls = source_has(options, SourceProperty::uses_aws_api);
   const bool is_in_progress =
       current != nullptr && (counts_polls ? current->is_out : current->is_in_progress());
   // A consumer may write its seed data once, in the same way as it writes for a payment.

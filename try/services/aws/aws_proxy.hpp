@@ -11,8 +11,6 @@ namespace ackboard::trial {
 void lead_to_aws_proxy(Consumer& consumer, std::uint16_t port, const TrialOptions& options);
 // An SDK may send its next request to the host in a queue's URL.
 void keep_queue_at_proxy(HttpAnswer& response, Consumer& consumer);
-// Whether the source has the proxy, as one that also follows the queues of SQS.
-bool has_aws_source(const TrialOptions& options);
 
 class AwsProxy : public Service, protected ServiceContext {
  public:

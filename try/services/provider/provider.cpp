@@ -223,9 +223,10 @@ class MockProvider : public Service, private ServiceContext {
       };
       const bool has_siblings = recorder.run_of(job).has_other_types() && job.role == JobRole::usual;
       if (!events_) events_ = events_of(options);
-      const Fields usual = parse(source_of(options).has_queue ? payload_of(options, id) : events_->usual);
+      const Fields usual =
+          parse(source_has(options, SourceProperty::sends_events) ? events_->usual : payload_of(options, id));
       std::vector<GivenObject> objects = objects_behind(usual, object_changes(options, id), id);
-      if (source_of(options).has_queue && !has_siblings && options.sequence.empty()) {
+      if (!source_has(options, SourceProperty::sends_events) && !has_siblings && options.sequence.empty()) {
         add_implied_refunds(objects, std::vector(1, usual));
         return objects;
       }

@@ -21,7 +21,8 @@ std::map<std::string, std::vector<Fields>> times_in_group(const TrialOptions& op
   const Events events = events_of(options);
   std::vector<std::pair<Form, std::string>> group{{Form::older, events.older}, {Form::usual, events.usual}};
   if (is_listed(member)) group.assign(events.listed.lower_bound(Form::listed_1), events.listed.end());
-  const bool has_default_message = source_of(options).has_queue && options.setting("payload").empty();
+  const bool has_default_message =
+      !source_has(options, SourceProperty::sends_events) && options.setting("payload").empty();
   std::map<std::string, std::vector<Fields>> times;
   for (const auto& [form, text] : group) {
     if (has_default_message && text == events.usual) continue;

@@ -144,8 +144,9 @@ void choose_usual_message(const Fields& list, TrialOptions& options) {
 
 std::string usual_template(const TrialOptions& options) {
   const SourceKind& source = source_of(options);
-  return source.has_queue && options.setting("payload").empty() ? std::string(source.payload)
-                                                                : events_of(options).usual;
+  return !source_has(source, SourceProperty::sends_events) && options.setting("payload").empty()
+             ? std::string(source.payload)
+             : events_of(options).usual;
 }
 
 // Makes one history of the built-in events and the usual one: their times follow the list, and an event has
@@ -233,7 +234,8 @@ std::string build_stripe_refunds(TrialOptions& options) {
 
 std::string read_sequence(TrialOptions& options) {
   const std::string given = options.setting("sequence");
-  if (!given.empty() && source_of(options).is_scheduled) return "--sequence does not apply to --cron";
+  if (!given.empty() && source_has(options, SourceProperty::finds_due_work))
+    return "--sequence does not apply to --cron";
   if (given == kStripeRefunds && sends_default_event(options)) options.settings["event"] = "charge.refunded";
   if (given.empty() || given == kShopifyOrder || given == kStripeRefunds) return "";
   if (given.find_first_of("[{") == given.npos)
