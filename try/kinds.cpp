@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <stdexcept>
+#include <unordered_set>
 
 #include "try/core/guess/account_fields.hpp"
 #include "try/services/mock/mocked_host.hpp"
@@ -9,6 +10,16 @@
 #include "try/trial.hpp"
 
 namespace ackboard::trial {
+
+void require_declared_option(std::string_view name) {
+  static const std::unordered_set<std::string_view> declared = [] {
+    std::unordered_set<std::string_view> names{kRequired};
+    for (const OptionSpec& option : text_options()) names.insert(option.name);
+    return names;
+  }();
+  if (!declared.contains(name))
+    throw std::logic_error("the option --" + std::string(name) + " is not declared");
+}
 
 const SourceKind& source_of(const TrialOptions& options) {
   const SourceKind* selected = Sources::all().front();

@@ -34,6 +34,9 @@ using Services = KindList<Provider, Database, TcpProxy, Sqlite, Smtp, Aws>;
 
 inline constexpr int kMostCopies = 32;  // of --parallel
 
+// The only setting without a flag; see try/model/required.hpp.
+inline constexpr const char* kRequired = "required";
+
 inline constexpr std::array kCommonOptions{
     OptionSpec{"secret", "TEXT", "Sign events with this secret (default: $WEBHOOK_SECRET)",
                "The secret for the Stripe-Signature header of each event.", OptionSpec::Scope::secret},

@@ -37,6 +37,9 @@ struct CopyBounds {
   bool has_own_servers = false;  // it starts the temporary servers itself, and needs no other name
 };
 
+// Throws std::logic_error unless try/kinds.hpp declares a text option with this name.
+void require_declared_option(std::string_view name);
+
 struct TrialOptions {
   std::vector<std::string> command;             // the guest
   std::map<std::string, std::string> settings;  // the text options in try/kinds.hpp, by name
@@ -89,10 +92,12 @@ struct TrialOptions {
   // Before each run with faults. `all` is an estimate, because results decide which runs follow.
   std::function<void(std::size_t done, std::size_t all)> progress = [](std::size_t, std::size_t) {};
 
-  // Returns an empty string for an option that is not set.
+  // Returns an empty string for an option that is not set. An undeclared name is a bug, and throws.
   [[nodiscard]] std::string setting(std::string_view name) const {
     const auto found = settings.find(std::string(name));
-    return found == settings.end() ? "" : found->second;
+    if (found != settings.end()) return found->second;
+    require_declared_option(name);
+    return "";
   }
 
   // The values of an option of the form NAME=VALUE. In `settings`, a zero byte ends each of them.

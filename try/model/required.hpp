@@ -6,7 +6,7 @@
 
 namespace ackboard::trial {
 
-inline constexpr const char *kRequired = "required", *kRequiredCommand = "command";
+inline constexpr const char* kRequiredCommand = "command";
 
 std::vector<std::string> required_of(const TrialOptions& options);
 void add_required(TrialOptions& options, const std::string& entry);

@@ -5,8 +5,15 @@
 #include "try/services/mock/api_objects.hpp"
 #include "try/services/mock/response_file.hpp"
 #include "try/services/provider/provider_book.hpp"
+#include "try/trial.hpp"
 
 namespace ackboard::trial {
+
+// mocked_host.cpp refers to this function, which a build without the library of `try` lacks.
+[[gnu::weak]] void require_declared_option(std::string_view /*name*/) {
+  require_property(false, "the fuzzer reads no option");
+}
+
 namespace {
 
 constexpr JobId kFuzzedJob = 123'456'789;
