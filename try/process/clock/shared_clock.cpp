@@ -7,10 +7,10 @@
 
 #include <algorithm>
 #include <random>
-#include <stdexcept>
 
 #include "io/files/embedded.hpp"
 #include "try/core/net/trial_time.hpp"
+#include "try/core/require.hpp"
 #include "try/process/blocking_command.hpp"
 #include "try/process/clock/go_file.hpp"
 #include "try/process/preloads.hpp"
@@ -60,8 +60,8 @@ bool is_go_file(const std::string& path) {
 }
 
 SharedClock::SharedClock() {
-  if (current_clock != nullptr) throw std::logic_error("a process can have only one clock");
-  if (skipped_time != Elapsed(0)) throw std::logic_error("time was skipped without a clock");
+  require(current_clock == nullptr, "a process can have only one clock");
+  require(skipped_time == Elapsed(0), "time was skipped without a clock");
   current_clock = this;
   error_ = open();
   if (!error_.empty()) current_clock = nullptr;
@@ -98,6 +98,7 @@ std::string SharedClock::open() {
 
 // Only a process with the preload can give a Go program the clock, so a shell executes it.
 Launch SharedClock::with_clock(Launch what) const {
+  require(current_clock == this && file_ != nullptr, "a process was given a clock that does not work");
   add_to_list(variable_of(what, "LD_PRELOAD"), preload_);
   add_to_list(variable_of(what, "ASAN_OPTIONS"), "verify_asan_link_order=0");
   variable_of(what, kClockVariable) = guard_.folder() + "/" + name_;
@@ -116,8 +117,12 @@ const std::map<pid_t, bool>& SharedClock::launched() {
 }
 
 void SharedClock::advance(Elapsed step) {
-  if (step <= Elapsed(0) || is_full()) throw std::logic_error("the trial's clock cannot advance");
-  skipped_time += step;
+  require(current_clock == this, "time was skipped on a clock that does not work");
+  require(step > Elapsed(0), "the trial's clock must go forward");
+  require(!is_full(), "the trial's clock has no room for another step");
+  require(skipped_time == offset_, "the skipped time has changed without the clock");
+  offset_ += step;
+  skipped_time = offset_;
   const Elapsed real_time = std::chrono::system_clock::now().time_since_epoch();
   file_->steps[file_->step_count] = {real_time.count(), skipped_time.count()};
   ++file_->step_count;

@@ -46,6 +46,7 @@ class SharedClock {
   ProcessGuard guard_;
   std::string name_, preload_, error_;
   ClockFile* file_ = nullptr;
+  Elapsed offset_{0};  // the sum of the steps; any process can overwrite its copy in the file
   std::map<pid_t, bool> launched_;
 };
 

@@ -16,9 +16,9 @@
 #include <memory>
 #include <set>
 #include <sstream>
-#include <stdexcept>
 
 #include "try/core/net/trial_time.hpp"
+#include "try/core/require.hpp"
 #include "try/process/orphans.hpp"
 
 namespace ackboard::trial {
@@ -192,6 +192,7 @@ bool Sleepers::look(bool is_thorough) {
   const std::string load = load_.read(), last_id = load.substr(load.rfind(' ') + 1);
   bool is_still = !threads_.empty();
   busy_ = 0;
+  offset_when_still_.reset();
   for (auto& [id, thread] : threads_) {
     // A thread that was woken and has no processor yet shows only in its state.
     if (!is_thorough && thread.state == 'S' && thread.statistics.read() == thread.last_statistics) continue;
@@ -214,6 +215,7 @@ bool Sleepers::look(bool is_thorough) {
     is_still = false;
   }
   if (!is_still && std::exchange(last_id_, last_id) != last_id) find_threads();
+  if (is_still && is_thorough) offset_when_still_ = skipped_time;
   return is_still;
 }
 
@@ -305,12 +307,13 @@ std::string Sleepers::clock_obstacle() {
 }
 
 Sleepers::Waits Sleepers::waits() {
+  require(offset_when_still_.has_value(), "the waits were read although the threads were not found still");
+  require(offset_when_still_ == skipped_time, "the waits were read from a look before the last skip");
   Waits waits;
   if (clock_.file().has_kernel_timer) waits.obstacle = "a process uses timerfd or a POSIX timer";
   pid_t checked = 0;
   for (auto& [id, thread] : threads_) {
-    if (thread.state == 'R' || thread.state == 0)
-      throw std::logic_error("the waits were read while a thread may be running");
+    require(thread.state != 'R' && thread.state != 0, "the waits were read while a thread may be running");
     if (thread.state != 'S') {
       if (thread.state == 't') waits.blocked = thread.process;  // a tracer has stopped it
       continue;
@@ -338,6 +341,8 @@ Sleepers::Waits Sleepers::waits() {
 }
 
 bool Sleepers::wake(Side side, Elapsed until) {
+  // Without the preload, the clock's signal would kill a process.
+  require(side != Side::real_time, "a process that keeps the real time was to be woken");
   bool has_late_timer = false;
   const auto is_late = [&](const SharedTimer& timer) {
     return timer.deadline != 0 && timer.deadline != kNoDeadline && Elapsed(timer.deadline) <= until &&

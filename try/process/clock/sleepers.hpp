@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "try/process/clock/shared_clock.hpp"
 #include "try/process/thread_call.hpp"
@@ -99,7 +100,9 @@ class Sleepers {
   std::vector<pid_t> consumers_;
   ProcFile load_{"/proc/loadavg"};
   pid_t busy_ = 0;
-  std::string last_id_;  // of any thread on this machine
+  std::optional<Elapsed>
+      offset_when_still_;  // the skipped time, if the last look was thorough and found no change
+  std::string last_id_;    // of any thread on this machine
   std::map<pid_t, Process> processes_;
   std::map<pid_t, Thread> threads_;
 };
