@@ -35,20 +35,14 @@ std::string markdown() {
   for (const json& worker : record.at("workers")) {
     for (const json& outcome : worker.at("faults")) ++outcomes[outcome.get<std::string>()];
   }
-  std::string text = kHead;
-  text += "\nThe recording covers " + std::to_string(record.at("boards").size()) + " boards with " +
-          std::to_string(record.at("workers").size()) +
-          " distinct handlers:\n\n| Outcome | Faults |\n| --- | --- |\n";
-  for (const auto& [outcome, count] : outcomes)
-    text += "| `" + outcome + "` | " + std::to_string(count) + " |\n";
-  text +=
-      "\n`holds` means exactly one effect, `lost` a missing effect, and `twice` a duplicate.\nThe worker "
-      "cannot reproduce " +
-      std::to_string(record.at("left_out").size()) + " other boards:\n\n| Boards | Reason |\n| --- | --- |\n";
-  std::map<std::string, std::size_t> reasons;
-  for (const json& board : record.at("left_out")) ++reasons[board.at("why").get<std::string>()];
-  for (const auto& [why, count] : reasons) text += "| " + std::to_string(count) + " | " + why + " |\n";
-  return text + kCommand;
+  return kHead + ("\nThe recording covers " + std::to_string(record.at("boards").size())) + " boards with " +
+         std::to_string(record.at("workers").size()) + " distinct handlers. " +
+         std::to_string(outcomes.at("holds")) + " faults cause exactly one effect, " +
+         std::to_string(outcomes.at("lost")) + " a missing effect and " +
+         std::to_string(outcomes.at("twice")) + " a duplicate.\nThe worker cannot reproduce " +
+         std::to_string(record.at("left_out").size()) +
+         " other boards, such as those with leases or offsets. The recording gives the reason for each.\n" +
+         kCommand;
 }
 
 }  // namespace ackboard::real_workers
