@@ -307,7 +307,10 @@ void QueueWatch::compare_follow_ups(Run& run) {
           history.stores.places[place].is_drained = true;
       }
       const bool is_named = is_named_by_user(place);
-      if (is_named && !found.jobs.empty()) run.stores.rows.push_back(found.jobs.front());
+      // One row stands for all that --enqueue added. The consumer has added any further one.
+      for (std::size_t index = 0; is_named && index < found.jobs.size(); ++index) {
+        if (index == 0 || index >= times) run.stores.rows.push_back(found.jobs[index]);
+      }
       run.stores.rows.insert(run.stores.rows.end(), found.follow_ups.begin(), found.follow_ups.end());
       // The comparison allows a repeated row in a table that is named like a queue.
       if (!is_named && run.end != RunEnd::undecided && found.follow_ups.size() > found.usual_follow_ups &&

@@ -19,6 +19,7 @@ CASES = {
     "batch_message:bug": Case(batch_announcer("--fault", "fail at the unnamed publish of job 1"), FAIL,
                               says=("a lost message",)),
     **pair("encoded_follow_up", follow_ups("--compare", "jobs"), says=("jobs",)),
+    "encoded_follow_up:original": Case(follow_ups("--compare", "jobs"), FAIL, says=("jobs",)),
     "guessed_follow_up": Case(follow_ups(), PASS, never_says=("may run twice",)),
     "guessed_follow_up:bug": Case(follow_ups(), PASS, says=("may run twice",)),
 }

@@ -1,6 +1,7 @@
 """A queue with binary payloads, whose worker adds a second job that has no visible effect
 
-With a payment as its argument, it adds that payment's job. With $BUG, a repeated job adds its follow-up again.
+With a payment as its argument, it adds that payment's job. With $BUG, a repeated job adds its follow-up again,
+or with BUG=original one copy of itself.
 """
 import os
 import sys
@@ -30,7 +31,11 @@ while True:
         paid = bytes(job[2]).decode()
         sql.execute("begin")
         sql.execute("insert into ledger values (%s, 999) on conflict do nothing", (paid,))
-        if sql.rowcount or os.environ.get("BUG"):
+        if sql.rowcount or os.environ.get("BUG") == "bug":
             add("ship", paid)
+        elif os.environ.get("BUG") == "original":
+            sql.execute("select count(*) from jobs where kind = 'credit' and payload = %s", (job[2],))
+            if sql.fetchone()[0] == 1:
+                add("credit", paid)
         sql.execute("commit")
     sql.execute("update jobs set status = 'done' where id = %s", (job[0],))
