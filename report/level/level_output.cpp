@@ -181,9 +181,7 @@ std::vector<std::string> change_words(const Level& level, const Changes& changes
 }
 
 std::string board_file_text(const Level& level, const Variant& board) {
-  Node file = variant_file(board, level.original_name, level.summary, level.seed);
-  use_usual_terms(file);
-  return document_text(file);
+  return document_text(variant_file(board, level.original_name, level.summary, level.seed));
 }
 
 Json board_file_json(const Level& level, const Variant& board) {

@@ -90,9 +90,7 @@ TEST_CASE("levels show tells a program the same") {
   CHECK(json["par"]["steps"].is_null());
   CHECK(json["par"]["goals"]["completion_time"] == level.lesson.par.goals.front().text);
   CHECK(json["scenario"]["name"] == level.name);
-  CHECK(levels({"code", "--level", "2", "-"}, json["solution"].dump()).out ==
-        levels({"code", "--level", "2", "-"}, solution_of(1)).out);
-  CHECK(levels({"check", "--level", "2", "--board", "-"}, json["solution"].dump()).status == 0);
+  CHECK(json["solution"].dump() == nlohmann::json::parse(solution_of(1)).dump());
   CHECK(json["idea"] == level.lesson.idea);
 }
 
@@ -105,8 +103,8 @@ TEST_CASE("the board of a level is a scenario that can be run and judged") {
 }
 
 TEST_CASE("levels prints the manual's terms, and its JSON keeps the stored ones") {
-  const std::string board = board_of("poison", R"("max_attempts": "unlimited")", R"("max_attempts": 2)");
-  CHECK(contains(board, R"("kind": "producer")"));
+  const std::string board = board_of("poison", R"("tries": "unlimited")", R"("tries": 2)");
+  CHECK(contains(board, R"("kind": "users")"));
   CHECK(says(levels({"show", "poison"}).out, "queue.max_attempts: 1, 2"));
   CHECK(says(levels({"show", "two-hands"}).out, "worker.concurrency: 2, 3"));
   CHECK(says(levels({"check", "--level", "poison", "--board", "-"}, board).out,
@@ -115,6 +113,8 @@ TEST_CASE("levels prints the manual's terms, and its JSON keeps the stored ones"
       nlohmann::json::parse(levels({"code", "--level", "poison", "-", "--format", "json"}, board).out);
   CHECK(json["changes"][0] == "queue.tries: unlimited -> 2");
   CHECK(json["scenario"]["board"]["queue"]["tries"] == 2);
+  CHECK(nlohmann::json::parse(levels({"code", json["code"].get<std::string>()}).out).dump() ==
+        json["scenario"].dump());
 }
 
 TEST_CASE("a right board wins three stars, and the status says so") {
