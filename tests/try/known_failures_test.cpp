@@ -1,7 +1,10 @@
 // Tests the order of problems and --baseline, with scripts and a fake clock.
+#include <fstream>
+
 #include "report/trial/try_baseline.hpp"
 #include "report/trial/try_report.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/temporary_folder.hpp"
 #include "tests/try/scripted_trial.hpp"
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/regressions.hpp"
@@ -218,11 +221,11 @@ TEST_CASE("baseline: more rows, payments or repeats at a known place are a regre
   CHECK_FALSE(is_known(2, 1, 2, {"crash, then crash", "crash", "crash"}));
 }
 
-TEST_CASE("baseline: a fault that was not injected excuses no other one") {
+TEST_CASE("baseline: faults that were not injected excuse only a few more") {
   TrialOptions options;
   options.settings["queue"] = "payments";
   const auto compared = [&](const std::vector<MomentKind>& missed) {
-    std::vector<TrialRow> rows(missed.size() + 3);
+    std::vector<TrialRow> rows(missed.size() + 10);
     for (std::size_t at = 0; at < rows.size(); ++at) {
       TrialRow& row = rows[at];
       Run run;
@@ -247,8 +250,74 @@ TEST_CASE("baseline: a fault that was not injected excuses no other one") {
       KnownFailures{compared({MomentKind::queried, MomentKind::queried}).summary, "known.json", true};
   CHECK(passes({MomentKind::queried}));
   CHECK(passes({MomentKind::queried, MomentKind::queried}));
-  CHECK_FALSE(passes({MomentKind::queried, MomentKind::queried, MomentKind::queried}));
-  CHECK_FALSE(passes({MomentKind::queried, MomentKind::committed}));
+  std::vector missed(3, MomentKind::queried);
+  missed.resize(6, MomentKind::committed);
+  CHECK(passes(missed));
+  missed.push_back(MomentKind::committed);
+  CHECK_FALSE(passes(missed));
+
+  // Only a baseline without fingerprints gives a missed point the place "result".
+  options.known->failures = {{true, "result", "not injected", "crash"}};
+  CHECK_FALSE(passes({MomentKind::queried}));
+  options.known->fingerprints.reset();
+  CHECK(passes(missed));
+  options.known->failures = {{true, "result", "not injected", "concurrent"}};
+  CHECK_FALSE(passes({MomentKind::queried}));
+}
+
+TEST_CASE("baseline: --real-time is a weakening only if the baseline could have recorded it") {
+  TrialOptions options;
+  options.settings["queue"] = "payments";
+  options.known = KnownFailures{demands_of(options, {}), "known.json", true};
+  options.settings["real-time"] = "true";
+  const auto weakenings = [&] {
+    TrialAnswer answer;
+    compare_with_known(options, {}, {}, answer);
+    return answer.comparison.value().weakenings;
+  };
+  CHECK(weakenings() == std::vector<std::string>{"it adds --real-time"});
+  options.known->fingerprints.reset();
+  CHECK(weakenings().empty());
+}
+
+Fingerprints fingerprints_with(const std::string& name, const std::string& text) {
+  TrialOptions options;
+  options.settings[name] = text;
+  return fingerprints_of(options);
+}
+
+TEST_CASE("baseline: a fingerprint has what is requested, without the address and the credentials") {
+  const auto of = [](const std::string& arguments) {
+    return fingerprints_with("setup", "curl " + arguments);
+  };
+  CHECK(of("http://localhost:8080/test/credits") == of("https://ci:hunter2x9@app/test/credits"));
+  CHECK(of("http://localhost:8080/test/credits") != of("http://localhost:8080/test/orders"));
+  CHECK(of("--url=http://app/count?of=credits") != of("--url=http://app/count?of=orders"));
+  CHECK(of(R"("$APP"/credits/count)") != of(R"("$APP"/orders/count)"));
+  CHECK(of("-u ci:one http://app/a?token=abc") == of("-u ci:another http://app/a?token=defgh"));
+  CHECK(of("http://app/a?token={id}") != of("http://app/a?token=abc"));
+  CHECK(fingerprints_with("sequence", R"([{"path": "/a/hook"}])") !=
+        fingerprints_with("sequence", R"([{"path": "/b/hook"}])"));
+
+  const Fingerprints plain = of("http://app/shop_test_1");
+  setenv("FINGERPRINTED_PASSWORD", "shop_test_1", 1);
+  CHECK(of("http://app/shop_test_1") == plain);
+  unsetenv("FINGERPRINTED_PASSWORD");
+}
+
+TEST_CASE("baseline: a fingerprint has the SQL files of a folder or a pattern") {
+  const ackboard::TemporaryFolder folder;
+  for (const std::string& script :
+       {folder.file(""), folder.file("*.sql"), "cat " + folder.file("*.sql") + " | psql"}) {
+    const auto with_seed = [&](const char* sql) {
+      std::ofstream(folder.file("seed.sql")) << sql;
+      return fingerprints_with("setup", script);
+    };
+    INFO(script);
+    const Fingerprints before = with_seed("insert into orders values (1)");
+    CHECK(with_seed("insert into orders\n  values (1)") == before);
+    CHECK(with_seed("insert into orders values (2)") != before);
+  }
 }
 
 TEST_CASE("baseline: a changed command or mock rule is a regression, and a new response or address is none") {

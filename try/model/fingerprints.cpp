@@ -10,8 +10,10 @@
 #include "io/files/whole_file.hpp"
 #include "io/json/json.hpp"
 #include "io/text/encoding.hpp"
+#include "try/core/url.hpp"
 #include "try/kinds.hpp"
-#include "try/secrets/secrets.hpp"
+#include "try/secrets/credentials.hpp"
+#include "try/services/sql/migration_files.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -37,29 +39,84 @@ std::string short_checksum(const std::string& text) {
   return std::to_string(sum.checksum());
 }
 
-std::vector<std::string> words_of_option(const Secrets& secrets, const std::string& text) {
+// Only the text decides what is masked, so that the shell's variables and .env files change no fingerprint.
+std::string with_masked_credentials(const std::string& text) {
+  std::string marked = text;
+  for (const Credential& each : credentials_in(text)) {
+    if (each.value.empty() || fnmatch("*{[a-z]*}*", each.value.c_str(), 0) == 0) continue;  // a placeholder
+    const std::string whole = each.before + each.value;
+    for (std::size_t at = text.find(whole); at != text.npos; at = text.find(whole, at + 1))
+      marked.replace(at + each.before.size(), each.value.size(), each.value.size(), '\0');
+  }
+  return boost::find_format_all_copy(
+      marked, boost::token_finder([](char each) { return each == '\0'; }, boost::token_compress_on),
+      boost::const_formatter("***"));
+}
+
+std::vector<std::string> words_of_option(std::string text) {
+  // In "$BASE"/orders, the slash starts no absolute path.
+  for (std::size_t at = text.find("\"/", 1); at != text.npos; at = text.find("\"/", at + 1)) {
+    if (boost::is_alnum()(text[at - 1]) || text[at - 1] == '}') text.erase(at, 1);
+  }
   std::vector<std::string> words;
-  const std::string masked = secrets.mask(text, Secrets::Text::rendered);
-  boost::split(words, masked, boost::is_space() || boost::is_any_of("\"'"));
+  boost::split(words, text, boost::is_space() || boost::is_any_of("\"'"));
   return words;
 }
 
-std::string without_location(const std::string& word) {
-  const std::size_t start = word.find('=') + 1;  // of the value in "--file=/app/count.sql"
-  if (boost::contains(word, "://")) return "";
-  if (word.starts_with('/')) return word.substr(word.rfind('/'));
+// The path and the query of an HTTP URL say what is requested. Any other URL only locates a store.
+std::string without_address(const std::string& word) {
+  std::size_t start = word.find("://");
+  while (start > 0 && (boost::is_alnum() || boost::is_any_of("+:"))(word[start - 1])) --start;
+  const Url url(word.substr(start));
+  const bool is_http = boost::iequals(url.scheme, "http") || boost::iequals(url.scheme, "https");
+  return word.substr(0, start) + (is_http && url.rest != "/" ? url.rest : "");
+}
+
+std::string without_folder(const std::string& word) {
+  const std::size_t start =
+      word.starts_with('/') ? 0 : word.find_first_of("=@") + 1;  // as in "--file=/app/count.sql"
   return word.substr(start).starts_with('/') ? word.substr(0, start) + word.substr(word.rfind('/')) : word;
 }
 
-std::string fingerprint_of_text(const Secrets& secrets, const std::string& text) {
+std::string portable_part_of(const std::string& text) {
+  // A path in JSON belongs to a request or a payload.
+  const std::size_t first = text.find_first_not_of("[{}, \t\r\n");
+  const bool is_json = text.find_first_of("[{") == 0 && first != text.npos && text[first] == '"';
   std::string kept;
-  for (const std::string& word : words_of_option(secrets, text)) {
-    kept += without_location(word);
-    // A script in another language may be the consumer itself.
-    if (!word.ends_with(".sql") && !word.ends_with(".sh")) continue;
-    const std::string file = word.substr(word.find_last_of("=<@") + 1);
-    for (const std::string& each : words_of_option(secrets, read_whole_file(file).value_or("")))
-      kept += without_location(each);
+  for (const std::string& word : words_of_option(with_masked_credentials(text))) {
+    if (boost::contains(word, "://")) {
+      kept += without_address(word);
+    } else {
+      kept += is_json ? word : without_folder(word);
+    }
+  }
+  return kept;
+}
+
+// A script in another language than SQL or the shell's may be the consumer itself.
+std::vector<std::string> files_named_by(const std::string& text, const TrialOptions& options) {
+  std::vector<std::string> files = sql_files_of(text, options.environment).paths;
+  if (!files.empty()) return files;
+  for (std::string word : words_of_option(text)) {
+    boost::trim_right_if(word, boost::is_any_of(";|)"));
+    word.erase(0, word.find_last_of("=<@") + 1);
+    // A shell expands the word, and must not run a piece of the command.
+    if (word.ends_with(".sql") && word.find_first_of("(`") == word.npos) {
+      std::ranges::move(sql_files_of(word, options.environment).paths, std::back_inserter(files));
+    } else if (word.ends_with(".sh")) {
+      files.push_back(word);
+    }
+  }
+  return files;
+}
+
+std::string fingerprint_of_text(const TrialOptions& options, const OptionSpec& option,
+                                const std::string& text) {
+  constexpr std::string_view kScripts = " setup enqueue unfinished effects effect state ";
+  std::string kept = portable_part_of(text);
+  if (boost::contains(kScripts, " " + std::string(option.name) + " ")) {
+    for (const std::string& file : files_named_by(text, options))
+      kept += portable_part_of(read_whole_file(file).value_or(""));
   }
   return short_checksum(kept);
 }
@@ -112,15 +169,15 @@ Json rules_of_mock(const std::string& given) {
 }  // namespace
 
 Fingerprints fingerprints_of(const TrialOptions& options) {
-  const Secrets secrets(options);
   Fingerprints fingerprints;
   for (const OptionSpec& option : text_options()) {
     const std::string flag = "--" + std::string(option.name), text = options.setting(option.name);
     if (text.empty() || !has_fingerprint(option)) continue;
-    if (option.form == OptionSpec::Form::text) fingerprints[flag] = fingerprint_of_text(secrets, text);
+    if (option.form == OptionSpec::Form::text)
+      fingerprints[flag] = fingerprint_of_text(options, option, text);
     for (const auto& [name, value] : options.pairs(option.name)) {
       if (option.form == OptionSpec::Form::pairs) {
-        fingerprints[(flag + " ").append(name)] = fingerprint_of_text(secrets, value);
+        fingerprints[(flag + " ").append(name)] = fingerprint_of_text(options, option, value);
       } else if (const Json rules = rules_of_mock(value); !rules.empty()) {
         fingerprints[("the rules of " + flag + " ").append(name)] = short_checksum(json_line(rules));
       }

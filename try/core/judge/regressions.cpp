@@ -22,6 +22,10 @@ bool covers_extent(const Extent& known, const Extent& seen) {
          (known.has_several_repeats || !seen.has_several_repeats);
 }
 
+bool is_missed_point(const KnownFailure& entry) {
+  return entry.kind == kind_of_doubt(Doubt::not_hit) && entry.place.starts_with("fault ");
+}
+
 // One damage or open result of a run, with the families that may explain it.
 struct Sighting {
   KnownFailure own;
@@ -39,8 +43,15 @@ struct Sighting {
              (!has_extents || covers_extent(each.extent, own.extent));
     });
   }
+  // Timing decides at which point a fault misses. A baseline without fingerprints names no point at all.
+  [[nodiscard]] bool is_miss_like(const TrialOptions& options, const KnownFailure& entry) const {
+    return is_missed_point(own) && entry.kind == own.kind && std::ranges::count(families, entry.family) > 0 &&
+           (is_missed_point(entry) || !options.known->fingerprints);
+  }
   [[nodiscard]] bool is_known(const TrialOptions& options) const {
-    return is_among(options, options.known->failures, options.known->fingerprints.has_value());
+    return is_among(options, options.known->failures, options.known->fingerprints.has_value()) ||
+           std::ranges::any_of(options.known->failures,
+                               [&](const KnownFailure& each) { return is_miss_like(options, each); });
   }
   // Adds a new entry, or widens the extent of its own.
   void add_to(const TrialOptions& options, std::set<KnownFailure>& entries) const {
@@ -152,6 +163,8 @@ std::vector<std::string> weakenings_of(const TrialOptions& options, const TrialS
       found.push_back(check.substr(0, at).append(" is ").append(amount).append(" instead of ").append(least));
   }
   for (const std::string& exemption : now.exemptions) {
+    // A baseline without fingerprints does not say whether its trial had this option.
+    if (!before.fingerprints && exemption == "--real-time") continue;
     // A longer start of a fault's name skips less.
     const auto allows = [&](const std::string& each) {
       return matches_stored(options, each, exemption) ||
@@ -165,7 +178,7 @@ std::vector<std::string> weakenings_of(const TrialOptions& options, const TrialS
   return found;
 }
 
-// A miss has no step number, so only its count tells a new one from a known one at the same kind of point.
+// A miss has no step number, so only its count tells a new one from a known one.
 void count_misses(const std::vector<TrialRow>& rows, std::set<KnownFailure>& entries) {
   for (KnownFailure entry : std::exchange(entries, {})) {
     const auto has_it = [&](const TrialRow& row) {
@@ -178,18 +191,27 @@ void count_misses(const std::vector<TrialRow>& rows, std::set<KnownFailure>& ent
   }
 }
 
-void doubt_further_misses(const std::vector<TrialRow>& rows, const KnownFailures& before,
-                          TrialAnswer& answer) {
+// The number of misses varies by chance, as when a cache expires, so the stored number has a margin.
+void doubt_further_misses(const KnownFailures& before, TrialAnswer& answer) {
   if (!before.fingerprints) return;
-  std::set<KnownFailure> now = before.failures;
-  count_misses(rows, now);
-  for (const KnownFailure& each : now) {
-    const std::uint32_t known = before.failures.find(each)->extent.misses;
-    if (each.extent.misses <= known) continue;
+  for (const KnownFailure& each : answer.summary.failures) {
+    if (each.kind != kind_of_doubt(Doubt::not_hit)) continue;
+    const auto misses_in = [&](const std::set<KnownFailure>& entries) {
+      std::size_t sum = 0;
+      for (const KnownFailure& other : entries) {
+        if (other.kind == each.kind && other.family == each.family &&
+            is_missed_point(other) == is_missed_point(each))
+          sum += other.extent.misses;
+      }
+      return sum;
+    };
+    const std::size_t known = misses_in(before.failures), now = misses_in(answer.summary.failures),
+                      most = (2 * known) + 2;
+    if (known == 0 || now <= most) continue;
     answer.comparison->added.insert(each);
     if (before.are_accepted)
-      answer.doubts[std::to_string(each.extent.misses) + " faults of the family \"" + each.family +
-                    "\" could not be injected, and the baseline accepts " + std::to_string(known)] =
+      answer.doubts[std::to_string(now) + " faults of the family \"" + each.family +
+                    "\" could not be injected, and the baseline accepts " + std::to_string(most)] =
           kAdviceOnMisses;
   }
 }
@@ -264,7 +286,9 @@ void compare_with_known(const TrialOptions& options, const History& history,
   const bool has_stopped = !options.keeps_going && std::ranges::any_of(rows, is_new_failure);
   const bool is_whole = !has_stopped && result.weakenings.empty() && !answer.doubts.contains(kCannotGoOn);
   for (const KnownFailure& entry : before.failures) {
-    if (std::ranges::any_of(seen, [&](const Sighting& each) { return each.is_of(options, entry); })) {
+    if (std::ranges::any_of(seen, [&](const Sighting& each) {
+          return each.is_of(options, entry) || each.is_miss_like(options, entry);
+        })) {
       result.known.insert(entry);
     } else if (is_whole && is_gone(entry, rows)) {
       result.gone.insert(entry);
@@ -274,7 +298,7 @@ void compare_with_known(const TrialOptions& options, const History& history,
     excuse_known_doubts(options, before.failures, answer);
     doubt_missed_families(rows, answer);
   }
-  doubt_further_misses(rows, before, answer);
+  doubt_further_misses(before, answer);
   if (before.are_accepted) return;
   for (std::vector<TrialRow>* const list : {&answer.rows, &answer.pairs}) {
     for (TrialRow& row : *list) row.is_known = false;
