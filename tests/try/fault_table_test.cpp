@@ -47,8 +47,6 @@ TEST_CASE("fault table: a source's kind has the properties of its options") {
         CHECK(source_has(*source, row.property) == source_has(options, row.property));
       }
     }
-    CHECK(source_has(options, SourceProperty::pulls_work) == source->has_queue);
-    CHECK(source_has(options, SourceProperty::exits_after_work) == source->is_scheduled);
   }
 }
 

@@ -80,9 +80,7 @@ struct Participant {
 
 struct SourceKind {
   Participant sender;
-  OptionSpec selector;  // setting this option selects the source
-  // The consumer pulls jobs from a queue. It sets its own pace, and a duplicate goes to a second process.
-  bool has_queue;
+  OptionSpec selector;                          // setting this option selects the source
   std::string_view board_part, board_protocol;  // the simulated broker that matches it
   std::string_view accepted;                    // completes "payment 1 done, but never ..."
   std::string_view not_tested;
@@ -94,7 +92,6 @@ struct SourceKind {
       "A message can be redelivered for as long as its queue or dead-letter queue keeps it.";
   int retry_hours = 14 * 24;  // that window; a queue counts with the longest retention of SQS
   bool calls_api = false;  // set by source_of(): the trial's requests are called API calls, and not charges
-  bool is_scheduled = false;  // the consumer finds its own work, and then exits
 };
 
 inline constexpr int kShopifyRetryHours = 4;

@@ -79,9 +79,10 @@ std::string fault_sentence(const std::vector<TrialFault>& faults, const SourceKi
     if (kind_of(action).makes(Move::cut))
       text.append(participant_of(party_at(point.kind), source).peer) += ' ';
     std::string_view after = action_words(action).after;
-    if (action == FaultAction::twin && source.has_queue)
-      after = source.is_scheduled ? ", and a second run overlapped it"
-                                  : ", and the broker redelivered the payment to a second process";
+    if (action == FaultAction::twin && source_has(source, SourceProperty::duplicates_in_second_process))
+      after = source_has(source, SourceProperty::finds_due_work)
+                  ? ", and a second run overlapped it"
+                  : ", and the broker redelivered the payment to a second process";
     text.append(when).append(after).append(order_text(order));
   }
   return text;

@@ -262,7 +262,8 @@ MaybeDiagnosis diagnosis_of_duplicate(const Symptom& seen) {
                          seen.effect() + ".",
                      atomic_record_fix(seen)};
   if (!seen.shows(Clue::second_copy)) return std::nullopt;
-  if (!seen.answer.queue_library.empty() && !seen.answer.source->has_queue)
+  if (!seen.answer.queue_library.empty() &&
+      source_has(*seen.answer.source, SourceProperty::responds_to_sender))
     return Diagnosis{"no_deduplication", shown::kDeliveries | shown::kWrites,
                      "No atomic check stops a second copy of the payment.",
                      "Deduplicate in the task too, because " + seen.answer.queue_library +

@@ -107,14 +107,15 @@ MaybeDiagnosis diagnosis_of_stuck_payment(const Symptom& seen) {
         "stopped_loop", shown::kDeliveries,
         "After the error, your process keeps running, but handles no more messages.",
         "Reconnect and retry the message after an error, or exit so that the process is restarted."};
-  if (seen.answer.source->has_queue && seen.was_interrupted() && works_after_horizon(seen.row))
+  if (source_has(*seen.answer.source, SourceProperty::pulls_work) && seen.was_interrupted() &&
+      works_after_horizon(seen.row))
     return Diagnosis{"waits_for_restart", shown::kAllButReads,
                      "The job waits for a restart. The running worker did not take it within --horizon, and "
                      "the next worker took it at its start.",
                      in_own_terms(seen.answer, "restart",
                                   "Look for abandoned jobs on a timer, not only when a worker starts.")};
-  if (seen.row.faults.size() == 1 && seen.makes(Move::kill) && seen.answer.source->has_queue &&
-      is_silent_until_horizon(seen.row))
+  if (seen.row.faults.size() == 1 && seen.makes(Move::kill) &&
+      source_has(*seen.answer.source, SourceProperty::pulls_work) && is_silent_until_horizon(seen.row))
     return Diagnosis{
         "job_not_resumed", shown::kDeliveries | shown::kWrites,
         "The job stays in its queue, and the restarted worker does not work on it within --horizon.",
@@ -301,7 +302,8 @@ MaybeDiagnosis diagnosis_of_leftover(const Symptom& seen) {
     return Diagnosis{
         "accepted_while_locked", shown::kDeliveries | shown::kWrites,
         "A delivery is accepted while another copy holds the lock.",
-        std::string(seen.answer.source->has_queue ? "Do not acknowledge" : "Do not respond with 2xx") +
+        std::string(source_has(*seen.answer.source, SourceProperty::pulls_work) ? "Do not acknowledge"
+                                                                                : "Do not respond with 2xx") +
             " while another copy holds the lock, because that copy may have died. Wait, or have the payment "
             "redelivered."};
   if (seen.shows(Clue::rejected_redelivery))

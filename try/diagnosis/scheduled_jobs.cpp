@@ -24,8 +24,8 @@ bool has_left_nothing(const TrialRow& row) {
 
 MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
   const SourceKind& source = *seen.answer.source;
-  if (!source.is_scheduled || seen.row.was_refused || seen.harm == Harm::wrong_charge ||
-      seen.harm == Harm::reversed_charge)
+  if (!source_has(source, SourceProperty::finds_due_work) || seen.row.was_refused ||
+      seen.harm == Harm::wrong_charge || seen.harm == Harm::reversed_charge)
     return std::nullopt;
   if (seen.row.harms.contains(Harm::no_recovery))
     return Diagnosis{

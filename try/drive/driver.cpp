@@ -87,7 +87,7 @@ Task<RunEnd> Driver::execute(Run& run) {
   RunEnd end = RunEnd::stopped;
   co_await source_.open(run);
   // Nothing of a scheduled job runs after it has exited, so no work comes late.
-  const bool works_late = !source_of(options).is_scheduled;
+  const bool works_late = !source_has(options, SourceProperty::exits_after_work);
   if (loop.is_ok() && !run.is_stuck) {
     if (works_late && run.is_baseline() && traits.has_store()) co_await loop.sleep(Timeouts::kWarmUp);
     end = co_await send_waves(run);
@@ -120,8 +120,8 @@ Task<RunEnd> Driver::send_waves(Run& run) {
         run.has_sequence()
             ? index + 1 < run.waves.size()
             : index == 0 && (form == Form::older || form == Form::siblings) && !run.makes(Move::send_rival);
-    const bool awaits_work =
-        !is_prelude && !source_of(options).is_scheduled && (run.is_serial() || traits.charges_name_jobs);
+    const bool awaits_work = !is_prelude && !source_has(options, SourceProperty::exits_after_work) &&
+                             (run.is_serial() || traits.charges_name_jobs);
     bool is_complete = true;
     if (awaits_work)
       is_complete = co_await late_work_.wait(source_, run, run.hits > hits || is_interrupted_sequence(run));

@@ -201,7 +201,8 @@ Task<> Stages::run_plan(const Plan& plan) {
     co_await repeat_if_missed(run);
     co_await repeat_if_taken_over(run);
     co_await end_if_spoiled(history.runs[run]);
-    if (can_start_ || !source_of(options).is_scheduled) co_await control_skipping(history.runs[run]);
+    if (can_start_ || !source_has(options, SourceProperty::exits_after_work))
+      co_await control_skipping(history.runs[run]);
     if (!loop.is_ok()) co_return;
     const auto later = std::ranges::count_if(taken, [&](std::size_t each) { return each > *next; });
     history.finished.insert(history.finished.end() - later, run);
@@ -295,7 +296,8 @@ Task<> Stages::control_skipping(const Run& run) {
       (run.starts_with(FaultAction::missed_run) || recorder.is_closed(run.jobs.front().id)))
     co_return;
   // A new date can make the work of a scheduled job due again, so the control must reach one too.
-  if (source_of(options).is_scheduled && time_since_midnight() <= skipped + loop.since(run.start))
+  if (source_has(options, SourceProperty::finds_due_work) &&
+      time_since_midnight() <= skipped + loop.since(run.start))
     skipped = waiter.skipper.horizon();
   // Only a new process shows the timers that fire once, which could explain a failure.
   const bool has_failed = run.is_stuck || has_wrong_effects(history, run);

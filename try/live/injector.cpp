@@ -31,7 +31,7 @@ bool may_relay_for_other(const History& history, const Supervisor& supervisor, c
 void transcribe_queue_event(const TrialContext& context, const StoryLine& line, MomentKind point) {
   using Kind = TranscriptLine::Kind;
   if (is_publish(point)) transcribe(context, {"queue", line.crossing.what});
-  if (!source_of(context.options).has_queue) return;
+  if (!source_has(context.options, SourceProperty::pulls_work)) return;
   if (point == MomentKind::delivered)
     transcribe(context, {.peer = "message", .request = line.text, .kind = Kind::message});
   if (point == MomentKind::acknowledged)
@@ -58,7 +58,8 @@ void Injector::trace(Run& run, const Moment& moment, const Connection& connectio
   line.text.insert(line.text.size() - 1, shown);
   line.crossing = crossing_of(moment, words);
   line.crossing.what += shown;
-  if ((run.is_duplicating && (kind_.has_queue || run.has_two_processes)) ||
+  if ((run.is_duplicating &&
+       (source_has(kind_, SourceProperty::duplicates_in_second_process) || run.has_two_processes)) ||
       (run.has_two_processes && run.has_race() && moment.job == 2))
     (line.crossing.from == Party::consumer ? line.crossing.from : line.crossing.to) = Party::second;
   if (is_transcribed(history)) transcribe_queue_event(*this, line, moment.kind);
@@ -78,7 +79,7 @@ bool Injector::is_effect_of_start(Consumer& consumer, const std::string& form, b
 
 // Any other step ends the start. The requests and mails that come this far belong to a payment.
 bool Injector::is_step_of_start(MomentKind point, Consumer& consumer) {
-  if (point == MomentKind::delivered && !kind_.has_queue) return false;
+  if (point == MomentKind::delivered && source_has(kind_, SourceProperty::responds_to_sender)) return false;
   if (is_unnamed_read(point)) return consumer.is_starting() && !hides_deliveries_;
   const bool is_work = party_at(point) == Party::source ||
                        party_at(point) == party_at(MomentKind::requested) ||
@@ -102,7 +103,8 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
     traits.longest_step =
         std::max(traits.longest_step, loop.since(std::max(job.last_seen_at, consumer.start.ended_at)));
   traits.may_handle_sigterm = traits.may_handle_sigterm || !dies_at_sigterm(consumer.group);
-  if (point == MomentKind::delivered && kind_.has_queue && job.number == 1 && traits.client_library.empty())
+  if (point == MomentKind::delivered && source_has(kind_, SourceProperty::pulls_work) && job.number == 1 &&
+      traits.client_library.empty())
     traits.client_library = client_library_in(program_parts(connection.process()), kind_.selector.name);
   if (point == MomentKind::delivered) mentions_at_delivery_ = recorder.mentions();
   if (job.number > 1 &&

@@ -53,7 +53,7 @@ Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPoint
     case Move::none:
       break;
     case Move::kill:
-      announce(run, kind_.is_scheduled ? "Ackboard kills this run."
+      announce(run, source_has(kind_, SourceProperty::exits_after_work) ? "Ackboard kills this run."
                     : run.is_next_day
                         ? "Ackboard kills your consumer and restarts it with a clock that is one day ahead."
                         : "Ackboard kills your consumer and restarts it.");
@@ -270,7 +270,8 @@ bool Injector::waits_for_first_copy(MomentKind point, const Job& job, const Cons
   if (run.hits == 0 || &consumer == last_hit().get()) return false;
   const auto& [action, moment, order] = run.faults[run.hits - 1];
   return kind_of(action).interleaves && moment.job == job.number &&
-         count_of(job.seen_of_copy, moment.kind) >= (kind_.is_scheduled ? moment.count : 1) &&
+         count_of(job.seen_of_copy, moment.kind) >=
+             (source_has(kind_, SourceProperty::finds_due_work) ? moment.count : 1) &&
          point != MomentKind::committing && party_at(point) != Party::source &&
          !point_of(point, kind_).is_inbound;
 }
@@ -296,11 +297,14 @@ Task<> Injector::stall(Run& run, ConnectionPointer connection) {
 
 Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer) {
   Run& run = recorder.run_of(job);
-  announce(run, kind_.is_scheduled
-                    ? "Ackboard pauses this run here and starts a second one."
-                    : "Ackboard pauses the first copy here" + std::string(kind_.before_duplicate) +
-                          " and delivers the same payment " +
-                          (kind_.has_queue || run.has_two_processes ? "to a second process." : "again."));
+  announce(run,
+           source_has(kind_, SourceProperty::finds_due_work)
+               ? "Ackboard pauses this run here and starts a second one."
+               : "Ackboard pauses the first copy here" + std::string(kind_.before_duplicate) +
+                     " and delivers the same payment " +
+                     (source_has(kind_, SourceProperty::duplicates_in_second_process) || run.has_two_processes
+                          ? "to a second process."
+                          : "again."));
   run.is_duplicating = true;
   // A paused handler that times out would never make its duplicate. A paused relay waits for the next poll.
   const Millis longest_pause = job.is_settled ? Millis::max() : Timeouts::kHold;

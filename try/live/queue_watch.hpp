@@ -53,7 +53,8 @@ class QueueWatch : private TrialContext {
   void state_guess(const std::string& place);
 
   StoreWatch& stores_;
-  const bool exists_ = !options.setting("enqueue").empty() || !options.setting("worker").empty();
+  const bool exists_ =
+      source_has(options, SourceProperty::hides_deliveries) || !options.setting("worker").empty();
   const CompareRule rule_{options.setting("compare")};
   Contract contract_;
   QueueState state_{history.stores};

@@ -37,7 +37,7 @@ Elapsed regular_recovery(const History& history) {
 // Whether the queue has brought a job back long after the only fault, and holds no payment now. With
 // --worker, a payment is settled by the response of its endpoint, which says nothing about the queue.
 bool has_recovered_all_jobs(const TrialOptions& options, const Run& run) {
-  if (options.setting("enqueue").empty() || run.exits > 0) return false;
+  if (!source_has(options, SourceProperty::hides_deliveries) || run.exits > 0) return false;
   const auto fault = std::ranges::find(run.story, StoryLine::Kind::fault, &StoryLine::kind);
   const auto is_late_step = [&](const StoryLine& line) {
     return line.moment && line.moment->job == run.faults.front().moment.job &&
@@ -76,7 +76,8 @@ Elapsed step_to(Elapsed deadline, Elapsed silence, Elapsed long_steps) {
 // What a trial writes has dates in the future, so it must end with the trial.
 std::string obstacle_to_skipping(const TrialOptions& options) {
   const std::string_view source = source_of(options).selector.name;
-  if (source == "sqs" || source == "lambda") return "it skips no time with --" + std::string(source);
+  if (source_has(options, SourceProperty::uses_aws_api))
+    return "it skips no time with --" + std::string(source);
   if (!options.setting("broker").empty())
     return "it skips time only on a broker of its own (leave out --broker)";
   if (!options.setting("start").empty()) return "it cannot give its clock to a consumer of --start";
@@ -90,14 +91,16 @@ std::string obstacle_to_skipping(const TrialOptions& options) {
            (server.first == "database" && server.second.starts_with("temporary:"));
   };
   // The lock of a scheduled job can be a file, and only time shows whether it expires.
-  if ((!servers.empty() || source == "cron") && std::ranges::all_of(servers, is_temporary)) return "";
+  if ((!servers.empty() || source_has(options, SourceProperty::exits_after_work)) &&
+      std::ranges::all_of(servers, is_temporary))
+    return "";
   return "it can skip the waits for leases and retries only on servers of its own (--database temporary, "
          "--proxy redis=temporary)";
 }
 
 Skipper::Skipper(const TrialContext& context, Supervisor& supervisor)
     : TrialContext(context), supervisor_(supervisor) {
-  if (source_of(options).is_scheduled) horizon_ = Timeouts::kCronHorizon;
+  if (source_has(options, SourceProperty::finds_due_work)) horizon_ = Timeouts::kCronHorizon;
   periods_ = 3 * period_option(options).time.value_or(Millis(0));
   const TimeOption given = horizon_option(options);
   if (!given.error.empty()) loop.refuse(given.error);
@@ -135,7 +138,7 @@ void Skipper::check_clock_of(const Consumer& consumer) {
 }
 
 bool Skipper::is_between_scheduled_runs() const {
-  return source_of(options).is_scheduled && supervisor_.all().empty();
+  return source_has(options, SourceProperty::exits_after_work) && supervisor_.all().empty();
 }
 
 bool Skipper::is_held(const Run& run) const {

@@ -44,7 +44,7 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
   // A relay or worker that polls is never idle for a long window, so its pauses since the last event add up.
   const Run& run = *consumer->run;
   const bool adds_pauses =
-      !options.setting("enqueue").empty() ||
+      source_has(options, SourceProperty::hides_deliveries) ||
       (traits.looks_up_work && !run.is_baseline() && !run.is_duplicating && !run.is_stalled);
   std::size_t events = run.progress();
   Elapsed pauses{0};
@@ -164,7 +164,8 @@ bool Waiter::has_usual_events(const Job& job) const {
 Task<> Waiter::until_stored_effects(const Job& job, ConsumerPointer consumer) {
   Patience wait = idle_patience(history.runs.front());
   const auto is_long = [&] {
-    return may_have_slow_relay && wait.skips() && !source_of(options).has_queue && !has_late_request(job);
+    return may_have_slow_relay && wait.skips() && source_has(options, SourceProperty::responds_to_sender) &&
+           !has_late_request(job);
   };
   for (;;) {
     co_await supervisor_.stores.update();
@@ -304,7 +305,8 @@ Task<> Waiter::retire(ConsumerPointer consumer) {
   Millis window = run.is_serial() ? Timeouts::kBetweenJobs : Timeouts::kAfterConcurrentRun;
   // One copy of a job may be polling for the other, unless it is the last worker and acknowledges at the end.
   if (std::ranges::any_of(run.faults, makes_copy, &TrialFault::action) &&
-      (!source_of(options).has_queue || supervisor_.runs_two() || works_after_ack(history)))
+      (!source_has(options, SourceProperty::duplicates_in_second_process) || supervisor_.runs_two() ||
+       works_after_ack(history)))
     window = blocked_window();
   co_await until_idle(consumer, window, Timeouts::kIdleLimit);
   supervisor_.kill(*consumer);
@@ -332,7 +334,7 @@ Task<> Waiter::until_run_has_ended(const Run& run) {
                                                        : Millis(0);
   const std::vector<ConsumerPointer> consumers = supervisor_.all();
   for (const ConsumerPointer& consumer : consumers) {
-    if (consumer->is_retired && source_of(options).has_queue) co_await retire(consumer);
+    if (consumer->is_retired && source_has(options, SourceProperty::pulls_work)) co_await retire(consumer);
     co_await until_idle(consumer, window, Timeouts::kIdleLimit);
   }
 }
@@ -342,7 +344,7 @@ Task<> Waiter::end_grace_period(ConsumerPointer consumer) {
   const Run& run = *consumer->run;
   const Condition has_exited = [&] { return consumer->is_reaped; };
   const Condition has_drained = [&] {
-    return has_exited() || (source_of(options).selector.name != "enqueue" &&
+    return has_exited() || (!source_has(options, SourceProperty::hides_deliveries) &&
                             std::ranges::none_of(run.jobs, &Job::is_in_progress));
   };
   const Millis grace = std::max({Timeouts::kGrace, options.wait, blocked_window()});
@@ -419,7 +421,8 @@ bool Waiter::may_wait_for_lease(const Job& job) const {
   // These runs have other reasons for a rejection, so they wait only for a lease that is known.
   const Run& run = history.runs[job.run];
   if (run.has_hopeless_job() || !run.omitted_fields.empty()) return false;
-  const bool may_be_too_old = run.is_reused && (run.hits == 0 || !source_of(options).has_queue);
+  const bool may_be_too_old =
+      run.is_reused && (run.hits == 0 || source_has(options, SourceProperty::responds_to_sender));
   if ((may_be_too_old || run.is_next_day || run.starts_with(FaultAction::related)) &&
       traits.longest_lease <= Timeouts::kShortestLease)
     return false;

@@ -242,7 +242,7 @@ class EvidenceFinder {
     if (row_.was_redelivered || count_of(job_.seen, MomentKind::delivered) != 1 ||
         !job_.seen_of_copy.empty() || !run_.is_serial() || may_have_relay(history_))
       row_.clues[Clue::second_copy];
-    if (job_.first_rejected_at || (source_of(options_).has_queue && job_.attempts > 2))
+    if (job_.first_rejected_at || (source_has(options_, SourceProperty::pulls_work) && job_.attempts > 2))
       row_.clues[Clue::rejected];
     if (!run_.makes(Move::fail) && !std::ranges::all_of(job_.requests, &std::string::empty, &Request::error))
       row_.clues[Clue::own_error];
@@ -261,8 +261,8 @@ class EvidenceFinder {
     const auto is_prefetch = [](const Moment& each) {
       return each == Moment{MomentKind::delivered, each.job};
     };
-    if (source_of(options_).has_queue && run_.is_serial() && run_.is_stuck && run_.exits == 0 &&
-        !run_.faults.empty() && std::ranges::any_of(row_.broken_jobs, is_later) &&
+    if (source_has(options_, SourceProperty::pulls_work) && run_.is_serial() && run_.is_stuck &&
+        run_.exits == 0 && !run_.faults.empty() && std::ranges::any_of(row_.broken_jobs, is_later) &&
         std::ranges::all_of(std::span(run_.moments).subspan(run_.moments_at_hit), is_prefetch))
       row_.clues[Clue::stopped_loop];
   }
@@ -271,7 +271,7 @@ class EvidenceFinder {
     std::ptrdiff_t messages =
         run_.makes(Move::send_rival) && rival_of(run_.faults.front()) == Form::usual ? 1 : 0;
     for (const Wave& wave : run_.waves) messages += std::ranges::count(wave.messages, Message{job_.number});
-    return !options_.setting("enqueue").empty() && messages > 1 && run_.faults.size() == 1 &&
+    return source_has(options_, SourceProperty::adds_by_command) && messages > 1 && run_.faults.size() == 1 &&
            !run_.has_hopeless_job() && !run_.needs_restart() && !run_.makes(Move::fail) &&
            !run_.makes(Move::cut);
   }

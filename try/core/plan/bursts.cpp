@@ -34,7 +34,9 @@ std::vector<Candidate> bursts(const Choices& choices, Stage stage) {
   };
   const bool can_attribute = history.traits.charges_name_jobs;
   for (int round = choices.options.fault.empty() ? 1 : kRoundsOfSelectedBurst; round > 0; --round) {
-    if (stage == Stage::concurrent && (can_attribute || !choices.source.has_queue)) add(Pace::concurrent, {});
+    if (stage == Stage::concurrent &&
+        (can_attribute || !source_has(choices.source, SourceProperty::pulls_work)))
+      add(Pace::concurrent, {});
   }
   if (stage == Stage::concurrent || !can_attribute) return found;
 
@@ -43,7 +45,7 @@ std::vector<Candidate> bursts(const Choices& choices, Stage stage) {
       seen.contains(MomentKind::requested) ? MomentKind::requested : MomentKind::committing;
   if (seen.contains(slow) && !works_after_ack(history)) add(Pace::overtaken, {{FaultAction::kill, {slow}}});
   for (const MomentKind kind : {MomentKind::charged, MomentKind::committed, MomentKind::acknowledged}) {
-    if (!choices.source.has_queue || !seen.contains(kind) ||
+    if (!source_has(choices.source, SourceProperty::pulls_work) || !seen.contains(kind) ||
         point_of(kind, choices.source).faults == PointFaults::none)
       continue;
     for (const FaultAction action : {FaultAction::kill, FaultAction::cut})

@@ -59,7 +59,9 @@ bool skips_fault(const TrialOptions& options, const SourceKind& source, const Tr
     return skips_fault(options, source, {fault.action, {MomentKind::calling, fault.moment.job}});
   // A rival is both a duplicate and a race.
   if (kind.makes(Move::send_rival))
-    return skips(FaultAction::twin) || skips(source.has_queue ? FaultAction::cross_race : FaultAction::race);
+    return skips(FaultAction::twin) ||
+           skips(source_has(source, SourceProperty::duplicates_in_second_process) ? FaultAction::cross_race
+                                                                                  : FaultAction::race);
   // The natural order is needed for as long as another order is compared with it.
   return fault.action == FaultAction::early_event && skips(FaultAction::late_event) &&
          (!supports(source_id(options), Feature::replay) || skips(FaultAction::replay));
@@ -72,7 +74,8 @@ Choices::Choices(const TrialOptions& trial_options, const History& so_far)
       history(so_far),
       source(source_of(options)),
       can_(history.traits.further),
-      runs_twice_((source.has_queue ? options.replicas != 1 : can_.has_replica) &&
+      runs_twice_((source_has(source, SourceProperty::duplicates_in_second_process) ? options.replicas != 1
+                                                                                    : can_.has_replica) &&
                   !history.traits.replica_fails) {}
 
 bool Choices::can_send(WorkloadKind workload) const {
@@ -121,7 +124,9 @@ bool Choices::can_send(WorkloadKind workload) const {
   return false;
 }
 
-bool Choices::can_repeat() const { return can_.republishes || !source.has_queue; }
+bool Choices::can_repeat() const {
+  return can_.republishes || source_has(source, SourceProperty::responds_to_sender);
+}
 
 bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
   if (kind.spread == Spread::dependency && (!can_.has_long_outage || is_unnamed_step(point.moment.kind)))
@@ -139,7 +144,9 @@ bool Choices::can_fail(const FaultKind& kind, const Point& point) const {
 
 // A rival that equals the paused message in everything is only a redelivery.
 bool Choices::can_send_rival(const FaultKind& kind) const {
-  if (!can_.sends_rivals || !can_.redelivers || (source.has_queue && !runs_twice_)) return false;
+  if (!can_.sends_rivals || !can_.redelivers ||
+      (source_has(source, SourceProperty::duplicates_in_second_process) && !runs_twice_))
+    return false;
   if (kind.rival == Form::second_event) return can_.sends_second_event;
   return kind.workload != WorkloadKind::single || can_.renames_duplicates;
 }
@@ -207,7 +214,8 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
 }
 
 bool Choices::allows(const FaultKind& kind) const {
-  if (source.is_scheduled && kind.makes(Move::redeliver) && !runs_twice_) return false;
+  if (source_has(source, SourceProperty::finds_due_work) && kind.makes(Move::redeliver) && !runs_twice_)
+    return false;
   if (kind.is_in_same_second &&
       !(kind.workload == WorkloadKind::listed ? can_.dates_sequence : can_.dates_older_event))
     return false;
@@ -228,9 +236,10 @@ FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
   const FaultKind& kind = kind_of(faults.front().action);
   FaultSchedule schedule{workload_of(kind.workload, options.jobs_per_run(), message_order(faults.front())),
                          std::move(faults)};
-  schedule.has_two_processes =
-      kind.processes == Processes::two || (kind.processes == Processes::two_if_possible && runs_twice_ &&
-                                           (source.has_queue || !is_in_skip_list(options, "replica")));
+  schedule.has_two_processes = kind.processes == Processes::two ||
+                               (kind.processes == Processes::two_if_possible && runs_twice_ &&
+                                (source_has(source, SourceProperty::duplicates_in_second_process) ||
+                                 !is_in_skip_list(options, "replica")));
   const auto spares_last = [&](const TrialFault& each) { return each.moment.job < schedule.job_count; };
   const bool ends_fresh =
       kind.workload == WorkloadKind::plain && std::ranges::all_of(schedule.faults, spares_last);

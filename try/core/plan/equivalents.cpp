@@ -103,9 +103,10 @@ std::optional<TrialFault> Equivalents::substitute_for(const TrialFault& fault) c
   const bool pauses = (makes_copy(action) || is_race(action) || action == FaultAction::sigterm) &&
                       !kind_of(action).points_from;
   // Two handlers in one process also share its memory, which any line between two reads may use.
-  const bool shares_memory = action != FaultAction::sigterm &&
-                             !(makes_copy(action) && choices_.source.has_queue) &&
-                             !choices_.schedule_of({fault}).has_two_processes;
+  const bool shares_memory =
+      action != FaultAction::sigterm &&
+      !(makes_copy(action) && source_has(choices_.source, SourceProperty::duplicates_in_second_process)) &&
+      !choices_.schedule_of({fault}).has_two_processes;
   if (pauses && !shares_memory && pauses_.contains(moment)) other.moment = pauses_.at(moment);
   // Without a signal handler, SIGTERM is a kill.
   if (action == FaultAction::sigterm && !choices_.history.traits.may_handle_sigterm)

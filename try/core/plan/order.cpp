@@ -53,8 +53,8 @@ bool is_plain_redelivery(const FaultSchedule& schedule, const TrialOptions& opti
   if (schedule.faults.size() != 1) return false;
   if (schedule.starts_with(FaultAction::second_run)) return true;
   // A second --enqueue can be work of its own, so it must not hide the worker's failures.
-  if (!options.setting("enqueue").empty()) return false;
-  return source_of(options).has_queue
+  if (source_has(options, SourceProperty::adds_by_command)) return false;
+  return source_has(options, SourceProperty::pulls_work)
              ? schedule.starts_with(FaultAction::republish) && (options.fails_fast || options.is_quick)
              : schedule.faults[0] == TrialFault{FaultAction::cut, {MomentKind::acknowledged}};
 }
@@ -70,8 +70,8 @@ std::vector<std::size_t> order_of(const std::vector<FaultSchedule>& schedules, c
 }
 
 std::vector<Candidate> sample_faults(const Choices& choices) {
-  const bool keeps_process = !choices.source.has_queue && !may_write_later(choices.history) &&
-                             choices.history.traits.charges_name_jobs;
+  const bool keeps_process = source_has(choices.source, SourceProperty::responds_to_sender) &&
+                             !may_write_later(choices.history) && choices.history.traits.charges_name_jobs;
   std::vector<Candidate> samples;
   std::set<FaultAction> taken;
   for (Candidate& each : all_single_faults(choices)) {

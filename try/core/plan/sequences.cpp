@@ -109,7 +109,7 @@ void add_interruptions(const Choices& choices, const TrialFault& plain, Stage st
                        std::vector<Candidate>& found) {
   const Run* const run = choices.run_of(plain);
   if (run == nullptr || run->is_stuck ||
-      (!choices.source.has_queue &&
+      (source_has(choices.source, SourceProperty::responds_to_sender) &&
        count_of(run->jobs.front().seen, MomentKind::acknowledged) < run->waves.size()))
     return;
   // In another order, only an early message is new, and only if the consumer accepts it.

@@ -186,7 +186,8 @@ std::string gap_of_sequence(const TrialOptions& options) {
 
 void add_unsent_workloads(const Choices& choices, TrialAnswer& answer) {
   std::vector<std::string>& gaps = answer.not_tested;
-  const bool has_sequence = choices.can_send(WorkloadKind::listed), sends_events = !choices.source.has_queue;
+  const bool has_sequence = choices.can_send(WorkloadKind::listed),
+             sends_events = source_has(choices.source, SourceProperty::sends_events);
   const std::string of_sequence = has_sequence ? "" : gap_of_sequence(choices.options);
   if (!of_sequence.empty()) gaps.insert(gaps.begin(), of_sequence);
   if (!choices.can_send(WorkloadKind::related))

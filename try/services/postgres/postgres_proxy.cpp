@@ -317,7 +317,8 @@ class PostgresProxy : public SqlProxy {
       link.transcript.add_response(*this, message);
     if (message.type != 'D') return;
     Job* const found = note_row(link, message.bytes + binary_ids_in(message.bytes));
-    if (found != nullptr && !options.setting("enqueue").empty()) learn_queue_id(*found, message.bytes);
+    if (found != nullptr && source_has(options, SourceProperty::hides_deliveries))
+      learn_queue_id(*found, message.bytes);
   }
 
   // A queue in the database hands out a job with a UUID of its own, and names only that when it completes the

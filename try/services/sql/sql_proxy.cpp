@@ -286,7 +286,7 @@ Job* SqlProxy::job_of_unnamed_write(const SqlLink& link, const std::string& sql,
       .may_be_claim = true,
       .is_of_library = link.statement.is_of_library};
   Job* const job = unnamed_.job_of(link.run(), write, loop.now());
-  const bool is_worker = unnamed_.has_worker() || source_of(options).has_queue;
+  const bool is_worker = unnamed_.has_worker() || source_has(options, SourceProperty::pulls_work);
   return is_worker && job_of_query(link, sql) == nullptr ? job : nullptr;
 }
 
@@ -310,7 +310,9 @@ void SqlProxy::record_outside_writes(SqlLink& link, const std::string& sql, cons
 
 // A payment's write can have the same text as the consumer's setup. A worker has a point before that write.
 void SqlProxy::record_unreached_commit(const SqlLink& link) {
-  if (!link.transaction().has_changed_rows() || unnamed_.has_worker() || source_of(options).has_queue) return;
+  if (!link.transaction().has_changed_rows() || unnamed_.has_worker() ||
+      source_has(options, SourceProperty::pulls_work))
+    return;
   const std::string& sql = link.transaction().last_write();
   for (const SqlTokens& statement : statements_of(sql)) {
     for (const TableName& name : written_tables(statement)) {

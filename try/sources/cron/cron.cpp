@@ -513,7 +513,6 @@ class CronSource : public Source, private SourceContext {
 const SourceKind Cron::kKind{
     .sender = {"scheduler", "the scheduler", kCronPoints},
     .selector = kOptions.front(),
-    .has_queue = true,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "finished",
@@ -523,7 +522,6 @@ const SourceKind Cron::kKind{
     .advice_on_error = "Leave the work due after an error, so that the next run takes it.",
     .payload = R"({"id": "{id}"})",
     .make = make_source<CronSource>,
-    .retry_window = "Each later run can find the payment again.",
-    .is_scheduled = true};
+    .retry_window = "Each later run can find the payment again."};
 
 }  // namespace ackboard::trial

@@ -339,7 +339,6 @@ class EnqueueSource : public Source, private SourceContext {
 const SourceKind Enqueue::kKind{
     .sender = {"queue", "the queue", kEnqueuePoints},
     .selector = kOptions.front(),
-    .has_queue = true,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "finished",

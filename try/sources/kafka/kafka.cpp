@@ -393,7 +393,6 @@ class KafkaSource : public Source, private SourceContext {
 const SourceKind Kafka::kKind{
     .sender = {"Kafka", "Kafka", kKafkaPoints},
     .selector = kOptions.front(),
-    .has_queue = true,
     .board_part = "topic",
     .board_protocol = "amqp",
     .accepted = "committed",

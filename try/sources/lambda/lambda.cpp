@@ -346,7 +346,6 @@ const SourceKind& Lambda::kind_for_trigger(const TrialOptions& options) {
 const SourceKind Lambda::kKind{
     .sender = {"Lambda", "AWS", kLambdaPoints},
     .selector = kOptions.front(),
-    .has_queue = true,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "reported as a success",

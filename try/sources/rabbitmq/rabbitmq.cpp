@@ -330,7 +330,6 @@ class RabbitMqSource : public Source, private SourceContext {
 const SourceKind RabbitMq::kKind{
     .sender = {"broker", "the broker", kRabbitMqPoints},
     .selector = kOptions.front(),
-    .has_queue = true,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "acknowledged",

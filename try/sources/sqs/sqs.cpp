@@ -204,7 +204,6 @@ class SqsSource : public Source, private SourceContext {
 const SourceKind Sqs::kKind{
     .sender = {"SQS", "SQS", kSqsPoints},
     .selector = kOptions.front(),
-    .has_queue = true,
     .board_part = "queue",
     .board_protocol = "amqp",
     .accepted = "deleted",

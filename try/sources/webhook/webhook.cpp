@@ -650,7 +650,6 @@ class WebhookSender : public Source, private SourceContext {
 const SourceKind Webhook::kKind{
     .sender = {"webhook sender", "the sender", kWebhookPoints},
     .selector = kOptions.front(),
-    .has_queue = false,
     .board_part = "events",
     .board_protocol = "http1",
     .accepted = "accepted",
