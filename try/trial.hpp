@@ -22,6 +22,7 @@
 #include "try/core/kind.hpp"
 #include "try/core/known_failures.hpp"
 #include "try/core/provider_rules.hpp"
+#include "try/core/time_spent.hpp"
 #include "try/core/transcript_line.hpp"
 #include "try/core/workload.hpp"
 
@@ -282,6 +283,9 @@ struct Sight {
   // The first run and a long outage also record which process sent the request.
   bool is_outside_pool = false, is_of_worker = false;
   std::string acts_as{};  // for a Redis script, the command whose errors it gets, if that is known
+  // These describe an SQL statement in a run without injected faults.
+  std::vector<std::string> unlocked_reads{};  // the tables that it reads without locking the rows
+  bool continues_transaction = false;         // so the locks of the statements before it are still held
 
   [[nodiscard]] const std::string& command() const { return acts_as.empty() ? operation : acts_as; }
 };
@@ -382,6 +386,7 @@ struct TrialAnswer : Ending {
   bool passes_on_same_day = false;       // the crash of a --fault with the next day does no harm by itself
   std::string queue_library{};           // of --enqueue or --worker, if it is known
   std::string client_library{};          // of a broker, if it is known
+  std::optional<TimeSpent> time;         // missing in a divided trial
   std::vector<LocatedRun> located_runs;  // for judge_again(); their secrets are not masked
 
   [[nodiscard]] bool has_runs() const { return !rows.empty() || crowd.has_value(); }

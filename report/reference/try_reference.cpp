@@ -125,6 +125,8 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"missed run", "Leaves out the run for a due payment. The next one comes a period later.",
      "`--cron` and `--every`."},
     {"race", "Pauses the payment while another runs in the same process. Making the other wait is correct."},
+    {"lockstep", "Lets two payments in one process take turns at every request.",
+     "A query at which `race` makes no pause."},
     {"cross race", "Pauses the payment while another runs in a second process.",
      "No `--replicas 1`. On Kafka, a second partition."},
     {"related", "Sends two payments of one customer in turn.", kNeedsCustomer},

@@ -10,6 +10,7 @@
 #include "report/trial/try_places.hpp"
 #include "report/trial/try_questions.hpp"
 #include "report/trial/try_table.hpp"
+#include "report/trial/try_time.hpp"
 #include "try/core/guess/told_moment.hpp"
 #include "try/problems.hpp"
 
@@ -255,7 +256,7 @@ class TrialText {
         answer_.has_contract ? "Ignored" : "Ignored (correct either list with --compare)";
     return joined_blocks({trial_details(answer_, style_), paragraphs("Note: ", answer_.notes),
                           effects + list("Compared", answer_.compared) + list(ignored, answer_.ignored),
-                          list("Not tested", untested(answer_))});
+                          list("Not tested", untested(answer_)), list("Time", time_phrases(answer_))});
   }
 
   [[nodiscard]] std::string brief_coverage() const {

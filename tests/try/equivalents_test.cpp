@@ -21,7 +21,18 @@ struct Handler {
     run.moments.push_back({sight.kind, 1, ++run.jobs.front().seen[sight.kind]});
   }
   void read(const std::string& table, int times = 1) {
-    while (times-- > 0) add({MomentKind::queried, "select * from " + table, "", Durability::read});
+    while (times-- > 0)
+      add({.kind = MomentKind::queried,
+           .operation = "select * from " + table,
+           .durability = Durability::read,
+           .unlocked_reads = {table},
+           .continues_transaction = true});
+  }
+  void lock(const std::string& table, bool continues_transaction = true) {
+    add({.kind = MomentKind::queried,
+         .operation = "select * from " + table + " for update",
+         .durability = Durability::uncommitted,
+         .continues_transaction = continues_transaction});
   }
   void write(const std::string& table, Durability durability = Durability::uncommitted) {
     add({MomentKind::queried, "update " + table + " set n = ?", "", durability});
@@ -31,7 +42,7 @@ struct Handler {
 
   // For each point of this kind, "x" if the fault runs there and "-" if another one stands for it.
   std::string runs(FaultAction action, MomentKind kind) {
-    add({MomentKind::settled});
+    if (!history.fault_free().jobs.front().seen.contains(MomentKind::settled)) add({MomentKind::settled});
     const Choices choices(options, history);
     std::string marks;
     for (const Moment& moment : history.fault_free().moments) {
@@ -44,8 +55,8 @@ struct Handler {
   History history;
 };
 
-TEST_CASE_METHOD(Handler, "a row of reads keeps the pauses after the reads that a rival can change") {
-  read("plans", 5);
+TEST_CASE_METHOD(Handler, "a pause follows only the reads that another message can change") {
+  read("plans", 3);
   read("inbox");
   read("wallets");
   read("plans", 2);
@@ -53,9 +64,36 @@ TEST_CASE_METHOD(Handler, "a row of reads keeps the pauses after the reads that 
   read("plans");
   write("inbox");
   write("wallets");
-  history.traits.further.has_replica = true;
-  CHECK(runs(FaultAction::cross_race, MomentKind::queried) == "xxx---xx--xxx");
-  CHECK(runs(FaultAction::race, MomentKind::queried) == "xxxxxxxxxxxxx");
+  history.traits.further.has_replica = history.traits.further.sends_rivals = true;
+  for (const FaultAction action : {FaultAction::race, FaultAction::cross_race, FaultAction::replica}) {
+    CHECK(runs(action, MomentKind::queried) == "----xx--x--");
+    CHECK(runs(action, MomentKind::committing) == "xx");
+    CHECK(runs(action, MomentKind::committed) == "xx");
+  }
+  CHECK(runs(FaultAction::fail, MomentKind::queried) == "xxxxxxxxxxx");
+  CHECK(runs(FaultAction::twin, MomentKind::queried) == "xxxxxxxxxxx");
+  SECTION("a file") { history.traits.has_unwatched_state = true; }
+  SECTION("--exhaustive") { options.settings["exhaustive"] = "true"; }
+  SECTION("no lockstep run") { options.settings["skip"] = "lockstep"; }
+  SECTION("a mail without an ID") { history.traits.charges_name_jobs = false; }
+  CHECK(runs(FaultAction::race, MomentKind::queried) == "xxxxxxxxxxx");
+}
+
+TEST_CASE_METHOD(Handler, "a read with a lock is a conflict only when its transaction ends") {
+  lock("inbox", false);
+  lock("wallets");
+  read("plans");
+  lock("wallets", false);
+  read("plans");
+  CHECK(runs(FaultAction::race, MomentKind::queried) == "---x-");
+}
+
+TEST_CASE_METHOD(Handler, "a table that only a trigger writes is no constant") {
+  read("plans", 2);
+  write("inbox");
+  REQUIRE(runs(FaultAction::race, MomentKind::queried) == "---");
+  history.runs.front().stores.rows.push_back({{"PostgreSQL", "plans"}, {}, {}});
+  CHECK(runs(FaultAction::race, MomentKind::queried) == "-xx");
 }
 
 TEST_CASE_METHOD(Handler, "a kill before a commit equals the last one, unless something may have lasted") {

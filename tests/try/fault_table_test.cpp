@@ -138,7 +138,7 @@ TEST_CASE_METHOD(Steps, "fault table: only a read that repeats more than 20 time
   CHECK_FALSE(admits("repeats more than 20 times"));
   add(read);
   CHECK(planned(FaultAction::fail) == "xx" + std::string(18, '-') + "x");
-  CHECK(admits("errors at 18 reads"));
+  CHECK(admits("errors at 18 rounds"));
 }
 
 TEST_CASE_METHOD(Steps, "fault table: Redis refuses the application's commands and its new jobs") {

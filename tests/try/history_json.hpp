@@ -48,7 +48,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StoryLine, at, kind, moment, req
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(QueueStep, is_of_library, is_deferred, stores_job, moves_job,
                                                 holds_job, adds_job)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Sight, kind, operation, key, durability, is_of_start, queue,
-                                                service, is_outside_pool, is_of_worker, acts_as)
+                                                service, is_outside_pool, is_of_worker, acts_as,
+                                                unlocked_reads, continues_transaction)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AcceptedMail, form, moments_before, fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(StorePlace, store, name)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(PlaceInfo, key, unique, is_key_value, is_stream, is_drained,
@@ -95,7 +96,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     longest_step, work_after_ack, longest_lease, longest_retry, shared_queue, filled_retry_queue, has_proxy,
     watches_sqlite, unseen_effects, other_servers, lost_clock, repeatable_operations, aged_columns,
     deadline_columns, gaps, notes, watches_files, has_unwatched_state, may_handle_sigterm, looks_up_work,
-    sqlite_files, uncompared, doubts, unchanged_states, declinable_operations, assumptions,
+    has_own_relay, sqlite_files, uncompared, doubts, unchanged_states, declinable_operations, assumptions,
     splits_transactions, names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server,
     mail_like_operations, certain_losses, unnamed_channels, conditions, client_library, privileged_program,
     has_abandoned_login, longest_start, unplaced_requests, commit_delay, optional_messages,

@@ -119,4 +119,26 @@ TEST_CASE("a ping or a look at the catalog is no step of a payment") {
     CHECK(!is_housekeeping(sql));
 }
 
+TEST_CASE("each table that a statement reads without a lock is found") {
+  const auto tables = [](const char* sql, bool holds_locks = true) {
+    std::string names;
+    for (const std::string& each : unlocked_tables(statements_of(sql).front(), holds_locks))
+      names += each + " ";
+    return names;
+  };
+  CHECK(
+      tables(
+          R"(select a, b from shop."Plans" p, rates r left join (seats join rooms on x) on f(a, b) order by a, b)") ==
+      "plans rates seats rooms ");
+  CHECK(tables("select (select max(n) from invoices), a from (select a, b from plans) p, rates") ==
+        "invoices plans rates ");
+  CHECK(tables("insert into ledger (a, b) select a, b from wallets") == "wallets ");
+  CHECK(tables("delete from holds using orders, carts where a is distinct from b") == "orders carts ");
+  CHECK(tables("update wallets set a = 1, b = 2").empty());
+  CHECK(tables("select a from orders for no key update").empty());
+  CHECK(tables("select a from orders for update", false) == "orders ");
+  CHECK(tables("select a from orders for key share") == "orders ");
+  CHECK(tables("select a from orders o join wallets w on x for update of o") == "orders wallets ");
+}
+
 }  // namespace ackboard::trial::sql_text_test

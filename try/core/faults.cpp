@@ -473,6 +473,14 @@ constexpr std::array kFaultKinds{
               .reference = FaultAction::early_event,
               .form_of = FaultAction::late_event,
               .is_in_same_second = true},
+    FaultKind{.action = FaultAction::lockstep,
+              .words = {"lockstep", "two payments take turns", " received the next payment ",
+                        ", and the two took turns at every step"},
+              .stage = Stage::extras,
+              .workload = WorkloadKind::pair,
+              .moves = {Move::overtake},
+              .hits_first_point_only = true,
+              .skipped_with = FaultAction::race},
 };
 
 constexpr bool is_indexed_by_action() {

@@ -131,6 +131,7 @@ struct FaultSchedule : Workload {
   }
   [[nodiscard]] bool has_sequence() const { return !faults.empty() && !faults[0].order.empty(); }
   [[nodiscard]] bool has_race() const { return makes(Move::overtake); }
+  [[nodiscard]] bool is_lockstep() const { return starts_with(FaultAction::lockstep); }
   [[nodiscard]] bool has_batch() const { return std::ranges::any_of(waves, &Wave::is_batch); }
   [[nodiscard]] bool has_hopeless_job() const {
     return target_role == JobRole::declined || target_role == JobRole::unreadable;
@@ -287,6 +288,7 @@ struct Baseline {
   std::vector<Sight> sights;  // of the last job
   std::shared_ptr<const ExpectedState> stores{};  // nullptr until the stores have been read
   std::shared_ptr<const Standard> standard{};
+  std::shared_ptr<const Run> usual_run{};  // see run_with_usual_steps()
 };
 
 // What the runs revealed about the consumer. A relay is a background task that finishes work later.
@@ -315,6 +317,7 @@ struct Traits {
   bool charges_name_jobs = true;           // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
   bool looks_up_work = false;        // a query that named no job returned one, as the poll of a relay does
+  bool has_own_relay = false;        // that query was not a queue library's
   bool has_dead_letters = false;     // its queue keeps rejected messages
   bool splits_transactions = false;  // a BEGIN or COMMIT went to another connection than the writes
   bool has_unwatched_state = false;  // a payment may change a file, or reach a server through a Unix socket
@@ -359,6 +362,10 @@ struct History {
   bool is_counted = false;  // the effects were counted after the last run
 
   [[nodiscard]] const Run& fault_free() const { return runs.front(); }
+  // The run from which the planner takes its points.
+  [[nodiscard]] const Run& usual_run() const {
+    return baseline.usual_run ? *baseline.usual_run : runs.front();
+  }
 };
 
 }  // namespace ackboard::trial

@@ -158,6 +158,7 @@ enum class FaultAction : std::uint8_t {
   same_second,
   same_second_early,
   same_second_late,
+  lockstep,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.

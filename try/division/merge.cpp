@@ -3,6 +3,7 @@
 #include "try/core/compare/standard.hpp"
 #include "try/core/guess/expected_state.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/plan/usual_steps.hpp"
 #include "try/division/members.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/verdict.hpp"
@@ -110,6 +111,7 @@ class Merger {
       history_.baseline = shard.history.baseline;
       history_.has_contract = shard.history.has_contract;
       history_.baseline.standard = standard_of(options_, shard.history);
+      history_.baseline.usual_run = run_with_usual_steps(options_, shard.history);
       history_.fault_free_runs = shard.history.fault_free_runs;
     }
     for (const Run& run : shard.history.runs) renumber(history_.runs.emplace_back(run), offset);

@@ -88,9 +88,10 @@ class Archive {
     row.share(cells_);
   }
 
-  // merge_shards() makes these two from the options.
+  // merge_shards() makes these again.
   void transfer(CompareRule& /*rule*/) {}
   void transfer(std::shared_ptr<const Standard>& /*standard*/) {}
+  void transfer(std::shared_ptr<const Run>& /*usual_run*/) {}
 
   // The names of options are not written, because masking could change them.
   void transfer(TrialOptions& options) {

@@ -24,7 +24,7 @@ class DeadlineWait : private SourceContext {
   Source& source_;
   Run& run_;
   const bool exits_after_work_ = source_has(options, SourceProperty::exits_after_work);
-  Patience wait_ = waiter.patience(run_);
+  Patience wait_ = waiter.patience(run_, TimeSink::timer);
 };
 
 }  // namespace ackboard::trial

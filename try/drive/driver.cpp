@@ -89,7 +89,8 @@ Task<RunEnd> Driver::execute(Run& run) {
   // Nothing of a scheduled job runs after it has exited, so no work comes late.
   const bool works_late = !source_has(options, SourceProperty::exits_after_work);
   if (loop.is_ok() && !run.is_stuck) {
-    if (works_late && run.is_baseline() && traits.has_store()) co_await loop.sleep(Timeouts::kWarmUp);
+    if (works_late && run.is_baseline() && traits.has_store())
+      co_await loop.sleep(Timeouts::kWarmUp, TimeSink::start);
     end = co_await send_waves(run);
   }
   if (works_late && run.is_baseline() && end == RunEnd::finished) co_await late_rows_.watch(run);

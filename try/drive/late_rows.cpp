@@ -125,7 +125,7 @@ Task<> LateRows::until_due(Run& run) {
 // No event marks the end of late work, so the wait begins again with each fault and each new process.
 Task<> LateRows::outlast_timers(Run& run) {
   if (run.is_blocked) {  // a new process would only meet the hopeless message again
-    co_await loop.sleep(watch_time());
+    co_await loop.sleep(watch_time(), TimeSink::late_work);
     co_return;
   }
   ConsumerPointer consumer;

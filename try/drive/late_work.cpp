@@ -7,6 +7,7 @@
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/outages.hpp"
 #include "try/core/judge/refusals.hpp"
+#include "try/core/waits.hpp"
 #include "try/live/referee.hpp"
 
 namespace ackboard::trial {
@@ -93,7 +94,7 @@ Task<bool> LateWork::tick(Run& run, Patience& wait, Millis limit) {
 }
 
 Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
-  Patience wait = waiter.patience(run);
+  Patience wait = waiter.patience(run, TimeSink::late_work);
   for (Elapsed since = loop.now(); missing > 0;) {
     if (const Millis limit = patience(run); wait.is_over(limit)) {
       // On a busy machine, the consumer may be in the middle of the work.
@@ -129,14 +130,13 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
   co_return true;
 }
 
-// Until its last commit, a relay may not know that the work is done, and may repeat it.
 Task<> LateWork::until_committed(Run& run) {
   const auto commits = [](const auto& seen) { return count_of(seen, MomentKind::committed); };
   const auto lacks_commit = [&](const Job& job) {
     return run.owes(job) &&
            commits(job.seen) + commits(job.seen_of_copy) < commits(history.fault_free().jobs.back().seen);
   };
-  for (Patience wait = waiter.patience(run);
+  for (Patience wait = waiter.patience(run, TimeSink::late_work);
        !omits_commits_ && std::ranges::any_of(run.jobs, lacks_commit);) {
     const Millis usual = traits.has_relay ? Timeouts::kLease
                                           : Timeouts::kUnknownRelay +
@@ -157,7 +157,7 @@ Task<> LateWork::until_committed(Run& run) {
   const Elapsed end = loop.now() + Timeouts::kLongIdleLimit;
   for (std::size_t events = 0; traits.has_relay && events < run.moments.size() && loop.now() < end;) {
     events = run.moments.size();
-    co_await loop.sleep(pause);
+    co_await loop.sleep(pause, TimeSink::late_work);
   }
 }
 
@@ -191,7 +191,9 @@ Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   const bool is_done = co_await until_none_missing(run, missing);
   if (!run.is_serial()) co_return true;
   // A quick relay may have finished before each acknowledgment of the fault-free run.
-  if (is_done && (works_after_ack(history) || traits.looks_up_work)) co_await until_committed(run);
+  const FinishedWork work{works_after_ack(history) || traits.looks_up_work,
+                          works_only_through_queue(options, history), missing > 0};
+  if (is_done && reason_to_await_commits(work)) co_await until_committed(run);
   run.gave_up_early = !is_done && !traits.has_relay && run.horizon == Millis(0);
   co_return is_done;
 }

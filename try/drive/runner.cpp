@@ -5,7 +5,7 @@
 #include "try/core/judge/message_effects.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/http.hpp"
-#include "try/core/plan/points.hpp"
+#include "try/core/plan/usual_steps.hpp"
 #include "try/drive/driver.hpp"
 #include "try/drive/first_run_report.hpp"
 #include "try/drive/share.hpp"
@@ -217,7 +217,9 @@ class Runner {
   }
 
   Task<> run_all() {
+    const Elapsed before_broker = time_sheet().mark();
     co_await source_->start();
+    time_sheet().book(TimeSink::command, before_broker);
     if (loop_.is_ok())
       supervisor_.scripts.variables = live_script_environment(options_, source_->broker_address(), loop_);
     try {
@@ -276,6 +278,7 @@ class Runner {
   // Effects that break the contract are a verdict, also if they leave nothing to inject faults into.
   void learn_baseline() {
     history_.baseline = baseline_of(options_, history_);
+    history_.baseline.usual_run = run_with_usual_steps(options_, history_);
     const std::string error = baseline_error(history_);
     // The first payment may have created an object at a mocked API, which the later ones only update.
     if (!error.empty() && error == nothing_to_compare(history_) && !options_.setting("mock").empty() &&
@@ -375,8 +378,12 @@ class Runner {
       if (script.empty() || !loop_.is_ok() || run.is_stuck) break;
       const std::string filled = setup_script(options_, *job, guard_.folder());
       const bool may_lack_tables = run.is_baseline() && job == jobs.front() && supervisor_.may_lack_tables;
-      const std::optional<std::string> output =
-          co_await supervisor_.run_command("setup", filled, run.is_reused || may_lack_tables);
+      // Ackboard's own session saves the start of a client, which still gets any file that fails there.
+      std::optional<std::string> output;
+      if (const std::string sql = sql_of_only_file(filled, options_); !sql.empty() && !run.is_baseline())
+        output = co_await supervisor_.stores.run_sql(sql);
+      if (!output)
+        output = co_await supervisor_.run_command("setup", filled, run.is_reused || may_lack_tables);
       if (!output && may_lack_tables && loop_.is_ok()) co_await start_before_setup(run);
       run.is_stuck = !output;
     }
@@ -409,8 +416,7 @@ class Runner {
     });
   }
 
-  // Only a consumer whose work ends with its acknowledgment can serve another run. A relay would mix two
-  // runs.
+  // A consumer can serve another run only if Ackboard sees the end of its work. A relay would mix two runs.
   [[nodiscard]] bool may_keep_process(const Run& run, const Consumer& consumer) const {
     const Traits& traits = history_.traits;
     // A new connection may be set up by other code than the first one.
@@ -420,12 +426,13 @@ class Runner {
                  may_have_new_setup(run, sight_at(run, each.moment)) &&
                  !library_reconnects(consumer, party_at(each.moment.kind));
         });
-    if (!source_->can_keep_processes() ||
-        (source_has(options_, SourceProperty::pulls_work) &&
-         ((has_reconnected && !source_->invokes_processes()) || may_depend_on_process_age(history_))))
+    const bool pulls_work = source_has(options_, SourceProperty::pulls_work),
+               has_worker = works_only_through_queue(options_, history_);
+    if (!source_->can_keep_processes() || (pulls_work && may_age_after_warm_up(history_)) ||
+        ((pulls_work || has_worker) && has_reconnected && !source_->invokes_processes()))
       return false;
     const bool may_follow = run.is_serial() || !source_->consumer_reconnects();  // a burst has resets too
-    const bool is_plain = traits.charges_name_jobs && !may_write_later(history_);
+    const bool is_plain = traits.charges_name_jobs && (has_worker || !may_write_later(history_));
     return is_plain && options_.fault.empty() && options_.setting("fresh").empty() && loop_.is_ok() &&
            may_follow && !run.is_baseline() && !run.is_stuck && !run.is_next_day && !run.is_duplicating;
   }
@@ -446,9 +453,12 @@ class Runner {
     const bool reuses =
         may_reuse && kept && !kept->is_dead && (kept->can_be_locked_out || !schedule.locks_sqlite());
     const std::vector<ConsumerPointer> earlier = supervisor_.all();
+    // An idle second endpoint takes no work, but could change what a restart does.
+    const bool keeps_second = reuses && (schedule.has_two_processes || source_->invokes_processes() ||
+                                         (source_has(options_, SourceProperty::responds_to_sender) &&
+                                          !may_have_relay(history_) && !schedule.needs_restart()));
     for (const ConsumerPointer& consumer : earlier) {
-      if (!reuses || consumer->is_dead ||
-          (consumer != kept && !schedule.has_two_processes && !source_->invokes_processes()))
+      if (!reuses || consumer->is_dead || (consumer != kept && !keeps_second))
         co_await waiter_.retire(consumer);
     }
     Run& run = recorder_.start_run(schedule);
@@ -532,7 +542,9 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
     options.means_to_skip = options.why_real_time.empty();
     if (options.means_to_skip) options.why_real_time = clock.emplace().error();
   }
+  const Elapsed before_servers = time_sheet().mark();
   const PreparedDatabase database(options);
+  time_sheet().book(TimeSink::command, before_servers);
   if (database.ending().end != TrialEnd::tried) return database.failed_answer();
   const auto start = std::chrono::steady_clock::now();
   for (Foreknowledge known;;) {
@@ -555,9 +567,11 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
 }
 
 TrialAnswer run_attempts(TrialOptions options, History* record) {
-  for (;;) {
-    if (std::optional<TrialAnswer> answer = run_with_servers(options, record)) return std::move(*answer);
-  }
+  time_sheet() = {};
+  std::optional<TrialAnswer> answer;
+  while (!answer) answer = run_with_servers(options, record);
+  if (options.share == nullptr) answer->time = time_sheet().spent();
+  return std::move(*answer);
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/plan/order.hpp"
 #include "try/core/plan/promising.hpp"
+#include "try/core/plan/usual_steps.hpp"
 #include "try/drive/share.hpp"
 #include "try/problems.hpp"
 #include "try/secrets/secrets.hpp"
@@ -23,12 +24,15 @@ namespace {
 // The events of a job up to this one. A pool that is already filled needs no new connection. The
 // responses to a pipeline come between any of its requests, and a queue library has a routine of its own.
 std::vector<Moment> path_to(const Moment& last, const Run& run) {
-  std::vector<Moment> path(run.moments.begin(), std::ranges::find(run.moments, last));
-  std::erase_if(path, [&](const Moment& each) {
-    return each.job != last.job || each.kind == MomentKind::connecting || each.kind == MomentKind::called ||
-           each.kind == MomentKind::unnamed_called || sight_at(run, each).queue.is_of_library ||
-           (is_unnamed_read(each.kind) && each.kind != last.kind);
-  });
+  std::vector<Moment> path;
+  for (const Point& point : points_of(run)) {
+    const MomentKind kind = point.moment.kind;
+    if (point.moment == last) break;
+    if (point.moment.job == last.job && kind != MomentKind::connecting && kind != MomentKind::called &&
+        kind != MomentKind::unnamed_called && !point.sight->queue.is_of_library &&
+        (!is_unnamed_read(kind) || kind == last.kind))
+      path.push_back(point.moment);
+  }
   return path;
 }
 
@@ -41,8 +45,8 @@ bool went_as_usual(const History& history, const Run& run) {
             sight_at(usual, moment).queue.is_of_library == sight_at(run, moment).queue.is_of_library);
   };
   return run.has_hit() && !run.is_stuck &&
-         (is_extra(run.faults.front().action) || run.has_sequence() || is_like(history.fault_free()) ||
-          is_like(history.runs[run.reference]));
+         (is_extra(run.faults.front().action) || run.has_sequence() || is_like(history.usual_run()) ||
+          (run.reference > 0 && is_like(history.runs[run.reference])));
 }
 
 // An estimate for the progress line. The pairs are known only after the single faults. Each stage after them
@@ -153,11 +157,13 @@ bool Stages::may_reuse_for(const FaultSchedule& schedule) {
       schedule.starts_with(FaultAction::kill) && fresh_jobs_.insert(moment.job).second;
   if (is_first_crash && (may_depend_on_process_age(history) || may_miss_writes(history))) return false;
   // A pool opens its connections for the first payment, and a cache is filled for it.
-  if (is_unnamed_read(moment.kind))
-    return count_of(history.fault_free().jobs.back().seen, moment.kind) >=
-           count_of(history.fault_free().jobs.front().seen, moment.kind);
-  return moment.kind != MomentKind::connecting ||
-         count_of(history.fault_free().jobs.back().seen, moment.kind) >= moment.count;
+  const std::vector<Job>& usual = history.usual_run().jobs;
+  if (moment.kind == MomentKind::connecting) return count_of(usual.back().seen, moment.kind) >= moment.count;
+  if (const WarmUpSteps& warm_up = injector.warm_up_steps(); warm_up.exist())
+    return !warm_up.need_new_process(moment);
+  if (schedule.is_lockstep()) return usual.back().seen == usual.front().seen;
+  return !is_unnamed_read(moment.kind) ||
+         count_of(usual.back().seen, moment.kind) >= count_of(usual.front().seen, moment.kind);
 }
 
 // History::finished keeps the planner's order.

@@ -22,6 +22,7 @@ std::vector<std::string> words_of_alphabet(std::string_view text, std::string_vi
 
 std::string decoded_words(std::string_view text) {
   constexpr std::size_t kIdInBase64 = 12, kIdInHex = 18;
+  if (text.size() < kIdInBase64) return "";
   const std::string common = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
   std::string bytes;
   for (const std::string& word : words_of_alphabet(text, common + "+/", kIdInBase64))

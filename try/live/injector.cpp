@@ -112,6 +112,15 @@ void Injector::learn_from_baseline(MomentKind point, const Job& job, const Conne
     traits.names_payment_first = recorder.mentions() != mentions_at_delivery_;
 }
 
+// A reused process leaves out the steps of its first payment. They keep their numbers, so that a fault's name
+// selects the same step as in a new process.
+void Injector::count_warm_up_steps(Job& job, const Sight& next) {
+  for (const Sight& step : warm_up_steps().left_out_before(job, next)) {
+    recorder.run_of(job).moments.push_back({step.kind, job.number, ++job.seen[step.kind]});
+    job.sights.push_back(step);
+  }
+}
+
 void Injector::note_sender(Job& job, const Connection& connection) {
   Sight& sight = job.sights.back();
   const Consumer& consumer = *connection.consumer;
@@ -170,6 +179,8 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
     if (yields) co_await yield_to_first_copy(run);
     co_return !yields || !consumer.is_dead;
   }
+  Sight sight = request != nullptr ? *request : Sight{point};
+  if (run.is_reused && job->number == 1) count_warm_up_steps(*job, sight);
   const Moment moment{point, job->number, ++job->seen[point]};
   if (run.is_baseline()) learn_from_baseline(point, *job, *connection);
   // The first run cannot tell yet whether such a message is a heartbeat.
@@ -182,8 +193,8 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
     run.last_delivered = 2;
   if (party_at(point) != Party::source) source_->note_step(*job);
   run.moments.push_back(moment);
-  job->sights.push_back(request != nullptr ? *request : Sight{point});
-  job->sights.back().is_of_start = is_of_start;
+  sight.is_of_start = is_of_start;
+  job->sights.push_back(std::move(sight));
   if (run.is_baseline() || run.starts_with(FaultAction::long_outage)) note_sender(*job, *connection);
   // Late work for an earlier run meets no fault.
   const bool hits = &run == consumer.run && run.hits_at(moment) && (!is_of_start || !options.fault.empty());
@@ -202,6 +213,11 @@ Task<bool> Injector::at(MomentKind point, Job* job, ConnectionPointer connection
   if (const ServiceError* const error = hits ? nullptr : spread_error(moment, *job)) {
     announce(run, error->trace);
     connection->error = error;
+  }
+  if (hits || connection->error != nullptr) waiter_.note_fault(*job);
+  if (!hits && lockstep_.holds_last_step_of(*job, consumer)) {
+    co_await lockstep_.take_turn(*source_, *job, connection->consumer);
+    co_return !consumer.is_dead;
   }
   if (!hits) co_return true;
   run.moments_at_hit = run.moments.size();

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "try/core/kind.hpp"
+#include "try/core/plan/usual_steps.hpp"
+#include "try/live/lockstep.hpp"
 #include "try/live/long_outage.hpp"
 #include "try/live/probe.hpp"
 #include "try/live/unnamed_messages.hpp"
@@ -42,6 +44,9 @@ class Injector : private TrialContext {
   [[nodiscard]] bool has_lasting_error(const Job& job) const;
   void end_errors() { lasting_.clear(); }
 
+  // Call this only after the runs without faults.
+  const WarmUpSteps& warm_up_steps() { return warm_up_ ? *warm_up_ : warm_up_.emplace(history); }
+
   [[nodiscard]] Elapsed last_hit_at() const { return last_hit_at_; }
   [[nodiscard]] ConsumerPointer last_hit() const { return last_hit_.lock(); }
 
@@ -54,6 +59,7 @@ class Injector : private TrialContext {
  private:
   bool is_step_of_start(MomentKind point, Consumer& consumer);
   void learn_from_baseline(MomentKind point, const Job& job, const Connection& connection);
+  void count_warm_up_steps(Job& job, const Sight& next);
   void note_sender(Job& job, const Connection& connection);
   void trace(Run& run, const Moment& moment, const Connection& connection, const Sight* request,
              std::string_view detail, bool arrives);
@@ -70,7 +76,6 @@ class Injector : private TrialContext {
   [[nodiscard]] const ServiceError* spread_error(const Moment& moment, const Job& job) const;
   Task<> send_rival(TrialFault fault, Job& job, ConsumerPointer paused);
   Task<> until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver);
-  Task<> until_overtaken(ConsumerPointer receiver, const Condition& is_over);
   Task<> race(Job& job, ConsumerPointer paused);
   [[nodiscard]] bool takes_over_in_race(const Job& job, const Consumer& consumer) const;
   Task<> yield_to_paused(Job& job);
@@ -86,6 +91,8 @@ class Injector : private TrialContext {
   Waiter& waiter_;
   EffectProbe& probe_;
   LongOutage outage_{*this, waiter_};
+  Lockstep lockstep_{*this, waiter_};
+  std::optional<WarmUpSteps> warm_up_;
   Source* source_ = nullptr;
   std::weak_ptr<Consumer> last_hit_;
   Elapsed last_hit_at_{0};

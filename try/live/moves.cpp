@@ -79,7 +79,7 @@ Task<bool> Injector::make(Move move, TrialFault fault, Job& job, ConnectionPoint
       co_await send_rival(fault, job, consumer);
       break;
     case Move::overtake:
-      co_await race(job, consumer);
+      if (!run.is_lockstep()) co_await race(job, consumer);
       break;
     case Move::terminate:
       co_await terminate(consumer);
@@ -237,7 +237,7 @@ Task<> Injector::race(Job& job, ConsumerPointer paused) {
     return is_race_over_ || (other.is_settled && !works_after_ack(history)) ||
            other.sights.size() > 3 * history.baseline.sights.size();
   };
-  if (receiver) co_await until_overtaken(receiver, is_over);
+  if (receiver) co_await waiter_.until_overtaken(receiver, is_over);
   if (run.has_two_processes &&
       (!receiver || receiver->start.is_loading || other.seen.empty() || paused->last_job == &other))
     run.gap = "some races between two processes (the second process did not receive the payment)";
@@ -310,7 +310,7 @@ Task<> Injector::duplicate(TrialFault fault, Job& job, ConsumerPointer consumer)
   const Millis longest_pause = job.is_settled ? Millis::max() : Timeouts::kHold;
   co_await source_->redeliver(job, consumer);
   const Millis relay_poll = std::min(Timeouts::kHold, 2 * traits.work_after_ack);
-  co_await loop.sleep(relay_poll);  // a relay may produce the duplicate
+  co_await loop.sleep(relay_poll, TimeSink::late_work);  // a relay may produce the duplicate
   {
     const Skipper::Hold release = waiter_.skipper.release_paused_request();
     co_await waiter_.await_relay(run, kNever, longest_pause);
@@ -352,26 +352,14 @@ Task<> Injector::until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPoi
     return (is_accepted() && !works_after_ack(history)) || is_copy_in_loop(history, job, before);
   };
   for (const Elapsed since = loop.now(); loop.is_ok();) {
-    co_await until_overtaken(receiver, is_over);
+    co_await waiter_.until_overtaken(receiver, is_over);
     if (is_accepted() || receiver->is_dead || !job.first_rejected_at || job.seen_of_copy == before ||
         !waiter_.holds_for_lease(since, true))
       co_return;
     before = job.seen_of_copy;
-    co_await loop.sleep(Timeouts::kSlowAttempt);
+    co_await loop.sleep(Timeouts::kSlowAttempt, TimeSink::retry);
     if (!source_->resend_rival(paused, loop.since(since))) co_return;
   }
-}
-
-// A race must not outlast the timeouts of the paused request, except for one poll of a second relay.
-Task<> Injector::until_overtaken(ConsumerPointer receiver, const Condition& is_over) {
-  Run& run = *receiver->run;
-  const Millis window =
-      std::max(waiter_.blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
-  co_await waiter_.until_blocked(receiver, window, is_over);
-  const Millis poll =
-      run.has_two_processes && run.jobs.front().is_settled ? waiter_.relay_period() : Millis(0);
-  const Skipper::Hold release = waiter_.skipper.release_paused_request();
-  co_await waiter_.await_relay(run, is_over, poll + Timeouts::kGrace);
 }
 
 }  // namespace ackboard::trial

@@ -286,6 +286,7 @@ void Patience::learn_recovery() const {
 }
 
 Task<> Patience::step(Millis pause, Millis limit) {
+  const TimeBooking booking(reason_);
   if (skips()) {
     co_await skipper_.pass(run_, pause, std::max(limit - elapsed(), pause));
   } else {

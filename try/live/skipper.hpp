@@ -88,8 +88,8 @@ class Skipper : private TrialContext {
 // A wait for work that a timer of the consumer or its queue may still bring back.
 class Patience {
  public:
-  Patience(const TrialContext& context, Skipper& skipper, Run& run, bool may_skip)
-      : context_(context), skipper_(skipper), run_(run), may_skip_(may_skip) {}
+  Patience(const TrialContext& context, Skipper& skipper, Run& run, bool may_skip, TimeSink reason)
+      : context_(context), skipper_(skipper), run_(run), may_skip_(may_skip), reason_(reason) {}
 
   void restart();
   // Call this when the work has come.
@@ -113,6 +113,7 @@ class Patience {
   Skipper& skipper_;
   Run& run_;
   bool may_skip_;
+  TimeSink reason_;
   Elapsed start_ = context_.loop.now_with_skips(), real_start_ = context_.loop.now();
 };
 

@@ -78,6 +78,7 @@ Task<Snapshot> StoreWatch::read() {
 
 Task<Snapshot> StoreWatch::read_all() {
   while (is_reading_) co_await loop.sleep(Millis(1));  // each store has one session
+  const TimeBooking booking(TimeSink::ackboard);
   is_reading_ = true;
   Snapshot snapshot;
   for (Service* const service : services_) co_await service->read_store(snapshot);

@@ -94,6 +94,7 @@ ConsumerPointer Supervisor::start(Run& run) {
     loop.refuse("cannot start " + command.command.front() + ": " + std::strerror(launched.fault));
     return nullptr;
   }
+  ++time_sheet().starts;
   consumer->group = launched.group;
   consumer->start.launched_at = loop.now();
   consumer->start.deadline = {loop.now(), start_limit};
@@ -208,6 +209,7 @@ std::string Supervisor::last_output() const { return output_at_first_exit_.value
 
 Task<std::optional<std::string>> Supervisor::run_command(std::string option, std::string script,
                                                          bool may_fail, Millis limit) {
+  const TimeBooking booking(TimeSink::command);
   const std::string subject = "the output of the --" + option + " command";
   const std::optional<std::string> rows = co_await stores.run_sql(script);
   if (rows) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/core/judge/checker.hpp"
+#include "try/core/waits.hpp"
 #include "try/process/start_deadline.hpp"
 
 namespace ackboard::trial {
@@ -27,8 +28,8 @@ bool has_late_request(const Job& job) {
 
 }  // namespace
 
-Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit,
-                              const Condition& is_done) {
+Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis limit, const Condition& is_done,
+                              TimeSink reason) {
   if (consumer->is_dead) co_return Rest::done;
   const Millis blind = std::max(window, Timeouts::kBlindIdle);
   const Elapsed end = loop.now() + (is_never_idle_ ? blind : limit);
@@ -38,6 +39,7 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
   Activity before = activity_of(consumer->group);
   if (!before.is_alive && consumer->is_stopping) co_return Rest::done;
   if (!before.is_known || consumer->is_external()) {
+    const TimeBooking booking(reason);
     while (!is_done() && loop.since(since) < blind) co_await loop.changed(Timeouts::kFastPoll);
     co_return is_done() ? Rest::done : Rest::timed_out;
   }
@@ -47,7 +49,7 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
       source_has(options, SourceProperty::hides_deliveries) ||
       (traits.looks_up_work && !run.is_baseline() && !run.is_duplicating && !run.is_stalled);
   std::size_t events = run.progress();
-  Elapsed pauses{0};
+  Elapsed pauses{0}, idle_since = time_sheet().mark();
   // The counters add up between samples, so a long window needs fewer of them.
   const Millis interval = std::clamp(window / 8, Timeouts::kCpuSample, 4 * Timeouts::kCpuSample);
   for (Millis step = Timeouts::kFirstCpuSample; !consumer->is_dead && loop.now() < end; step = interval) {
@@ -66,7 +68,10 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
       if (adds_pauses && loop.since(since) >= Timeouts::kAfterJob) pauses += loop.now() - since;
       since = loop.now();
       before = now;
+    } else {
+      time_sheet().book(reason, idle_since);
     }
+    idle_since = time_sheet().mark();
     if (adds_pauses && std::exchange(events, run.progress()) != run.progress()) pauses = Elapsed(0);
     const Elapsed pause = loop.now() - since;
     if (pause >= window || (pause >= Timeouts::kAfterJob && pauses + pause >= window)) co_return Rest::idle;
@@ -76,6 +81,7 @@ Task<Rest> Waiter::until_idle(ConsumerPointer consumer, Millis window, Millis li
 }
 
 Task<> Waiter::until_started(ConsumerPointer consumer, Millis allowed, const Condition& is_up) {
+  const TimeBooking booking(TimeSink::start);
   const bool is_new = consumer && consumer->is_starting();
   StartDeadline deadline(loop.now(), allowed + (is_new ? 2 * traits.longest_start : Millis(0)));
   const Condition is_busy = [&] { return activity_of(consumer->group).is_running; };
@@ -85,6 +91,7 @@ Task<> Waiter::until_started(ConsumerPointer consumer, Millis allowed, const Con
 }
 
 Task<bool> Waiter::until_ready(ConsumerPointer consumer, const Condition& is_up) {
+  const TimeBooking booking(TimeSink::start);
   const auto is_ready = [&] { return consumer->start.missing_sign.empty() && is_up(); };
   while (!consumer->is_dead && !is_ready() && loop.is_ok() && !supervisor_.is_overdue(*consumer))
     co_await loop.changed(Timeouts::kRetirePoll);
@@ -93,6 +100,7 @@ Task<bool> Waiter::until_ready(ConsumerPointer consumer, const Condition& is_up)
 
 Task<> Waiter::until_idle_after_start(ConsumerPointer consumer, const Condition& is_up) {
   if (!consumer) co_return;
+  const TimeBooking booking(TimeSink::start);
   constexpr Millis kNoLimit = std::chrono::hours(1);
   StartDeadline deadline(loop.now(),
                          consumer->run->is_baseline() ? Timeouts::kSubscribe : Timeouts::kIdleLimit);
@@ -102,7 +110,7 @@ Task<> Waiter::until_idle_after_start(ConsumerPointer consumer, const Condition&
     is_late = is_late || deadline.has_passed(loop.now(), is_busy);
     return is_late || is_up();
   };
-  co_await until_idle(consumer, blocked_window(), kNoLimit, is_over);
+  co_await until_idle(consumer, blocked_window(), kNoLimit, is_over, TimeSink::start);
   is_never_idle_ = is_never_idle_ || (is_late && consumer->run->is_baseline());
 }
 
@@ -122,7 +130,8 @@ Task<std::string> Waiter::query_behind_lock(const Run& run) {
 // Each query first gets one whole window, because it may have a short lock timeout.
 Task<> Waiter::until_blocked(ConsumerPointer receiver, Millis window, const Condition& is_done) {
   if (!patient_queries_.empty()) {
-    const Rest rest = co_await until_idle(receiver, Timeouts::kBetweenJobs, Timeouts::kIdleLimit, is_done);
+    const Rest rest = co_await until_idle(receiver, Timeouts::kBetweenJobs, Timeouts::kIdleLimit, is_done,
+                                          TimeSink::blocked);
     if (rest == Rest::done) co_return;
     const std::string query = co_await query_behind_lock(*receiver->run);
     if (patient_queries_.contains(query)) co_return;
@@ -131,13 +140,23 @@ Task<> Waiter::until_blocked(ConsumerPointer receiver, Millis window, const Cond
   Rest rest = Rest::timed_out;
   for (bool was_loading = true; was_loading && rest == Rest::timed_out && loop.is_ok();) {
     const Elapsed since = loop.now();
-    rest = co_await until_idle(receiver, window, Timeouts::kIdleLimit, is_done);
+    rest = co_await until_idle(receiver, window, Timeouts::kIdleLimit, is_done, TimeSink::blocked);
     was_loading =
         receiver->start.is_loading ? !supervisor_.is_overdue(*receiver) : receiver->start.ended_at > since;
   }
   if (rest != Rest::idle) co_return;
   const std::string query = co_await query_behind_lock(*receiver->run);
   if (!query.empty()) patient_queries_.insert(query);
+}
+
+// A race must not outlast the timeouts of the paused request, except for one poll of a second relay.
+Task<> Waiter::until_overtaken(ConsumerPointer receiver, const Condition& is_over) {
+  Run& run = *receiver->run;
+  const Millis window = std::max(blocked_window(), std::min(Timeouts::kGrace, 2 * traits.work_after_ack));
+  co_await until_blocked(receiver, window, is_over);
+  const Millis poll = run.has_two_processes && run.jobs.front().is_settled ? relay_period() : Millis(0);
+  const Skipper::Hold release = skipper.release_paused_request();
+  co_await await_relay(run, is_over, poll + Timeouts::kGrace);
 }
 
 Millis Waiter::blocked_window() const {
@@ -147,7 +166,7 @@ Millis Waiter::blocked_window() const {
 
 // The events of a duplicate count only after the first process has ended.
 bool Waiter::has_usual_events(const Job& job) const {
-  const Job& usual = fault_free_job(history, job.number);
+  const Job& usual = job.number == 1 ? history.usual_run().jobs.front() : fault_free_job(history, job.number);
   // A consumer that works after its acknowledgment may do so again for each copy.
   if ((job.attempts > usual.attempts || !job.seen_of_copy.empty()) && works_after_ack(history)) return false;
   const auto is_complete = [&](const std::map<MomentKind, std::uint32_t>& seen) {
@@ -291,7 +310,7 @@ Task<> Waiter::hand_over(Job& job, ConsumerPointer paused, const Condition& is_r
   const auto is_pending = [&] { return second && !second->is_dead && !is_settled() && has_job(); };
   for (const Elapsed since = loop.now(); is_pending() && loop.since(since) < Timeouts::kHold;) {
     const std::size_t before = run.progress();
-    co_await until_idle(second, blocked_window(), Timeouts::kIdleLimit, is_settled);
+    co_await until_idle(second, blocked_window(), Timeouts::kIdleLimit, is_settled, TimeSink::blocked);
     if (run.progress() == before && !is_busy() && !job.is_retry && !will_retry() &&
         !holds_for_lease(since, is_rejected()))
       break;
@@ -367,9 +386,9 @@ Task<bool> Waiter::tick(Run& run, Patience& patience, Millis limit) {
 }
 
 // Late rows in SQLite or in a command's output can come without an event that would show their delay.
-Patience Waiter::idle_patience(Run& run) {
+Patience Waiter::idle_patience(Run& run, TimeSink reason) {
   const bool sees_late_work = traits.sqlite_files.empty() && supervisor_.commands().empty();
-  return {*this, skipper, run, sees_late_work || run.index >= history.fault_free_runs};
+  return {*this, skipper, run, sees_late_work || run.index >= history.fault_free_runs, reason};
 }
 
 Millis Waiter::relay_period() const {
@@ -391,11 +410,11 @@ Millis Waiter::relay_period() const {
 Task<> Waiter::await_relay(Run& run, const Condition& is_done, Millis most) {
   const ConsumerPointer consumer = supervisor_.current();
   const Condition is_over = [&] { return !consumer || consumer->is_dead || is_done(); };
-  co_await idle_for(run, std::min(2 * relay_period(), most), is_over);
+  co_await idle_for(run, std::min(2 * relay_period(), most), is_over, TimeSink::late_work);
 }
 
-Task<> Waiter::idle_for(Run& run, Millis time, const Condition& is_done) {
-  Patience wait = idle_patience(run);
+Task<> Waiter::idle_for(Run& run, Millis time, const Condition& is_done, TimeSink reason) {
+  Patience wait = idle_patience(run, reason);
   const Millis usual = wait.skips() ? std::max(Timeouts::kLease, options.wait) : time;
   while (loop.is_ok() && !is_done() && !wait.has_passed(time, usual))
     co_await wait.step(std::min(Timeouts::kRelayPoll, time - wait.elapsed()), time);
@@ -408,8 +427,9 @@ Task<> Waiter::warm_up_queue(Run& run) {
     const Condition is_over = [&] {
       return run.is_reused || run.exits > 0 || !skipper.is_on() || loop.now() > limit;
     };
-    co_return co_await idle_for(run, Timeouts::kQueueWarmUp, is_over);
+    co_return co_await idle_for(run, Timeouts::kQueueWarmUp, is_over, TimeSink::start);
   }
+  const TimeBooking booking(TimeSink::start);
   const Elapsed real_end = loop.now() + (traits.sees_commits ? Timeouts::kQueueWarmUp : Millis(0));
   const Elapsed end = loop.now_with_skips() + Timeouts::kSkippedWarmUp,
                 limit = loop.now() + Timeouts::kProgress;
@@ -447,9 +467,11 @@ void Waiter::learn_lease(const Job& job, Millis skipped) {
   if (job.is_settled && !measured_.insert(job.id).second) return;  // in an earlier wave
   const Millis waited = loop.since(*job.first_rejected_at) + skipped;
   if (job.is_settled) {
-    // A single rejection at the fault, or one while the first copy was paused, is no sign of a lease.
-    if (job.attempts > 2 && job.seen_of_copy.empty())
-      traits.longest_lease = std::max(traits.longest_lease, waited);
+    const auto [attempt, time] = last_faults_[job.id];
+    const Rejections rejections{job.attempts, attempt, waited,
+                                std::chrono::floor<Millis>(loop.now_with_skips() - time),
+                                !job.seen_of_copy.empty()};
+    traits.longest_lease = std::max(traits.longest_lease, lease_shown_by(rejections));
   } else if (waited >= lease_patience_) {
     // Later runs do not wait so long again, but still outlast a short lease.
     lease_patience_ = std::clamp(2 * traits.longest_lease, Timeouts::kWorthANote, lease_patience_);

@@ -23,22 +23,25 @@ class Waiter : private TrialContext {
   // It becomes false, and the trial begins again, if only the wait after a run skips enough to wake a purge.
   bool outlasts_deadlines = true;
 
-  Patience patience(Run& run) { return {*this, skipper, run, run.index >= history.fault_free_runs}; }
+  Patience patience(Run& run, TimeSink reason = TimeSink::retry) {
+    return {*this, skipper, run, run.index >= history.fault_free_runs, reason};
+  }
   // For a wait outside of a delivery, which can also be skipped in a run without faults.
-  Patience idle_patience(Run& run);
+  Patience idle_patience(Run& run, TimeSink reason = TimeSink::late_work);
   // From an acknowledgment to the end of its late work in the first run, if that wait was skipped. Otherwise
   // it is 0, and Traits::work_after_ack has the time.
   [[nodiscard]] Millis relay_period() const;
   // Gives such a relay two of its periods, but no more than `most`.
   Task<> await_relay(Run& run, const Condition& is_done = kNever, Millis most = Millis::max());
   // Lets this time pass on the trial's clock, unless the run ends or `is_done`.
-  Task<> idle_for(Run& run, Millis time, const Condition& is_done = kNever);
+  Task<> idle_for(Run& run, Millis time, const Condition& is_done = kNever,
+                  TimeSink reason = TimeSink::timer);
   // Before the first payment, a queue shows its routine writes.
   Task<> warm_up_queue(Run& run);
 
   // Returns when the consumer has been idle for `window`, when `is_done`, or after `limit`.
   Task<Rest> until_idle(ConsumerPointer consumer, Millis window, Millis limit,
-                        const Condition& is_done = kNever);
+                        const Condition& is_done = kNever, TimeSink reason = TimeSink::quiet);
   // Returns when `is_up`, when the new process is null or has ended, or at a StartDeadline of `allowed`.
   // A process that is starting also gets twice the time of the earlier starts.
   Task<> until_started(ConsumerPointer consumer, Millis allowed, const Condition& is_up);
@@ -49,6 +52,8 @@ class Waiter : private TrialContext {
   // Like until_idle(), for the receiver of a message while another is paused. A store can confirm that it
   // waits.
   Task<> until_blocked(ConsumerPointer receiver, Millis window, const Condition& is_done);
+  // Like until_blocked(), but a relay also gets time for its part of the other message.
+  Task<> until_overtaken(ConsumerPointer receiver, const Condition& is_over);
   // A consumer that is idle for this long waits for another party, not for its own next step.
   [[nodiscard]] Millis blocked_window() const;
   // Waits for the events that the job had without faults. Returns true if the consumer went idle instead.
@@ -78,6 +83,8 @@ class Waiter : private TrialContext {
   // A crashed copy may leave a lease behind. A careful consumer rejects that job until the lease expires.
   [[nodiscard]] bool may_wait_for_lease(const Job& job) const;
   [[nodiscard]] bool holds_for_lease(Elapsed paused_at, bool is_rejected) const;
+  // Call this when Ackboard injects anything into the job's current attempt.
+  void note_fault(const Job& job) { last_faults_[job.id] = {job.attempts, loop.now_with_skips()}; }
   // `skipped` is the part of the wait that was not real time.
   void learn_lease(const Job& job, Millis skipped = Millis(0));
 
@@ -88,8 +95,9 @@ class Waiter : private TrialContext {
   Task<bool> until_baseline_effects(const Job& job, ConsumerPointer consumer);
 
   Supervisor& supervisor_;
-  bool is_never_idle_ = false;             // for example, because it polls its queue
-  std::set<JobId> measured_;               // by learn_lease()
+  bool is_never_idle_ = false;                                      // for example, because it polls its queue
+  std::set<JobId> measured_;                                        // by learn_lease()
+  std::map<JobId, std::pair<std::uint32_t, Elapsed>> last_faults_;  // the attempt, and the trial's time
   std::set<std::string> patient_queries_;  // each has waited for a lock for a whole window
   Millis lease_patience_ = std::max(Timeouts::kLease, options.wait);
 };

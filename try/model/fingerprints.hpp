@@ -7,8 +7,8 @@
 namespace ackboard::trial {
 
 // It takes valid options as they were before expand_shorthands(), and reads response files, and the .sql and
-// .sh files that a command names. Secrets, URLs, the folders of absolute paths and spacing do not count,
-// because machines differ in them.
+// .sh files that a command names. Credentials, the address in a URL, the folders of absolute paths and
+// spacing do not count, because machines differ in them.
 Fingerprints fingerprints_of(const TrialOptions& options);
 
 }  // namespace ackboard::trial

@@ -7,6 +7,7 @@
 #include <unistd.h>
 #ifdef __linux__
 #include <sys/prctl.h>
+#include <sys/syscall.h>
 #endif
 
 #include <algorithm>
@@ -15,6 +16,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <memory>
 #include <sstream>
 #include <stdexcept>
@@ -316,15 +318,12 @@ struct ProcessLine {
 
 // /proc/PID/stat: "PID (NAME) STATE PARENT GROUP ..."; the name may hold anything.
 ProcessLine process_line(const std::string& folder) {
-  std::ifstream file(folder + "/stat");
-  std::string line;
-  std::getline(file, line);
+  const std::string line = start_of_proc_file(folder + "/stat");
   const std::size_t end = line.rfind(')');
-  if (end == std::string::npos) return {};
-  std::istringstream rest(line.substr(end + 1));
-  ProcessLine found;
-  rest >> found.state >> found.parent >> found.group;
-  return found;
+  if (end == std::string::npos || end + 3 >= line.size()) return {};
+  char* rest = nullptr;
+  const auto parent = static_cast<pid_t>(std::strtol(&line[end + 3], &rest, 10));
+  return {line[end + 2], parent, static_cast<pid_t>(std::strtol(rest, nullptr, 10))};
 }
 
 // As descriptors name it: "socket:[INODE]". /proc/net/tcp has "NUMBER: ADDRESS:PORT ADDRESS:PORT", in
@@ -355,17 +354,51 @@ int descriptor_with_name(pid_t process, const std::string& name) {
   return -1;
 }
 
+// Each sample of a wait lists processes and threads, for which std::filesystem is too slow.
+std::vector<pid_t> ids_in(const std::string& path) {
+  std::vector<pid_t> ids;
+  const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir(path.c_str()), closedir);
+  while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
+    if (const pid_t id = std::atoi(entry->d_name); id != 0) ids.push_back(id);
+  }
+  return ids;
+}
+
+bool is_process([[maybe_unused]] pid_t thread) {
+#ifdef __linux__
+  return syscall(SYS_tgkill, thread, thread, 0) == 0 || errno == EPERM;
+#else
+  return true;
+#endif
+}
+
 bool has_open(pid_t process, const std::string& name) { return descriptor_with_name(process, name) >= 0; }
 
 }  // namespace
 
+std::string start_of_proc_file(const std::string& path) {
+  std::array<char, 512> bytes{};
+  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0) return "";
+  const ssize_t size = read(file, bytes.data(), bytes.size());
+  close(file);
+  return {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
+}
+
+// A session gains a process only with a new ID, so most samples need no list of all processes. A fork takes
+// its ID before the child is in that list.
 std::vector<pid_t> processes_of(pid_t group) {
-  std::vector<pid_t> members;
-  // Each sample of a wait scans all processes, for which std::filesystem is too slow.
-  const std::unique_ptr<DIR, int (*)(DIR*)> folder(opendir("/proc"), closedir);
-  while (const dirent* const entry = folder ? readdir(folder.get()) : nullptr) {
-    const pid_t id = std::atoi(entry->d_name);
-    if (id != 0 && getsid(id) == group) members.push_back(id);  // much faster than to read its line
+  constexpr pid_t kForksInProgress = 8;
+  thread_local pid_t listed_id = 0;
+  thread_local std::map<pid_t, std::vector<pid_t>> sessions;
+  const pid_t last_id = std::atoi(start_of_proc_file("/proc/sys/kernel/ns_last_pid").c_str());
+  if (std::exchange(listed_id, last_id) != last_id || last_id == 0) sessions.clear();
+  const auto [session, is_new] = sessions.try_emplace(group);
+  std::vector<pid_t>& members = session->second;
+  if (is_new) members = ids_in("/proc");
+  std::erase_if(members, [group](pid_t each) { return getsid(each) != group; });
+  for (pid_t id = std::max(last_id - kForksInProgress, 0) + 1; id <= last_id; ++id) {
+    if (std::ranges::count(members, id) == 0 && getsid(id) == group && is_process(id)) members.push_back(id);
   }
   return members;
 }
@@ -440,21 +473,20 @@ bool is_running(pid_t process) {
 Activity activity_of(pid_t group) {
   Activity activity;
   if (::kill(-group, 0) != 0 && errno == ESRCH) return activity;
-  std::error_code failed;
   for (const pid_t id : processes_of(group)) {
     const std::string folder = "/proc/" + std::to_string(id);
     const ProcessLine process = process_line(folder);
     if (process.group <= 0 || process.state == 'Z' || process.state == 'X') continue;
     activity.is_alive = true;
-    for (const auto& thread : std::filesystem::directory_iterator(folder + "/task", failed)) {
-      const char state = process_line(thread.path().string()).state;
-      activity.is_running = activity.is_running || state == 'R' || state == 'D';
-      std::ifstream statistics(thread.path().string() + "/schedstat");
-      std::uint64_t ran = 0;
-      if (statistics >> ran) {
-        activity.is_known = true;
-        activity.work += ran;
+    for (const pid_t thread : ids_in(folder + "/task")) {
+      const std::string task = folder + "/task/" + std::to_string(thread);
+      if (!activity.is_running) {
+        const char state = thread == id ? process.state : process_line(task).state;
+        activity.is_running = state == 'R' || state == 'D';
       }
+      const std::string statistics = start_of_proc_file(task + "/schedstat");
+      activity.is_known = activity.is_known || !statistics.empty();
+      activity.work += std::strtoull(statistics.c_str(), nullptr, 10);
     }
   }
   return activity;

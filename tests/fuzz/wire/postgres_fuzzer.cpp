@@ -9,7 +9,8 @@ namespace ackboard::trial {
 namespace {
 
 void check_sql(const std::string& sql) {
-  commits_in_block(sql);
+  commits_in_block(statements_of(sql));
+  for (const SqlTokens& statement : statements_of(sql)) unlocked_tables(statement, true);
   on_next_day(sql);
   statement_summary(sql);
   statement_name(sql);

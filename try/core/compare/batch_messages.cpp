@@ -13,7 +13,9 @@ namespace {
 std::set<std::uint32_t> payments_in_batch_of(const Run& run, const Job& job) {
   std::set<std::uint32_t> payments;
   for (const Wave& wave : run.waves) {
-    if (!wave.is_batch || std::ranges::count(wave.messages, job.number, &Message::payment) == 0) continue;
+    // A shutdown releases the waiting messages, which the next process then gets together.
+    const bool comes_together = wave.is_batch || run.makes(Move::terminate);
+    if (!comes_together || std::ranges::count(wave.messages, job.number, &Message::payment) == 0) continue;
     for (const Message& each : wave.messages) payments.insert(each.payment);
   }
   return payments;

@@ -58,6 +58,11 @@ bool may_write_later(const History& history) {
          (works_after_ack(history) && !std::ranges::all_of(history.fault_free().jobs, only_reads_later));
 }
 
+bool works_only_through_queue(const TrialOptions& options, const History& history) {
+  return source_has(options, SourceProperty::hands_to_worker) && !history.stores.queue_library.empty() &&
+         !history.traits.has_own_relay && !history.traits.rows_come_late;
+}
+
 bool repeats_finished_job(const History& history, const Run& run) {
   if (!run.is_serial() || run.faults.size() != 1) return false;
   const auto& [action, moment, order] = run.faults.front();

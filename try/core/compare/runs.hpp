@@ -18,6 +18,9 @@ bool works_after_ack(const History& history);
 bool may_have_relay(const History& history);
 // Like may_have_relay(), but reads that directly follow the acknowledgment do not count.
 bool may_write_later(const History& history);
+// Whether all work after a response passes through a queue that Ackboard reads. It is then over when that
+// queue is empty.
+bool works_only_through_queue(const TrialOptions& options, const History& history);
 // Whether the consumer had finished the job before it received the job again. Even an at-least-once effect
 // must not repeat then.
 bool repeats_finished_job(const History& history, const Run& run);

@@ -95,6 +95,8 @@ asio::ssl::context make_local_tls(const std::string& file) {
       SSL_CTX_use_certificate(context.native_handle(), certificate.get()) != 1 ||
       SSL_CTX_use_PrivateKey(context.native_handle(), authority.server_key.get()) != 1)
     throw std::runtime_error("cannot write the TLS certificate " + file);
+  SSL_CTX_set_num_tickets(context.native_handle(),
+                          0);  // they cost time, and a database client resumes no session
   return context;
 }
 

@@ -8,6 +8,7 @@
 
 #include <boost/asio.hpp>
 
+#include "try/core/net/time_sheet.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/trial.hpp"
 
@@ -54,6 +55,10 @@ class Loop {
 
   Task<> changed(Elapsed at_most = Timeouts::kPoll) { return pause(at_most, true); }
   Task<> sleep(Millis time) { return pause(time, false); }
+  Task<> sleep(Millis time, TimeSink reason) {
+    const TimeBooking booking(reason);
+    co_await pause(time, false);
+  }
 
   void handle_one_event() {
     io_.run_one();

@@ -64,7 +64,7 @@ void add_unplaced_requests(const History& history, TrialAnswer& answer) {
   constexpr std::size_t kLongestExample = 60;
   std::vector<std::string> of_payments;
   for (const auto& [form, payments] : history.traits.unplaced_requests) {
-    if (!payments.contains(0) && payments.size() == history.fault_free().jobs.size())
+    if (!payments.contains(0) && payments.size() == history.usual_run().jobs.size())
       of_payments.push_back(form);
   }
   if (!of_payments.empty())
@@ -93,7 +93,7 @@ std::vector<StepAccount> account_for_steps(const Choices& choices) {
     }
   }
   std::vector<StepAccount> accounts;
-  for (const Point& point : points_of(choices.history.fault_free())) {
+  for (const Point& point : points_of(choices.history.usual_run())) {
     const Moment& moment = point.moment;
     const std::optional<ServiceId> service = service_of(choices.options, moment.kind, point.service);
     if (!service) continue;
@@ -129,7 +129,7 @@ void add_untested_requests(const Choices& choices, TrialAnswer& answer) {
     answer.add_standing_limit("faults at some of the " + counted(accounts.size(), "step") + ": " +
                               listed(reasons));
   if (counts.contains(Omission::sampled))
-    answer.not_tested.push_back("errors at " + counted(counts.at(Omission::sampled), "read") +
+    answer.not_tested.push_back("errors at " + counted(counts.at(Omission::sampled), "round") +
                                 " of a statement that repeats more than " +
                                 std::to_string(kMostUnsampledRepeats) + " times (add --exhaustive)");
   add_unplaced_requests(choices.history, answer);

@@ -159,7 +159,7 @@ bool Choices::is_claim(const Point& point) const {
             point.moment.kind == MomentKind::calling);
   if (!hides_deliveries_ || !runs_twice_ || point.moment.job != 1 || !history.stores.queue_libraries.empty())
     return false;
-  for (const Point& each : points_of(history.fault_free())) {
+  for (const Point& each : points_of(history.usual_run())) {
     if (each.moment.kind == MomentKind::connecting || each.durability == Durability::read) continue;
     return each.moment == point.moment && !point_of(each.moment.kind, source).is_inbound;
   }
@@ -189,6 +189,7 @@ bool Choices::can_make(Move move, const FaultKind& kind, const Point& point) con
     case Move::send_rival:
       return can_pause_at(at) && can_send_rival(kind);
     case Move::overtake:
+      if (kind.action == FaultAction::lockstep) return can_.overtakes && at.kind == MomentKind::delivered;
       return (can_pause_at(at) || (is_unnamed_read(at.kind) && kind.processes == Processes::one)) &&
              can_.overtakes && (kind.processes != Processes::two || runs_twice_);
     case Move::terminate:
@@ -232,14 +233,18 @@ bool Choices::allows(const FaultKind& kind, const Point& point) const {
                              [&](Feature each) { return !service || supports(*service, each); });
 }
 
+bool Choices::has_two_processes(const FaultKind& kind) const {
+  return kind.processes == Processes::two ||
+         (kind.processes == Processes::two_if_possible && runs_twice_ &&
+          (source_has(source, SourceProperty::duplicates_in_second_process) ||
+           !is_in_skip_list(options, "replica")));
+}
+
 FaultSchedule Choices::schedule_of(std::vector<TrialFault> faults) const {
   const FaultKind& kind = kind_of(faults.front().action);
   FaultSchedule schedule{workload_of(kind.workload, options.jobs_per_run(), message_order(faults.front())),
                          std::move(faults)};
-  schedule.has_two_processes = kind.processes == Processes::two ||
-                               (kind.processes == Processes::two_if_possible && runs_twice_ &&
-                                (source_has(source, SourceProperty::duplicates_in_second_process) ||
-                                 !is_in_skip_list(options, "replica")));
+  schedule.has_two_processes = has_two_processes(kind);
   const auto spares_last = [&](const TrialFault& each) { return each.moment.job < schedule.job_count; };
   const bool ends_fresh =
       kind.workload == WorkloadKind::plain && std::ranges::all_of(schedule.faults, spares_last);
@@ -269,7 +274,8 @@ bool Choices::merges_faults() const {
 }
 
 const Run* Choices::run_of(const TrialFault& fault) const {
-  for (const Run& run : finished_runs(history)) {
+  for (const std::size_t index : history.finished) {
+    const Run& run = history.runs[index];
     if (run.is_serial() && run.faults.size() == 1 && run.faults.front() == fault) return &run;
   }
   return nullptr;
@@ -284,6 +290,19 @@ bool Choices::has_passed(const Run& run) const {
   return run.has_hit() && !run.is_stuck &&
          (run.account || !has_wrong_effects(history, run) || is_excused()) &&
          gap_of(options, history, run).empty();
+}
+
+std::vector<Point> Choices::points_of_first_wave(FaultAction workload) const {
+  const Run* const run = run_of(workload_fault(kind_of(workload)));
+  if (run == nullptr) return {};
+  std::vector<Point> points = points_of(*run);
+  points.resize(run->moments_of_first_wave);
+  std::erase_if(points, [](const Point& each) { return party_at(each.moment.kind) == Party::source; });
+  return points;
+}
+
+TrialFault workload_fault(const FaultKind& kind) {
+  return {kind.action, {kind.named_at, workload_of(kind.workload, 1, kind.order).target}};
 }
 
 std::vector<Candidate> candidates_of(const Choices& choices, Stage stage) {

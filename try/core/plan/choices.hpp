@@ -7,7 +7,7 @@
 
 namespace ackboard::trial {
 
-// A statement that one delivery repeats more often gets errors only at some of its rounds.
+// A step that one delivery repeats more often gets faults only at some of its rounds.
 inline constexpr std::size_t kMostUnsampledRepeats = 20;
 
 // Why a fault did not run. Of several reasons at one step, the first in this list is reported.
@@ -41,15 +41,18 @@ class Choices {
   [[nodiscard]] bool can_send(WorkloadKind workload) const;
   [[nodiscard]] bool allows(const FaultKind& kind) const;
   [[nodiscard]] bool allows(const FaultKind& kind, const Point& point) const;
+  [[nodiscard]] bool has_two_processes(const FaultKind& kind) const;
   // The first fault chooses the workload. A fresh payment follows the last one.
   [[nodiscard]] FaultSchedule schedule_of(std::vector<TrialFault> faults) const;
   [[nodiscard]] std::string name_of(const FaultSchedule& schedule) const;
   [[nodiscard]] bool is_skipped(const FaultSchedule& schedule) const;
-  // Whether one fault may stand for others. The trial must see every step of the consumer for that.
+  // Whether one crash may stand for others. The trial must see every step of the consumer for that.
   [[nodiscard]] bool merges_faults() const;
   // The finished run of this fault alone, or null.
   [[nodiscard]] const Run* run_of(const TrialFault& fault) const;
   [[nodiscard]] bool has_passed(const Run& run) const;
+  // The consumer's steps for the first message of this workload's run, if that has finished.
+  [[nodiscard]] std::vector<Point> points_of_first_wave(FaultAction workload) const;
 
   const TrialOptions& options;
   const History& history;
@@ -67,6 +70,9 @@ class Choices {
   const FurtherFaults& can_;
   bool runs_twice_, hides_deliveries_ = source_has(options, SourceProperty::hides_deliveries);
 };
+
+// The fault of a kind that has no injection point of its own.
+TrialFault workload_fault(const FaultKind& kind);
 
 // The sources of candidates.
 std::vector<Candidate> single_faults(const Choices& choices, Stage stage);

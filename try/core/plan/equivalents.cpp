@@ -1,22 +1,9 @@
 #include "try/core/plan/equivalents.hpp"
 
-#include <boost/algorithm/string.hpp>
+#include "try/core/plan/pauses.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-using TableNames = std::set<std::string>;
-
-std::string bare_table_name(const StorePlace& place) {
-  return boost::to_lower_copy(place.name.substr(place.name.rfind('.') + 1));
-}
-
-TableNames tables_in(const std::string& statement, const TableNames& tables) {
-  TableNames words;
-  boost::split(words, boost::to_lower_copy(statement), !(boost::is_alnum() || boost::is_any_of("_$")));
-  std::erase_if(words, [&](const std::string& word) { return !tables.contains(word); });
-  return words;
-}
 
 // A kill before the next event cannot stop these requests, and no later event confirms them.
 bool is_unconfirmed_write(MomentKind kind) {
@@ -33,12 +20,7 @@ bool may_miss_writes(const History& history) {
 }
 
 Equivalents::Equivalents(const Choices& choices) : choices_(choices) {
-  std::vector<Point> points = points_of(choices.history.fault_free());
-  group_kills(points);
-  std::erase_if(points, [](const Point& each) {
-    return each.moment.kind == MomentKind::connecting || is_unnamed_read(each.moment.kind);
-  });
-  group_pauses(points);
+  group_kills(points_of(choices.history.usual_run()));
 }
 
 void Equivalents::group_kills(const std::vector<Point>& points) {
@@ -66,48 +48,18 @@ void Equivalents::group_kills(const std::vector<Point>& points) {
   }
 }
 
-// A pause before a read and one after it differ only if the other message changes what is read. So a row of
-// reads keeps the pauses at its ends, and those after each statement that may read a written table. Of a
-// repeated statement, and of all other reads together, the first two count.
-void Equivalents::group_pauses(const std::vector<Point>& points) {
-  constexpr int kReadsWithOwnPause = 2;
-  TableNames known, written;
-  for (const auto& each : choices_.history.stores.places) known.insert(bare_table_name(each.first));
-  for (const RowChange& row : choices_.history.fault_free().stores.rows)
-    written.insert(bare_table_name(row.place));
-  const auto is_read = [](const Point& each) {
-    return each.moment.kind == MomentKind::queried && each.durability == Durability::read;
-  };
-  for (const Point& point : points) {
-    if (!is_read(point)) written.merge(tables_in(point.operation, known));
-  }
-  std::map<std::string, int> reads;
-  for (std::size_t next = 1; next < points.size(); ++next) {
-    const Point &read = points[next - 1], &point = points[next];
-    if (!is_read(read) || !is_read(point) || read.moment.job != point.moment.job) {
-      reads.clear();
-      continue;
-    }
-    // An unknown name may be a view.
-    const bool may_change =
-        !tables_in(read.operation, written).empty() || tables_in(read.operation, known).empty();
-    if (++reads[may_change ? read.operation : ""] > kReadsWithOwnPause)
-      pauses_[point.moment] = pauses_.contains(read.moment) ? pauses_.at(read.moment) : read.moment;
-  }
+const std::map<Moment, Moment>& Equivalents::pauses_of(FaultAction action) const {
+  if (!pauses_.contains(action)) pauses_[action] = equivalent_pauses(choices_, kind_of(action));
+  return pauses_.at(action);
 }
 
 std::optional<TrialFault> Equivalents::substitute_for(const TrialFault& fault) const {
-  if (!choices_.merges_faults()) return std::nullopt;
   TrialFault other = fault;
   const auto& [action, moment, order] = fault;
-  const bool pauses = (makes_copy(action) || is_race(action) || action == FaultAction::sigterm) &&
-                      !kind_of(action).points_from;
-  // Two handlers in one process also share its memory, which any line between two reads may use.
-  const bool shares_memory =
-      action != FaultAction::sigterm &&
-      !(makes_copy(action) && source_has(choices_.source, SourceProperty::duplicates_in_second_process)) &&
-      !choices_.schedule_of({fault}).has_two_processes;
-  if (pauses && !shares_memory && pauses_.contains(moment)) other.moment = pauses_.at(moment);
+  if (const auto& pauses = pauses_of(action); pauses.contains(moment)) other.moment = pauses.at(moment);
+  if (action != FaultAction::sigterm && action != FaultAction::kill)
+    return other != fault ? std::optional(other) : std::nullopt;
+  if (!choices_.merges_faults()) return std::nullopt;
   // Without a signal handler, SIGTERM is a kill.
   if (action == FaultAction::sigterm && !choices_.history.traits.may_handle_sigterm)
     other.action = FaultAction::kill;

@@ -63,7 +63,7 @@ bool opens_redelivery(const Run& run, const Moment& moment) {
 class Pairs {
  public:
   explicit Pairs(const Choices& choices) : choices_(choices) {
-    for (const Point& point : points_of(choices.history.fault_free())) {
+    for (const Point& point : points_of(choices.history.usual_run())) {
       usual_.insert(point.identity);
       if (!is_left_to_library(choices.history, {FaultAction::twin, point.moment}))
         own_.insert(point.identity);
@@ -102,7 +102,7 @@ class Pairs {
 
   [[nodiscard]] bool can_extend(const Run& run) const {
     return run.is_serial() && run.faults.size() == 1 && !run.has_other_types() && !run.has_sequence() &&
-           kind_of(run.faults.front().action).workload != WorkloadKind::backlog &&
+           !run.is_lockstep() && kind_of(run.faults.front().action).workload != WorkloadKind::backlog &&
            !run.starts_with(FaultAction::missed_run) && !run.makes(Move::add_work) &&
            !kind_of(run.faults.front().action).is_in_same_second &&
            kind_of(run.faults.front().action).stage < Stage::pairs &&
@@ -146,7 +146,7 @@ class Pairs {
     if (choices_.is_skipped(schedule)) return;
     const std::size_t index = found_.size();
     const bool fails_bookkeeping = kind.makes(Move::fail) && point.service == ServiceId::redis &&
-                                   sight_at(run, point.moment).queue.is_of_library &&
+                                   point.sight->queue.is_of_library &&
                                    choices_.options.setting("exhaustive").empty();
     if (fails_bookkeeping) return found_.push_back({std::move(schedule), false});
     const bool is_slow = kind.makes(Move::outlast_commit_timer) && !slowed_.insert(run.index).second;
@@ -176,14 +176,14 @@ class Pairs {
 
   // The application has no say in how a library stores a retry, or what it does if that fails too.
   [[nodiscard]] bool tests_only_library(const Run& run, const Point& point) const {
-    const QueueStep& step = sight_at(run, point.moment).queue;
+    const QueueStep& step = point.sight->queue;
     const auto place = [&](const Moment& moment) { return std::ranges::find(run.moments, moment); };
-    const bool is_in_handler = place({MomentKind::delivered, point.moment.job}) < place(point.moment) &&
+    const bool is_in_handler = step.stores_job &&
+                               place({MomentKind::delivered, point.moment.job}) < place(point.moment) &&
                                place(point.moment) < place({MomentKind::settled, point.moment.job});
     if (!choices_.options.setting("exhaustive").empty()) return false;
     return (point.service == ServiceId::redis && has_unlisted_script_queue(choices_)) ||
-           ((step.is_of_library || step.is_deferred) && !(step.stores_job && is_in_handler) &&
-            !own_.contains(point.identity));
+           ((step.is_of_library || step.is_deferred) && !is_in_handler && !own_.contains(point.identity));
   }
 
   // A write that may be lost without harm can still be what stops a duplicate. Only a redelivery shows that.
@@ -233,7 +233,7 @@ class Pairs {
 std::vector<Candidate> fault_pairs(const Choices& choices) { return Pairs(choices).list(); }
 
 bool has_unlisted_script_queue(const Choices& choices) {
-  const std::vector<Sight>& usual = choices.history.fault_free().jobs.back().sights;
+  const std::vector<Sight>& usual = choices.history.usual_run().jobs.back().sights;
   const auto hands_out_job = [](const Sight& each) {
     return each.kind == MomentKind::called && each.operation.starts_with("EVAL");
   };

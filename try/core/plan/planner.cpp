@@ -6,6 +6,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/order.hpp"
 #include "try/core/plan/promising.hpp"
+#include "try/core/require.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -105,6 +106,8 @@ Plan plan_stage(Stage stage, const TrialOptions& options, const History& history
       wanted.empty() ? due_candidates(choices, stage) : candidates_of(choices, stage);
   if (is_shortened) keep_promising(choices, candidates);
   for (Candidate& each : candidates) {
+    require(each.schedule.pace != Pace::serial || !each.schedule.faults.empty(), "a serial run has no fault");
+    require(!(each.is_default && each.substitute), "a fault runs although another one stands for it");
     const bool has_run = stage < Stage::pairs && choices.run_of(each.schedule.faults.front()) != nullptr;
     if (wanted.empty() ? each.is_default && !has_run : leads_to(choices, each.schedule, wanted))
       plan.schedules.push_back(std::move(each.schedule));

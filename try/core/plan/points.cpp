@@ -1,47 +1,47 @@
 #include "try/core/plan/points.hpp"
 
-#include <boost/algorithm/string/predicate.hpp>
-#include <tuple>
+#include <utility>
 
 #include "try/core/compare/runs.hpp"
 #include "try/core/popped_jobs.hpp"
 
 namespace ackboard::trial {
-namespace {
-
-// A relay can change the order of the steps, a pool their connections, and chance their keys. A client sends
-// a Redis script in another way, or twice, until the server has it.
-auto steps_taken_by(const Job& job, bool counts_unnamed = true) {
-  std::multiset<std::tuple<MomentKind, std::string, bool, bool>> steps;
-  std::set<std::pair<MomentKind, std::uint32_t>> scripts;
-  for (const Sight& sight : job.sights) {
-    if (sight.kind == MomentKind::connecting || is_unnamed_read(sight.kind) || sight.queue.is_of_library ||
-        (!counts_unnamed && is_unnamed_step(sight.kind)))
-      continue;
-    const bool is_script = sight.form != 0 && sight.operation.starts_with("EVAL");
-    if (!is_script || scripts.emplace(sight.kind, sight.form).second)
-      steps.emplace(sight.kind, is_script ? "EVAL" : sight.operation, sight.key.empty(),
-                    sight.key.find('{') == std::string::npos);
-  }
-  return steps;
-}
-
-}  // namespace
 
 std::vector<Point> points_of(const Run& run) {
+  static const Sight none;
+  std::map<std::pair<std::uint32_t, MomentKind>, std::vector<const Sight*>> sights;
+  for (std::uint32_t number = 0; const Job& job : run.jobs) {
+    ++number;
+    for (const Sight& sight : job.sights) sights[{number, sight.kind}].push_back(&sight);
+  }
+  struct Delivery {
+    std::string path;
+    std::map<std::string, std::vector<std::size_t>> points;  // by identity
+  };
+  std::map<std::uint32_t, Delivery> deliveries;  // the latest one of each job
   std::vector<Point> points;
-  std::map<std::uint32_t, std::string> paths;  // by job
+  const auto count_rounds = [&points](const Delivery& delivery) {
+    for (const auto& [identity, rounds] : delivery.points) {
+      for (const std::size_t each : rounds) points[each].rounds = rounds.size();
+    }
+  };
   for (const Moment& moment : run.moments) {
-    const Sight& sight = sight_at(run, moment);
+    const std::vector<const Sight*>& of_kind = sights[{moment.job, moment.kind}];
+    const Sight& sight = moment.count <= of_kind.size() ? *of_kind[moment.count - 1] : none;
     const std::string& operation = sight.operation;
     const std::string step = std::to_string(static_cast<int>(moment.kind)) + " " + operation + "\n";
-    std::string& path = paths[moment.job];
+    Delivery& delivery = deliveries[moment.job];
+    if (moment.kind == MomentKind::delivered) count_rounds(std::exchange(delivery, {}));
+    std::string& path = delivery.path;
     const bool is_optional = moment.kind == MomentKind::connecting || is_unnamed_read(moment.kind);
-    if (!is_optional && (!operation.empty() || moment.kind == MomentKind::delivered)) path.clear();
+    if (!is_optional && !operation.empty()) path.clear();
     if (!is_optional && path != step && !path.ends_with("\n" + step)) path += step;
-    points.push_back(
-        {moment, operation, is_optional ? step : path, sight.durability, sight.is_of_start, sight.service});
+    std::vector<std::size_t>& rounds = delivery.points[is_optional ? step : path];
+    rounds.push_back(points.size());
+    points.push_back({moment, operation, is_optional ? step : path, sight.durability, sight.is_of_start,
+                      sight.service, &sight, rounds.size()});
   }
+  for (const auto& each : deliveries) count_rounds(each.second);
   return points;
 }
 
@@ -51,28 +51,9 @@ bool is_one_time_point(const History& history, const Moment& moment) {
          lacks_point(history.runs.at(history.fault_free_runs - 1).jobs.front());
 }
 
-bool repeats_earlier_payment(const Run& run, std::uint32_t payment) {
-  const auto steps = steps_taken_by(run.jobs.at(payment - 1));
-  return std::ranges::any_of(
-      run.jobs, [&](const Job& each) { return each.number < payment && steps_taken_by(each) == steps; });
-}
-
-bool may_depend_on_process_age(const History& history) {
-  const std::vector<Job>& jobs = history.runs.at(history.fault_free_runs - 1).jobs;
-  const auto has_other_key = [](const Sight& each) {
-    return !each.key.empty() && each.key.find('{') == std::string::npos;
-  };
-  // Without a visible delivery, the polls of an unlisted queue are among a job's unnamed steps.
-  const auto steps_of = [](const Job& job) {
-    return steps_taken_by(job, std::ranges::count(job.sights, MomentKind::delivered, &Sight::kind) > 0);
-  };
-  return jobs.size() < 2 || std::ranges::any_of(jobs.front().sights, has_other_key) ||
-         std::ranges::any_of(jobs, [&](const Job& each) { return steps_of(each) != steps_of(jobs.front()); });
-}
-
 bool is_left_to_library(const History& history, const TrialFault& fault) {
   const FaultKind& kind = kind_of(fault.action);
-  const Run& run = history.fault_free();
+  const Run& run = history.usual_run();
   if (!kind.has_moves() || kind.hits_first_point_only || fault.moment.job > run.jobs.size()) return false;
   const std::vector<Sight>& sights = run.jobs[fault.moment.job - 1].sights;
   std::uint32_t count = 0;
@@ -112,17 +93,6 @@ std::pair<Party, std::string> dependency_of(const Sight& request) {
 
 bool follows_write(const InjectionPoint& point) {
   return point.is_inbound && point.kind != MomentKind::delivered;
-}
-
-bool follows_read(const Run& run, const Moment& moment) {
-  bool has_read = false;
-  for (const Point& point : points_of(run)) {
-    if (point.moment == moment) break;
-    if (point.moment.job == moment.job)
-      has_read = point.moment.kind == MomentKind::looked_up || is_unnamed_read(point.moment.kind) ||
-                 boost::icontains(point.operation, "select");
-  }
-  return has_read;
 }
 
 std::optional<Moment> retry_with_same_key(const Run& run) {

@@ -14,27 +14,21 @@ struct Point {
   Durability durability = Durability::lasting;
   bool is_of_start = false;
   std::optional<ServiceId> service{};  // see Sight
+  const Sight* sight = nullptr;        // in its run
+  std::size_t round = 1, rounds = 1;   // among the points of its delivery that have this identity
 };
 
 // One point for each of the run's moments.
 std::vector<Point> points_of(const Run& run);
 // Whether only the trial's very first payment reached the point, as when it creates a shared row.
 bool is_one_time_point(const History& history, const Moment& moment);
-// Whether an earlier payment of the run took the same steps as this one.
-bool repeats_earlier_payment(const Run& run, std::uint32_t payment);
 // Whether a default trial leaves the fault out because it would only test a queue library. A library's
 // requests get crashes and errors where the job is taken, finished or handed on.
 bool is_left_to_library(const History& history, const TrialFault& fault);
 // Whether a service has executed a request at this point, and the consumer does not know that yet.
 bool follows_write(const InjectionPoint& point);
-// Whether the job's step before this one only read something.
-bool follows_read(const Run& run, const Moment& moment);
 // After a first fault at a charge: the job's next request for the same operation, if it has the same key.
 std::optional<Moment> retry_with_same_key(const Run& run);
-
-// Whether a process treats its first payments differently, or sends a key that may be a delivery tag or a
-// counter.
-bool may_depend_on_process_age(const History& history);
 
 // Equal for the requests that go to one database, server or API.
 std::pair<Party, std::string> dependency_of(const Sight& request);

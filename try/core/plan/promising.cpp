@@ -50,9 +50,14 @@ class PromisingFaults {
     take(Action::fail, 5, [&](const Moment& each) { return last_errors.contains(each); });
     // A second process also passes a lock in memory.
     const Action duplicate = by_action_.contains(Action::replica) ? Action::replica : Action::twin;
-    take(duplicate, 6, is_before_durable);
+    const auto is_main_commit = [main = commit_with_most_writes()](const Moment& each) {
+      return each == main;
+    };
+    take(duplicate, 1, is_main_commit);
+    take(duplicate, 5, is_before_durable);
     take(duplicate, 1, is_at(MomentKind::queried));
-    take(Action::related_race, 3, is_before_durable);
+    take(Action::related_race, 1, is_main_commit);
+    take(Action::related_race, 2, is_before_durable);
     take(Action::race, 1, is_before_durable);
     for (const auto& [action, faults] : by_action_) {
       const auto has_it = [kind = action](const TrialFault& each) { return each.action == kind; };
@@ -86,6 +91,18 @@ class PromisingFaults {
       chosen_.insert(faults.at(count == 1 ? 0 : each * (faults.size() - 1) / (count - 1)));
   }
 
+  [[nodiscard]] std::optional<Moment> commit_with_most_writes() const {
+    std::optional<Moment> commit;
+    std::size_t writes = 0, most = 0;
+    for (const Point& point : points_) {
+      if (point.moment.kind == MomentKind::queried && point.durability != Durability::read) ++writes;
+      if (point.moment.kind != MomentKind::committing) continue;
+      if (writes > most) commit = point.moment;
+      most = std::max(most, std::exchange(writes, 0));
+    }
+    return commit;
+  }
+
   // Such an error finds the most work half done.
   [[nodiscard]] std::set<Moment> last_errors_before_durable_steps() const {
     std::set<Moment> errors, last;
@@ -103,7 +120,7 @@ class PromisingFaults {
   }
 
   const Choices& choices_;
-  std::vector<Point> points_ = points_of(choices_.history.fault_free());
+  std::vector<Point> points_ = points_of(choices_.history.usual_run());
   std::map<FaultAction, std::vector<TrialFault>> by_action_;
   std::set<Moment> before_durable_steps_;
   std::set<TrialFault> chosen_;

@@ -3,6 +3,7 @@
 #include "try/core/compare/runs.hpp"
 #include "try/core/plan/choices.hpp"
 #include "try/core/plan/equivalents.hpp"
+#include "try/core/plan/pauses.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -33,7 +34,7 @@ std::vector<TrialFault> orders_and_repeats(std::string numbers) {
 // The messages that are listed before both come first, and the rest last. The run in which the two take
 // turns shows where the first can be paused.
 void add_sequence_races(const Choices& choices, std::string numbers, char paused, char rival,
-                        std::vector<TrialFault>& faults) {
+                        std::vector<Candidate>& found) {
   const std::size_t earlier = numbers.find(std::min(paused, rival));
   std::erase_if(numbers, [&](char each) { return each == paused || each == rival; });
   numbers.insert(earlier, std::string{paused, rival});
@@ -42,11 +43,18 @@ void add_sequence_races(const Choices& choices, std::string numbers, char paused
   std::string order = order_with(numbers);
   order.at(2 * earlier + 1) = '+';
   std::size_t deliveries = 0;
+  std::vector<Point> points;
   for (const Point& point : points_of(*run)) {
     if (point.moment.kind == MomentKind::delivered) ++deliveries;
-    if (deliveries == earlier + 1 && party_at(point.moment.kind) != Party::source &&
-        choices.allows(kind_of(FaultAction::sequence_race), point))
-      faults.push_back({FaultAction::sequence_race, point.moment, order});
+    if (deliveries == earlier + 1 && party_at(point.moment.kind) != Party::source) points.push_back(point);
+  }
+  const FaultKind& kind = kind_of(FaultAction::sequence_race);
+  const std::map<Moment, Moment> others = equivalent_pauses(choices, kind, points, *run, order);
+  for (const Point& point : points) {
+    if (!choices.allows(kind, point)) continue;
+    Candidate each{choices.schedule_of({{kind.action, point.moment, order}}), !others.contains(point.moment)};
+    if (!each.is_default) each.substitute = {kind.action, others.at(point.moment), order};
+    found.push_back(std::move(each));
   }
 }
 
@@ -91,8 +99,8 @@ bool hides_error(const Choices& choices, const Run& plain, const TrialFault& fau
 }
 
 // `round` says how often the message has taken this step.
-bool is_default_interruption(const Choices& choices, const Run& plain, const TrialFault& fault, int round) {
-  constexpr int kMostRounds = 20;
+bool is_default_interruption(const Choices& choices, const Run& plain, const TrialFault& fault,
+                             std::size_t round) {
   if (fault.action == FaultAction::sequence_outage) return hides_error(choices, plain, fault);
   if (fault.action == FaultAction::sequence_twin && !choices.history.traits.rejects_usual_alone) return false;
   const QueueStep& queue = sight_at(plain, fault.moment).queue;
@@ -100,7 +108,7 @@ bool is_default_interruption(const Choices& choices, const Run& plain, const Tri
       party_at(fault.moment.kind) == party_at(MomentKind::calling))
     return false;
   return !choices.options.setting("exhaustive").empty() ||
-         (round <= kMostRounds && (queue.is_of_library ? queue.stores_job : !queue.is_deferred));
+         (round <= kMostUnsampledRepeats && (queue.is_of_library ? queue.stores_job : !queue.is_deferred));
 }
 
 // The run of `plain` has the points. A name counts them through the whole sequence, and --skip also within
@@ -116,22 +124,20 @@ void add_interruptions(const Choices& choices, const TrialFault& plain, Stage st
   const bool is_reordered = plain.action == FaultAction::sequence_order;
   if (is_reordered && count_of(run->jobs.front().seen, MomentKind::delivered) != run->waves.size()) return;
   std::map<MomentKind, std::uint32_t> counts;
-  std::map<std::string, int> rounds;
   for (const Point& point : points_of(*run)) {
     const MomentKind at = point.moment.kind;
     if (at == MomentKind::delivered) {
       if (is_reordered && point.moment.count > 1) break;
       counts.clear();
-      rounds.clear();
     }
     const Moment in_message{at, 1, ++counts[at]};
-    const int round = ++rounds[point.identity];
     for (const auto& [action, alone] : kInterruptions) {
       if (kind_of(action).stage != stage || !choices.allows(kind_of(action), point) ||
           choices.is_skipped(choices.schedule_of({{alone, in_message}})))
         continue;
       const TrialFault fault{action, point.moment, plain.order};
-      Candidate each{choices.schedule_of({fault}), is_default_interruption(choices, *run, fault, round)};
+      Candidate each{choices.schedule_of({fault}),
+                     is_default_interruption(choices, *run, fault, point.round)};
       each.is_quick =
           each.is_quick || at == MomentKind::settled || may_miss_writes(choices.history) ||
           (follows_write(point_of(at, choices.source)) && point.durability == Durability::lasting);
@@ -153,15 +159,15 @@ std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage) {
   if (stage == kind_of(FaultAction::sequence_only).stage)
     faults.insert(faults.end(), omissions.begin(), omissions.end());
   if (stage == kind_of(FaultAction::same_second).stage) add_same_second(choices, numbers, faults);
-  for (const char paused : numbers) {
-    for (const char rival : numbers) {
-      if (stage == kind_of(FaultAction::sequence_race).stage && paused != rival)
-        add_sequence_races(choices, numbers, paused, rival, faults);
-    }
-  }
   std::vector<Candidate> found;
   found.reserve(faults.size());
   for (const TrialFault& fault : faults) found.push_back({choices.schedule_of({fault})});
+  for (const char paused : numbers) {
+    for (const char rival : numbers) {
+      if (stage == kind_of(FaultAction::sequence_race).stage && paused != rival)
+        add_sequence_races(choices, numbers, paused, rival, found);
+    }
+  }
   add_interruptions(choices, fault_with_order(numbers), stage, found);
   // An optional message could make up for the work that a fault has lost.
   if (!omissions.empty()) add_interruptions(choices, omissions.back(), stage, found);

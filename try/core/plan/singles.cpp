@@ -1,13 +1,15 @@
 // Sends each workload, and makes each possible move at each point that the workload reaches without faults.
 #include "try/core/compare/runs.hpp"
 #include "try/core/plan/equivalents.hpp"
+#include "try/core/plan/usual_steps.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// The faults whose names have no injection point of their own.
-TrialFault workload_fault(const FaultKind& kind) {
-  return {kind.action, {kind.named_at, workload_of(kind.workload, 1, kind.order).target}};
+// One statement may read many different settings, so each round needs its faults, except in a long loop.
+bool is_in_long_loop(const Point& point) {
+  constexpr std::size_t kFirstRounds = 2;
+  return point.rounds > kMostUnsampledRepeats && point.round > kFirstRounds && point.round < point.rounds;
 }
 
 class Singles {
@@ -15,6 +17,12 @@ class Singles {
   Singles(const Choices& choices, Stage stage) : choices_(choices), stage_(stage) {}
 
   std::vector<Candidate> list() {
+    std::vector<Point> usual = points_of(choices_.history.usual_run());
+    const std::vector<Point> backlog = points_of_backlog();
+    note_loops(usual, std::nullopt);
+    note_loops(older_points_, FaultAction::early_event);
+    note_loops(sibling_points_, FaultAction::siblings_first);
+    note_loops(backlog, FaultAction::backlog);
     for (const FaultKind& kind : fault_kinds()) {
       if (!kind.has_moves() && kind.stage == stage_ && choices_.allows(kind) &&
           kind.workload != WorkloadKind::listed)
@@ -22,30 +30,26 @@ class Singles {
     }
     std::stable_partition(found_.begin(), found_.end(),
                           [](const Candidate& each) { return each.schedule.is_reference(); });
-    std::vector<Point> usual = points_of(choices_.history.fault_free());
     std::erase_if(usual,
                   [this](const Point& each) { return is_one_time_point(choices_.history, each.moment); });
     std::ranges::stable_sort(usual, {}, [](const Point& each) { return each.moment.job; });
     for (const Point& point : usual) add_moves_at(point, std::nullopt);
     for (const Point& point : older_points_) add_moves_at(point, FaultAction::early_event);
     for (const Point& point : sibling_points_) add_moves_at(point, FaultAction::siblings_first);
-    for (const Point& point : points_of_backlog()) add_moves_at(point, FaultAction::backlog);
+    for (const Point& point : backlog) add_moves_at(point, FaultAction::backlog);
     return std::move(found_);
   }
 
  private:
-  [[nodiscard]] std::vector<Point> points_of_first_wave(FaultAction action) const {
-    const Run* const run = choices_.run_of(workload_fault(kind_of(action)));
-    if (run == nullptr) return {};
-    std::vector<Point> points = points_of(*run);
-    points.resize(run->moments_of_first_wave);
-    std::erase_if(points, [](const Point& each) { return party_at(each.moment.kind) == Party::source; });
-    return points;
+  void note_loops(const std::vector<Point>& points, std::optional<FaultAction> points_from) {
+    for (const Point& point : points) {
+      if (is_in_long_loop(point)) in_loops_.emplace(points_from, point.moment);
+    }
   }
 
   [[nodiscard]] std::vector<Point> points_of_backlog() const {
     const Run* const run = choices_.run_of(workload_fault(kind_of(FaultAction::backlog)));
-    return run != nullptr && choices_.has_passed(*run) ? points_of_first_wave(FaultAction::backlog)
+    return run != nullptr && choices_.has_passed(*run) ? choices_.points_of_first_wave(FaultAction::backlog)
                                                        : std::vector<Point>();
   }
 
@@ -53,7 +57,7 @@ class Singles {
   // steps have no text that would tell them apart.
   [[nodiscard]] std::set<Moment> own_steps_of_siblings() const {
     std::set<std::string> known;
-    for (const Point& each : points_of_first_wave(FaultAction::unrelated_event)) {
+    for (const Point& each : choices_.points_of_first_wave(FaultAction::unrelated_event)) {
       if (party_at(each.moment.kind) != party_at(MomentKind::written)) known.insert(each.identity);
     }
     std::set<Moment> steps;
@@ -95,8 +99,8 @@ class Singles {
         !choices_.is_skipped(candidate.schedule))
       candidate.is_quick = quick_pools_.insert(usual_sight(fault.moment).is_of_worker).second;
     if (fault.action == FaultAction::kill)
-      candidate.is_quick = !repeats_earlier_payment(choices_.history.fault_free(), fault.moment.job) &&
-                           equivalents_.follows_durable_step(fault.moment);
+      candidate.is_quick =
+          equivalents_.follows_durable_step(fault.moment) && !repeats_payment(fault.moment.job);
     // A cooperative member, as with group.protocol=consumer, sees a revocation only if its partition leaves.
     if (kind_of(fault.action).ownership == Ownership::lost) candidate.is_quick = false;
     const std::optional<TrialFault> other = equivalents_.substitute_for(fault);
@@ -113,13 +117,15 @@ class Singles {
       return Omission::no_new_case;
     if (selects && is_left_to_library(choices_.history, fault)) return Omission::library;
     if (is_thinned(fault)) return Omission::later_payment;
-    if (selects && is_sampled_out(fault)) return Omission::sampled;
+    if (selects && !is_extra(fault.action) &&
+        in_loops_.contains({kind_of(fault.action).points_from, fault.moment}))
+      return Omission::sampled;
     return has_reference(kind_of(fault.action)) && is_new_case(fault) ? Omission::none
                                                                       : Omission::no_new_case;
   }
 
   [[nodiscard]] const Sight& usual_sight(const Moment& moment) const {
-    return sight_at(choices_.history.fault_free(), moment);
+    return sight_at(choices_.history.usual_run(), moment);
   }
 
   [[nodiscard]] bool is_error_after_write(const TrialFault& fault) const {
@@ -138,14 +144,18 @@ class Singles {
 
   [[nodiscard]] bool has_reference(const FaultKind& kind) const {
     if (!kind.reference || kind_of(*kind.reference).stage == kind.stage) return true;
-    const Run* const run = choices_.run_of(workload_fault(kind_of(*kind.reference)));
-    return run != nullptr && choices_.has_passed(*run);
+    if (!has_passed_.contains(*kind.reference)) {
+      const Run* const run = choices_.run_of(workload_fault(kind_of(*kind.reference)));
+      has_passed_[*kind.reference] = run != nullptr && choices_.has_passed(*run);
+    }
+    return has_passed_.at(*kind.reference);
   }
 
   // Earlier runs can show that a fault would only repeat one of them.
   [[nodiscard]] bool is_new_case(const TrialFault& fault) const {
     const FaultKind& kind = kind_of(fault.action);
     if (kind.interleaves || kind.workload == WorkloadKind::backlog) return true;
+    if (kind.action == FaultAction::lockstep) return !equivalents_.pauses_of(FaultAction::race).empty();
     if (kind.makes(Move::redeliver) && follows_end_in_queue(fault.moment)) return false;
     if (kind.spread == Spread::dependency) return is_first_request_to_dependency(kind, fault.moment);
     if (rival_of(fault) == Form::older) return !older_points_.empty();
@@ -154,9 +164,9 @@ class Singles {
     if (kind.spread == Spread::retries)
       return has_other_error_in_outage(fault) ||
              retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
-    // At its commit, the first copy has the row locks that it lacks between a read and the next query.
+    // A duplicate in a second process also passes a lock in memory.
     if (is_duplicate_at_query(fault))
-      return choices_.options.adds_second_job && follows_read(choices_.history.fault_free(), fault.moment) &&
+      return choices_.options.adds_second_job &&
              (kind.processes == Processes::two) ==
                  (choices_.history.traits.further.has_replica && !choices_.history.traits.replica_fails);
     if (!is_error_after_write(fault)) return true;
@@ -171,7 +181,7 @@ class Singles {
     if (!source_has(choices_.options, SourceProperty::hides_deliveries) ||
         !choices_.options.setting("exhaustive").empty() || !choices_.options.setting("unfinished").empty())
       return false;
-    const Run& run = choices_.history.fault_free();
+    const Run& run = choices_.history.usual_run();
     const Job& last = run.jobs.back();
     if (count_of(run.jobs.at(moment.job - 1).seen, moment.kind) != count_of(last.seen, moment.kind))
       return false;
@@ -191,7 +201,7 @@ class Singles {
   }
 
   [[nodiscard]] bool is_first_request_to_dependency(const FaultKind& kind, const Moment& moment) const {
-    const Run& run = choices_.history.fault_free();
+    const Run& run = choices_.history.usual_run();
     // The sender retries for an endpoint, so only its worker can run out of retries.
     const bool needs_worker = source_has(choices_.options, SourceProperty::hands_to_worker);
     for (const Point& point : points_of(run)) {
@@ -202,22 +212,6 @@ class Singles {
         return point.moment == moment;
     }
     return false;
-  }
-
-  // One function may read many different settings, so each round needs its error, except in a long loop. A
-  // pause shows the same in every round.
-  [[nodiscard]] bool is_sampled_out(const TrialFault& fault) const {
-    constexpr std::size_t kFirstRounds = 2;
-    const FaultKind& kind = kind_of(fault.action);
-    if (!is_unnamed_read(fault.moment.kind) || kind.points_from) return false;
-    const Sight& read = usual_sight(fault.moment);
-    std::size_t rounds = 0, round = 0;
-    for (const Sight& each : choices_.history.fault_free().jobs.at(fault.moment.job - 1).sights) {
-      if (each.kind == read.kind && each.operation == read.operation) ++rounds;
-      if (&each == &read) round = rounds;
-    }
-    if (!kind.makes(Move::fail) && !kind.makes(Move::add_work)) return round > kFirstRounds;
-    return rounds > kMostUnsampledRepeats && round > kFirstRounds && round < rounds;
   }
 
   // A client has one exception for Redis's OOM and another for its READONLY.
@@ -233,7 +227,7 @@ class Singles {
   [[nodiscard]] bool retries_within_delivery(FaultAction error, const Moment& moment) const {
     const Run* const run = choices_.run_of({error, moment});
     if (run == nullptr || moment.job != 1) return false;
-    const Job &job = run->jobs.front(), &usual = choices_.history.fault_free().jobs.front();
+    const Job &job = run->jobs.front(), &usual = choices_.history.usual_run().jobs.front();
     // A restart, or another claim of a job that was never fetched, is a redelivery that Ackboard cannot
     // count.
     if (is_unnamed_step(moment.kind) && (run->exits > 0 || run->moments_at_hit == 1)) return false;
@@ -241,12 +235,18 @@ class Singles {
            count_of(job.seen, moment.kind) > count_of(usual.seen, moment.kind);
   }
 
+  [[nodiscard]] bool repeats_payment(std::uint32_t payment) const {
+    if (!repeats_.contains(payment))
+      repeats_[payment] = repeats_earlier_payment(choices_.history.usual_run(), payment);
+    return repeats_.at(payment);
+  }
+
   // A payment that repeats an earlier one's steps keeps the crashes that can harm its predecessors. The last
   // one also keeps its errors, because no later message can set off the work that they leave undone.
   [[nodiscard]] bool is_thinned(const TrialFault& fault) const {
     const auto& [action, moment, order] = fault;
     if (kind_of(action).workload != WorkloadKind::plain || !choices_.options.setting("exhaustive").empty() ||
-        !repeats_earlier_payment(choices_.history.fault_free(), moment.job))
+        !repeats_payment(moment.job))
       return false;
     const bool is_last = moment.job == choices_.options.jobs;
     if (action == FaultAction::fail) return !is_last;
@@ -259,10 +259,13 @@ class Singles {
   const Choices& choices_;
   Stage stage_;
   Equivalents equivalents_{choices_};
-  std::vector<Point> older_points_ = points_of_first_wave(FaultAction::early_event),
-                     sibling_points_ = points_of_first_wave(FaultAction::siblings_first);
+  std::vector<Point> older_points_ = choices_.points_of_first_wave(FaultAction::early_event),
+                     sibling_points_ = choices_.points_of_first_wave(FaultAction::siblings_first);
   std::set<Moment> sibling_steps_ = own_steps_of_siblings();
+  std::set<std::pair<std::optional<FaultAction>, Moment>> in_loops_;  // see FaultKind::points_from
+  mutable std::map<FaultAction, bool> has_passed_;                    // the runs of the references
   std::set<FaultAction> placed_;
+  mutable std::map<std::uint32_t, bool> repeats_;
   std::set<bool> quick_pools_;  // by Sight::is_of_worker, because an endpoint may have a pool of its own
   std::vector<Candidate> found_;
 };

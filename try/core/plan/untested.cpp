@@ -20,7 +20,7 @@ void add_untested_cell(Support support, const std::string& text, TrialAnswer& an
 // Lists what the table of faults lacks for this source, and for the services that the consumer used.
 void add_unsupported(const Choices& choices, TrialAnswer& answer) {
   std::set<ServiceId> services;
-  for (const Point& point : points_of(choices.history.fault_free())) {
+  for (const Point& point : points_of(choices.history.usual_run())) {
     if (const auto service = service_of(choices.options, point.moment.kind, point.service))
       services.insert(*service);
   }
@@ -124,7 +124,7 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
         "a second fault at Redis, which only your queue's library seems to use (add --faults 2)");
   if (omitted.in_loops > 0)
     answer.add_standing_limit(counted(omitted.in_loops, "fault") +
-                              " at later rounds of a repeated read (add --exhaustive)");
+                              " in the middle of a long loop (add --exhaustive)");
   if (omitted.on_later_payments > 0)
     answer.add_standing_limit(counted(omitted.on_later_payments, "fault") +
                               " on payments that repeat the steps of an earlier one (add --exhaustive)");

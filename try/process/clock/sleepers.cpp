@@ -226,11 +226,16 @@ void Sleepers::check_process(pid_t id, Process& process) const {
   const std::string program = std::filesystem::read_symlink(folder + "/exe", hidden).filename();
   if (!program.empty() && program == process.program) return;
   process.program = program;
-  process.is_go = is_go_file(folder + "/exe");
-  bool has_clock = false;
-  std::ifstream maps(folder + "/maps");
+  // Each wait looks at all processes anew. The auxiliary vector has addresses that change with each exec.
+  thread_local std::map<std::string, bool> on_clock;  // whether each is a Go program
+  const std::string image = clock_.name() + folder + program + start_of_proc_file(folder + "/auxv");
+  bool has_clock = on_clock.contains(image);
+  process.is_go = has_clock ? on_clock.at(image) : is_go_file(folder + "/exe");
+  std::ifstream maps;
+  if (!has_clock) maps.open(folder + "/maps");
   for (std::string line; !has_clock && std::getline(maps, line);)
     has_clock = line.ends_with(clock_.name()) && line.find(process.is_go ? " r--s " : " rw-s ") != line.npos;
+  if (has_clock) on_clock[image] = process.is_go;
   const bool is_server = process.side == Side::servers;
   process.obstacle.clear();
   if (is_server && hidden) {

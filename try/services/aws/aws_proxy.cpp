@@ -140,7 +140,7 @@ void AwsProxy::note_response(const Step& step, const HttpAnswer& response) {
     note_uncompared(step, call.service, "Ackboard cannot read what this AWS request changes");
   if (call.is_read && !step.is_named && routine_.contains(step.form) && run.last_delivered != 0 &&
       recorder.job_named_in(response.body) == &run.jobs.at(run.last_delivered - 1))
-    traits.looks_up_work = true;
+    traits.looks_up_work = traits.has_own_relay = true;
   for (const AwsMessage& message : call.accepted_messages(response.body)) {
     std::set<Job*> jobs;
     find_id(message.whole, [&](JobId id) {

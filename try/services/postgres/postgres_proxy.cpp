@@ -1,5 +1,6 @@
 // PostgreSQL's side of the SQL proxy. Source: the PostgreSQL manual, "Frontend/Backend Protocol".
 #include <boost/algorithm/string.hpp>
+#include <cstring>
 
 #include "try/core/limits.hpp"
 #include "try/core/net/address.hpp"
@@ -20,32 +21,80 @@ namespace {
 
 constexpr std::uint32_t kWantsTls = 80877103, kWantsEncryption = 80877104;
 
+// A client's first messages have no type. What follows one of them may be the start of TLS.
 template <class Stream>
-Task<std::optional<PostgresMessage>> read_message(Stream& socket, bool has_type) {
-  const std::size_t head = has_type ? 5 : 4;
+Task<std::optional<PostgresMessage>> read_first_message(Stream& socket) {
+  constexpr std::size_t kLength = 4;
   PostgresMessage message;
-  message.bytes.resize(head);
+  message.bytes.resize(kLength);
   ErrorCode error;
   co_await asio::async_read(socket, asio::buffer(message.bytes), asio::redirect_error(kAwait, error));
-  if (has_type) message.type = message.bytes.front();
-  const std::uint32_t size = read_int32(std::string_view(message.bytes).substr(head - 4));
-  if (error || size < 4) co_return std::nullopt;
+  const std::uint32_t size = read_int32(message.bytes);
+  if (error || size < kLength) co_return std::nullopt;
   check_limit("a PostgreSQL message", size, limits::kMessage);
-  message.bytes.resize(head + size - 4);
-  const asio::mutable_buffer rest = asio::buffer(message.bytes) + head;
+  message.bytes.resize(size);
+  const asio::mutable_buffer rest = asio::buffer(message.bytes) + kLength;
   co_await asio::async_read(socket, rest, asio::redirect_error(kAwait, error));
   if (error) co_return std::nullopt;
   co_return message;
 }
 
+// Reads ahead, because a response has several short messages.
+class PostgresInbox {
+ public:
+  [[nodiscard]] bool has_message() const { return message_size() > 0; }
+
+  PostgresMessage take() {
+    const std::size_t size = message_size();
+    PostgresMessage message;
+    message.bytes = buffer_.substr(std::exchange(taken_, taken_ + size), size);
+    message.type = message.bytes.front();
+    return message;
+  }
+
+  // Returns false if the sender has hung up, or breaks the protocol.
+  template <class Stream>
+  Task<bool> receive(Stream& socket) {
+    buffer_.erase(0, std::exchange(taken_, 0));
+    if (buffer_.size() >= kHead && declared_size() < 4) co_return false;
+    ErrorCode error;
+    const std::size_t size =
+        co_await socket.async_read_some(asio::buffer(piece_), asio::redirect_error(kAwait, error));
+    buffer_.append(piece_.data(), size);
+    co_return !error;
+  }
+
+ private:
+  static constexpr std::size_t kHead = 5;
+
+  [[nodiscard]] std::size_t declared_size() const {
+    const std::uint32_t size = read_int32(std::string_view(buffer_).substr(taken_ + 1));
+    check_limit("a PostgreSQL message", size, limits::kMessage);
+    return size;
+  }
+
+  [[nodiscard]] std::size_t message_size() const {
+    const std::size_t left = buffer_.size() - taken_, size = left < kHead ? 0 : declared_size();
+    return size >= 4 && size < left ? size + 1 : 0;
+  }
+
+  std::string buffer_;
+  std::size_t taken_ = 0;
+  std::array<char, 16U << 10U> piece_{};
+};
+
 // Whether the query returns a row that ends with this word. Ask before the client sees its session.
-Task<bool> server_says(tcp::socket& server, const char* sql, const char* word) {
+Task<bool> server_says(tcp::socket& server, PostgresInbox& responses, const char* sql, const char* word) {
   const std::string query = message_with('Q', {sql}).bytes;
   co_await write_bytes(server, query);
   for (bool has_word = false;;) {
-    const std::optional<PostgresMessage> row = co_await read_message(server, true);
-    if (!row || row->type == 'Z') co_return has_word;
-    has_word = has_word || (row->type == 'D' && row->bytes.ends_with(word));
+    while (!responses.has_message()) {
+      const bool is_open = co_await responses.receive(server);
+      if (!is_open) co_return has_word;
+    }
+    const PostgresMessage row = responses.take();
+    if (row.type == 'Z') co_return has_word;
+    has_word = has_word || (row.type == 'D' && row.bytes.ends_with(word));
   }
 }
 
@@ -61,9 +110,10 @@ struct PostgresLink : SqlLink {
 
   [[nodiscard]] const SqlSession& transaction() const override { return session; }
 
-  Task<std::optional<PostgresMessage>> read(bool has_type) {
-    return tls ? read_message(*tls, has_type) : read_message(client->socket, has_type);
+  Task<std::optional<PostgresMessage>> read_first() {
+    return tls ? read_first_message(*tls) : read_first_message(client->socket);
   }
+  Task<bool> receive_requests() { return tls ? requests.receive(*tls) : requests.receive(client->socket); }
 
   Task<> write(std::string bytes) {
     ErrorCode closed;
@@ -71,9 +121,15 @@ struct PostgresLink : SqlLink {
     if (!tls) co_await write_bytes(client->socket, bytes);
   }
 
+  Task<> pass_on(std::string& bytes) {
+    if (!bytes.empty() && !client->consumer->is_dead) co_await write(std::move(bytes));
+    bytes.clear();
+  }
+
   std::optional<asio::ssl::stream<tcp::socket&>> tls;  // it ends at the proxy
   int awaited_readiness = 0;                           // the messages ReadyForQuery that the server owes
   bool is_refused = false;                             // the server has sent an error
+  PostgresInbox requests, responses;
   DatabaseSession session;
   ErrorRewriter errors;
   UnsentNotifications unsent;
@@ -136,14 +192,14 @@ class PostgresProxy : public SqlProxy {
     const auto link = std::static_pointer_cast<PostgresLink>(any);
     bool is_open = co_await start_session(link);
     while (is_open) {
-      std::optional<PostgresMessage> message = co_await link->read(true);
-      has_requests_ = has_requests_ || message.has_value();
+      while (is_open && !link->requests.has_message()) is_open = co_await link->receive_requests();
+      has_requests_ = has_requests_ || is_open;
       traits.has_abandoned_login =
           !has_requests_ &&
           (traits.has_abandoned_login ||
            (link->tls && !link->has_ended && !link->is_refused && !link->client->consumer->is_dead));
-      if (!message || link->client->consumer->is_dead) co_return;
-      is_open = co_await forward_request(link, std::move(*message));
+      if (!is_open || link->client->consumer->is_dead || !link->client->socket.is_open()) co_return;
+      is_open = co_await forward_request(link, link->requests.take());
     }
   }
 
@@ -151,26 +207,30 @@ class PostgresProxy : public SqlProxy {
   // without a Sync, as cursors and pipelines send it, nothing follows the completion, so it passes at once.
   Task<> read_server(SqlLinkPointer any) override {
     const auto link = std::static_pointer_cast<PostgresLink>(any);
-    std::string held;
-    for (bool is_new = true;;) {
-      const std::optional<PostgresMessage> message = co_await read_message(link->server, true);
-      if (!message) break;
-      if (message->type == 'Z' && std::exchange(is_new, false)) co_await inspect_server(link);
-      link->is_refused = link->is_refused || message->type == 'E';
-      follow_login(*message, *link->client);
-      const std::string response = link->errors.rewrite(*message);
+    std::string held, passed;  // the latter goes out before each wait
+    for (bool is_new = true, is_open = true; is_open;) {
+      if (!link->responses.has_message()) {
+        co_await link->pass_on(passed);
+        is_open = co_await link->responses.receive(link->server);
+        continue;
+      }
+      const PostgresMessage message = link->responses.take();
+      if (message.type == 'Z' && std::exchange(is_new, false)) co_await inspect_server(link);
+      link->is_refused = link->is_refused || message.type == 'E';
+      follow_login(message, *link->client);
+      const std::string response = link->errors.rewrite(message);
       if (response.starts_with('E')) note_error(*link, error_message(response.substr(5, 4'000)));
       held += response;
-      note_response(*link, *message);
-      if (link->session.tells_of_commit(message->type, message->body())) {
+      note_response(*link, message);
+      if (link->session.tells_of_commit(message.type, message.body())) {
+        co_await link->pass_on(passed);
         const SqlPassage passage = co_await pass_commit(MomentKind::committed, link);
         if (!passage.is_open) held.clear();
       }
-      if (message->type == 'C' && link->awaited_readiness > 0) continue;
-      if (message->type == 'Z' && link->awaited_readiness > 0) --link->awaited_readiness;
-      if (message->type == 'Z') note_end_of_response(*link);
-      if (!link->client->consumer->is_dead && !held.empty()) co_await link->write(held);
-      held.clear();
+      if (message.type == 'C' && link->awaited_readiness > 0) continue;
+      if (message.type == 'Z' && link->awaited_readiness > 0) --link->awaited_readiness;
+      if (message.type == 'Z') note_end_of_response(*link);
+      passed += std::exchange(held, {});
     }
   }
 
@@ -202,7 +262,7 @@ class PostgresProxy : public SqlProxy {
           "your consumer starts TLS directly, which the database proxy does not support: remove "
           "sslnegotiation=direct");
     for (;;) {
-      const std::optional<PostgresMessage> start = co_await link->read(false);
+      const std::optional<PostgresMessage> start = co_await link->read_first();
       distrusts_certificate_ = distrusts_certificate_ || (link->tls && !start);
       if (!start) co_return false;
       is_used_ = true;
@@ -244,9 +304,10 @@ class PostgresProxy : public SqlProxy {
         R"(select 'commits' from pg_proc where prokind = 'p' and prosrc ~* '\mcommit\M')";
     bool is_serializable = false, can_commit = false;
     if (link->run().is_baseline())
-      is_serializable = co_await server_says(link->server, kIsolation, "serializable");
+      is_serializable = co_await server_says(link->server, link->responses, kIsolation, "serializable");
     traits.further.commits_fail = traits.further.commits_fail || is_serializable;
-    if (calls_procedure_) can_commit = co_await server_says(link->server, kProcedures, "commits");
+    if (calls_procedure_)
+      can_commit = co_await server_says(link->server, link->responses, kProcedures, "commits");
     if (can_commit) doubt_commits();
   }
 
@@ -277,7 +338,7 @@ class PostgresProxy : public SqlProxy {
 
   [[nodiscard]] std::vector<std::string> own_channels(const std::string& sql,
                                                       const PostgresMessage& message) const {
-    if (!boost::icontains(sql, "notify")) return {};
+    if (strcasestr(sql.c_str(), "notify") == nullptr) return {};
     std::vector<std::string> channels = notified_channels(sql, bound_values(message));
     std::erase_if(channels,
                   [this](const std::string& each) { return is_library_channel(history.stores, each); });
@@ -287,6 +348,7 @@ class PostgresProxy : public SqlProxy {
   void queue_notifications(PostgresLink& link, const std::string& sql, const PostgresMessage& message,
                            Job* reader) const {
     link.unsent.start_query();
+    if (!link.notifies && !UnsentNotifications::may_follow(sql)) return;
     for (const SqlTokens& words : statements_of(sql)) {
       link.unsent.follow_savepoints(words);
       if (!link.notifies) continue;

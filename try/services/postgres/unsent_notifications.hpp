@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/algorithm/string.hpp>
+#include <cstring>
 
 #include "try/services/notifications.hpp"
 #include "try/services/sql/sql_text.hpp"
@@ -28,6 +29,11 @@ class UnsentNotifications {
   void add(Notification notification) { all_.push_back(std::move(notification)); }
   void undo_query() { keep(before_query_); }
 
+  // A quick test of a whole text, which may have a statement for follow_savepoints().
+  static bool may_follow(const std::string& sql) {
+    return std::ranges::any_of(std::array{"savepoint", "rollback", "release"},
+                               [&](const char* word) { return strcasestr(sql.c_str(), word) != nullptr; });
+  }
   // Call this for each statement. A name refers to the latest savepoint that has it.
   void follow_savepoints(const SqlTokens& words) {
     const std::string name = boost::erase_all_copy(words.back(), "\"");

@@ -97,6 +97,15 @@ std::string setup_script(const TrialOptions& options, const Job& job, const std:
   return is_filled ? list : script;
 }
 
+std::string sql_of_only_file(const std::string& script, const TrialOptions& options) {
+  if (!is_list_of_sql_files(script)) return "";
+  const std::vector<std::string> paths = sql_files_of(script, options.command_environment).paths;
+  if (paths.size() != 1) return "";
+  std::string sql = boost::trim_left_copy(SqlFile(paths.front(), dialect_of(options)).sql);
+  while (sql.starts_with("--")) sql = boost::trim_left_copy(sql.substr(std::min(sql.find('\n'), sql.size())));
+  return sql;
+}
+
 bool setup_names_customer(const TrialOptions& options) {
   std::string text = options.setting("setup");
   for (const std::string& path : sql_files_of(options.setting("setup"), options.command_environment).paths)

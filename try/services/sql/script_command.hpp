@@ -13,6 +13,9 @@ std::vector<std::string> script_command(const std::string& script, const TrialOp
 
 // The script of --setup for one payment. Files with placeholders are replaced by filled copies in `folder`.
 std::string setup_script(const TrialOptions& options, const Job& job, const std::string& folder);
+// The SQL of a script that names one file, without the comments at its start. It is empty for any other
+// script.
+std::string sql_of_only_file(const std::string& script, const TrialOptions& options);
 // Whether --setup or one of its files has a placeholder for the customer.
 bool setup_names_customer(const TrialOptions& options);
 

@@ -1,6 +1,7 @@
 #include "try/services/sql/sql_proxy.hpp"
 
 #include <boost/algorithm/string.hpp>
+#include <cstring>
 
 #include "try/core/known_queues.hpp"
 #include "try/core/net/address.hpp"
@@ -15,23 +16,21 @@ constexpr std::size_t kMostJobLookups = 20;
 bool is_table_of_queue_library(const TableName& name) { return is_default_queue_name(name.schema + "."); }
 
 // The words of a text that can name a table or a function, also with their schemas.
-std::set<std::string> names_in_sql(const std::string& sql) {
+std::set<std::string> names_in_sql(const SqlText& text) {
   std::set<std::string> names;
-  for (const SqlTokens& words : statements_of(sql)) {
+  for (const SqlTokens& words : text.statements) {
     for (std::size_t i = 0; i < words.size(); ++i) {
       if (words[i].front() == '\'') continue;
-      names.insert(boost::erase_all_copy(words[i], "\""));
-      if (i >= 2 && words[i - 1] == ".")
-        names.insert(boost::erase_all_copy(words[i - 2] + "." + words[i], "\""));
+      names.insert(unquoted_name(words[i]));
+      if (i >= 2 && words[i - 1] == ".") names.insert(unquoted_name(words[i - 2] + "." + words[i]));
     }
   }
   return names;
 }
 
-bool changes_schema(const std::string& sql) {
-  return std::ranges::any_of(statements_of(sql), [](const SqlTokens& words) {
-    return is_among(words.front(), " alter create drop ");
-  });
+bool changes_schema(const SqlText& text) {
+  return std::ranges::any_of(
+      text.statements, [](const SqlTokens& words) { return is_among(words.front(), " alter create drop "); });
 }
 
 void take_injected_error(Connection& client, std::size_t offset, SqlPassage& passage) {
@@ -175,13 +174,15 @@ Job* SqlProxy::job_of_commit(const SqlLink& link) {
 }
 
 // Records what the trial cannot test about a query, and transactions that miss their writes.
-void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& query) {
+void SqlProxy::note_query(SqlLink& link, const SqlText& text) {
+  const std::string& sql = text.sql;
+  const Query& query = text.query;
   const bool uses_rows = query.reads || query.writes || query.writes_unseen;
   traits.further.deadlocks = can_deadlock();
   if (const Run& run = link.run();
       run.is_duplicating && link.client->consumer != injector.last_hit() &&
       std::ranges::all_of(run.jobs, [](const Job& each) { return each.seen_of_copy.empty(); }) &&
-      changes_schema(sql))
+      changes_schema(text))
     link.migrates_in_pause = true;
   if (uses_rows) traits.last_query_at = loop.now();
   constexpr std::size_t kMostAgedColumns = 100, kLongestColumn = 64;
@@ -194,23 +195,24 @@ void SqlProxy::note_query(SqlLink& link, const std::string& sql, const Query& qu
     if (traits.deadline_columns.size() < kMostAgedColumns)
       traits.deadline_columns.insert(column.substr(0, kLongestColumn));
   }
-  traits.further.commits_fail = traits.further.commits_fail || boost::icontains(sql, "serializable");
+  traits.further.commits_fail =
+      traits.further.commits_fail || strcasestr(sql.c_str(), "serializable") != nullptr;
   if (query.commits && link.empty_since.value_or(lone_writes_) != lone_writes_)
     traits.splits_transactions = true;
   if (query.begins) link.empty_since = lone_writes_;
   if (query.commits || uses_rows) link.empty_since.reset();
   if (query.writes && !query.begins && link.transaction().commits_next_write()) ++lone_writes_;
   if (link.job == nullptr || !link.transaction().is_idle()) return;
-  calls_procedure_ = calls_procedure_ || boost::istarts_with(boost::trim_left_copy(sql), "call ");
-  if (commits_in_block(sql)) doubt_commits();
+  calls_procedure_ = calls_procedure_ || (!text.statements.empty() && text.statements[0][0] == "call");
+  if (commits_in_block(text.statements)) doubt_commits();
 }
 
 // A statement that also names a table of the application is the application's.
-void SqlProxy::note_library(SqlLink& link, const std::string& sql, bool writes_job) {
+void SqlProxy::note_library(SqlLink& link, const SqlText& text, bool writes_job) {
   const StoreCatalog& stores = history.stores;
   bool is_of_library = false, touches_jobs = false;
   const std::set<std::string> names =
-      stores.queue_libraries.empty() ? std::set<std::string>() : names_in_sql(sql);
+      stores.queue_libraries.empty() ? std::set<std::string>() : names_in_sql(text);
   for (const FoundQueue& queue : stores.queue_libraries) {
     if (std::ranges::count(options.pairs("proxy"), queue.store, &std::pair<std::string, std::string>::first) >
         0)
@@ -229,6 +231,7 @@ void SqlProxy::note_library(SqlLink& link, const std::string& sql, bool writes_j
   link.statement = {.is_of_library = is_of_library, .stores_job = is_of_library && writes_job};
   link.is_library_upkeep = is_of_library && !touches_jobs;
   link.notifies = link.notifies && !is_of_library;
+  link.continues_transaction = link.has_library_step || link.has_own_step;
   (is_of_library ? link.has_library_step : link.has_own_step) = true;
 }
 
@@ -236,52 +239,54 @@ Task<SqlPassage> SqlProxy::pass_statement(SqlLinkPointer link, std::string sql, 
   Job* const named = job_in(values + " " + sql);
   if (named != nullptr) link->job = named;
   link->transcribed = nullptr;
-  const Query query = read_query(sql);
-  note_query(*link, sql, query);
+  const SqlText text(sql);
+  const Query& query = text.query;
+  note_query(*link, text);
   if (query.reads || query.writes || query.writes_unseen)
-    note_library(*link, sql, named != nullptr && (query.writes || query.writes_unseen));
+    note_library(*link, text, named != nullptr && (query.writes || query.writes_unseen));
   if (!sql.empty()) {
     const bool is_routine =
         link->statement.is_of_library && link->has_library_step && !link->statement.stores_job;
     if (is_transcribed(history))
       link->transcribed = transcribe_statement(*this, sql, link->parameters, is_routine);
-    note_lookup(*link, sql);
+    note_lookup(*link, text);
   }
   const bool is_event = query.writes || (named != nullptr && (query.reads || query.writes_unseen));
-  Job* const unnamed_job = job_of_unnamed_write(*link, sql, query);
+  Job* const unnamed_job = job_of_unnamed_write(*link, text);
   const bool has_point = unnamed_job != nullptr || (is_event && job_of_query(*link, sql) != nullptr);
   link->has_job_step = link->has_job_step || has_point;
-  record_outside_writes(*link, sql, query);
+  record_outside_writes(*link, text);
   SqlPassage passage;
-  if (is_event) passage = co_await pass_query(link, sql);
+  if (is_event) passage = co_await pass_query(link, text);
   if (passage.is_open && unnamed_job != nullptr)
-    passage = co_await pass_unnamed(MomentKind::unnamed_query, link, sql, unnamed_job);
-  Job* const reader = is_event || unnamed_job != nullptr ? nullptr : job_of_unnamed_read(*link, sql, query);
-  if (reader != nullptr) passage = co_await pass_unnamed(MomentKind::unnamed_read, link, sql, reader);
+    passage = co_await pass_unnamed(MomentKind::unnamed_query, link, text, unnamed_job);
+  Job* const reader = is_event || unnamed_job != nullptr ? nullptr : job_of_unnamed_read(*link, text);
+  if (reader != nullptr) passage = co_await pass_unnamed(MomentKind::unnamed_read, link, text, reader);
   if (!has_point && reader == nullptr && !sql.empty() && !query.commits && link->run().is_baseline()) {
     const bool is_routine = !(query.reads || query.writes || query.writes_unseen) ||
-                            link->statement.is_of_library || is_housekeeping(sql);
+                            link->statement.is_of_library || is_housekeeping(text.statements);
     // The text of a statement such as SET may hold a secret.
-    injector.pass_over(*link->client->consumer, is_routine ? statement_name(sql) : without_values(sql),
-                       is_routine);
+    injector.pass_over(*link->client->consumer, is_routine ? statement_name(sql) : text.form, is_routine);
   }
   passage.reader = reader;
   co_return passage;
 }
 
-Job* SqlProxy::job_of_unnamed_read(const SqlLink& link, const std::string& sql, const Query& query) {
-  const bool is_own = (query.reads || query.writes_unseen) && !link.statement.is_of_library &&
-                      !is_housekeeping(sql) && std::ranges::none_of(names_in_sql(sql), is_default_queue_name);
-  return is_own || link.notifies
-             ? reads_.job_of(*link.client->consumer, without_values(sql), link.job, loop.now())
-             : nullptr;
+Job* SqlProxy::job_of_unnamed_read(const SqlLink& link, const SqlText& text) {
+  const bool is_own = (text.query.reads || text.query.writes_unseen) && !link.statement.is_of_library &&
+                      !is_housekeeping(text.statements) &&
+                      std::ranges::none_of(names_in_sql(text), is_default_queue_name);
+  return is_own || link.notifies ? reads_.job_of(*link.client->consumer, text.form, link.job, loop.now())
+                                 : nullptr;
 }
 
 // Returns nullptr if the statement needs no point of its own, as during a delivery.
-Job* SqlProxy::job_of_unnamed_write(const SqlLink& link, const std::string& sql, const Query& query) {
+Job* SqlProxy::job_of_unnamed_write(const SqlLink& link, const SqlText& text) {
+  const std::string& sql = text.sql;
+  const Query& query = text.query;
   if (link.job != nullptr || link.is_library_upkeep || !(query.writes || query.writes_unseen)) return nullptr;
   const UnnamedWrites::Write write{
-      .form = without_values(sql),
+      .form = text.form,
       .may_be_setup = statement_name(sql).starts_with("insert") && !query.writes_unseen,
       .may_be_claim = true,
       .is_of_library = link.statement.is_of_library};
@@ -290,20 +295,20 @@ Job* SqlProxy::job_of_unnamed_write(const SqlLink& link, const std::string& sql,
   return is_worker && job_of_query(link, sql) == nullptr ? job : nullptr;
 }
 
-void SqlProxy::record_outside_writes(SqlLink& link, const std::string& sql, const Query& query) {
+void SqlProxy::record_outside_writes(SqlLink& link, const SqlText& text) {
   constexpr const char* kReason = "it is outside the database of --database";
-  for (const SqlTokens& statement : statements_of(sql)) {
+  for (const SqlTokens& statement : text.statements) {
     if (statement.size() == 2 && statement.front() == "use")
       link.database = boost::erase_all_copy(statement.back(), "\"");
     std::vector<TableName> names = written_tables(statement);
-    if (names.empty() && query.writes_unseen && read_query(boost::join(statement, " ")).writes_unseen &&
-        std::ranges::none_of(names_in_sql(sql), is_default_queue_name))
+    if (names.empty() && text.query.writes_unseen && read_query(boost::join(statement, " ")).writes_unseen &&
+        std::ranges::none_of(names_in_sql(text), is_default_queue_name))
       names.push_back({"", "(function)"});
     for (const TableName& name : names) {
       const std::string place = outside_place(link, name);
       if (place.empty() || is_table_of_queue_library(name)) continue;
       if (link.job != nullptr) unnamed_.record_named(place, kReason);
-      if (link.job == nullptr) unnamed_.record_unnamed(link.run(), without_values(sql), place, kReason);
+      if (link.job == nullptr) unnamed_.record_unnamed(link.run(), text.form, place, kReason);
     }
   }
 }
@@ -323,22 +328,34 @@ void SqlProxy::record_unreached_commit(const SqlLink& link) {
 }
 
 // A duplicate at a worker's claim makes two processes race for the row that both have selected.
-Task<SqlPassage> SqlProxy::pass_unnamed(MomentKind point, SqlLinkPointer link, std::string sql, Job* job) {
-  const Sight sight{.kind = point,
-                    .operation = without_values(sql),
-                    .durability = is_unnamed_read(point) ? durability_of(sql) : Durability::lasting,
-                    .queue = link->statement};
-  const std::string detail = ": " + statement_summary(sql);
+Task<SqlPassage> SqlProxy::pass_unnamed(MomentKind point, SqlLinkPointer link, const SqlText& text,
+                                        Job* job) {
+  const Sight sight = sight_of(point, *link, text);
+  const std::string detail = ": " + statement_summary(text.sql);
   SqlPassage passage;
   passage.is_open = co_await injector.at(sight.kind, job, link->client, &sight, detail);
   take_injected_error(*link->client, 0, passage);
   co_return passage;
 }
 
+Sight SqlProxy::sight_of(MomentKind point, const SqlLink& link, const SqlText& text) const {
+  Sight sight{.kind = point,
+              .operation = text.form,
+              .durability = point == MomentKind::unnamed_query ? Durability::lasting : durability_of(text),
+              .queue = link.statement};
+  if (!std::ranges::all_of(link.run().faults, is_extra, &TrialFault::action)) return sight;
+  sight.continues_transaction = link.continues_transaction;
+  // A table without transactions ignores FOR UPDATE.
+  const bool holds_locks = rolls_back_all_tables() && !link.transaction().commits_next_write();
+  if (text.statements.size() == 1)
+    sight.unlocked_reads = unlocked_tables(text.statements.front(), holds_locks);
+  return sight;
+}
+
 // A statement that commits by itself has the points of a commit too.
-Durability SqlProxy::durability_of(const std::string& sql) const {
-  const Query query = read_query(sql);
-  const std::vector<SqlTokens> statements = statements_of(sql);
+Durability SqlProxy::durability_of(const SqlText& text) const {
+  const Query& query = text.query;
+  const std::vector<SqlTokens>& statements = text.statements;
   if (query.writes_unseen || statements.size() != 1 || (query.writes && !rolls_back_all_tables()))
     return Durability::lasting;
   const auto may_lock = [](const std::string& word) {
@@ -350,9 +367,9 @@ Durability SqlProxy::durability_of(const std::string& sql) const {
 
 // A handler's own query can return its payment too, as when an ORM loads a relation. A relay also sends its
 // query outside of a delivery.
-void SqlProxy::note_lookup(SqlLink& link, const std::string& sql) {
+void SqlProxy::note_lookup(SqlLink& link, const SqlText& text) {
   constexpr std::size_t kMostLookups = 1'000;
-  link.lookup = link.job == nullptr ? without_values(sql) : "";
+  link.lookup = link.job == nullptr ? text.form : "";
   const Run& run = link.run();
   const bool is_in_delivery = !link.client->consumer->is_starting() &&
                               (!run.is_serial() || std::ranges::any_of(run.jobs, [](const Job& job) {
@@ -361,11 +378,17 @@ void SqlProxy::note_lookup(SqlLink& link, const std::string& sql) {
   if (link.lookup.empty() || is_in_delivery) return;
   if (idle_lookups_.size() == kMostLookups) idle_lookups_.clear();
   idle_lookups_.insert(link.lookup);
-  traits.looks_up_work = traits.looks_up_work || finding_lookups_.contains(link.lookup);
+  if (finding_lookups_.contains(link.lookup)) note_relay(link);
+}
+
+void SqlProxy::note_relay(const SqlLink& link) {
+  traits.looks_up_work = true;
+  traits.has_own_relay = traits.has_own_relay || !link.statement.is_of_library;
 }
 
 // Each transaction in the query's text is an injection point.
-Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
+Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, const SqlText& text) {
+  const std::string& sql = text.sql;
   Job* const job = job_of_query(*link, sql);
   const bool is_opened_for_job = std::exchange(link->opened_for, nullptr) == job;
   if (is_opened_for_job) co_await injector.at(MomentKind::connecting, job, link->client);
@@ -373,10 +396,10 @@ Task<SqlPassage> SqlProxy::pass_query(SqlLinkPointer link, std::string sql) {
   if (job != nullptr && !starts.empty())
     traits.gaps.insert("races between the transactions of one query string");
   starts.insert(starts.begin(), 0);
-  const Sight sight{MomentKind::queried, without_values(sql), "", durability_of(sql), false, link->statement};
+  const Sight sight = sight_of(MomentKind::queried, *link, text);
   const std::string detail = ": " + statement_summary(sql);
   if (job != nullptr && !link->statement.is_of_library) {
-    const Query query = read_query(sql);
+    const Query& query = text.query;
     Request request{
         query.writes || query.writes_unseen ? Request::Kind::write : Request::Kind::read,
         without_long_strings(query.writes || query.writes_unseen ? sql : without_long_select_list(sql))};
@@ -422,7 +445,7 @@ Job* SqlProxy::note_row(SqlLink& link, const std::string& values) {
     const bool is_relay = idle_lookups_.contains(link.lookup) || !found->missed.empty();
     if (!is_relay && !has_queue && found->attempts > 1 && read_query(link.lookup).reads)
       log_request(link.run(), *found, {Request::Kind::read, link.lookup});
-    traits.looks_up_work = traits.looks_up_work || (is_relay && !has_queue);
+    if (is_relay && !has_queue) note_relay(link);
   }
   return is_of_run ? found : nullptr;
 }

@@ -34,10 +34,21 @@ struct SqlLink {
   QueueStep statement{};           // its last one that used rows
   // Of this transaction: whether it has statements of a library, of the application, and for a job.
   bool has_library_step = false, has_own_step = false, has_job_step = false;
+  bool continues_transaction = false;            // its last statement is not the first one that uses rows
   bool is_library_upkeep = false;                // its last statement is a library's, and touches no job
   Job* opened_for = client->consumer->last_job;  // a guess, until the first query confirms it
 };
 using SqlLinkPointer = std::shared_ptr<SqlLink>;
+
+// A query string, which is read only once.
+struct SqlText {
+  explicit SqlText(std::string text) : sql(std::move(text)) {}
+
+  std::string sql;
+  std::vector<SqlTokens> statements = statements_of(sql);
+  Query query = read_query(statements);
+  std::string form = without_values(sql);
+};
 
 // What the proxy must do with a statement or a commit.
 struct SqlPassage {
@@ -98,19 +109,21 @@ class SqlProxy : public Service, protected ServiceContext {
  private:
   Task<> serve(ConnectionPointer client);
   Task<> serve_responses(SqlLinkPointer link);
-  Task<SqlPassage> pass_query(SqlLinkPointer link, std::string sql);
-  Task<SqlPassage> pass_unnamed(MomentKind point, SqlLinkPointer link, std::string sql, Job* job);
-  Job* job_of_unnamed_read(const SqlLink& link, const std::string& sql, const Query& query);
-  Job* job_of_unnamed_write(const SqlLink& link, const std::string& sql, const Query& query);
-  void record_outside_writes(SqlLink& link, const std::string& sql, const Query& query);
+  Task<SqlPassage> pass_query(SqlLinkPointer link, const SqlText& text);
+  Task<SqlPassage> pass_unnamed(MomentKind point, SqlLinkPointer link, const SqlText& text, Job* job);
+  Job* job_of_unnamed_read(const SqlLink& link, const SqlText& text);
+  Job* job_of_unnamed_write(const SqlLink& link, const SqlText& text);
+  void record_outside_writes(SqlLink& link, const SqlText& text);
   void record_unreached_commit(const SqlLink& link);
   Job* job_in(const std::string& text);
   Job* job_of_query(const SqlLink& link, const std::string& sql);
   Job* job_of_commit(const SqlLink& link);
-  void note_query(SqlLink& link, const std::string& sql, const Query& query);
-  void note_library(SqlLink& link, const std::string& sql, bool writes_job);
-  void note_lookup(SqlLink& link, const std::string& sql);
-  [[nodiscard]] Durability durability_of(const std::string& sql) const;
+  void note_query(SqlLink& link, const SqlText& text);
+  void note_library(SqlLink& link, const SqlText& text, bool writes_job);
+  void note_lookup(SqlLink& link, const SqlText& text);
+  void note_relay(const SqlLink& link);
+  [[nodiscard]] Durability durability_of(const SqlText& text) const;
+  [[nodiscard]] Sight sight_of(MomentKind point, const SqlLink& link, const SqlText& text) const;
 
   std::set<std::string> idle_lookups_, finding_lookups_;  // sent outside a delivery, and returning a job
   UnnamedWrites unnamed_{options, traits};

@@ -1,5 +1,7 @@
 #include "try/services/sql/sql_text.hpp"
 
+#include <strings.h>
+
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cctype>
@@ -22,11 +24,23 @@ constexpr std::string_view kOnlyReads =
 
 bool is_of_word(char character) {
   const auto code = static_cast<unsigned char>(character);
-  return std::isalnum(code) != 0 || character == '_' || code > 127;
+  return (code >= 'a' && code <= 'z') || (code >= 'A' && code <= 'Z') || (code >= '0' && code <= '9') ||
+         code == '_' || code > 127;
+}
+
+// A space or a comment.
+bool is_blank(std::string_view token) {
+  const char first = token.front();
+  return token.size() == 1 ? std::isspace(static_cast<unsigned char>(first)) != 0
+                           : first == '-' || first == '/';
 }
 
 bool is_write_word(const std::string& word) {
   return is_among(word, " insert update delete merge copy replace ");
+}
+
+bool is_keyword(std::string_view token, std::string_view keyword) {
+  return token.size() == keyword.size() && strncasecmp(token.data(), keyword.data(), keyword.size()) == 0;
 }
 
 bool hides_write(const SqlTokens& statement) {
@@ -93,47 +107,62 @@ void add_table_at(const SqlTokens& words, std::size_t start, std::vector<TableNa
 }  // namespace
 
 bool is_among(const std::string& word, std::string_view words) {
-  return words.find(" " + word + " ") != std::string_view::npos;
+  for (std::size_t at = words.find(word, 1); at != words.npos; at = words.find(word, at + 1)) {
+    if (words[at - 1] == ' ' && at + word.size() < words.size() && words[at + word.size()] == ' ')
+      return true;
+  }
+  return false;
+}
+
+std::string unquoted_name(std::string token) {
+  std::erase(token, '"');
+  return token;
 }
 
 std::size_t sql_token_size(std::string_view sql) {
   const auto word_end = [&](std::size_t at) {
-    while (at < sql.size() && is_of_word(sql[at])) ++at;
-    return at;
+    const char *const start = sql.data(), *const end = start + sql.size();
+    const char* next = start + at;
+    while (next < end && is_of_word(*next)) ++next;
+    return static_cast<std::size_t>(next - start);
   };
   const auto behind = [&](std::string_view end, std::size_t from) {
     const std::size_t at = sql.find(end, from);
     return at == std::string_view::npos ? sql.size() : at + end.size();
   };
-  if (sql.starts_with("--")) return behind("\n", 2);
-  if (sql.starts_with("/*")) return behind("*/", 2);
-  if (sql.front() == '\'' || sql.front() == '"') return behind(sql.substr(0, 1), 1);
+  const char first = sql.front();
+  if (is_of_word(first)) return word_end(1);
+  if (first == '-' && sql.starts_with("--")) return behind("\n", 2);
+  if (first == '/' && sql.starts_with("/*")) return behind("*/", 2);
+  if (first == '\'' || first == '"') return behind(sql.substr(0, 1), 1);
+  if (first != '$') return 1;
   const std::size_t tag = word_end(1) + 1;  // $body$ ... $body$
-  if (sql.front() == '$' && tag <= sql.size() && sql[tag - 1] == '$') return behind(sql.substr(0, tag), tag);
-  return std::max<std::size_t>(word_end(0), 1);
+  return tag <= sql.size() && sql[tag - 1] == '$' ? behind(sql.substr(0, tag), tag) : 1;
 }
 
 std::vector<SqlTokens> statements_of(std::string_view sql) {
   std::vector<SqlTokens> statements(1);
   for (std::size_t tokens = 1; !sql.empty(); ++tokens) {
     check_limit("an SQL query", tokens, limits::kSqlTokens);
-    std::string token(sql.substr(0, sql_token_size(sql)));
+    const std::string_view token(sql.data(), sql_token_size(sql));
     sql.remove_prefix(token.size());
-    for (char& each : token) each = static_cast<char>(std::tolower(static_cast<unsigned char>(each)));
-    const bool is_space = std::isspace(static_cast<unsigned char>(token.front())) != 0;
-    if (token == ";") {
+    if (token.front() == ';') {
       statements.emplace_back();
-    } else if (!is_space && !token.starts_with("--") && !token.starts_with("/*")) {
-      statements.back().push_back(std::move(token));
+    } else if (!is_blank(token)) {
+      for (char& each : statements.back().emplace_back(token)) {
+        if (each >= 'A' && each <= 'Z') each = static_cast<char>(each - 'A' + 'a');
+      }
     }
   }
   std::erase(statements, SqlTokens());
   return statements;
 }
 
-Query read_query(std::string_view sql) {
+Query read_query(std::string_view sql) { return read_query(statements_of(sql)); }
+
+Query read_query(const std::vector<SqlTokens>& statements) {
   Query query;
-  for (const SqlTokens& statement : statements_of(sql)) {
+  for (const SqlTokens& statement : statements) {
     query.begins = query.begins || is_among(statement.front(), " begin start ");
     query.commits = query.commits || is_among(statement.front(), " commit end ");
     query.reads = query.reads || is_among(statement.front(), " select with ");
@@ -182,6 +211,7 @@ std::vector<std::string> columns_with_deadline(std::string_view sql) {
 
 std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement) {
   std::vector<std::size_t> offsets;
+  if (sql.find(';') == sql.npos) return offsets;
   bool has_written = false, has_committed = false, has_begun = false;
   for (std::size_t start = 0, end = 0; start < sql.size(); start = ++end) {
     while (end < sql.size() && sql[end] != ';') end += sql_token_size(sql.substr(end));
@@ -203,7 +233,7 @@ std::string without_values(std::string_view sql) {
     const std::string_view token = sql.substr(0, sql_token_size(sql));
     sql.remove_prefix(token.size());
     const auto first = static_cast<unsigned char>(token.front());
-    if (std::isspace(first) != 0 || token.starts_with("--") || token.starts_with("/*")) {
+    if (is_blank(token)) {
       if (!text.empty() && !text.ends_with(' ')) text += ' ';
     } else if (first == '\'' || first == '$' || std::isdigit(first) != 0) {
       if (!text.ends_with('?')) text += '?';
@@ -211,7 +241,8 @@ std::string without_values(std::string_view sql) {
       text += token.substr(0, kLongest);
     }
   }
-  return boost::trim_right_copy(text) + (sql.empty() ? "" : " ...");
+  if (text.ends_with(' ')) text.pop_back();
+  return sql.empty() ? text : text + " ...";
 }
 
 std::string without_long_strings(std::string_view sql) {
@@ -225,11 +256,13 @@ std::string without_long_strings(std::string_view sql) {
   return text;
 }
 
-bool is_housekeeping(std::string_view sql) {
-  return std::ranges::all_of(statements_of(sql), [](const SqlTokens& words) {
+bool is_housekeeping(std::string_view sql) { return is_housekeeping(statements_of(sql)); }
+
+bool is_housekeeping(const std::vector<SqlTokens>& statements) {
+  return std::ranges::all_of(statements, [](const SqlTokens& words) {
     bool has_table = false;
     for (std::size_t at = 1; at < words.size(); ++at) {
-      const std::string name = boost::erase_all_copy(words[at], "\"");
+      const std::string name = unquoted_name(words[at]);
       if (name == "get_lock" ||
           (name.starts_with("pg_") && boost::contains(name, "advisory") && !boost::contains(name, "unlock")))
         return false;
@@ -259,8 +292,8 @@ std::vector<std::string> notified_channels(std::string_view sql, const std::vect
   return channels;
 }
 
-bool commits_in_block(std::string_view sql) {
-  return std::ranges::any_of(statements_of(sql), [](const SqlTokens& statement) {
+bool commits_in_block(const std::vector<SqlTokens>& statements) {
+  return std::ranges::any_of(statements, [](const SqlTokens& statement) {
     return statement.front() == "do" &&
            boost::contains(boost::erase_all_copy(boost::join(statement, ""), " "), "commit;");
   });
@@ -277,11 +310,10 @@ std::string without_long_select_list(std::string_view sql) {
     const std::string_view token = sql.substr(at, size);
     if (token == "(") lists.push_back(0);
     if (token == ")" && lists.size() > 1) lists.pop_back();
-    const std::size_t list =
-        boost::iequals(token, "from") || token == ";" ? std::exchange(lists.back(), 0) : 0;
+    const std::size_t list = is_keyword(token, "from") || token == ";" ? std::exchange(lists.back(), 0) : 0;
     if (list > 0 && token != ";" && text.size() - list > kLongestList) text.erase(list).append(" ... ");
     text += token;
-    if (boost::iequals(token, "select")) lists.back() = text.size();
+    if (is_keyword(token, "select")) lists.back() = text.size();
   }
   return text;
 }
@@ -302,6 +334,35 @@ std::vector<TableName> written_tables(const SqlTokens& statement) {
         (verb == "with" && is_among(statement[at - 1], " ( ) ") && is_write_word(word)))
       add_table_at(statement, at + 1, tables);
   }
+  return tables;
+}
+
+std::vector<std::string> unlocked_tables(const SqlTokens& statement, bool holds_locks) {
+  std::vector<TableName> sources;
+  std::vector<bool> is_in_from{false};  // for each open parenthesis
+  bool locks = false;
+  for (std::size_t at = 1; at < statement.size(); ++at) {
+    const std::string &word = statement[at], &before = statement[at - 1];
+    if (word == "(") is_in_from.push_back(is_in_from.back() && is_among(before, " from join , ( "));
+    if (word == ")" && is_in_from.size() > 1) is_in_from.pop_back();
+    if (is_among(word, " select where group having order limit union intersect except set returning for "))
+      is_in_from.back() = false;
+    locks = locks || (word == "update" && is_among(before, " for key "));
+    const bool is_target = at == 1 && before == "delete";
+    const bool opens_list =
+        (word == "from" && before != "distinct" && !is_target) ||
+        (word == "using" && is_among(statement.front(), " delete merge ") && !is_in_from.back());
+    if (opens_list) is_in_from.back() = true;
+    const bool precedes_table =
+        opens_list || word == "join" || (is_in_from.back() && is_among(word, " , ( "));
+    if (precedes_table && at + 1 < statement.size() && !is_among(statement[at + 1], " select lateral "))
+      add_table_at(statement, at + 1, sources);
+  }
+  // FOR UPDATE may spare a joined table, and does not reach into a subquery.
+  if (locks && holds_locks && statement.front() == "select" && sources.size() == 1) return {};
+  std::vector<std::string> tables;
+  tables.reserve(sources.size());
+  for (TableName& each : sources) tables.push_back(std::move(each.table));
   return tables;
 }
 

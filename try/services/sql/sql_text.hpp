@@ -7,6 +7,11 @@
 
 namespace ackboard::trial {
 
+// The tokens of a statement in lower case, without spaces and comments.
+using SqlTokens = std::vector<std::string>;
+// No statement is empty. The functions that take the result save a proxy from reading one text many times.
+std::vector<SqlTokens> statements_of(std::string_view sql);
+
 // What a text of SQL does. It may have several statements.
 struct Query {
   bool begins = false, commits = false, reads = false;
@@ -14,16 +19,18 @@ struct Query {
   bool writes_unseen = false;  // it may write in a function, a procedure or a WITH, which is not reported
 };
 Query read_query(std::string_view sql);
+Query read_query(const std::vector<SqlTokens>& statements);
 // The offsets of the statements that write after an earlier write in the same text was committed.
 std::vector<std::size_t> writes_after_commit(std::string_view sql, bool commits_each_statement = false);
 // Whether a read uses no table of an application, calls none of its functions and takes no lock, like a
 // pool's ping or a driver's look at the catalog.
 bool is_housekeeping(std::string_view sql);
+bool is_housekeeping(const std::vector<SqlTokens>& statements);
 // The channels of NOTIFY and pg_notify(), in lower case. A computed one is left out. `parameters` has the
 // values of $1, $2 and so on.
 std::vector<std::string> notified_channels(std::string_view sql, const std::vector<std::string>& parameters);
 // Whether a DO block commits by itself.
-bool commits_in_block(std::string_view sql);
+bool commits_in_block(const std::vector<SqlTokens>& statements);
 // The columns by whose age a condition may select rows, as in "claimed_at < now() - $1", in lower case. An
 // age does not count if the text gives it as an interval of less than `seconds`.
 std::vector<std::string> columns_with_age(std::string_view sql, double seconds);
@@ -44,15 +51,16 @@ std::string statement_name(std::string_view sql);
 struct TableName {
   std::string schema, table;  // in lower case; the schema is empty unless the text names it
 };
-// The tables that a statement may change, and the procedure that it calls. It takes the result of
-// statements_of().
-std::vector<TableName> written_tables(const std::vector<std::string>& statement);
+// The tables that a statement may change, and the procedure that it calls.
+std::vector<TableName> written_tables(const SqlTokens& statement);
+
+// The tables whose rows a statement reads without locking them. Another kind of source, such as a function,
+// stands as its name. The row lock of FOR UPDATE counts only if `holds_locks`.
+std::vector<std::string> unlocked_tables(const SqlTokens& statement, bool holds_locks);
 
 // The size of the word, comment, quotation or sign at the start of a text that is not empty.
 std::size_t sql_token_size(std::string_view sql);
-// The tokens of each statement in lower case, without spaces and comments. No statement is empty.
-using SqlTokens = std::vector<std::string>;
-std::vector<SqlTokens> statements_of(std::string_view sql);
+std::string unquoted_name(std::string token);
 // `words` has a space before and after each word.
 bool is_among(const std::string& word, std::string_view words);
 

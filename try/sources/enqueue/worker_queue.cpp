@@ -24,8 +24,10 @@ Task<> WorkerQueue::finish() {
 
 Task<> WorkerQueue::until_ready(Run& run) {
   const ConsumerPointer consumer = supervisor.current();
-  if (!exists() || !consumer) co_return;
-  co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kSubscribe);
+  if (!exists() || !consumer || run.is_reused) co_return;
+  const TimeBooking booking(TimeSink::start);
+  co_await waiter.until_idle(consumer, waiter.blocked_window(), Timeouts::kSubscribe, kNever,
+                             TimeSink::start);
   if (consumer->is_dead) co_return;
   if (run.is_baseline() && !command_.empty()) co_await supervisor.run_command("unfinished", command_);
   co_await waiter.warm_up_queue(run);
@@ -72,6 +74,12 @@ Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::held_for(Run& run) {
   });
   has_seen_payment_ = has_seen_payment_ || !held.empty();
   co_return held;
+}
+
+Task<bool> WorkerQueue::is_empty(Run& run) {
+  if (!exists()) co_return true;
+  const std::vector<QueuedJob> held = co_await held_for(run);
+  co_return held.empty();
 }
 
 Task<> WorkerQueue::expire(Run& run, std::vector<QueuedJob> jobs) {

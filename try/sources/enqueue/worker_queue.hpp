@@ -19,6 +19,7 @@ class WorkerQueue : private SourceContext {
   Task<ConsumerPointer> running(Run& run);
   // Returns when the queue holds no payment of the run. Sets Run::awaits_retry if that takes too long.
   Task<> until_drained(Run& run);
+  Task<bool> is_empty(Run& run);
 
  private:
   struct QueuedJob {

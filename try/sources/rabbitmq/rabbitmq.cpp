@@ -283,7 +283,8 @@ class RabbitMqSource : public Source, private SourceContext {
     const std::uint32_t before = deliveries_in(run);
     const Elapsed since = loop.now();
     for (Elapsed filled_at = since;;) {
-      Patience wait(*this, waiter.skipper, run, false);  // the broker's delays take real time
+      Patience wait(*this, waiter.skipper, run, false,
+                    TimeSink::retry);  // the broker's delays take real time
       const bool goes_on = co_await waiter.tick(run, wait, Timeouts::kRelayPoll);
       if (!goes_on || run.is_stuck) co_return false;
       const std::string filled = co_await queue_.filled_retry_queue();

@@ -45,6 +45,7 @@ struct Endpoint::Exchange {
 };
 
 Task<ConnectionPointer> Endpoint::connect(ConsumerPointer consumer) {
+  const TimeBooking booking(consumer->start.listening_at ? TimeSink::consumer : TimeSink::start);
   Start& start = consumer->start;
   const Elapsed end = loop.now() + Timeouts::kProgress;  // for a process that has closed its port again
   while (!consumer->is_dead && !(start.is_overdue && !start.is_confirmed)) {
@@ -67,6 +68,7 @@ Task<ConnectionPointer> Endpoint::connect(ConsumerPointer consumer) {
 Task<> Endpoint::until_loaded(ConsumerPointer consumer) {
   Start& start = consumer->start;
   if (start.is_confirmed) co_return;
+  const TimeBooking booking(TimeSink::start);
   while (!start.listening_at && !consumer->is_dead && !supervisor.is_overdue(*consumer)) {
     const bool is_open =
         consumer->is_external() || is_listening(consumer->port, consumer->group).value_or(true);
@@ -76,7 +78,8 @@ Task<> Endpoint::until_loaded(ConsumerPointer consumer) {
   if (!listens_early() || !start.listening_at) co_return;
   const Elapsed end = *start.listening_at + load_time_ * 11 / 10;
   while (!consumer->is_dead && loop.now() < end) co_await loop.changed();
-  co_await waiter.until_idle(consumer, Timeouts::kBlocked, Timeouts::kIdleLimit + load_time_);
+  co_await waiter.until_idle(consumer, Timeouts::kBlocked, Timeouts::kIdleLimit + load_time_, kNever,
+                             TimeSink::start);
 }
 
 // Whether a step of a starting process can belong to this request.

@@ -10,6 +10,7 @@
 #include "try/core/net/address.hpp"
 #include "try/core/net/http.hpp"
 #include "try/core/net/trial_time.hpp"
+#include "try/core/waits.hpp"
 #include "try/live/option_values.hpp"
 #include "try/live/referee.hpp"
 #include "try/live/source.hpp"
@@ -105,6 +106,7 @@ class WebhookSender : public Source, private SourceContext {
   Task<> start() override { return worker_.start(); }
   Task<> finish() override { return worker_.finish(); }
   [[nodiscard]] bool can_keep_processes() const override { return true; }
+  Task<bool> is_clean_after(const Run& run) override { return worker_.is_empty(history.runs[run.index]); }
 
   Task<> open(Run& run) override {
     rejected_.clear();
@@ -512,12 +514,15 @@ class WebhookSender : public Source, private SourceContext {
       return !is_optional && waiter.may_wait_for_lease(job) &&
              !(wait.skips() && wait.elapsed() >= wait.limit(Timeouts::kLease));
     };
-    while (!event.is_done && loop.is_ok() && !final_statuses_.all.contains(event.rejected_with) &&
-           (has_attempts() || may_be_starting() || awaits_lease())) {
-      if (!has_attempts())
-        co_await back_off(run, wait, may_be_starting() ? Millis(0) : wait.limit(Timeouts::kLease));
+    const auto facts = [&] {
+      return Redelivery{event.is_done || !loop.is_ok() || final_statuses_.all.contains(event.rejected_with),
+                        has_attempts(), may_be_starting(), awaits_lease()};
+    };
+    for (auto reason = reason_to_redeliver(facts()); reason; reason = reason_to_redeliver(facts())) {
+      if (reason == RedeliveryReason::start) co_await loop.sleep(Timeouts::kSlowAttempt, TimeSink::start);
+      if (reason == RedeliveryReason::lease) co_await back_off(run, wait, wait.limit(Timeouts::kLease));
       const ConsumerPointer previous = supervisor.current();
-      // A process is reused only if its work ends with its response.
+      // A process is reused only if its work ends with its response, or goes through a queue.
       const bool is_prompt = run.is_reused && event.attempts == 1;
       const Millis window = is_prompt ? Timeouts::kBetweenJobs
                                       : std::max(Timeouts::kBeforeRedelivery, 2 * traits.work_after_ack);
@@ -559,9 +564,10 @@ class WebhookSender : public Source, private SourceContext {
 
   // Where time is skipped, the pauses grow as those of a real sender do, and end at `limit`.
   Task<> back_off(Run& run, const Patience& wait, Millis limit) {
-    if (!wait.skips() || limit == Millis(0)) co_return co_await loop.sleep(Timeouts::kSlowAttempt);
+    if (!wait.skips() || limit == Millis(0))
+      co_return co_await loop.sleep(Timeouts::kSlowAttempt, TimeSink::retry);
     const Millis pause = std::min(wait.elapsed() / 4, limit - wait.elapsed());
-    co_await waiter.idle_for(run, std::max(pause, Timeouts::kSlowAttempt));
+    co_await waiter.idle_for(run, std::max(pause, Timeouts::kSlowAttempt), kNever, TimeSink::retry);
   }
 
   Task<> send_early(SentEvent& event, ConsumerPointer consumer) {
