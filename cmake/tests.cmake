@@ -47,7 +47,7 @@ endfunction()
 
 # Sets `long` to the label of the slow tests in a folder or script. The label selects a stage of `./dev test --all`.
 function(ackboard_long_label path)
-  set(patterns "^try$" "^try/generated_" "^try/known_" "^try/applications" "^try/other_stores" "^try/job_workers" "^(docs/|try/lesson_)" "^try/" "^package/install" ".")
+  set(patterns "^try$" "^try/generated_" "^try/known_" "^try/(applications|corpus)" "^try/other_stores" "^try/job_workers" "^(docs/|try/lesson_)" "^try/" "^package/install" ".")
   set(labels long-try long-generated long-known long-applications long-stores long-workers long-manual long-try-stacks long-packages long)
   foreach(pattern label IN ZIP_LISTS patterns labels)
     if(path MATCHES "${pattern}")

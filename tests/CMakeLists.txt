@@ -168,6 +168,14 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try judges the code that the levels teach" long try/lesson_trials.py $<TARGET_FILE:ackboard>)
   ackboard_script_test("try judges applications from npm" long try/applications.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/applications")
+  foreach(part Renewal Checkout OneCustomer DrfStripe Yubin Miniflux DjStripe)
+    ackboard_script_test("published applications: ${part}" long try/corpus.py $<TARGET_FILE:ackboard>
+                         "${PROJECT_SOURCE_DIR}/build/corpus" ${part})
+  endforeach()
+  ackboard_script_test("large handlers: Pauses" extended-try try/large_handlers.py $<TARGET_FILE:ackboard> Pauses)
+  foreach(part FirstPayment Loop Shop ShopBugs)
+    ackboard_script_test("large handlers: ${part}" long try/large_handlers.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
   foreach(part Aws CeleryOnSqs Mongo Supabase)
     ackboard_script_test("other stores: ${part}" long try/other_stores.py $<TARGET_FILE:ackboard> "${PROJECT_SOURCE_DIR}/build/stores" ${part})
   endforeach()
@@ -177,7 +185,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
     ackboard_script_test("Java and Go consumers: ${part}" long-kafka try/kafka_clients.py $<TARGET_FILE:ackboard>
                          "${PROJECT_SOURCE_DIR}/build/kafka" ${part})
   endforeach()
-  foreach(library Celery Dramatiq RQ Procrastinate River Asynq BullMQ PgBoss Sidekiq Laravel Unlisted FollowUp)
+  foreach(library Celery Dramatiq RQ Procrastinate River Asynq BullMQ PgBoss Sidekiq Laravel Unlisted FollowUp Store)
     ackboard_script_test("job workers: ${library}" long try/job_workers.py $<TARGET_FILE:ackboard>
                          "${PROJECT_SOURCE_DIR}/build/workers" ${library})
   endforeach()

@@ -95,6 +95,13 @@ class DrfStripe(Case):
         self.check(problem, "drf_stripe_subscription.status", "wrong", "customer_subscription.py:19")
 
 
+class DjStripe(Case):
+    settings = "dj-stripe/trial.json"
+
+    def test_the_trial_reaches_its_end(self):
+        self.trial("dj-stripe", PASS, "--quick", "--secret", "whsec_test")
+
+
 class Yubin(Case):
     settings = "yubin/trial.json"
 

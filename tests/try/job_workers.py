@@ -28,14 +28,14 @@ def command_of(library):
 
 
 class Trials(unittest.TestCase):
-    path = f"{INSTALLED}/venv/bin:{INSTALLED}/bin"
+    path, folder = f"{INSTALLED}/venv/bin:{INSTALLED}/bin", WORKERS
 
     def trial(self, library, status, pattern, *options, command=None, **variables):
         environment = dict(os.environ, PATH=f"{self.path}:{os.environ['PATH']}", NODE_PATH=f"{INSTALLED}/node_modules",
                            PYTHONPATH=".", PYTHONDONTWRITEBYTECODE="1", **variables)
         began = time.monotonic()
         words = shlex.split(command) if command else command_of(library)[2:]
-        result = subprocess.run([ACKBOARD, "try", "--jobs", "1", *options, *words], cwd=WORKERS,
+        result = subprocess.run([ACKBOARD, "try", "--jobs", "1", *options, *words], cwd=self.folder,
                                 env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         print(f"==== {self.id()}: {time.monotonic() - began:.0f} s\n{result.stdout}", flush=True)
         self.assertEqual(result.returncode, status)
@@ -167,6 +167,21 @@ class FollowUp(Installed):
 
     def test_bullmq(self):
         self.check("--enqueue 'node follow_up.cjs {id}' -- node follow_up.cjs", "Redis refuses a new job")
+
+
+class Store(Installed):
+    """A Django endpoint with a Procrastinate worker."""
+
+    folder = WORKERS.with_name("large")
+
+    def test_a_correct_store_keeps_its_processes(self):
+        text = self.trial(None, PASS, "PASS: ", "--quick", "--verbose", command="store.json")
+        self.assertLessEqual(int(re.search(r"for (\d+) starts", text)[1]), 30)
+
+    def test_each_bug_fails(self):
+        for bug, damage in ("key", "charged twice"), ("race", "store_credit"), ("handoff", "store_shipment"):
+            with self.subTest(bug):
+                self.trial(None, FAIL, damage, "--quick", "--fail-fast", command="store.json", BUG=bug)
 
 
 @needs("which sidekiq && ruby -rpg -e ''")

@@ -1,0 +1,116 @@
+#!/usr/bin/python3 -B
+"""Times passing trials with `--quick --jobs 1` beside an older release, one at a time. See docs/performance.md."""
+import argparse
+import os
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from pathlib import Path
+from typing import NamedTuple
+
+ROOT = Path(__file__).resolve().parents[2]
+TESTS = ROOT / "tests/try"
+sys.path.insert(0, str(TESTS))
+from servers import PROGRAM_PATH  # noqa: E402
+
+WORKERS, CORPUS = ROOT / "build/workers", ROOT / "build/corpus"
+SHOP = "--webhook /webhook --database temporary --migrate schema.sql --setup setup.sql"
+QUEUE = "--database temporary --migrate"
+
+
+class Cost(NamedTuple):
+    seconds: float
+    own_seconds: float  # the processor time of Ackboard itself
+    statements: int  # only shop.py counts them
+    starts: str  # an older release does not tell
+
+    def __str__(self):
+        return f"{self.seconds:.0f} s" + (f" and {self.starts} starts" if self.starts else "")
+
+
+def measure(program, folder, words, programs=Path("/usr"), **variables):
+    """Runs a trial in a copy of a folder of tests/try. The consumer's programs are in `programs`/bin."""
+    with tempfile.TemporaryDirectory() as place, tempfile.NamedTemporaryFile(dir="/dev/shm") as counter:
+        shutil.copytree(TESTS / Path(folder).parts[0], Path(place, Path(folder).parts[0]))
+        counter.truncate(8)
+        environment = dict(os.environ, PATH=f"{programs}/bin:/usr/bin:{PROGRAM_PATH}", COUNTER=counter.name,
+                           NODE_PATH=f"{WORKERS}/node_modules", **variables)
+        environment.pop("PYTHONDONTWRITEBYTECODE", None)
+        start = time.monotonic()
+        with subprocess.Popen([program, "try", "--quick", "--jobs", "1", "--verbose", *shlex.split(words)],
+                              cwd=Path(place, folder), env=environment, text=True, stdin=subprocess.DEVNULL,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT) as trial:
+            output = trial.stdout.read()
+            os.waitid(os.P_PID, trial.pid, os.WEXITED | os.WNOWAIT)
+            ticks = Path(f"/proc/{trial.pid}/stat").read_text().rpartition(")")[2].split()[11:13]
+        if trial.returncode != 0:
+            sys.exit(f"{program} exits with status {trial.returncode}:\n{output}")
+        return Cost(time.monotonic() - start, sum(map(int, ticks)) / os.sysconf("SC_CLK_TCK"),
+                    int.from_bytes(counter.read(), sys.byteorder),
+                    output.rpartition(" starts of your consumer")[0].rpartition(" ")[2])
+
+
+def print_ratio(title, new, old, target):
+    print(f"try, {title}: {new}, older {old}, ratio {new.seconds / old.seconds:.2f} (target {target})", flush=True)
+
+
+def install_workers():
+    subprocess.run([TESTS / "job_workers/install.sh", WORKERS], check=True, stdout=sys.stderr)
+    return WORKERS / "venv"
+
+
+def store(options):
+    programs = install_workers()
+    old, new = (measure(each, "large", "store.json", programs) for each in (options.older, options.program))
+    print_ratio("a Django store with a worker", new, old, 0.35)
+
+
+def shop(options):
+    old, new = (measure(each, "large", "shop.json") for each in (options.older, options.program))
+    print_ratio("shop.py", new, old, 0.7)
+    old_time, new_time = (1e6 * each.own_seconds / each.statements for each in (old, new))
+    print(f"try, own processor time for each statement: {new_time:.0f} us, older {old_time:.0f} us, "
+          f"ratio {new_time / old_time:.2f} (target 0.5)", flush=True)
+    print_ratio("shop.py with --parallel 2", measure(options.program, "large", "shop.json --parallel 2"), old, 0.45)
+
+
+def dj_stripe(options):
+    subprocess.run([TESTS / "corpus/install.sh", CORPUS, "dj-stripe"], check=True)
+    old, new = (measure(each, "corpus/dj-stripe", "trial.json --secret whsec_test", CORPUS / "dj-stripe")
+                for each in (options.older, options.program))
+    print_ratio("dj-stripe", new, old, "0.4, 20 starts")
+
+
+def queues(options):
+    programs = install_workers()
+    insert = shlex.quote("insert into jobs (payment) values ('{id}')")
+    trials = {"a table of jobs": f"{QUEUE} 'schema.sql jobs.sql' --enqueue {insert} -- python3 table_worker.py",
+              "Bull": f"{QUEUE} schema.sql --proxy redis=temporary --enqueue 'node bull.cjs add' --enqueue-stdin "
+                      "-- node bull.cjs"}
+    for title, words in trials.items():
+        print(f"try, {title}: {measure(options.program, 'job_workers', words, programs)} (target 20 starts)", flush=True)
+
+
+def loop(options):
+    short, long = (measure(options.program, "large", SHOP + " -- python3 small.py loop", N=rounds, START="0", ORM="0")
+                   for rounds in ("50", "500"))
+    print(f"try, a loop of 50 and of 500 queries: {short.seconds:.1f} s and {long.seconds:.1f} s, "
+          f"factor {long.seconds / short.seconds:.1f} (target 10)", flush=True)
+
+
+def main():
+    rows = {row.__name__: row for row in (store, shop, dj_stripe, queues, loop)}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", type=os.path.abspath)
+    parser.add_argument("older", type=os.path.abspath)
+    parser.add_argument("--only", nargs="+", choices=rows, default=rows, help="the rows to measure")
+    options = parser.parse_args()
+    for name in options.only:
+        rows[name](options)
+
+
+if __name__ == "__main__":
+    main()

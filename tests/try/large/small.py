@@ -1,0 +1,79 @@
+"""Short handlers for the schema of shop.py: small.py HANDLER"""
+import os
+import sys
+from contextlib import closing
+
+import psycopg2
+
+import shop
+
+plans = []
+current = {}
+
+
+def credit(purchase):
+    with purchase.atomic():
+        if purchase.status(locks=True) == "new":
+            purchase.add("ledger", 999)
+            purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
+
+
+def loop(purchase):
+    """Looks up one answer for each of $N items."""
+    with purchase.atomic():
+        for item in range(int(os.environ["N"])):
+            purchase.answers(item)
+        purchase.sql("insert into provider_refs values (%s) on conflict do nothing", purchase.order)
+
+
+def first_payment(purchase):
+    """The trial's first payment creates a shared row, and each process loads and records its plans once.
+
+    With $BUG, a failed load counts as no plans.
+    """
+    if not purchase.sql("select 1 from settings where name = 'account'"):
+        purchase.sql("insert into settings values ('account', 'on') on conflict do nothing")
+    if not plans:
+        with shop.careless("swallowed_load"):
+            plans.extend(purchase.sql("select id from items where %s <> ''", purchase.order))
+        if not plans:
+            return
+        purchase.sql("update settings set value = 'on' where name = 'account'")
+    purchase.cart()
+    credit(purchase)
+
+
+def released_lock(purchase):
+    """With $BUG, the transaction of the check ends before that of the credit begins."""
+    if not os.environ.get("BUG"):
+        return credit(purchase)
+    with purchase.atomic():
+        is_new = purchase.status(locks=True) == "new"
+    if is_new:
+        with purchase.atomic():
+            purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
+            purchase.add("ledger", 999)
+
+
+def shared_memory(purchase):
+    """With $BUG, the order passes through a variable of the module, between two reads of constant tables."""
+    context = current if os.environ.get("BUG") else {}
+    with purchase.atomic():
+        if purchase.status(locks=True) != "new":
+            return
+        purchase.settings("currency")
+        context["order"] = purchase.order
+        purchase.answers(1)
+        order = context["order"]
+        purchase.sql("insert into ledger (order_id, amount) values (%s, 999)", order)
+        purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
+
+
+def process(order, customer, _intent):
+    with closing(psycopg2.connect(os.environ["DATABASE_URL"])) as connection:
+        connection.autocommit = True
+        globals()[sys.argv[1]](shop.Purchase(connection, order, customer))
+
+
+shop.process = process
+shop.serve()
