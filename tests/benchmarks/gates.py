@@ -24,20 +24,22 @@ QUEUE = "--database temporary --migrate"
 class Cost(NamedTuple):
     seconds: float
     own_seconds: float  # the processor time of Ackboard itself
-    statements: int  # only shop.py counts them
+    statements: int  # only shop.py counts them, and only on request
     starts: str  # an older release does not tell
 
     def __str__(self):
         return f"{self.seconds:.0f} s" + (f" and {self.starts} starts" if self.starts else "")
 
 
-def measure(program, folder, words, programs=Path("/usr"), **variables):
+def measure(program, folder, words, programs=Path("/usr"), counts=False, **variables):
     """Runs a trial in a copy of a folder of tests/try. The consumer's programs are in `programs`/bin."""
     with tempfile.TemporaryDirectory() as place, tempfile.NamedTemporaryFile(dir="/dev/shm") as counter:
         shutil.copytree(TESTS / Path(folder).parts[0], Path(place, Path(folder).parts[0]))
         counter.truncate(8)
-        environment = dict(os.environ, PATH=f"{programs}/bin:/usr/bin:{PROGRAM_PATH}", COUNTER=counter.name,
+        environment = dict(os.environ, PATH=f"{programs}/bin:/usr/bin:{PROGRAM_PATH}",
                            NODE_PATH=f"{WORKERS}/node_modules", **variables)
+        if counts:  # A trial then sees a write to a file, and keeps all its pauses.
+            environment["COUNTER"] = counter.name
         environment.pop("PYTHONDONTWRITEBYTECODE", None)
         start = time.monotonic()
         with subprocess.Popen([program, "try", "--quick", "--jobs", "1", "--verbose", *shlex.split(words)],
@@ -71,10 +73,16 @@ def store(options):
 def shop(options):
     old, new = (measure(each, "large", "shop.json") for each in (options.older, options.program))
     print_ratio("shop.py", new, old, 0.7)
+    print_ratio("shop.py with --parallel 2", measure(options.program, "large", "shop.json --parallel 2"), old, 0.45)
+
+
+def statements(options):
+    words = "shop.json --skip kill,twin,replica,race,cross,related,second,late,early"
+    old, new = (measure(each, "large", words, counts=True, START="0", ORM="0")
+                for each in (options.older, options.program))
     old_time, new_time = (1e6 * each.own_seconds / each.statements for each in (old, new))
     print(f"try, own processor time for each statement: {new_time:.0f} us, older {old_time:.0f} us, "
           f"ratio {new_time / old_time:.2f} (target 0.5)", flush=True)
-    print_ratio("shop.py with --parallel 2", measure(options.program, "large", "shop.json --parallel 2"), old, 0.45)
 
 
 def dj_stripe(options):
@@ -91,7 +99,8 @@ def queues(options):
               "Bull": f"{QUEUE} schema.sql --proxy redis=temporary --enqueue 'node bull.cjs add' --enqueue-stdin "
                       "-- node bull.cjs"}
     for title, words in trials.items():
-        print(f"try, {title}: {measure(options.program, 'job_workers', words, programs)} (target 20 starts)", flush=True)
+        cost = measure(options.program, "job_workers", words, programs)
+        print(f"try, {title}: {cost} (target 20 starts)", flush=True)
 
 
 def loop(options):
@@ -102,7 +111,7 @@ def loop(options):
 
 
 def main():
-    rows = {row.__name__: row for row in (store, shop, dj_stripe, queues, loop)}
+    rows = {row.__name__: row for row in (store, shop, statements, dj_stripe, queues, loop)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("older", type=os.path.abspath)

@@ -380,8 +380,10 @@ class Runner {
       const bool may_lack_tables = run.is_baseline() && job == jobs.front() && supervisor_.may_lack_tables;
       // Ackboard's own session saves the start of a client, which still gets any file that fails there.
       std::optional<std::string> output;
-      if (const std::string sql = sql_of_only_file(filled, options_); !sql.empty() && !run.is_baseline())
+      if (const std::string sql = sql_of_only_file(filled, options_); !sql.empty() && !run.is_baseline()) {
+        const TimeBooking booking(TimeSink::command);
         output = co_await supervisor_.stores.run_sql(sql);
+      }
       if (!output)
         output = co_await supervisor_.run_command("setup", filled, run.is_reused || may_lack_tables);
       if (!output && may_lack_tables && loop_.is_ok()) co_await start_before_setup(run);

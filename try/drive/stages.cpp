@@ -44,9 +44,14 @@ bool went_as_usual(const History& history, const Run& run) {
            (moment.job > usual.jobs.size() ||
             sight_at(usual, moment).queue.is_of_library == sight_at(run, moment).queue.is_of_library);
   };
+  const std::optional<FaultAction> points_from = kind_of(run.faults.front().action).points_from;
+  const auto has_its_points = [&](const Run& other) {
+    const bool is_source = points_from && other.faults.size() == 1 && other.starts_with(*points_from);
+    return (is_source || (run.reference > 0 && other.index == run.reference)) && is_like(other);
+  };
   return run.has_hit() && !run.is_stuck &&
          (is_extra(run.faults.front().action) || run.has_sequence() || is_like(history.usual_run()) ||
-          (run.reference > 0 && is_like(history.runs[run.reference])));
+          std::ranges::any_of(history.runs, has_its_points));
 }
 
 // An estimate for the progress line. The pairs are known only after the single faults. Each stage after them

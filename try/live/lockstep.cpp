@@ -30,6 +30,9 @@ Task<> Lockstep::take_turn(Source& source, Job& job, ConsumerPointer consumer) {
   Run& run = recorder.run_of(job);
   Job& other = run.jobs.at(2 - job.number);
   Turns& turns = turns_of(run);
+  // A commit may have released the lock for which the other payment waits.
+  bool may_be_released = job.sights.size() > 1 && job.sights.end()[-2].kind == MomentKind::committed &&
+                         other.sights.size() > 1 && !turns.holds_request();
   const Turns::Ticket ticket = turns.arrive(job.number, job.sights.back());
   run.is_stalled = run.is_ungated = true;
   loop.notify();
@@ -40,7 +43,10 @@ Task<> Lockstep::take_turn(Source& source, Job& job, ConsumerPointer consumer) {
     if (job.number == 1) co_await source.overtake(other, consumer);
   }
   const bool has_late_work = works_after_ack(history);
-  const auto is_due = [&] { return turns.is_due(ticket) || (other.is_settled && !has_late_work); };
+  const auto is_due = [&] {
+    const bool awaits_other = may_be_released && turns.arrivals() == ticket.arrival;
+    return (turns.is_due(ticket) && !awaits_other) || (other.is_settled && !has_late_work);
+  };
   while (!is_due() && !consumer->is_dead && loop.is_ok()) {
     const std::size_t arrivals = turns.arrivals();
     const Condition has_news = [&] { return is_due() || turns.arrivals() != arrivals; };
@@ -48,6 +54,7 @@ Task<> Lockstep::take_turn(Source& source, Job& job, ConsumerPointer consumer) {
     co_await waiter_.until_overtaken(consumer, has_news);
     if (has_news()) continue;
     turns.note_blocked(other.number);
+    may_be_released = false;
     // On a shared connection, each request blocks the next. Such waits must not add up to a timeout.
     if (ticket.arrival > 1 && (blocked_for_[run.index] += loop.since(since)) > Timeouts::kGrace)
       run.gap = "the end of the lockstep run (the two payments kept blocking each other)";

@@ -75,7 +75,7 @@ std::size_t messages_in_time(const History& history, const Job& job, const std::
 void offer_message_to_batch(History& history, const Job& sender, const std::string& destination) {
   if (!history.traits.further.batches) return;
   Run& run = history.runs.at(sender.run);
-  const bool may_follow_ack = works_after_ack(history);
+  const bool may_follow_ack = run.has_batch() && works_after_ack(history);
   for (const std::uint32_t number : payments_in_batch_of(run, sender)) {
     Job& job = run.jobs.at(number - 1);
     if (job.is_in_progress() || (job.is_settled && may_follow_ack))
