@@ -56,7 +56,8 @@ Task<> Lockstep::take_turn(Source& source, Job& job, ConsumerPointer consumer) {
     turns.note_blocked(other.number);
     may_be_released = false;
     // On a shared connection, each request blocks the next. Such waits must not add up to a timeout.
-    if (ticket.arrival > 1 && (blocked_for_[run.index] += loop.since(since)) > Timeouts::kGrace)
+    if (ticket.arrival > 1) blocked_for_[run.index] += loop.since(since);
+    if (blocked_for_[run.index] > Timeouts::kGrace)
       run.gap = "the end of the lockstep run (the two payments kept blocking each other)";
   }
   turns.leave(ticket);

@@ -152,7 +152,7 @@ Json rules_of_mock(const std::string& given) {
   Json file = parsed_json(strict_json(as_utf8(text)), true), rules = Json::array();
   if (!file.is_object()) return rules;
   for (auto member = file.rbegin(); member != file.rend(); ++member) {
-    const std::string name = member.key();
+    const std::string& name = member.key();
     const bool is_route = boost::contains(name, "/");
     bool counts = !is_route || std::ranges::any_of(rules, [&](const Json& later) {
       return may_share_requests(name, later.front().get<std::string>());

@@ -1,7 +1,5 @@
 #include "try/services/sql/sql_text.hpp"
 
-#include <strings.h>
-
 #include <algorithm>
 #include <boost/algorithm/string.hpp>
 #include <cctype>
@@ -39,8 +37,12 @@ bool is_write_word(const std::string& word) {
   return is_among(word, " insert update delete merge copy replace ");
 }
 
+char in_lower_case(char letter) {
+  return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+}
+
 bool is_keyword(std::string_view token, std::string_view keyword) {
-  return token.size() == keyword.size() && strncasecmp(token.data(), keyword.data(), keyword.size()) == 0;
+  return token.size() == keyword.size() && std::ranges::equal(token, keyword, {}, in_lower_case);
 }
 
 bool hides_write(const SqlTokens& statement) {
@@ -144,14 +146,12 @@ std::vector<SqlTokens> statements_of(std::string_view sql) {
   std::vector<SqlTokens> statements(1);
   for (std::size_t tokens = 1; !sql.empty(); ++tokens) {
     check_limit("an SQL query", tokens, limits::kSqlTokens);
-    const std::string_view token(sql.data(), sql_token_size(sql));
+    const std::string_view token = sql.substr(0, sql_token_size(sql));
     sql.remove_prefix(token.size());
     if (token.front() == ';') {
       statements.emplace_back();
     } else if (!is_blank(token)) {
-      for (char& each : statements.back().emplace_back(token)) {
-        if (each >= 'A' && each <= 'Z') each = static_cast<char>(each - 'A' + 'a');
-      }
+      for (char& each : statements.back().emplace_back(token)) each = in_lower_case(each);
     }
   }
   std::erase(statements, SqlTokens());

@@ -79,7 +79,8 @@ Task<std::vector<WorkerQueue::QueuedJob>> WorkerQueue::held_for(Run& run) {
 Task<bool> WorkerQueue::is_empty(Run& run) {
   if (!exists()) co_return true;
   const std::vector<QueuedJob> held = co_await held_for(run);
-  co_return held.empty();
+  const bool holds_none = held.empty();
+  co_return holds_none;
 }
 
 Task<> WorkerQueue::expire(Run& run, std::vector<QueuedJob> jobs) {
