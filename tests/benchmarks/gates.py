@@ -94,7 +94,7 @@ def dj_stripe(options):
 
 def queues(options):
     programs = install_workers()
-    insert = shlex.quote("insert into jobs (payment) values ('{id}')")
+    insert = shlex.quote("psql -qc \"insert into jobs (payment) values ('{id}')\"")
     trials = {"a table of jobs": f"{QUEUE} 'schema.sql jobs.sql' --enqueue {insert} -- python3 table_worker.py",
               "Bull": f"{QUEUE} schema.sql --proxy redis=temporary --enqueue 'node bull.cjs add' --enqueue-stdin "
                       "-- node bull.cjs"}
