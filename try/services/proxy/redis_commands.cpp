@@ -11,6 +11,7 @@
 #include "try/core/unnamed_sends.hpp"
 #include "try/services/proxy/redis_errors.hpp"
 #include "try/services/proxy/redis_tables.hpp"
+#include "try/services/proxy/resp.hpp"
 #include "try/services/request_log.hpp"
 
 namespace ackboard::trial {
@@ -44,7 +45,7 @@ bool may_initialize(const std::vector<std::string>& words, const std::string& co
 }
 
 // The databases of Redis that a command may write to.
-std::vector<std::string> databases_of(ProxyLink& link, const std::vector<std::string>& words,
+std::vector<std::string> databases_of(RedisLink& link, const std::vector<std::string>& words,
                                       const std::string& command) {
   if (words.size() < 2) return {};
   auto& selected = link.target.selected;
@@ -74,6 +75,12 @@ bool is_numbered_as_write(const std::string& command) {
       command);
 }
 
+Sight& add_special_point(ProxyRequest& request, Job& job, MomentKind kind) {
+  request.special = SpecialPoint{&job, request.sight};
+  request.special->sight.kind = kind;
+  return request.special->sight;
+}
+
 }  // namespace
 
 // A stored value may be a secret, so only its size is shown.
@@ -90,7 +97,7 @@ void add_redis_result(TranscriptLine& line, std::string_view reply) {
              head == "0" ? Mark::empty : Mark::found);
 }
 
-void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request, std::string_view bytes,
+void RedisCommands::follow_command(RedisLink& link, ProxyRequest& request, std::string_view bytes,
                                    const std::string& command) {
   traits.uses_redis = true;
   has_blocking_pop_ = has_blocking_pop_ || (command.starts_with('B') && command.ends_with("POP"));
@@ -123,17 +130,24 @@ void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request,
         .form = link.target.name + " " + command_form(words, command) + " with a payload",
         .is_of_library = true,
         .may_add_job = true};
-    request.adder = unnamed_.job_of(*link.client->consumer->run, addition, loop.now());
+    if (Job* const job = unnamed_.job_of(*link.client.consumer->run, addition, loop.now())) {
+      // The handler sends it, so it is not the library's bookkeeping. Its only fault comes before it is sent.
+      Sight& special = add_special_point(request, *job, MomentKind::unnamed_script);
+      special.queue = {.adds_job = true};
+      special.durability = Durability::read;
+    }
   }
-  if (link.client->consumer->run->is_baseline()) {
+  if (link.client.consumer->run->is_baseline()) {
     scripts_.note_text(command, words);
     link.target.speaks_redis = true;
     link.target.reader.observe(command, words);
   }
   if (request.job == nullptr && request.queued_job == nullptr && reads && !sight.queue.is_of_library &&
-      needs_redis_data(sight.operation, {}) && !is_default_queue_name(resp_key(words, command)))
-    request.reader = reads_.job_of(
-        *link.client->consumer, link.target.name + " " + command_form(words, command), nullptr, loop.now());
+      needs_redis_data(sight.operation, {}) && !is_default_queue_name(resp_key(words, command))) {
+    const std::string form = link.target.name + " " + command_form(words, command);
+    if (Job* const job = reads_.job_of(*link.client.consumer, form, nullptr, loop.now()))
+      add_special_point(request, *job, MomentKind::unnamed_redis_read);
+  }
   if (request.job == nullptr || sight.queue.is_of_library) return;
   // A long script would hide its keys.
   if (command == "EVAL" && words.size() > 1) std::rotate(words.begin() + 1, words.begin() + 2, words.end());
@@ -142,19 +156,20 @@ void RedisCommands::follow_command(ProxyLink& link, ProxyLink::Request& request,
 }
 
 // The substitute keeps the replies of a pipeline in order. An invalid one also makes its transaction fail.
-std::string RedisCommands::refuse(ProxyLink& link, ProxyLink::Request& request, const std::string& command,
+std::string RedisCommands::refuse(RedisLink& link, RedisLink::Sent& sent, const std::string& command,
                                   const ServiceError& error) {
   const bool commits = command == "EXEC";
+  const ProxyRequest& request = sent.request;
   if (request.job != nullptr && !request.sight.queue.is_of_library)
     request.job->requests.back().error = error.message;
-  request = {.refusal = (commits ? "-EXECABORT Transaction discarded because of: " : "-") +
-                        std::string(error.message) + "\r\n"};
+  sent = {.refusal = (commits ? "-EXECABORT Transaction discarded because of: " : "-") +
+                     std::string(error.message) + "\r\n"};
   link.multi.is_refused = true;
   return resp_encoded({commits ? "DISCARD" : "ECHO"});
 }
 
 // A script belongs to a library only if all its keys do.
-QueueStep RedisCommands::queue_step_of(ProxyLink& link, std::string_view request,
+QueueStep RedisCommands::queue_step_of(RedisLink& link, std::string_view request,
                                        const std::string& command) {
   if (history.stores.queue_libraries.empty())
     return {.is_deferred = unnamed_.has_stored_queue() && link.is_in_multi && command != "EXEC"};
@@ -191,7 +206,7 @@ QueueStep RedisCommands::queue_step_of(ProxyLink& link, std::string_view request
 }
 
 // Records a write that cannot be compared or reached, and returns the job of a write that names none.
-Job* RedisCommands::follow_write(ProxyLink& link, std::string_view request, const std::string& command,
+Job* RedisCommands::follow_write(RedisLink& link, std::string_view request, const std::string& command,
                                  bool has_point, bool is_of_library) {
   constexpr const char* kReason = "Ackboard does not read that database of Redis";
   const std::vector<std::string> words = resp_words(request), databases = databases_of(link, words, command);
@@ -199,7 +214,7 @@ Job* RedisCommands::follow_write(ProxyLink& link, std::string_view request, cons
   if (command == "EXEC") return link.queued_in_multi;
   if (is_resp_housekeeping(command) || (is_resp_read(command) && !is_numbered_as_write(command)))
     return nullptr;
-  Run& run = *link.client->consumer->run;
+  Run& run = *link.client.consumer->run;
   const bool is_named = recorder.job_named_in(request) != nullptr;
   const UnnamedWrites::Write write{link.target.name + " " + command_form(words, command),
                                    may_initialize(words, command), false, is_of_library};
@@ -219,8 +234,8 @@ Job* RedisCommands::follow_write(ProxyLink& link, std::string_view request, cons
   return job;
 }
 
-void RedisCommands::follow_publish(ProxyLink& link, std::string_view request, const std::string& command) {
-  const Consumer& consumer = *link.client->consumer;
+void RedisCommands::follow_publish(RedisLink& link, std::string_view request, const std::string& command) {
+  const Consumer& consumer = *link.client.consumer;
   const auto words = command.ends_with("PUBLISH") ? resp_words(request) : std::vector<std::string>();
   if (words.size() > 2 && !is_library_channel(history.stores, words[1])) {
     Job* const named = recorder.job_named_in(request);
@@ -234,16 +249,16 @@ void RedisCommands::follow_publish(ProxyLink& link, std::string_view request, co
     notifications_.record(traits, *consumer.run, each);
 }
 
-std::string RedisCommands::dry_run_before(ProxyLink& link, const ProxyLink::Request& request,
+std::string RedisCommands::dry_run_before(RedisLink& link, const ProxyRequest& request,
                                           std::string_view bytes, const std::string& command) {
   // A script that has only read so far may write at a later call.
   const bool has_known_write = !request.sight.acts_as.empty() && request.sight.acts_as != "GET";
   if (!is_script_call(command) || is_resp_read(command) || has_known_write ||
-      (request.job == nullptr && request.queued_job == nullptr && request.adder == nullptr))
+      (request.job == nullptr && request.queued_job == nullptr && !request.special))
     return "";
   const std::vector<std::string> words = resp_words(bytes);
   if (words.size() < 3) return "";
-  link.unanswered.push_back({.sight = request.sight, .is_dry_run = true});
+  link.unanswered.push_back({.request = {.sight = request.sight}, .is_dry_run = true});
   return resp_encoded(scripts_.dry_run_of(command, words));
 }
 
@@ -261,7 +276,7 @@ void RedisCommands::record_dry_run(const Sight& script, std::string_view reply) 
 
 // Returns a PTTL command for each argument that names a job. A transaction would queue them, so they follow
 // it.
-std::string RedisCommands::expiry_probes(ProxyLink& link, std::string_view request) {
+std::string RedisCommands::expiry_probes(RedisLink& link, std::string_view request) {
   for (const std::string& word : resp_words(request)) {
     if (recorder.job_named_in(word) != nullptr) link.unprobed_keys.insert(word);
   }
@@ -281,7 +296,7 @@ void RedisCommands::record_expiry(const std::string& key, const std::string& rep
 }
 
 // A script can hide the name of a hash, so only a snapshot finds its fields. By then they have aged.
-Task<> RedisCommands::record_field_expiries(ProxiedServer& server) {
+Task<> RedisCommands::record_field_expiries(RedisServer& server) {
   const Job& job = history.fault_free().jobs.back();
   if (job.seen.empty()) co_return;
   const Run& run = history.fault_free();
@@ -295,7 +310,7 @@ Task<> RedisCommands::record_field_expiries(ProxiedServer& server) {
 
 // Redis responds to a push and to the pop that waited for it at once. A fixed order keeps a fault's name at
 // one of them.
-Task<> RedisCommands::let_pop_go_first(ProxyLink::Request request) {
+Task<> RedisCommands::let_pop_go_first(ProxyRequest request) {
   constexpr Millis kLongestLag{30};
   if (request.job == nullptr || !has_blocking_pop_ || !boost::contains(request.sight.operation, "PUSH to "))
     co_return;
@@ -304,12 +319,11 @@ Task<> RedisCommands::let_pop_go_first(ProxyLink::Request request) {
 }
 
 // A reply can hand a job to the consumer, as a pop from a list does.
-ProxyLink::Request RedisCommands::follow_reply(ProxyLink& link, ProxyLink::Request request,
-                                               std::string_view response) {
+ProxyRequest RedisCommands::follow_reply(RedisLink& link, ProxyRequest request, std::string_view response) {
   // BullMQ's event stream only reports what has happened to a job.
   if (request.sight.operation.starts_with("XREAD ") && boost::contains(response, ":events\r\n")) return {};
   Job* const named = request.job == nullptr ? recorder.job_named_in(response) : nullptr;
-  if (named == nullptr || named->run != link.client->consumer->run->index) return request;
+  if (named == nullptr || named->run != link.client.consumer->run->index) return request;
   request.job = named;
   if (request.shown.empty()) request.shown = request.sight.operation;
   // A blocking pop can be older than the sign by which its library was recognized.

@@ -1,10 +1,11 @@
-// Follows the commands and replies on proxied connections to Redis. tcp_proxy.cpp forwards them.
+// Follows the commands and replies on proxied connections to Redis. All connections share what it learns.
 #pragma once
 
 #include "try/live/service.hpp"
-#include "try/services/proxy/proxy_link.hpp"
+#include "try/services/proxy/redis_link.hpp"
 #include "try/services/proxy/redis_scripts.hpp"
 #include "try/services/unnamed_reads.hpp"
+#include "try/services/unnamed_writes.hpp"
 
 namespace ackboard::trial {
 
@@ -16,28 +17,28 @@ class RedisCommands : private ServiceContext {
       : ServiceContext(context), unnamed_(unnamed) {}
 
   // Completes `request` before its injection points. `command` is the name in `bytes`.
-  void follow_command(ProxyLink& link, ProxyLink::Request& request, std::string_view bytes,
+  void follow_command(RedisLink& link, ProxyRequest& request, std::string_view bytes,
                       const std::string& command);
   // Returns the command that the server gets in place of one that fails with this error.
-  static std::string refuse(ProxyLink& link, ProxyLink::Request& request, const std::string& command,
+  static std::string refuse(RedisLink& link, RedisLink::Sent& sent, const std::string& command,
                             const ServiceError& error);
   // Call this for each command that reaches the server.
-  void follow_publish(ProxyLink& link, std::string_view request, const std::string& command);
-  ProxyLink::Request follow_reply(ProxyLink& link, ProxyLink::Request request, std::string_view response);
-  Task<> let_pop_go_first(ProxyLink::Request request);
+  void follow_publish(RedisLink& link, std::string_view request, const std::string& command);
+  ProxyRequest follow_reply(RedisLink& link, ProxyRequest request, std::string_view response);
+  Task<> let_pop_go_first(ProxyRequest request);
 
   // In the first run, returns the dry run that must precede a script, once for each form of call.
-  std::string dry_run_before(ProxyLink& link, const ProxyLink::Request& request, std::string_view bytes,
+  std::string dry_run_before(RedisLink& link, const ProxyRequest& request, std::string_view bytes,
                              const std::string& command);
   void record_dry_run(const Sight& script, std::string_view reply);
 
-  std::string expiry_probes(ProxyLink& link, std::string_view request);
+  std::string expiry_probes(RedisLink& link, std::string_view request);
   void record_expiry(const std::string& key, const std::string& reply);
-  Task<> record_field_expiries(ProxiedServer& server);
+  Task<> record_field_expiries(RedisServer& server);
 
  private:
-  QueueStep queue_step_of(ProxyLink& link, std::string_view request, const std::string& command);
-  Job* follow_write(ProxyLink& link, std::string_view request, const std::string& command, bool has_point,
+  QueueStep queue_step_of(RedisLink& link, std::string_view request, const std::string& command);
+  Job* follow_write(RedisLink& link, std::string_view request, const std::string& command, bool has_point,
                     bool is_of_library);
 
   UnnamedWrites& unnamed_;
