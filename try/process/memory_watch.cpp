@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "try/core/limits.hpp"
-#include "try/process/processes.hpp"
+#include "try/process/proc_file.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -14,7 +14,7 @@ std::uint64_t resident_bytes() {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
   return 0;  // the sanitizer's own memory would count
 #else
-  std::istringstream sizes(start_of_proc_file("/proc/self/statm"));
+  std::istringstream sizes(ProcFile("/proc/self/statm").read());
   std::uint64_t all_pages = 0, resident_pages = 0;
   sizes >> all_pages >> resident_pages;
   return resident_pages * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));

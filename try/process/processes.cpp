@@ -25,6 +25,7 @@
 #include "io/fork_lock.hpp"
 #include "try/process/clock/shared_clock.hpp"
 #include "try/process/orphans.hpp"
+#include "try/process/proc_file.hpp"
 
 extern char** environ;
 
@@ -318,7 +319,7 @@ struct ProcessLine {
 
 // /proc/PID/stat: "PID (NAME) STATE PARENT GROUP ..."; the name may hold anything.
 ProcessLine process_line(const std::string& folder) {
-  const std::string line = start_of_proc_file(folder + "/stat");
+  const std::string line = ProcFile(folder + "/stat").read();
   const std::size_t end = line.rfind(')');
   if (end == std::string::npos || end + 3 >= line.size()) return {};
   char* rest = nullptr;
@@ -376,22 +377,13 @@ bool has_open(pid_t process, const std::string& name) { return descriptor_with_n
 
 }  // namespace
 
-std::string start_of_proc_file(const std::string& path) {
-  std::array<char, 512> bytes{};
-  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return "";
-  const ssize_t size = read(file, bytes.data(), bytes.size());
-  close(file);
-  return {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
-}
-
 // A session gains a process only with a new ID, so most samples need no list of all processes. A fork takes
 // its ID before the child is in that list.
 std::vector<pid_t> processes_of(pid_t group) {
   constexpr pid_t kForksInProgress = 8;
   thread_local pid_t listed_id = 0;
   thread_local std::map<pid_t, std::vector<pid_t>> sessions;
-  const pid_t last_id = std::atoi(start_of_proc_file("/proc/sys/kernel/ns_last_pid").c_str());
+  const pid_t last_id = std::atoi(ProcFile("/proc/sys/kernel/ns_last_pid").read().c_str());
   if (std::exchange(listed_id, last_id) != last_id || last_id == 0) sessions.clear();
   const auto [session, is_new] = sessions.try_emplace(group);
   std::vector<pid_t>& members = session->second;
@@ -484,7 +476,7 @@ Activity activity_of(pid_t group) {
         const char state = thread == id ? process.state : process_line(task).state;
         activity.is_running = state == 'R' || state == 'D';
       }
-      const std::string statistics = start_of_proc_file(task + "/schedstat");
+      const std::string statistics = ProcFile(task + "/schedstat").read();
       activity.is_known = activity.is_known || !statistics.empty();
       activity.work += std::strtoull(statistics.c_str(), nullptr, 10);
     }

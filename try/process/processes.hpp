@@ -81,9 +81,6 @@ std::string program_path(const std::string& name);
 // where the command is no shim, or the system does not tell.
 std::optional<Launch> behind_shim(const std::vector<std::string>& command, pid_t process);
 
-// The first 512 bytes of a file in /proc, or an empty string. A stream would cost several times as much.
-std::string start_of_proc_file(const std::string& path);
-
 std::vector<pid_t> processes_of(pid_t group);
 // A launched process leads a session. Like processes_of(), this includes the children that have formed a
 // process group of their own in it, as RQ's do.

@@ -2,7 +2,8 @@
 #include "try/process/thread_call.hpp"
 
 #include <cstdlib>
-#include <fstream>
+
+#include "try/process/proc_file.hpp"
 
 namespace ackboard::trial {
 
@@ -17,10 +18,8 @@ ThreadCall parse_thread_call(const std::string& text) {
 }
 
 ThreadCall call_of_thread(pid_t process, pid_t thread) {
-  std::ifstream file("/proc/" + std::to_string(process) + "/task/" + std::to_string(thread) + "/syscall");
-  std::string line;
-  std::getline(file, line);
-  return parse_thread_call(line);
+  ProcFile file("/proc/" + std::to_string(process) + "/task/" + std::to_string(thread) + "/syscall");
+  return parse_thread_call(file.read());
 }
 
 long number_of_call(const ThreadCall& call) { return call.size() < 7 ? -1 : static_cast<long>(call[0]); }

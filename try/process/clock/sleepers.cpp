@@ -2,7 +2,6 @@
 #include "try/process/clock/sleepers.hpp"
 
 #include <dirent.h>
-#include <fcntl.h>
 #include <unistd.h>
 #ifdef __linux__
 #include <sys/syscall.h>
@@ -129,19 +128,6 @@ void signal_thread([[maybe_unused]] pid_t process, [[maybe_unused]] pid_t thread
 
 }  // namespace
 
-ProcFile::~ProcFile() {
-  if (descriptor_ >= 0) close(descriptor_);
-}
-
-std::string ProcFile::read() {
-  constexpr int kMostKeptDescriptors = 512;  // the rest of the usual limit is for connections
-  if (descriptor_ < 0) descriptor_ = open(path_.c_str(), O_RDONLY | O_CLOEXEC);
-  std::array<char, 256> bytes{};
-  const ssize_t size = pread(descriptor_, bytes.data(), bytes.size(), 0);
-  if (descriptor_ >= kMostKeptDescriptors) close(std::exchange(descriptor_, -1));
-  return {bytes.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))};
-}
-
 // A child may have left its parent's group, as each of PostgreSQL's does.
 void Sleepers::add_tree(pid_t process, Side side, std::map<pid_t, Process>& found,
                         std::vector<pid_t>& threads) {
@@ -228,7 +214,7 @@ void Sleepers::check_process(pid_t id, Process& process) const {
   process.program = program;
   // Each wait looks at all processes anew. The auxiliary vector has addresses that change with each exec.
   thread_local std::map<std::string, bool> on_clock;  // whether each is a Go program
-  const std::string image = clock_.name() + folder + program + start_of_proc_file(folder + "/auxv");
+  const std::string image = clock_.name() + folder + program + ProcFile(folder + "/auxv").read();
   bool has_clock = on_clock.contains(image);
   process.is_go = has_clock ? on_clock.at(image) : is_go_file(folder + "/exe");
   std::ifstream maps;

@@ -5,24 +5,10 @@
 #include <optional>
 
 #include "try/process/clock/shared_clock.hpp"
+#include "try/process/proc_file.hpp"
 #include "try/process/thread_call.hpp"
 
 namespace ackboard::trial {
-
-// A file of /proc that is read again and again.
-class ProcFile {
- public:
-  explicit ProcFile(std::string path) : path_(std::move(path)) {}
-  ~ProcFile();
-  ProcFile(const ProcFile&) = delete;
-  ProcFile& operator=(const ProcFile&) = delete;
-
-  std::string read();  // empty if the thread is gone
-
- private:
-  std::string path_;
-  int descriptor_ = -1;
-};
 
 class Sleepers {
  public:
