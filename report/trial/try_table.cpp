@@ -261,6 +261,7 @@ std::string fault_legend(std::size_t columns) {
   std::vector<Term> terms;
   for (const trial::FaultKind& kind : trial::fault_kinds()) terms.push_back(term_of(kind.action));
   terms.insert(terms.end(), {kAnswerTerm, kJobTerm});
+  std::ranges::sort(terms, {}, &Term::word);
   return legend_text(terms, columns);
 }
 
