@@ -1,10 +1,8 @@
 // Finds leases and retry delays in the stores. While one may be running, an unfinished payment is not lost.
 // With a contract, no name of a table, column, key or status has a meaning here.
 //
-// In an unlisted queue, a job is due at a future time in a column that the consumer's SQL compares with the
-// clock, or that is named like run_at. Any other column, except one like started_at, counts if its time is
-// ahead in both UTC and local time. A time does not count if the first job ran over an hour before it. A time
-// 360 days or more ahead means never, also for a lease.
+// A time 360 days or more ahead means never. try/core/guess/queue_due_times.cpp finds when a queued job is
+// due.
 #pragma once
 
 #include <optional>
