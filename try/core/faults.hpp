@@ -45,6 +45,7 @@ enum class Processes : std::uint8_t { one, two, two_if_possible };
 enum class Stage : std::uint8_t {
   samples,            // with --quick or --fail-fast, a few faults of later stages
   dependent_samples,  // those that need the run of another sample, as an outage needs a retried error
+  other_samples,      // with --quick, those of the families that fail less often
   singles,
   late_errors,
   extras,

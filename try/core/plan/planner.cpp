@@ -84,8 +84,11 @@ std::vector<Candidate> due_candidates(const Choices& choices, Stage stage) {
   if (stage < Stage::singles && options.is_quick) {
     std::vector<Candidate> first = all_single_faults(choices);
     keep_promising(choices, first);
+    if (stage != Stage::other_samples)
+      std::erase_if(first, [&](const Candidate& each) { return !comes_first(each.schedule, options); });
     return first;
   }
+  if (stage == Stage::other_samples) return {};
   if (stage < Stage::singles) return options.fails_fast ? sample_faults(choices) : std::vector<Candidate>();
   if (stage == Stage::other_crashes && options.share != nullptr) return {};
   std::vector<Candidate> due = candidates_of(choices, stage == Stage::other_crashes ? Stage::singles : stage);

@@ -7,10 +7,22 @@
 
 namespace ackboard::trial {
 
-inline constexpr std::array kStages{
-    Stage::samples,    Stage::dependent_samples, Stage::singles,       Stage::late_errors, Stage::extras,
-    Stage::races,      Stage::batches,           Stage::other_crashes, Stage::deployments, Stage::pairs,
-    Stage::concurrent, Stage::concurrent_faults, Stage::unreadable,    Stage::next_day,    Stage::declined};
+inline constexpr std::array kStages{Stage::samples,
+                                    Stage::dependent_samples,
+                                    Stage::other_samples,
+                                    Stage::singles,
+                                    Stage::late_errors,
+                                    Stage::extras,
+                                    Stage::races,
+                                    Stage::batches,
+                                    Stage::other_crashes,
+                                    Stage::deployments,
+                                    Stage::pairs,
+                                    Stage::concurrent,
+                                    Stage::concurrent_faults,
+                                    Stage::unreadable,
+                                    Stage::next_day,
+                                    Stage::declined};
 
 struct Plan {
   std::vector<FaultSchedule> schedules;

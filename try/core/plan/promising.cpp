@@ -130,4 +130,11 @@ class PromisingFaults {
 
 std::set<TrialFault> promising_faults(const Choices& choices) { return PromisingFaults(choices).choose(); }
 
+bool comes_first(const FaultSchedule& schedule, const TrialOptions& options) {
+  const FaultKind& kind = kind_of(schedule.faults.front().action);
+  const auto needs_it = [&](const FaultKind& other) { return other.reference == kind.action; };
+  return kind.stage == Stage::singles || kind.makes(Move::redeliver) || kind.makes(Move::overtake) ||
+         is_plain_redelivery(schedule, options) || std::ranges::any_of(fault_kinds(), needs_it);
+}
+
 }  // namespace ackboard::trial

@@ -10,6 +10,10 @@ namespace ackboard::trial {
 // run.
 std::set<TrialFault> promising_faults(const Choices& choices);
 
+// Whether a promising fault runs before the others: a redelivery, a crash, an error, a pause, or the run that
+// another kind of fault is compared with.
+bool comes_first(const FaultSchedule& schedule, const TrialOptions& options);
+
 inline bool is_one_of(const FaultSchedule& schedule, const std::set<TrialFault>& faults) {
   return schedule.pace == Pace::serial && schedule.faults.size() == 1 &&
          faults.contains(schedule.faults.front());
