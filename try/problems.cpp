@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "try/core/faults.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -14,10 +16,27 @@ bool is_same_trouble(const TrialRow& one, const TrialRow& other) {
   return trouble_in(one) == trouble_in(other);
 }
 
+// Whether `harder` is `simpler`, or sends the same messages and adds a race, a crash or equal times.
+bool builds_on(const TrialFault& harder, const TrialFault& simpler) {
+  std::string order_in_turn(message_order(harder));
+  std::ranges::replace(order_in_turn, '+', '-');
+  return harder == simpler || (is_extra(simpler.action) && harder.action != simpler.action &&
+                               kind_of(harder.action).workload == kind_of(simpler.action).workload &&
+                               order_in_turn == message_order(simpler));
+}
+
+// What such a run adds was not needed for the damage, so it cannot show a cause of its own.
+bool only_repeats(const TrialRow& harder, const TrialRow& simpler) {
+  const auto has_it = [&](const TrialFault& each) { return builds_on(each, simpler.faults.front()); };
+  return simpler.faults.size() == 1 && harder.damage == simpler.damage &&
+         std::ranges::any_of(harder.faults, has_it);
+}
+
 }  // namespace
 
 bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& other,
                      const TrialRow& other_run) {
+  if (only_repeats(other_run, its_run)) return true;
   // A run without a known cause joins one in which the same kind of thing happened.
   if (other.fixes.empty() ? !is_same_trouble(its_run, other_run)
                           : one.fixes.empty() || one.ids.front() != other.ids.front())

@@ -5,7 +5,8 @@
 
 namespace ackboard::trial {
 
-// Whether two runs have one cause, and share a part of their worst damage.
+// Whether two runs have one cause and share a part of their worst damage, or the other run only repeats the
+// damage of a simpler fault.
 bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& other,
                      const TrialRow& other_run);
 

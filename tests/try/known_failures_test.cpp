@@ -84,6 +84,41 @@ TEST_CASE("problems: a quick trial goes on past a lost mail, and puts a lost cha
   CHECK(answer.pairs.empty());
 }
 
+TEST_CASE("problems: a harder form of a failing fault is no further problem, unless its damage differs") {
+  const auto failure = [](std::vector<TrialFault> faults, const std::string& place) {
+    TrialRow row;
+    row.faults = std::move(faults);
+    row.damage = {{Stake::overcharge, place, "wrong"}};
+    return row;
+  };
+  const TrialFault late{FaultAction::late_event, {}}, error{FaultAction::fail, {MomentKind::queried}};
+  const auto joins_late_event = [&](std::vector<TrialFault> faults, const std::string& place) {
+    Cause first, second;
+    first.ids = first.fixes = {"one"};
+    second.ids = second.fixes = {"another"};
+    return is_same_problem(first, failure({late}, "status"), second, failure(std::move(faults), place));
+  };
+  CHECK(joins_late_event({{FaultAction::same_second_late, {}}}, "status"));
+  CHECK(joins_late_event({{FaultAction::late_event_race, {MomentKind::committing}}}, "status"));
+  CHECK(joins_late_event({late, error}, "status"));
+  CHECK_FALSE(joins_late_event({late, error}, "balance"));
+  CHECK_FALSE(joins_late_event({{FaultAction::same_second_early, {}}}, "status"));
+  CHECK_FALSE(joins_late_event({error}, "status"));
+}
+
+TEST_CASE("problems: a quick trial runs its races before the rarer families") {
+  ScriptedTrial trial(at_most_once<Bug::fixed>);
+  trial.options.jobs = 1;
+  trial.options.is_quick = true;
+  trial.run();
+  const auto first_run_of = [&](FaultAction action) {
+    return std::ranges::find_if(trial.history.runs,
+                                [&](const Run& each) { return each.starts_with(action); });
+  };
+  REQUIRE(first_run_of(FaultAction::rate_limit) != trial.history.runs.end());
+  CHECK(first_run_of(FaultAction::race) < first_run_of(FaultAction::rate_limit));
+}
+
 TEST_CASE("baseline: known failures pass, and do not shorten the trial") {
   const TrialAnswer answer = against_baseline(at_most_once<Bug::none>);
   INFO(verdict_line(answer));
