@@ -20,9 +20,10 @@ bool is_same_trouble(const TrialRow& one, const TrialRow& other) {
 bool builds_on(const TrialFault& harder, const TrialFault& simpler) {
   std::string order_in_turn(message_order(harder));
   std::ranges::replace(order_in_turn, '+', '-');
-  return harder == simpler || (is_extra(simpler.action) && harder.action != simpler.action &&
-                               kind_of(harder.action).workload == kind_of(simpler.action).workload &&
-                               order_in_turn == message_order(simpler));
+  const FaultKind& kind = kind_of(simpler.action);
+  return harder == simpler ||
+         (!kind.has_moves() && !kind.is_in_same_second && kind_of(harder.action).workload == kind.workload &&
+          order_in_turn == message_order(simpler));
 }
 
 // What such a run adds was not needed for the damage, so it cannot show a cause of its own.

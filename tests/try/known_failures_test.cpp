@@ -92,18 +92,22 @@ TEST_CASE("problems: a harder form of a failing fault is no further problem, unl
     return row;
   };
   const TrialFault late{FaultAction::late_event, {}}, error{FaultAction::fail, {MomentKind::queried}};
-  const auto joins_late_event = [&](std::vector<TrialFault> faults, const std::string& place) {
+  const TrialFault same_second{FaultAction::same_second_late, {}},
+      race{FaultAction::late_event_race, {MomentKind::committing}};
+  const auto joins = [&](const TrialFault& simpler, std::vector<TrialFault> faults,
+                         const std::string& place) {
     Cause first, second;
     first.ids = first.fixes = {"one"};
     second.ids = second.fixes = {"another"};
-    return is_same_problem(first, failure({late}, "status"), second, failure(std::move(faults), place));
+    return is_same_problem(first, failure({simpler}, "status"), second, failure(std::move(faults), place));
   };
-  CHECK(joins_late_event({{FaultAction::same_second_late, {}}}, "status"));
-  CHECK(joins_late_event({{FaultAction::late_event_race, {MomentKind::committing}}}, "status"));
-  CHECK(joins_late_event({late, error}, "status"));
-  CHECK_FALSE(joins_late_event({late, error}, "balance"));
-  CHECK_FALSE(joins_late_event({{FaultAction::same_second_early, {}}}, "status"));
-  CHECK_FALSE(joins_late_event({error}, "status"));
+  CHECK(joins(late, {same_second}, "status"));
+  CHECK(joins(late, {race}, "status"));
+  CHECK(joins(late, {late, error}, "status"));
+  CHECK_FALSE(joins(late, {late, error}, "balance"));
+  CHECK_FALSE(joins(late, {{FaultAction::same_second_early, {}}}, "status"));
+  CHECK_FALSE(joins(late, {error}, "status"));
+  CHECK_FALSE(joins(same_second, {race}, "status"));
 }
 
 TEST_CASE("problems: a quick trial runs its races before the rarer families") {
