@@ -189,13 +189,26 @@ class TrialText {
     return text;
   }
 
+  // A failure hides the inconclusive results, but a baseline accepts them too.
+  [[nodiscard]] std::string open_results() const {
+    constexpr std::size_t kMostPlaces = 2;
+    std::set<trial::KnownFailure> open = answer_.summary.failures;
+    std::erase_if(open, [](const trial::KnownFailure& each) { return !each.is_inconclusive; });
+    if (open.empty()) return "";
+    return " That also accepts what is " +
+           trial::known_failures_text(open, is_verbose_ ? SIZE_MAX : kMostPlaces) + ".";
+  }
+
   [[nodiscard]] std::string hint_after_failure() const {
     const std::string more = "--verbose shows every failure, with all its evidence.";
     if (answer_.is_one_fault || answer_.is_exercise || !answer_.wrong_effects.empty()) return more;
+    if (const std::string why = trial::why_incomplete(answer_); answer_.keeps_going && !why.empty())
+      return more + " This trial's report is no baseline, because " + why + ".";
     if (answer_.keeps_going)
       return more +
              " To accept the failures in this trial's --report json=FILE, run with --baseline FILE --fail-on "
-             "regression.";
+             "regression." +
+             open_results();
     if (problems_.empty())
       return "To accept that, write the baseline again with --keep-going --report json=FILE.";
     return "A failure shortens the trial. " + more +

@@ -46,6 +46,27 @@ Cause cause_of_lost_job(const std::string& library, const std::vector<Clue>& clu
   return cause;
 }
 
+TEST_CASE("a log of deliveries does not hide that a redelivery is recognized") {
+  const auto cause_beside = [](Outcome of_redelivery) {
+    TrialAnswer answer;
+    answer.source = &Webhook::kKind;
+    TrialRow& redelivery = answer.rows.emplace_back();
+    redelivery.faults = {{FaultAction::cut, {MomentKind::acknowledged}}};
+    redelivery.was_redelivered = true;
+    redelivery.outcome = of_redelivery;
+    redelivery.doubt = Doubt::unclear;
+    TrialRow twin;
+    twin.faults = {{FaultAction::twin, {MomentKind::mailing}}};
+    twin.outcome = Outcome::twice;
+    twin.harms = {Harm::duplicate_mail};
+    twin.clues[Clue::second_copy] = "";
+    return cause_of_failure(answer, twin).ids.at(0);
+  };
+  CHECK(cause_beside(Outcome::inconclusive) == cause_beside(Outcome::holds));
+  CHECK(cause_beside(Outcome::twice) == "unrecorded_mail");
+  CHECK(cause_beside(Outcome::holds) != "unrecorded_mail");
+}
+
 TEST_CASE("a job that should have followed the commit is the cause, and no relay") {
   History history;
   Job& job = history.runs.emplace_back().jobs.emplace_back();

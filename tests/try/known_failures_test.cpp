@@ -3,12 +3,14 @@
 
 #include "report/trial/try_baseline.hpp"
 #include "report/trial/try_report.hpp"
+#include "report/trial/try_text.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/try/scripted_trial.hpp"
 #include "try/core/judge/damaged_places.hpp"
 #include "try/core/judge/regressions.hpp"
 #include "try/core/judge/trial_demands.hpp"
+#include "try/kinds.hpp"
 #include "try/model/fingerprints.hpp"
 #include "try/problems.hpp"
 
@@ -130,6 +132,33 @@ TEST_CASE("baseline: known failures pass, and do not shorten the trial") {
   CHECK(answer.comparison.value().known.contains({false, "mail[subject=Receipt *]", "missing", "crash"}));
   CHECK(verdict_line(answer).find("no lost mail") == std::string::npos);
   CHECK(std::ranges::count(answer.rows, "decline before the charge of job 1", &TrialRow::name) == 1);
+}
+
+TEST_CASE("baseline: a failing trial says what its report would accept, and if it is none") {
+  TrialAnswer answer =
+      judged(at_most_once<Bug::none>, [](TrialOptions& options) { options.keeps_going = true; });
+  const auto says = [&](const char* words) {
+    std::string text = trial_text(answer, {}, TrialDetail::brief);
+    std::ranges::replace(text, '\n', ' ');
+    return text.find(words) != text.npos;
+  };
+  CHECK(says("--fail-on regression"));
+  CHECK_FALSE(says("also accepts"));
+  answer.summary.failures.insert({true, "deliveries", "unclear", "crash"});
+  CHECK(says("That also accepts what is inconclusive: deliveries unclear (crash)."));
+  answer.end = TrialEnd::interrupted;
+  CHECK(says("is no baseline, because the trial was interrupted"));
+  CHECK_FALSE(says("--fail-on regression"));
+}
+
+TEST_CASE("baseline: an unclear table is one inconclusive result") {
+  TrialRow row;
+  row.outcome = Outcome::inconclusive;
+  row.doubt = Doubt::unclear;
+  const std::set<DamagedPlace> table{{Stake::effect, "deliveries", kind_of_doubt(Doubt::unclear)}};
+  row.open_places = table;
+  complete_damage({}, Webhook::kKind, row);
+  CHECK(row.open_places == table);
 }
 
 TEST_CASE("baseline: another family, or another damage in the same run, is a regression") {

@@ -131,7 +131,9 @@ class PlaceFinder {
       };
       if (!line.location.empty() && row.places.size() < kMostEffects && fits(line) &&
           std::ranges::none_of(row.places, is_same))
-        row.places.push_back({role, line.request, "", line.location});
+        row.places.push_back(
+            {role, line.request.empty() && is_of_kind(line, MomentKind::mailing) ? "the mail" : line.request,
+             "", line.location});
     };
     if (role == CodePlace::Role::missing) std::ranges::for_each(omitted_siblings(row, fits), add);
     for (const StoryLine& line : row.story) {

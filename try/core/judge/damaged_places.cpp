@@ -227,7 +227,9 @@ void complete_damage(const Run& run, const SourceKind& source, TrialRow& row) {
     const std::string place =
         has_missed_point ? "fault " + std::string(point_of(run.faults.front().moment.kind, source).name)
                          : "result";
-    row.open_places.insert({Stake::effect, place, kind_of_doubt(row.doubt)});
+    const std::string kind = kind_of_doubt(row.doubt);
+    if (row.doubt != Doubt::unclear || std::ranges::count(row.open_places, kind, &DamagedPlace::kind) == 0)
+      row.open_places.insert({Stake::effect, place, kind});
   }
   if (is_break(row.outcome) && row.damage.empty()) row.damage.insert({Stake::effect, "result", "wrong"});
 }
