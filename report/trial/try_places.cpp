@@ -1,5 +1,6 @@
 #include "report/trial/try_places.hpp"
 
+#include <algorithm>
 #include <array>
 
 #include "io/text/quoted_text.hpp"
@@ -17,11 +18,17 @@ RoleWords words_of(trial::CodePlace::Role role) {
   return kWords.at(static_cast<std::size_t>(role));
 }
 
-std::string location_text(const trial::CodeLocation& location) {
+// The code that handles an error is often further out, so a fault also names its caller in another file.
+std::string location_text(const trial::CodePlace& place) {
+  const trial::CodeLocation& location = place.location;
   if (location.size() == 1 || line_text(location[1]) == line_text(location[0])) return line_text(location[0]);
-  const bool is_same_file = location[1].file == location[0].file;
+  const auto is_outside = [&](const trial::CodeLine& each) { return each.file != location[0].file; };
+  if (is_outside(location[1]))
+    return line_text(location[0]) + " (called from " + line_text(location[1]) + ")";
+  const auto outside = std::ranges::find_if(location, is_outside);
+  const bool names_it = place.role == trial::CodePlace::Role::fault && outside != location.end();
   return line_text(location[0]) + " (called from " +
-         (is_same_file ? "line " + std::to_string(location[1].line) : line_text(location[1])) + ")";
+         (names_it ? line_text(*outside) : "line " + std::to_string(location[1].line)) + ")";
 }
 
 }  // namespace
@@ -32,7 +39,7 @@ std::vector<std::string> place_lines(const trial::TrialRow& row) {
   std::vector<std::string> lines;
   std::set<std::string> shown;  // a fault at the request that went wrong is no news
   for (const trial::CodePlace& place : row.places) {
-    const std::string where = place.location.empty() ? "" : " " + location_text(place.location),
+    const std::string where = place.location.empty() ? "" : " " + location_text(place),
                       what = place.request.empty() ? "" : ": " + place.request;
     if (shown.insert(where + what).second)
       lines.push_back(std::string(words_of(place.role).label).append(" at").append(where).append(what));

@@ -45,11 +45,11 @@ class Case(unittest.TestCase):
         frames = [frame for each in problem["places"] for frame in (each, *each.get("callers", []))]
         self.assertRegex(" ".join(f"{frame.get('file')}:{frame.get('line')} " for frame in frames), f"{line} ")
 
-    def check_green_with_baseline(self, version):
+    def check_green_with_baseline(self, version, *options):
         """Returns the report that is the baseline."""
-        report = self.trial(version, FAIL, "--quick", "--keep-going")
+        report = self.trial(version, FAIL, "--quick", "--keep-going", *options)
         known = shutil.copy(self.folder / "report.json", self.folder / "known.json")
-        self.trial(version, PASS, "--quick", "--baseline", known, "--fail-on", "regression")
+        self.trial(version, PASS, "--quick", "--baseline", known, "--fail-on", "regression", *options)
         return report
 
 
@@ -114,9 +114,17 @@ class Miniflux(Case):
     settings = "miniflux/trial.json"
 
     def test_a_webhook_is_lost_and_a_baseline_accepts_that(self):
-        problems = self.check_green_with_baseline("miniflux")["problems"]
+        # After a skipped hour, a run fetches the feed of every earlier payment, which makes a long horizon slow.
+        problems = self.check_green_with_baseline("miniflux", "--horizon", "4min")["problems"]
         loss = next(each for each in problems if each["family"] == "crash")
         self.check(loss, "hooks.example.com/new", "missing", "webhook/webhook.go:127")
+
+    def test_entries_are_stored_unprocessed_after_a_failed_read(self):
+        # Without a contract, a column that is named like a duration only makes the trial inconclusive.
+        problem, = self.trial("miniflux", FAIL, "--contract", "{}", "--horizon", "4min",
+                              "--fault", "fail at the 4th unnamed query of job 1")["problems"]
+        self.check(problem, "entries.reading_time", "wrong", "processor/processor.go:30")
+        self.assertEqual(problem["cause"], "Your consumer goes on with other values after an error.")
 
 
 if __name__ == "__main__":

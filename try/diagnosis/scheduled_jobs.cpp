@@ -61,6 +61,8 @@ MaybeDiagnosis diagnosis_of_scheduled_job(const Symptom& seen) {
                      seen.is_in_store()
                          ? "Commit " + seen.effect() + " and the mark that it is done in one transaction."
                          : "Record each mail before any other call or mail."};
+  // The work was done, with other values.
+  if (seen.harm == Harm::wrong_state && seen.row.harms.contains(Harm::wrong_charge)) return std::nullopt;
   if (has_left_nothing(seen.row))
     return Diagnosis{"no_longer_due", shown::kDeliveries | shown::kWrites,
                      "Later runs no longer select the work, although the interrupted run committed nothing.",

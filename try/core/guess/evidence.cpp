@@ -102,6 +102,13 @@ class EvidenceFinder {
     for (const Request& request : job_.requests) {
       if (request.kind == Request::Kind::provider) sent[request.text].push_back(&request);
     }
+    const auto had_one_attempt = [this](const std::vector<const Request*>& requests) {
+      return requests.size() == 1 && requests.front()->delivery == 1 && !works_after_ack(history_);
+    };
+    // Only the comparison of a request's fields may know which operation is wrong.
+    if (row_.harms.contains(Harm::wrong_charge) &&
+        std::ranges::all_of(sent, [&](const auto& each) { return had_one_attempt(each.second); }))
+      row_.clues[Clue::one_attempt];
     for (auto& [operation, requests] : sent) {
       if (has_only_accepted_damage(operation)) continue;
       const bool is_usual = std::ranges::count(history_.baseline.operations, operation) > 0;
@@ -118,8 +125,7 @@ class EvidenceFinder {
         if (twin != requests.end()) requests.erase(requests.begin(), twin);
         if (requests.size() > 1) compare_keys(*requests[0], *requests[1]);
       }
-      if (difference && difference->harm == Harm::wrong_charge && requests.size() == 1 &&
-          requests.front()->delivery == 1 && !works_after_ack(history_))
+      if (difference && difference->harm == Harm::wrong_charge && had_one_attempt(requests))
         row_.clues[Clue::one_attempt];
       requests.resize(std::min(requests.size(), kMostRequestsShown));
       for (const Request* const request : requests) lines_.show_request(*request);
