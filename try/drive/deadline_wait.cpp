@@ -1,11 +1,26 @@
 #include "try/drive/deadline_wait.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include "try/core/judge/checker.hpp"
 #include "try/core/judge/lost_clock.hpp"
+#include "try/core/plan/points.hpp"
 
 namespace ackboard::trial {
+
+// A sweeper may poll less often than usual. So the wait for a row doubles until the next write, or until
+// the horizon has shown that nothing takes up the rows of that place.
+Millis DeadlineWait::time_for_sweeper(const std::string& place) {
+  const Millis horizon = waiter.skipper.horizon(), waited = wait_.elapsed();
+  const bool has_written = std::ranges::any_of(
+      std::span(run_.moments).subspan(moments_at_end_),
+      [this](const Moment& each) { return follows_write(point_of(each.kind, source_of(options))); });
+  if (exits_after_work_ || has_written || waiter.unswept_places.contains(place)) return Millis(0);
+  if (waited < horizon) return std::min(horizon, 2 * waited);
+  waiter.unswept_places.insert(place);
+  return Millis(0);
+}
 
 // A scheduled job has no timer and no poll, and has run again since its fault.
 LeftWork DeadlineWait::latest_work() {
@@ -20,7 +35,7 @@ LeftWork DeadlineWait::latest_work() {
       traits.gaps.insert("what happens when " + work.place + " is due (raise --horizon)");
       continue;
     }
-    work.due_in = work.is_due_by_age ? horizon : due + poll;
+    work.due_in = work.is_due_by_age ? horizon : std::max(due + poll, time_for_sweeper(work.place));
     if (work.due_in >= latest.due_in) latest = std::move(work);
   }
   return latest;

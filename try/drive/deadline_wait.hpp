@@ -16,6 +16,7 @@ class DeadlineWait : private SourceContext {
  private:
   // Returns the work that needs the longest wait. Its `due_in` is the end of that wait, from the start.
   LeftWork latest_work();
+  Millis time_for_sweeper(const std::string& place);
   // Returns false if the run has ended, or if the consumer has kept the clock from skipping.
   Task<bool> skip_to(const LeftWork& work);
   Task<> wait_in_real_time(const LeftWork& latest);
@@ -25,6 +26,7 @@ class DeadlineWait : private SourceContext {
   Run& run_;
   const bool exits_after_work_ = source_has(options, SourceProperty::exits_after_work);
   Patience wait_ = waiter.patience(run_, TimeSink::timer);
+  const std::size_t moments_at_end_ = run_.moments.size();
 };
 
 }  // namespace ackboard::trial

@@ -22,6 +22,7 @@ class Waiter : private TrialContext {
   bool may_have_slow_relay = true;
   // It becomes false, and the trial begins again, if only the wait after a run skips enough to wake a purge.
   bool outlasts_deadlines = true;
+  std::set<std::string> unswept_places;  // nothing took up a fault's rows there within the horizon
 
   Patience patience(Run& run, TimeSink reason = TimeSink::retry) {
     return {*this, skipper, run, run.index >= history.fault_free_runs, reason};

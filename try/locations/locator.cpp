@@ -95,17 +95,21 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) {
     return schedules;
   }
   bool needs_plain_run = false;
+  const Run* needed_reference = nullptr;  // it has the requests of a payment's other messages too
   for (const Cause& cause : causes_of(answer)) {
     // A concurrent run has no trace, but a run without faults sends the same requests.
     FaultSchedule schedule{workload_of(WorkloadKind::plain, options.jobs_per_run())};
     for (const Run& run : finished_runs(judged)) {
       if (!run.is_serial() || run.faults != cause.runs.front()->faults) continue;
       schedule = static_cast<const FaultSchedule&>(run);
+      if (run.reference > 0 && lacks_usual_request(run, judged.runs.at(run.reference), *answer.source))
+        needed_reference = &judged.runs.at(run.reference);
       needs_plain_run = needs_plain_run || lacks_usual_request(run, judged.fault_free(), *answer.source);
     }
     schedule.awaits_rows = false;
     if (schedules.size() < kMostRuns) schedules.push_back(std::move(schedule));
   }
+  if (needed_reference != nullptr) schedules.push_back(static_cast<const FaultSchedule&>(*needed_reference));
   if (needs_plain_run || (schedules.empty() && !answer.wrong_effects.empty() && !options.reviews))
     schedules.push_back({workload_of(WorkloadKind::plain, 1)});
   return schedules;

@@ -219,7 +219,7 @@ CASES = {
                                            "--database", "jobs.sql"), says=("written to ledger twice",)),
     # Retries that come long after the redelivery.
     **pair("own_retry", own_retry("due"), says=("charged twice",)),
-    **{name: case for form in ("aged", "swept", "timer") for name, case in pair(
+    **{name: case for form in ("aged", "swept", "swept_rarely", "timer") for name, case in pair(
         "own_retry_" + form, own_retry(form, *PROVIDER_ERROR), says=("twice",)).items()},
     **pair("own_retry_cron", temporary("own_retries.sql", *PROVIDER_ERROR, "--cron",
                                        "--setup", "insert into invoices values ('{id}')",

@@ -42,7 +42,7 @@ def retry_due_payments():
 
 def sweep():
     while True:
-        time.sleep(120)
+        time.sleep(1500 if FORM == "swept_rarely" else 120)
         with contextlib.suppress(OSError, psycopg2.Error):
             retry_due_payments()
             if FORM == "purging":

@@ -39,6 +39,16 @@ def paid_after_created(db, event):
                 server.sendmail("shop@example.com", f"{order}@example.com", "Subject: Invoice\n\nThank you.")
 
 
+def early_discount(db, event):
+    """Each message has its own statement for one table. The bug ignores the errors of the first one."""
+    if event["type"] == "paid":
+        db.execute("insert into payments values (%s, 999) on conflict do nothing", (event["id"],))
+        return
+    with contextlib.suppress(psycopg2.Error if BUG else ()):
+        with contextlib.closing(psycopg2.connect(os.environ["DATABASE_URL"])) as other, other:
+            other.cursor().execute("insert into payments values (%s, -99) on conflict do nothing", (event["id"] + "-d",))
+
+
 def closed_tab(db, event):
     """Only the browser completes the order, or makes up for the webhook's crash."""
     if not is_new(db, "received", event["id"], event["from"]):

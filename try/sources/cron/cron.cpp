@@ -6,6 +6,7 @@
 
 #include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
+#include "try/core/judge/deadlines.hpp"
 #include "try/core/judge/findings.hpp"
 #include "try/core/judge/leases.hpp"
 #include "try/core/judge/recovery.hpp"
@@ -426,10 +427,17 @@ class CronSource : public Source, private SourceContext {
 
   // Recurring work may rightly be done for both periods, so any effect is enough.
   Task<> miss_execution(Run& run) {
+    // Dates are compared with a tolerance for the lengths of months, or of half their distance.
+    if (period_ <= std::chrono::days(3) && writes_time_beyond(history, history.fault_free(), 2 * period_))
+      traits.gaps.emplace("a date that a late run shifts by up to 3.5 days");
     co_await skip_period(run);
     if (traits.has_recurring_work) {
       co_await execute(run);
-      if (!is_passed_over(history, *due_.front())) co_return co_await leave_unjudged(run);
+      if (!is_passed_over(history, *due_.front())) {
+        traits.gaps.emplace(
+            "how much a run makes up for a missed one (the work recurs, so any effect was enough)");
+        co_return co_await leave_unjudged(run);
+      }
     }
     co_await execute_until_done(run);
   }
