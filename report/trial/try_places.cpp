@@ -41,7 +41,7 @@ std::vector<std::string> place_lines(const trial::TrialRow& row) {
   for (const trial::CodePlace& place : row.places) {
     const std::string where = place.location.empty() ? "" : " " + location_text(place),
                       what = place.request.empty() ? "" : ": " + place.request;
-    if (shown.insert(where + what).second)
+    if (shown.insert((place.location.empty() ? "" : line_text(place.location.front())) + what).second)
       lines.push_back(std::string(words_of(place.role).label).append(" at").append(where).append(what));
   }
   return lines;

@@ -9,16 +9,21 @@
 
 namespace ackboard::trial {
 
-// A sweeper may poll less often than usual. So the wait for a row doubles until the next write, or until
-// the horizon has shown that nothing takes up the rows of that place.
-Millis DeadlineWait::time_for_sweeper(const std::string& place) {
-  const Millis horizon = waiter.skipper.horizon(), waited = wait_.elapsed();
+// A sweeper may poll less often than usual. So the wait for a row doubles until the next write, or until it
+// has shown that nothing takes up rows in that state.
+Millis DeadlineWait::time_for_sweeper(const LeftWork& work) {
+  const Millis longest = std::min(waiter.skipper.horizon(), Timeouts::kHorizon), waited = wait_.elapsed();
   const bool has_written = std::ranges::any_of(
       std::span(run_.moments).subspan(moments_at_end_),
       [this](const Moment& each) { return follows_write(point_of(each.kind, source_of(options))); });
-  if (exits_after_work_ || has_written || waiter.unswept_places.contains(place)) return Millis(0);
-  if (waited < horizon) return std::min(horizon, 2 * waited);
-  waiter.unswept_places.insert(place);
+  if (work.state.empty() || exits_after_work_ || has_written || waiter.unswept_states.contains(work.state))
+    return Millis(0);
+  if (waiter.left_work_wait != LeftWorkWait::slow_sweeper) {
+    leave_untested(work, "time alone changes your results");
+    return Millis(0);
+  }
+  if (waited < longest) return std::min(longest, 2 * waited);
+  waiter.unswept_states.insert(work.state);
   return Millis(0);
 }
 
@@ -35,7 +40,7 @@ LeftWork DeadlineWait::latest_work() {
       traits.gaps.insert("what happens when " + work.place + " is due (raise --horizon)");
       continue;
     }
-    work.due_in = work.is_due_by_age ? horizon : std::max(due + poll, time_for_sweeper(work.place));
+    work.due_in = work.is_due_by_age ? horizon : std::max(due + poll, time_for_sweeper(work));
     if (work.due_in >= latest.due_in) latest = std::move(work);
   }
   return latest;
@@ -97,7 +102,8 @@ Task<> DeadlineWait::outlast() {
     const LeftWork work = latest_work();
     if (work.due_in <= wait_.elapsed() || has_wrong_effects(history, run_)) co_return;
     if (run_.has_sequence()) co_return leave_untested(work, "a sequence does not wait for them");
-    if (!waiter.outlasts_deadlines) co_return leave_untested(work, "time alone changes your results");
+    if (waiter.left_work_wait == LeftWorkWait::none)
+      co_return leave_untested(work, "time alone changes your results");
     goes_on = false;
     if (wait_.skips()) goes_on = co_await skip_to(work);
     run_.skipped_after_end = run_.skipped - skipped_before;

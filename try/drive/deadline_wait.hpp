@@ -16,7 +16,7 @@ class DeadlineWait : private SourceContext {
  private:
   // Returns the work that needs the longest wait. Its `due_in` is the end of that wait, from the start.
   LeftWork latest_work();
-  Millis time_for_sweeper(const std::string& place);
+  Millis time_for_sweeper(const LeftWork& work);
   // Returns false if the run has ended, or if the consumer has kept the clock from skipping.
   Task<bool> skip_to(const LeftWork& work);
   Task<> wait_in_real_time(const LeftWork& latest);

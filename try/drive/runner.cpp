@@ -40,7 +40,8 @@ struct Foreknowledge {
   std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
   std::set<std::string> privileged_commands;
   bool has_late_rows = false;
-  bool may_have_slow_relay = true, outlasts_deadlines = true;
+  bool may_have_slow_relay = true;
+  LeftWorkWait left_work_wait = LeftWorkWait::slow_sweeper;
   bool may_lack_tables = true;
   bool may_have_old_work = true;
   bool rejects_usual_alone = false;
@@ -54,7 +55,7 @@ class Runner {
   Runner(const TrialOptions& options, Foreknowledge known)
       : options_(options), known_(std::move(known)), source_(source_of(options).make(context_)) {
     history_.traits.privileged_program = known_.privileged_program;
-    waiter_.outlasts_deadlines = known_.outlasts_deadlines;
+    waiter_.left_work_wait = known_.left_work_wait;
     waiter_.may_have_slow_relay = known_.may_have_slow_relay && !options.probes;
     supervisor_.may_lack_tables = known_.may_lack_tables;
     supervisor_.may_have_old_work = known_.may_have_old_work;
@@ -134,7 +135,7 @@ class Runner {
     Foreknowledge known = known_;
     known.privileged_program = history_.traits.privileged_program;
     known.privileged_commands = supervisor_.command_watch.privileged;
-    known.outlasts_deadlines = waiter_.outlasts_deadlines;
+    known.left_work_wait = waiter_.left_work_wait;
     known.may_have_slow_relay = waiter_.may_have_slow_relay;
     known.may_lack_tables = supervisor_.may_lack_tables;
     known.may_have_old_work = supervisor_.may_have_old_work;

@@ -328,7 +328,9 @@ Task<> Stages::control_skipping(const Run& run) {
       can_start_ = false;
       co_return;
     }
-    waiter.outlasts_deadlines = false;
+    const bool has_awaited_sweeper = waiter.left_work_wait == LeftWorkWait::slow_sweeper &&
+                                     run.skipped_after_end > Timeouts::kSlowRelay * 3 / 2;
+    waiter.left_work_wait = has_awaited_sweeper ? LeftWorkWait::usual_poll : LeftWorkWait::none;
     co_return loop.fail(TrialEnd::interrupted);
   }
   waiter.skipper.use_real_time("skipping " + recovery_text(time) +

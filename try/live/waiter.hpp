@@ -12,6 +12,9 @@ inline const Condition kNever = [] { return false; };
 // Why a wait ended. `done` includes a consumer that has ended.
 enum class Rest : std::uint8_t { done, idle, timed_out };
 
+// How long a finished run waits for the work that its fault has left.
+enum class LeftWorkWait : std::uint8_t { none, usual_poll, slow_sweeper };
+
 class Waiter : private TrialContext {
  public:
   Waiter(const TrialContext& context, Supervisor& supervisor)
@@ -20,9 +23,10 @@ class Waiter : private TrialContext {
   Skipper skipper;
   // It becomes false, and the trial begins again, if the first run has skipped minutes and found no relay.
   bool may_have_slow_relay = true;
-  // It becomes false, and the trial begins again, if only the wait after a run skips enough to wake a purge.
-  bool outlasts_deadlines = true;
-  std::set<std::string> unswept_places;  // nothing took up a fault's rows there within the horizon
+  // It shrinks, and the trial begins again, if only the wait after a run skips enough to wake a purge.
+  LeftWorkWait left_work_wait = LeftWorkWait::slow_sweeper;
+  std::set<std::string>
+      unswept_states;  // nothing took up such a row in the longest wait; see LeftWork::state
 
   Patience patience(Run& run, TimeSink reason = TimeSink::retry) {
     return {*this, skipper, run, run.index >= history.fault_free_runs, reason};

@@ -102,7 +102,8 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) {
     for (const Run& run : finished_runs(judged)) {
       if (!run.is_serial() || run.faults != cause.runs.front()->faults) continue;
       schedule = static_cast<const FaultSchedule&>(run);
-      if (run.reference > 0 && lacks_usual_request(run, judged.runs.at(run.reference), *answer.source))
+      if (needed_reference == nullptr && run.reference > 0 &&
+          lacks_usual_request(run, judged.runs.at(run.reference), *answer.source))
         needed_reference = &judged.runs.at(run.reference);
       needs_plain_run = needs_plain_run || lacks_usual_request(run, judged.fault_free(), *answer.source);
     }

@@ -38,6 +38,10 @@ bool writes_table(const StoryLine& line, const StorePlace& table) {
          writes_to({Request::Kind::write, query.writes ? statement_name(line.request) : line.request}, table);
 }
 
+std::string request_of(const StoryLine& line) {
+  return line.request.empty() && is_of_kind(line, MomentKind::mailing) ? "the mail" : line.request;
+}
+
 class PlaceFinder {
  public:
   explicit PlaceFinder(std::vector<LocatedRun> runs) : runs_(std::move(runs)) {
@@ -131,9 +135,7 @@ class PlaceFinder {
       };
       if (!line.location.empty() && row.places.size() < kMostEffects && fits(line) &&
           std::ranges::none_of(row.places, is_same))
-        row.places.push_back(
-            {role, line.request.empty() && is_of_kind(line, MomentKind::mailing) ? "the mail" : line.request,
-             "", line.location});
+        row.places.push_back({role, request_of(line), "", line.location});
     };
     if (role == CodePlace::Role::missing) std::ranges::for_each(omitted_siblings(row, fits), add);
     for (const StoryLine& line : row.story) {
@@ -212,7 +214,8 @@ class PlaceFinder {
       while (sent != row.story.begin() && !is_its_request(*sent)) --sent;
       if (!is_its_request(*sent)) return;
     }
-    CodePlace place{CodePlace::Role::fault, sent->request, "", sent->location};
+    CodePlace place{CodePlace::Role::fault, sent->location.empty() ? sent->request : request_of(*sent), "",
+                    sent->location};
     if (is_of_kind(*sent, MomentKind::queried) || is_of_kind(*sent, MomentKind::unnamed_query) ||
         is_of_kind(*sent, MomentKind::unnamed_read))
       place.name = statement_name(place.request);

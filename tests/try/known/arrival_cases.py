@@ -52,7 +52,7 @@ CASES = {
     "weekly:today": Case(daily("weekly", "--every", "7d", *MISSED), FAIL),
     "weekly:from_today": Case(daily("", "--every", "7d", *MISSED), PASS, never_says=AT_ONCE),
     "weekly_missed": Case(daily("weekly", "--every", "7d", *MISSED), PASS, leaves_out=("how much a run makes up",)),
-    "drift:from_today": Case(daily("", *DAY, *MISSED), PASS, leaves_out=("a date that a late run shifts",)),
+    "drift:from_today": Case(daily("", *DAY, *MISSED), PASS, leaves_out=("counted from the day of a late run",)),
     "weekly_charge": Case(WEEKLY_CHARGE, PASS),
     "weekly_charge:dated_key": Case(WEEKLY_CHARGE, FAIL, says=("charged twice",)),
     "old_rows": Case(daily("takes_two charges sums", *RERUN, seed=old_rows(7)), PASS),

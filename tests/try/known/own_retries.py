@@ -40,6 +40,12 @@ def retry_due_payments():
         query("delete from retries where payment = %s", payment)
 
 
+def purge_hourly():
+    while True:
+        time.sleep(3600)
+        query("delete from ledger")
+
+
 def sweep():
     while True:
         time.sleep(1500 if FORM == "swept_rarely" else 120)
@@ -53,7 +59,9 @@ def pay(payment):
     try:
         charge(payment, "")
     except OSError:
-        if FORM == "timer":
+        if FORM == "logged_timer":
+            query("insert into invoices values (%s) on conflict do nothing", payment)
+        if FORM.endswith("timer"):
             threading.Timer(300, charge, [payment, BUG]).start()
         else:
             query(f"insert into retries values (%s, {STORED_TIMES}) on conflict do nothing", payment)
@@ -71,4 +79,6 @@ if "cron" in sys.argv:
         pay(unpaid)
 else:
     threading.Thread(target=sweep, daemon=True).start()
+    if FORM == "logged_timer":
+        threading.Thread(target=purge_hourly, daemon=True).start()
     serve(handle)

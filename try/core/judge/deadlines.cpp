@@ -30,6 +30,15 @@ std::map<std::string, Millis> times_ahead(const History& history, const Run& run
   return times;
 }
 
+std::string status_words_of(const RowChange& row) {
+  std::string state = row.place.name;
+  for (const auto& [column, value] : row.after) {
+    const bool is_status = value == "0" || value.find_first_of("0123456789 ") == value.npos;
+    state.append(" ").append(column).append("=").append(is_status ? value : "");
+  }
+  return state;
+}
+
 // How the payments without faults end in one place.
 class UsualRows {
  public:
@@ -96,7 +105,8 @@ std::vector<LeftWork> work_left_in_stores(const History& history, const Run& run
     const bool may_be_extra = job != run.jobs.end() && counts.at({row.place, row.owner}) > usual.most_rows(),
                is_odd = usual.most_rows() == 0 || (row.owner != 0 && usual.is_unfinished(row)) ||
                         (may_be_extra && may_have_relay(history));
-    if (is_odd && !row.after.contains(kExpiryColumn)) left.push_back({row.place.name});
+    if (is_odd && !row.after.contains(kExpiryColumn))
+      left.push_back({row.place.name, Millis(0), false, status_words_of(row)});
     for (const auto& [column, ahead] : times_ahead(history, run, row)) {
       const std::string name = row.place.name + "." + column;
       if (ahead > Millis(0) && (is_odd || may_be_extra || !usual.has_future_time(column))) {

@@ -10,6 +10,7 @@ struct LeftWork {
   std::string place;           // such as "retries.run_at"; empty for a timer in the consumer's memory
   Millis due_in{0};            // from the last reading of the stores; 0 if any poll may take the work
   bool is_due_by_age = false;  // a query selects the row once it is old enough, and the age is unknown
+  std::string state{};  // the columns, flags and statuses of an unusual row, by which a sweeper may select it
 };
 
 // The rows of the run that payments do not leave without a fault.

@@ -427,9 +427,9 @@ class CronSource : public Source, private SourceContext {
 
   // Recurring work may rightly be done for both periods, so any effect is enough.
   Task<> miss_execution(Run& run) {
-    // Dates are compared with a tolerance for the lengths of months, or of half their distance.
-    if (period_ <= std::chrono::days(3) && writes_time_beyond(history, history.fault_free(), 2 * period_))
-      traits.gaps.emplace("a date that a late run shifts by up to 3.5 days");
+    // A date may follow the clock, so it can drift with each late run.
+    if (writes_time_beyond(history, history.fault_free(), 2 * period_))
+      traits.gaps.emplace("a date that is counted from the day of a late run");
     co_await skip_period(run);
     if (traits.has_recurring_work) {
       co_await execute(run);
