@@ -7,6 +7,7 @@
 #include "try/live/encoded_text.hpp"
 #include "try/services/proxy/resp.hpp"
 #include "try/services/proxy/stream_backlog.hpp"
+#include "try/sources/enqueue/copy_progress.hpp"
 
 namespace ackboard::trial::unlisted_queues_test {
 namespace {
@@ -244,6 +245,24 @@ TEST_CASE("a stream's entry is finished when each group has received and acknowl
   CHECK(backlog.state_of("100-0") == "waiting");
   backlog.add({"slower", "90-3"}, "*0\r\n");
   CHECK(backlog.state_of("90-9") == "waiting");
+}
+
+TEST_CASE("a second worker that writes to SQLite after its claim is at work") {
+  const auto is_at_work = [](MomentKind first_usual_step, const std::vector<MomentKind>& steps) {
+    Job job;
+    job.sights = {Sight{first_usual_step}};
+    CopyProgress copy(job);
+    bool result = false;
+    for (const MomentKind step : steps) {
+      ++job.seen_of_copy[step];
+      result = copy.is_at_work(job);
+    }
+    return result;
+  };
+  using Kind = MomentKind;
+  CHECK(is_at_work(Kind::unnamed_query, {Kind::committed, Kind::writing}));
+  CHECK_FALSE(is_at_work(Kind::unnamed_query, {Kind::writing, Kind::committed}));  // a write of its start
+  CHECK_FALSE(is_at_work(Kind::writing, {Kind::committed, Kind::writing}));  // a poll of a queue in SQLite
 }
 
 }  // namespace ackboard::trial::unlisted_queues_test

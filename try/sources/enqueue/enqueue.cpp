@@ -7,6 +7,7 @@
 
 #include "try/core/popped_jobs.hpp"
 #include "try/live/referee.hpp"
+#include "try/sources/enqueue/copy_progress.hpp"
 #include "try/sources/enqueue/enqueue_command.hpp"
 #include "try/sources/enqueue/last_resort.hpp"
 #include "try/sources/enqueue/stored_queue.hpp"
@@ -141,15 +142,12 @@ class EnqueueSource : public Source, private SourceContext {
     const Millis usual = std::min(patience_, lease_patience_);
     Millis limit = knows_recovery ? 2 * longest_recovery_ + Timeouts::kQueueHop : wait.limit(usual);
     const auto is_pending = [&] { return second && !second->is_dead && !job.is_settled && loop.is_ok(); };
-    const auto is_at_work = [&job] {
-      return job.seen_of_copy.contains(MomentKind::requested) ||
-             job.seen_of_copy.contains(MomentKind::queried);
-    };
+    CopyProgress copy(history.fault_free().jobs.back());
     // Without a lease, a second worker that has polled a few times will never get the job.
     const auto is_only_polling = [&] { return !may_have_lease && traits.last_query_at > started_at; };
     const Millis polls = std::max({Timeouts::kGrace, options.wait, 2 * longest_job_});
     for (wait.restart();
-         is_pending() && !is_at_work() && !wait.has_passed(limit, wait.skips() ? usual : limit);) {
+         is_pending() && !copy.is_at_work(job) && !wait.has_passed(limit, wait.skips() ? usual : limit);) {
       if (is_only_polling()) limit = std::min(limit, wait.elapsed() + polls);
       const Skipper::Hold release = waiter.skipper.release_paused_request();
       co_await wait.step(Timeouts::kFastPoll, limit);
