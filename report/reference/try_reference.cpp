@@ -138,6 +138,8 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"related batch", "Sends two payments of one customer in one batch.", "What `related` and `batch` need."},
     {"batch", "Queues a duplicate between two new messages.", kNeedsBatches},
     {"fail in a batch", "Queues four messages together, and fails the middle two.", kNeedsBatches},
+    {"outage in a batch", "Like `fail in a batch`, and also fails the retries within that delivery.",
+     "What `fail in a batch` and `outage` need."},
     {"sigterm in a batch", "Queues four messages together, and stops your process at the first.",
      kNeedsBatches},
     {"rebalance",

@@ -70,10 +70,15 @@ class Renewal(Case):
 
 class Checkout(Case):
     settings = "plans/checkout.json"
+    all_but_related = "kill,cut,fail,twin,replica,race,cross,second,late,early,replay,same,related race"
 
     def test_a_mail_is_sent_inside_a_transaction(self):
         problems = self.trial("plans-2.1.6", FAIL, "--fault", "cut after the 2nd mail of job 1")["problems"]
         self.assertEqual([each["cause_id"] for each in problems], ["mail_in_transaction"])
+
+    def test_a_pass_says_that_no_two_payments_shared_a_customer(self):
+        report = self.trial("plans-2.1.6", PASS, "--quick", "--skip", self.all_but_related)
+        self.assertRegex(" ".join(report["not_seen"]), "the related payments shared no row.*{customer_id}")
 
 
 class OneCustomer(Case):
@@ -113,11 +118,13 @@ class Yubin(Case):
 class Miniflux(Case):
     settings = "miniflux/trial.json"
 
-    def test_a_webhook_is_lost_and_a_baseline_accepts_that(self):
-        # After a skipped hour, a run fetches the feed of every earlier payment, which makes a long horizon slow.
-        problems = self.check_green_with_baseline("miniflux", "--horizon", "4min")["problems"]
-        loss = next(each for each in problems if each["family"] == "crash")
-        self.check(loss, "hooks.example.com/new", "missing", "webhook/webhook.go:127")
+    def test_a_webhook_is_lost(self):
+        problem, = self.trial("miniflux", FAIL, "--fault", "kill after the commit of job 1")["problems"]
+        self.check(problem, "hooks.example.com/new", "missing", "webhook/webhook.go:127")
+
+    def test_a_baseline_accepts_the_losses(self):
+        # After a skipped hour, a run fetches the feed of every earlier payment, so a long horizon takes an hour.
+        self.check_green_with_baseline("miniflux", "--horizon", "4min")
 
     def test_entries_are_stored_unprocessed_after_a_failed_read(self):
         # Without a contract, a column that is named like a duration only makes the trial inconclusive.

@@ -481,6 +481,15 @@ constexpr std::array kFaultKinds{
               .moves = {Move::overtake},
               .hits_first_point_only = true,
               .skipped_with = FaultAction::race},
+    FaultKind{.action = FaultAction::batch_outage,
+              .words = {"outage in a batch", "errors for all retries of two messages", " received an error ",
+                        " and for the next payment of its batch, and for each of their retries"},
+              .stage = Stage::batches,
+              .workload = WorkloadKind::batch,
+              .moves = {Move::fail},
+              .spread = Spread::retries,
+              .hits_first_point_only = true,
+              .form_of = FaultAction::batch_fail},
 };
 
 constexpr bool is_indexed_by_action() {

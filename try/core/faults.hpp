@@ -85,6 +85,9 @@ struct FaultKind {
 
   [[nodiscard]] constexpr bool makes(Move move) const { return moves[0] == move || moves[1] == move; }
   [[nodiscard]] constexpr bool has_moves() const { return moves[0] != Move::none; }
+  [[nodiscard]] constexpr bool fails_two_of_batch() const {
+    return workload == WorkloadKind::batch && makes(Move::fail);
+  }
 };
 
 std::span<const FaultKind> fault_kinds();

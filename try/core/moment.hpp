@@ -159,6 +159,7 @@ enum class FaultAction : std::uint8_t {
   same_second_early,
   same_second_late,
   lockstep,
+  batch_outage,
 };
 
 // The fault that kills the consumer while a slow database has many payments waiting for a connection.

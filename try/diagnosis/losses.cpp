@@ -165,7 +165,9 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
   if (seen.has(FaultAction::rate_limit_outage))
     return {"throttling_outlasts_retries", shown::kDeliveries | shown::kCalls,
             "The payment is dropped when throttling outlasts the SDK's retries.", retry};
-  if (seen.text_of(Clue::retried_error) == "delivery" ||
+  // An outage of a single payment shows what happens after its last retry.
+  const bool was_retried = seen.shows(Clue::retried_error) && !seen.has(FaultAction::batch_outage);
+  if ((was_retried && seen.text_of(Clue::retried_error) == "delivery") ||
       (seen.has(FaultAction::outage) && seen.passes_with(FaultAction::fail)))
     return {
         "retries_run_out", shown::kDeliveries | shown::kCalls | shown::kWrites,
@@ -193,7 +195,7 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
         "The payment is given up when its retry gets an error, here a 409.",
         "Retry again, with the same key. A 409 means neither that the request succeeded nor that it failed."};
   const bool follows_error = seen.row.faults.size() > 1 && is_error(seen.row.faults.front().action);
-  if (seen.shows(Clue::retried_error) || (follows_error && seen.row.was_redelivered))
+  if (was_retried || (follows_error && seen.row.was_redelivered))
     return {"second_error_final", shown::kDeliveries | shown::kCalls | shown::kWrites,
             "The payment is given up at its second error.",
             "Keep retrying, with a delay, for as long as the error may pass."};
@@ -201,14 +203,15 @@ Diagnosis diagnosis_of_dropped_error(const Symptom& seen) {
     return {"redelivery_error_final", shown::kDeliveries | shown::kCalls | shown::kWrites,
             "The payment is given up when its redelivery gets an error.",
             "Keep retrying, with a delay, for as long as the error may pass."};
+  const bool fails_in_batch = seen.has(FaultAction::batch_fail) || seen.has(FaultAction::batch_outage);
   const auto precedes_error = [&](std::uint32_t job) { return job < seen.row.faults.front().moment.job; };
-  if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped) &&
+  if (fails_in_batch && seen.shows(Clue::skipped) &&
       std::ranges::any_of(seen.row.broken_jobs, precedes_error))
     return {"batch_acknowledges_earlier", shown::kDeliveries | shown::kWrites,
             "An error in a batch acknowledges an earlier message whose work is unfinished.",
             "Report a failure at one position of a batch only if the work of all earlier messages is "
             "committed. Otherwise fail the whole batch."};
-  if (seen.has(FaultAction::batch_fail) && seen.shows(Clue::skipped))
+  if (fails_in_batch && seen.shows(Clue::skipped))
     return {"batch_acknowledges_failed", shown::kDeliveries | shown::kWrites,
             "A failed message is acknowledged with the rest of its batch.", retry};
   const bool is_database = seen.ends_at(MomentKind::queried) || seen.ends_at(MomentKind::connecting) ||

@@ -24,8 +24,9 @@ bool FailuresShare::takes(const FaultSchedule& schedule) {
     if (schedule.faults.size() > 1) return schedule.faults == failed;
     const FaultKind& kind = kind_of(failed.front().action);
     // An outage is planned from the single error at its point, and a pair from its first fault.
-    const bool is_its_error =
-        kind.spread != Spread::none && fault == TrialFault{FaultAction::fail, failed.front().moment};
+    Moment point = failed.front().moment;
+    if (kind.fails_two_of_batch()) point.job = 1;
+    const bool is_its_error = kind.spread != Spread::none && fault == TrialFault{FaultAction::fail, point};
     return fault == failed.front() || is_its_error || kind.reference == fault.action ||
            kind.points_from == fault.action;
   });

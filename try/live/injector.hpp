@@ -73,7 +73,8 @@ class Injector : private TrialContext {
   Task<> kill_child(Run& run, ConnectionPointer connection);
   void announce(Run& run, std::string_view text);
   void fail(const TrialFault& fault, Job& job, Connection& connection);
-  [[nodiscard]] const ServiceError* spread_error(const Moment& moment, const Job& job) const;
+  void let_error_last(const FaultKind& kind, const Job& job, const ServiceError& error, const Moment& moment);
+  const ServiceError* spread_error(const Moment& moment, const Job& job);
   Task<> send_rival(TrialFault fault, Job& job, ConsumerPointer paused);
   Task<> until_rival_rests(Job& job, ConsumerPointer paused, ConsumerPointer receiver);
   Task<> race(Job& job, ConsumerPointer paused);

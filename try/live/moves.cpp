@@ -143,7 +143,6 @@ Task<> Injector::kill_child(Run& run, ConnectionPointer connection) {
 }
 
 void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
-  constexpr Millis kServerState{2'000};  // Celery sends a refused command three more times within 1 s
   const FaultKind& kind = kind_of(fault.action);
   Run& run = recorder.run_of(job);
   const Sight& request = sight_at(run, fault.moment);
@@ -155,14 +154,21 @@ void Injector::fail(const TrialFault& fault, Job& job, Connection& connection) {
   }
   announce(run, connection.error->trace);
   if (kind.spread == Spread::dependency) outage_.begin(job);
-  const bool is_state = kind.spread == Spread::none && connection.error->state_of;
+  let_error_last(kind, job, *connection.error, fault.moment);
+}
+
+void Injector::let_error_last(const FaultKind& kind, const Job& job, const ServiceError& error,
+                              const Moment& moment) {
+  constexpr Millis kServerState{2'000};  // Celery sends a refused command three more times within 1 s
+  const Run& run = history.runs[job.run];
+  const bool is_state = kind.spread == Spread::none && error.state_of;
   if (kind.spread == Spread::retries || kind.spread == Spread::all_attempts || is_state)
-    lasting_[job.id] = {connection.error,
+    lasting_[job.id] = {&error,
                         kind.spread,
-                        request,
+                        sight_at(run, moment),
                         job.attempts - job.seeks,
                         loop.now_with_skips() + (is_state ? kServerState : Timeouts::kOutage),
-                        fault.moment.count,
+                        moment.count,
                         run.exits};
 }
 
@@ -180,7 +186,7 @@ bool Injector::has_lasting_error(const Job& job) const {
           loop.now_with_skips() < error.end + (is_in_sdk ? Timeouts::kLease : Millis(0)));
 }
 
-const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) const {
+const ServiceError* Injector::spread_error(const Moment& moment, const Job& job) {
   if (lasting_.contains(job.id) && has_lasting_error(job)) {
     const LastingError& lasting = lasting_.at(job.id);
     const Sight &first = lasting.request, &request = job.sights.back();
@@ -193,9 +199,11 @@ const ServiceError* Injector::spread_error(const Moment& moment, const Job& job)
   }
   // The payments of a batch can reach the point in any order.
   for (const auto& [action, at, order] : history.runs[job.run].faults) {
-    if (kind_of(action).spread == Spread::next_payment && job.attempts == 1 &&
-        moment == Moment{at.kind, at.job + 1})
-      return error_at(job.sights.back(), kind_of(action), kind_);
+    const FaultKind& kind = kind_of(action);
+    if (!kind.fails_two_of_batch() || job.attempts != 1 || moment != Moment{at.kind, at.job + 1}) continue;
+    const ServiceError* const error = error_at(job.sights.back(), kind, kind_);
+    if (error != nullptr) let_error_last(kind, job, *error, moment);
+    return error;
   }
   return nullptr;
 }

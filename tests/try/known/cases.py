@@ -176,6 +176,8 @@ CASES = {
     **pair("customer_lock", endpoint("customer_lock", "--fault", "related duplicate after the answer of job 1")),
     **pair("declined_twice", endpoint("declined_twice", "--fault", "decline before the charge of job 1")),
     **pair("poison", function("poison", "--provider", "stripe"), says=("unreadable",)),
+    **pair("retried_batch", function("retried_batch", "--jobs", "1"),
+           says=("outage in a batch", "acknowledged with the rest of its batch")),
     **pair("rate_limit", function("rate_limit", "--provider", "stripe"), says=("429",)),
     # The behavior of other systems.
     "gives_up": Case(kafka("gives_up"), PASS),

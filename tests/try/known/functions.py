@@ -24,6 +24,21 @@ def poison(event, _):
         charge(order)
 
 
+def retried_batch(event, _):
+    """Each charge is retried, as an SDK does. Bug: only the last failed message is reported."""
+    failed = []
+    for record in event["Records"]:
+        for _attempt in range(3):
+            try:
+                charge(order_of(record))
+                break
+            except (OSError, ValueError, KeyError):
+                time.sleep(0.01)
+        else:
+            failed.append({"itemIdentifier": record["messageId"]})
+    return {"batchItemFailures": failed[-1:] if BUG else failed}
+
+
 def rate_limit(event, _):
     """Bug: a 429 is taken for a final refusal."""
     for record in event["Records"]:

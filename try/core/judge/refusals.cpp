@@ -156,8 +156,8 @@ bool has_reason_to_refuse(const Run& run, const Job& job) {
   return std::ranges::any_of(
       std::span(run.faults).first(std::min(run.hits, run.faults.size())), [&](const TrialFault& each) {
         const FaultKind& kind = kind_of(each.action);
-        return kind.has_moves() && (each.moment.job == job.number || (kind.spread == Spread::next_payment &&
-                                                                      each.moment.job + 1 == job.number));
+        return kind.has_moves() && (each.moment.job == job.number ||
+                                    (kind.fails_two_of_batch() && each.moment.job + 1 == job.number));
       });
 }
 

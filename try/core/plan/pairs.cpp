@@ -132,9 +132,9 @@ class Pairs {
              !makes_copy(first.action) && retry_with_same_key(run) == point.moment;
     // A consumer that retries by itself shows only in a second outage what it does with a failed redelivery.
     if (kind.spread == Spread::retries)
-      return kind.error == ErrorKind::unavailable && first.action == kind.action &&
-             first.moment.job == point.moment.job && run.jobs.at(first.moment.job - 1).seeks == 0 &&
-             opens_redelivery(run, point.moment);
+      return kind.error == ErrorKind::unavailable && !kind.fails_two_of_batch() &&
+             first.action == kind.action && first.moment.job == point.moment.job &&
+             run.jobs.at(first.moment.job - 1).seeks == 0 && opens_redelivery(run, point.moment);
     // A second process must start before the first fault, and a redelivery needs one message in flight.
     return kind.stage == Stage::singles && kind.has_moves() && kind.processes == Processes::one &&
            (is_plain || !kind.makes(Move::redeliver));

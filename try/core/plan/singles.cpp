@@ -84,7 +84,7 @@ class Singles {
           (point.moment.count > 1 || usual_sight(point.moment).queue.is_of_library ||
            source_has(choices_.options, SourceProperty::hides_deliveries)))
         continue;
-      if (kind.spread == Spread::next_payment) ++fault.moment.job;  // good messages surround the failed ones
+      if (kind.fails_two_of_batch()) ++fault.moment.job;  // good messages surround the failed ones
       if (fails_redis || placed_.insert(kind.action).second || !kind.hits_first_point_only) add(fault);
     }
   }
@@ -161,6 +161,8 @@ class Singles {
     if (rival_of(fault) == Form::older) return !older_points_.empty();
     if (rival_of(fault) == Form::siblings) return !sibling_steps_.empty();
     if (kind.points_from == FaultAction::siblings_first) return sibling_steps_.contains(fault.moment);
+    if (kind.spread == Spread::retries && kind.fails_two_of_batch())
+      return retries_within_delivery(FaultAction::fail, {fault.moment.kind, 1, fault.moment.count});
     if (kind.spread == Spread::retries)
       return has_other_error_in_outage(fault) ||
              retries_within_delivery(kind.form_of.value_or(FaultAction::fail), fault.moment);
