@@ -26,14 +26,13 @@ bool builds_on(const TrialFault& harder, const TrialFault& simpler) {
           order_in_turn == message_order(simpler));
 }
 
-// What such a run adds was not needed for the damage, so it cannot show a cause of its own.
+}  // namespace
+
 bool only_repeats(const TrialRow& harder, const TrialRow& simpler) {
   const auto has_it = [&](const TrialFault& each) { return builds_on(each, simpler.faults.front()); };
   return simpler.faults.size() == 1 && harder.damage == simpler.damage &&
          std::ranges::any_of(harder.faults, has_it);
 }
-
-}  // namespace
 
 bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& other,
                      const TrialRow& other_run) {
@@ -53,8 +52,11 @@ std::vector<Cause> problems_of(const TrialAnswer& answer) {
   std::vector<Cause> problems;
   for (const TrialRow* const row : failures_of(answer)) {
     Cause cause = cause_of_failure(answer, *row);
-    const auto same = std::ranges::find_if(
-        problems, [&](const Cause& each) { return is_same_problem(each, *each.runs.front(), cause, *row); });
+    const auto same = std::ranges::find_if(problems, [&](const Cause& each) {
+      const auto is_repeated = [&](const TrialRow* simpler) { return only_repeats(*row, *simpler); };
+      return is_same_problem(each, *each.runs.front(), cause, *row) ||
+             std::ranges::any_of(each.runs, is_repeated);
+    });
     if (same == problems.end()) {
       problems.push_back(std::move(cause));
     } else {

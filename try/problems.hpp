@@ -5,6 +5,10 @@
 
 namespace ackboard::trial {
 
+// Whether `harder` has the fault of `simpler` and more, but the same damage. What it adds then shows no
+// cause.
+bool only_repeats(const TrialRow& harder, const TrialRow& simpler);
+
 // Whether two runs have one cause and share a part of their worst damage, or the other run only repeats the
 // damage of a simpler fault.
 bool is_same_problem(const Cause& one, const TrialRow& its_run, const Cause& other,

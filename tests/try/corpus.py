@@ -96,7 +96,7 @@ class DrfStripe(Case):
     settings = "drf-stripe/trial.json"
 
     def test_an_older_event_wins_and_a_baseline_accepts_that(self):
-        problem = self.check_green_with_baseline("drf-stripe")["problems"][0]
+        problem, = self.check_green_with_baseline("drf-stripe")["problems"]
         self.check(problem, "drf_stripe_subscription.status", "wrong", "customer_subscription.py:19")
 
 

@@ -511,6 +511,13 @@ void Stages::compare_with_confirmation(const TrialRow& reused, Run& earlier, con
 }
 
 bool Stages::is_confirmed(const Cause& cause, const TrialRow& row) const {
+  const auto fails_without_second_fault = [&](const Run& run) {
+    if (!run.is_serial() || run.faults != std::vector{row.faults.front()}) return false;
+    const std::optional<TrialRow> simpler = row_of(options, history, run);
+    return simpler && is_new_failure(*simpler) && only_repeats(row, *simpler);
+  };
+  if (row.faults.size() > 1 && std::ranges::any_of(finished_runs(history), fails_without_second_fault))
+    return true;
   return std::ranges::any_of(
       problems_, [&](const auto& each) { return is_same_problem(each.first, each.second, cause, row); });
 }
