@@ -114,6 +114,9 @@ class Yubin(Case):
         problem, = self.trial("yubin", FAIL, "--fault", "republish after the acknowledgment of job 1")["problems"]
         self.assertIn("--skip republish", " ".join(problem["fixes"]))
 
+    def test_a_pause_after_the_early_acknowledgment_loses_nothing(self):
+        self.trial("yubin", PASS, "--fault", "twin at the query of job 1")
+
 
 class Miniflux(Case):
     settings = "miniflux/trial.json"

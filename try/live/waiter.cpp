@@ -321,6 +321,9 @@ Task<> Waiter::hand_over(Job& job, ConsumerPointer paused, const Condition& is_r
 Task<> Waiter::retire(ConsumerPointer consumer) {
   co_await supervisor_.until_stopped(consumer);
   const Run& run = *consumer->run;
+  // A first copy looks idle for as long as its request is paused, and a kill would lose its work.
+  while (run.is_duplicating && consumer->is_retired && !consumer->is_dead && loop.is_ok())
+    co_await loop.changed(Timeouts::kFastPoll);
   Millis window = run.is_serial() ? Timeouts::kBetweenJobs : Timeouts::kAfterConcurrentRun;
   // One copy of a job may be polling for the other, unless it is the last worker and acknowledges at the end.
   if (std::ranges::any_of(run.faults, makes_copy, &TrialFault::action) &&
