@@ -66,7 +66,7 @@ CASES = {
     **pair("paid_rejected_early", purchase("paid_after_created rejects_early mails", *PAID, "--smtp", "--quick",
                                            "--contract", '{"effects": {"mail": 0}}')),
     **pair("early_discount", purchase("early_discount", *PAID, "--horizon", "1min",
-                                      *fault("sequence fail 1-2 at the 2nd connection")),
+                                      *fault("sequence fail 1-2 at the connection")),
            says=(r"Not done at purchases.py:\d+.{0,80}\(\?, -\?\)",)),
     **pair("closed_tab", purchase("closed_tab", *STRICT, *TAB), says=("sequence only 1 ", "may never come")),
     "closed_tab:early_commit": Case(purchase("closed_tab", *TAB, *fault("sequence kill 1 after the commit")), FAIL),

@@ -227,8 +227,7 @@ CASES = {
                                        "--setup", "insert into invoices values ('{id}')",
                                        "--", "python3", "own_retries.py", "due", "cron"), says=("twice",)),
     "own_retry_tomorrow": Case(own_retry("tomorrow"), PASS, leaves_out=("when retries.run_at is due",)),
-    "own_retry_logged": Case(own_retry("logged_timer", *PROVIDER_ERROR), PASS, leaves_out=("time alone changes",)),
-    "own_retry_logged:bug": Case(own_retry("logged_timer"), FAIL, says=("charged twice",)),
+    "own_retry_logged": Case(own_retry("logged", *PROVIDER_ERROR), PASS, leaves_out=("error_log (time alone",)),
     "own_retry_purging": Case(own_retry("purging"), PASS, leaves_out=("time alone changes your results",)),
     "own_retry_purging:bug": Case(own_retry("purging", *PROVIDER_ERROR), FAIL, says=("charged twice",)),
     # Repeats that look like the usual work.

@@ -59,9 +59,9 @@ def pay(payment):
     try:
         charge(payment, "")
     except OSError:
-        if FORM == "logged_timer":
-            query("insert into invoices values (%s) on conflict do nothing", payment)
-        if FORM.endswith("timer"):
+        if FORM == "logged":
+            query("insert into error_log values (%s)", payment)
+        elif FORM == "timer":
             threading.Timer(300, charge, [payment, BUG]).start()
         else:
             query(f"insert into retries values (%s, {STORED_TIMES}) on conflict do nothing", payment)
@@ -79,6 +79,6 @@ if "cron" in sys.argv:
         pay(unpaid)
 else:
     threading.Thread(target=sweep, daemon=True).start()
-    if FORM == "logged_timer":
+    if FORM == "logged":
         threading.Thread(target=purge_hourly, daemon=True).start()
     serve(handle)

@@ -40,13 +40,11 @@ def paid_after_created(db, event):
 
 
 def early_discount(db, event):
-    """Each message has its own statement for one table. The bug ignores the errors of the first one."""
+    """Each message has its own statement for one table. The bug is that only the second one is retried."""
     if event["type"] == "paid":
         db.execute("insert into payments values (%s, 999) on conflict do nothing", (event["id"],))
-        return
-    with contextlib.suppress(psycopg2.Error if BUG else ()):
-        with contextlib.closing(psycopg2.connect(os.environ["DATABASE_URL"])) as other, other:
-            other.cursor().execute("insert into payments values (%s, -99) on conflict do nothing", (event["id"] + "-d",))
+    else:
+        db.execute("insert into payments values (%s, -99) on conflict do nothing", (event["id"] + "-d",))
 
 
 def closed_tab(db, event):
@@ -110,7 +108,7 @@ class Handler(BaseHTTPRequestHandler):
             with contextlib.closing(psycopg2.connect(os.environ["DATABASE_URL"], sslmode="disable")) as db, db:
                 status = globals()[sys.argv[1]](db.cursor(), event) or 200
         except (psycopg2.Error, OSError):
-            status = 500
+            status = 200 if BUG and "early_discount" in sys.argv and event["type"] != "paid" else 500
         self.send_response(status)
         self.send_header("Content-Length", "0")
         self.end_headers()
