@@ -123,7 +123,8 @@ class Miniflux(Case):
 
     def test_a_webhook_is_lost(self):
         problem, = self.trial("miniflux", FAIL, "--fault", "kill after the commit of job 1")["problems"]
-        self.check(problem, "hooks.example.com/new", "missing", "webhook/webhook.go:127")
+        # This is the commit. The run does not wait for its webhook, so it may exit before that line can be read.
+        self.check(problem, "hooks.example.com/new", "missing", "handler/handler.go:325")
 
     def test_a_baseline_accepts_the_losses(self):
         # After a skipped hour, a run fetches the feed of every earlier payment, so a long horizon takes an hour.

@@ -33,7 +33,7 @@ std::map<std::string, Millis> times_ahead(const History& history, const Run& run
 std::string status_words_of(const RowChange& row) {
   std::string state = row.place.name;
   for (const auto& [column, value] : row.after) {
-    const bool is_status = value == "0" || value.find_first_of("0123456789 ") == value.npos;
+    const bool is_status = value.size() == 1 || value.find_first_of("0123456789 ") == value.npos;
     state.append(" ").append(column).append("=").append(is_status ? value : "");
   }
   return state;
