@@ -203,6 +203,17 @@ TEST_CASE("history: an endpoint without keys charges twice, and only promising f
     CHECK(trial.planned(stage, 11).empty());
 }
 
+TEST_CASE("history: a quick trial runs its pauses before the samples of the rarer families") {
+  SavedTrial trial("webhook-naive");
+  trial.options.is_quick = true;
+  const auto plans = [&](Stage stage, const char* fault) {
+    return std::ranges::count(trial.planned(stage, 0), fault) == 1;
+  };
+  CHECK(plans(Stage::samples, "twin before the charge of job 1"));
+  CHECK_FALSE(plans(Stage::dependent_samples, "rate limit before the charge of job 1"));
+  CHECK(plans(Stage::other_samples, "rate limit before the charge of job 1"));
+}
+
 TEST_CASE("history: options add faults, select one, or name one that does not exist") {
   SavedTrial trial("webhook-naive");
   trial.options.wait = std::chrono::seconds(1);

@@ -112,19 +112,6 @@ TEST_CASE("problems: a harder form of a failing fault is no further problem, unl
   CHECK_FALSE(joins(same_second, {race}, "status"));
 }
 
-TEST_CASE("problems: a quick trial runs its races before the rarer families") {
-  ScriptedTrial trial(at_most_once<Bug::fixed>);
-  trial.options.jobs = 1;
-  trial.options.is_quick = true;
-  trial.run();
-  const auto first_run_of = [&](FaultAction action) {
-    return std::ranges::find_if(trial.history.runs,
-                                [&](const Run& each) { return each.starts_with(action); });
-  };
-  REQUIRE(first_run_of(FaultAction::rate_limit) != trial.history.runs.end());
-  CHECK(first_run_of(FaultAction::race) < first_run_of(FaultAction::rate_limit));
-}
-
 TEST_CASE("baseline: known failures pass, and do not shorten the trial") {
   const TrialAnswer answer = against_baseline(at_most_once<Bug::none>);
   INFO(verdict_line(answer));
