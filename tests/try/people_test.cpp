@@ -188,7 +188,9 @@ TEST_CASE(
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")}, {{"inbox"}});
   options.fault = "kill after the 3rd commit of job 1";
   check_verdicts(options, {python_with_pika(), guest_program("worker.py")},
-                 {{"inbox_in_two_steps", Outcome::twice}, {"inbox_in_two_steps_acked_late", Outcome::twice}});
+                 {{"inbox_in_two_steps", Outcome::twice},
+                  {"inbox_in_two_steps_acked_late", Outcome::twice},
+                  {"inbox_in_two_steps_polled_late", Outcome::twice}});
   REQUIRE(works("psql " + postgres.url() + " -c 'alter database " + postgres.name() +
                 " set default_transaction_isolation = serializable'"));
   options.fault = "fail before the commit of job 1";

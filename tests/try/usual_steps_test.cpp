@@ -127,6 +127,9 @@ TEST_CASE("waits: each one gives its reason") {
   CHECK(reason_to_await_commits({.may_have_relay = true}) == RelayReason::unseen_queue);
   CHECK(reason_to_await_commits({true, true, false}) == std::nullopt);
   CHECK(reason_to_await_commits({true, true, true}) == RelayReason::new_job);
+  CHECK(reason_to_await_poll({true, true}) == PollReason::fault_at_relay);
+  CHECK(reason_to_await_poll({.has_own_relay = true}) == std::nullopt);
+  CHECK(reason_to_await_poll({.awaits_fault = true}) == std::nullopt);
 }
 
 }  // namespace ackboard::trial::usual_steps_test

@@ -41,6 +41,20 @@ constexpr std::optional<RelayReason> reason_to_await_commits(const FinishedWork&
   return std::nullopt;
 }
 
+// What is known when the consumer is idle, but a payment still lacks some of its usual steps.
+struct IdlePayment {
+  bool has_own_relay = false;
+  bool awaits_fault = false;  // the run's first fault is at one of those steps
+};
+enum class PollReason : std::uint8_t { fault_at_relay };
+
+// The first run may have met a relay just before its polls, and so shows too short a period. If the next
+// payment came now, the relay could claim both at once, and the fault would hit another step.
+constexpr std::optional<PollReason> reason_to_await_poll(const IdlePayment& facts) {
+  if (facts.has_own_relay && facts.awaits_fault) return PollReason::fault_at_relay;
+  return std::nullopt;
+}
+
 // How a payment came to be accepted after its first rejection.
 struct Rejections {
   std::uint32_t attempts = 0;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "try/core/compare/runs.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/waits.hpp"
 #include "try/process/start_deadline.hpp"
@@ -24,6 +25,14 @@ bool has_late_request(const Job& job) {
   return std::any_of(
       std::ranges::find(job.sights, MomentKind::settled, &Sight::kind), job.sights.end(),
       [](const Sight& each) { return !each.operation.empty() && !is_unnamed_step(each.kind); });
+}
+
+// In a run that is compared with a reference, the point may belong to a later message of the payment.
+bool awaits_first_fault(const History& history, const Run& run, const Job& job) {
+  if (run.hits > 0 || run.reference > 0 || run.has_sequence() || run.is_stuck) return false;
+  return std::ranges::any_of(history.usual_run().moments, [&](const Moment& each) {
+    return each.job == job.number && run.hits_at(each) && count_of(job.seen, each.kind) < each.count;
+  });
 }
 
 }  // namespace
@@ -255,9 +264,23 @@ Task<bool> Waiter::until_processed(const Job& job) {
     const std::size_t before = run.moments.size();
     co_await until_idle(consumer, window, Timeouts::kIdleLimit + window, is_complete);
     if (!std::exchange(has_awaited_relay, true)) co_await await_relay(run, is_complete);
+    if (run.moments.size() == before) co_await await_poll(job);
     if (run.moments.size() == before) co_return true;
   }
   co_return false;
+}
+
+Task<> Waiter::await_poll(const Job& job) {
+  Run& run = history.runs[job.run];
+  const IdlePayment payment{
+      (works_after_ack(history) || traits.looks_up_work) && !works_only_through_queue(options, history),
+      awaits_first_fault(history, run, job)};
+  if (!reason_to_await_poll(payment)) co_return;
+  const std::size_t steps = job.sights.size();
+  const Condition has_step = [&] { return job.sights.size() > steps; };
+  co_await idle_for(run, Timeouts::kUnknownRelay, has_step, TimeSink::late_work);
+  if (has_step() && job.is_settled)
+    traits.work_after_ack = std::max(traits.work_after_ack, job.work_after_ack());
 }
 
 Task<> Waiter::between_jobs(const Job& job, const Job& next) {

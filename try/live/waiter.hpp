@@ -96,6 +96,7 @@ class Waiter : private TrialContext {
  private:
   [[nodiscard]] bool has_usual_events(const Job& job) const;
   Task<std::string> query_behind_lock(const Run& run);
+  Task<> await_poll(const Job& job);
   Task<> until_stored_effects(const Job& job, ConsumerPointer consumer);
   Task<bool> until_baseline_effects(const Job& job, ConsumerPointer consumer);
 

@@ -479,9 +479,19 @@ def inbox_in_two_steps_acked_late(channel, method, order):
     acknowledge(channel, method)
 
 
+def inbox_in_two_steps_polled_late(channel, method, order):
+    """Only the first process polls at once, so the first run shows too short a period."""
+    inbox(channel, method, order)
+
+
 def empty_inbox(own):
+    period = 0.2
+    if design.endswith("polled_late"):
+        note = os.environ["NOTES"] + "/has-polled"
+        period = 0.9 if os.path.exists(note) else 0.06
+        open(note, "w").close()
     while True:
-        time.sleep(0.2)
+        time.sleep(period)
         leased = rows(own, "update inbox set due = now() + '4 s' where due < now() returning id")
         own.commit()
         for (order,) in leased:
