@@ -8,15 +8,9 @@
 #include <optional>
 #include <vector>
 
-#include "try/core/timeouts.hpp"
+#include "try/process/tcp_sockets.hpp"
 
 namespace ackboard::trial {
-
-// What the kernel shows of a TCP connection. The times are real, in steps of up to 10 ms.
-struct TcpTraffic {
-  bool is_connecting = false;
-  Millis since_sent{0}, since_received{0};
-};
 
 // A server that only receives, such as a log collector, never responds, so the answer turns false with time.
 bool may_get_response(const TcpTraffic& traffic);

@@ -5,42 +5,24 @@
 #include <csignal>
 #include <filesystem>
 #include <fstream>
-#include <sstream>
 
 #include "try/process/processes.hpp"
+#include "try/process/tcp_sockets.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 std::filesystem::path proc_folder(pid_t process) { return "/proc/" + std::to_string(process); }
 
-std::uint64_t hex_after_colon(const std::string& text) {
-  return std::strtoull(text.c_str() + text.find(':') + 1, nullptr, 16);
-}
-
-// Returns nothing if there is no such socket. A listening one has no peer, and precedes all others.
-std::optional<std::size_t> receive_queue(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
-  for (const char* const table : {"net/tcp", "net/tcp6"}) {
-    std::ifstream file(proc_folder(group) / table);
-    for (std::string line; std::getline(file, line);) {
-      std::string number, own, peer, state, queues;
-      std::istringstream(line) >> number >> own >> peer >> state >> queues;
-      if (hex_after_colon(own) == port && hex_after_colon(peer) == peer_port) return hex_after_colon(queues);
-      if (peer_port == 0 && hex_after_colon(peer) != 0) break;
-    }
-  }
-  return std::nullopt;
-}
-
 }  // namespace
 
 std::optional<bool> is_listening(std::uint16_t port, pid_t group) {
   if (!std::ifstream(proc_folder(group) / "net/tcp")) return std::nullopt;
-  return receive_queue(port, 0, group).has_value();
+  return find_socket(port, 0, group).has_value();
 }
 
 std::size_t unread_bytes(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
-  return receive_queue(port, peer_port, group).value_or(0);
+  return find_socket(port, peer_port, group).value_or(TcpSocket()).unread_bytes;
 }
 
 bool dies_at_sigterm(pid_t group) {
@@ -50,7 +32,7 @@ bool dies_at_sigterm(pid_t group) {
   for (std::string line; std::getline(status, line);) {
     const bool is_mask =
         line.starts_with("SigBlk") || line.starts_with("SigIgn") || line.starts_with("SigCgt");
-    if (is_mask && (hex_after_colon(line) & kBit) == 0) ++clear_masks;
+    if (is_mask && (std::stoull(line.substr(line.find(':') + 1), nullptr, 16) & kBit) == 0) ++clear_masks;
   }
   return clear_masks == 3 && processes_of(group).size() == 1;
 }

@@ -26,6 +26,7 @@
 #include "try/process/clock/shared_clock.hpp"
 #include "try/process/orphans.hpp"
 #include "try/process/proc_file.hpp"
+#include "try/process/tcp_sockets.hpp"
 
 extern char** environ;
 
@@ -327,25 +328,8 @@ ProcessLine process_line(const std::string& folder) {
   return {line[end + 2], parent, static_cast<pid_t>(std::strtol(rest, nullptr, 10))};
 }
 
-// As descriptors name it: "socket:[INODE]". /proc/net/tcp has "NUMBER: ADDRESS:PORT ADDRESS:PORT", in
-// hexadecimal, and the inode in its tenth column.
 std::string socket_between(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
-  const std::string own = "/proc/" + std::to_string(group) + "/net/";  // the group may have a private network
-  const std::string tables = access((own + "tcp").c_str(), R_OK) == 0 ? own : "/proc/net/";
-  const auto port_of = [](const std::string& place) {
-    return std::strtol(place.c_str() + place.find(':') + 1, nullptr, 16);
-  };
-  for (const char* const table : {"tcp", "tcp6"}) {
-    std::ifstream file(tables + table);
-    for (std::string line; std::getline(file, line);) {
-      std::istringstream words(line);
-      std::array<std::string, 10> columns;
-      for (std::string& column : columns) words >> column;
-      if (port_of(columns[1]) == port && port_of(columns[2]) == peer_port && columns[9] != "0")
-        return "socket:[" + columns[9] + "]";
-    }
-  }
-  return "";
+  return find_socket(port, peer_port, group).value_or(TcpSocket()).name;
 }
 
 int descriptor_with_name(pid_t process, const std::string& name) {
