@@ -88,7 +88,7 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) {
   std::vector<FaultSchedule> schedules;
   if (!has_preload_ && !has_php_ && runtime_ == Runtime::other) return schedules;
   TrialAnswer answer = check_history(options, judged);
-  add_untested(options, judged, answer);  // for the report's order of rows
+  if (!failures_of(answer).empty()) add_untested(options, judged, answer);  // for the report's order of rows
   if (runtime_ == Runtime::go && !has_preload_) {
     wanted_ = steps_to_locate(answer, judged.fault_free().story);
     schedules.resize(wanted_.size(), {workload_of(WorkloadKind::plain, 1)});

@@ -1,7 +1,5 @@
 #include "try/core/plan/choices.hpp"
 
-#include <sstream>
-
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/equivalents.hpp"
 #include "try/core/popped_jobs.hpp"
@@ -33,8 +31,11 @@ std::optional<MomentKind> named_form_of(MomentKind point) {
 }
 
 bool is_in_skip_list(const TrialOptions& options, const std::string& fault) {
-  std::istringstream list(options.setting("skip"));
-  for (std::string start; std::getline(list >> std::ws, start, ',');) {
+  const std::string list = options.setting("skip");
+  for (std::string_view rest = list; !rest.empty();) {
+    rest.remove_prefix(std::min(rest.find_first_not_of(", \t\r\n"), rest.size()));
+    const std::string_view start = rest.substr(0, rest.find(','));
+    rest.remove_prefix(start.size());
     if (!start.empty() && fault.starts_with(start)) return true;
   }
   return false;
