@@ -58,6 +58,7 @@ class Library:
     library = None
     # A fault after which the library runs a job again that has done its work.
     repeat = "kill after the commit of job 1"
+    failed_requests = 2  # of a job that is retried once during an outage
 
     def test_a_correct_worker_passes(self):
         self.trial(self.library or type(self).__name__, PASS, "PASS: ", "--quick")
@@ -76,7 +77,7 @@ class Library:
         self.outage(PASS, "the message was parked in", RETRIES="1")
 
     def test_an_outage_drops_the_job(self):
-        self.outage(FAIL, "retries run out after 2 failed requests", RETRIES="1", DROPS="1")
+        self.outage(FAIL, f"retries run out after {self.failed_requests} failed requests", RETRIES="1", DROPS="1")
 
 
 @needs(f"ls '{INSTALLED}/installed'")
@@ -192,6 +193,7 @@ class Sidekiq(Library, Trials):
 @needs("""which mariadb-install-db && php -r 'require "Illuminate/Queue/autoload.php"; PDO::MYSQL_ATTR_FOUND_ROWS;'""")
 class Laravel(Library, Trials):
     repeat = "kill after the 2nd commit of job 1"
+    failed_requests = 3  # the outage begins at the query that reserves the job
 
     def test_a_correct_worker_passes(self):
         with tempfile.TemporaryDirectory() as folder:
