@@ -3,6 +3,7 @@
 
 #include "tests/support/catch.hpp"
 #include "try/services/sql/sql_transcript.hpp"
+#include "try/services/sql/time_conditions.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial::sql_text_test {

@@ -7,6 +7,7 @@
 #include "try/core/net/address.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/sql/database_variables.hpp"
+#include "try/services/sql/time_conditions.hpp"
 
 namespace ackboard::trial {
 namespace {

@@ -31,11 +31,6 @@ bool is_housekeeping(const std::vector<SqlTokens>& statements);
 std::vector<std::string> notified_channels(std::string_view sql, const std::vector<std::string>& parameters);
 // Whether a DO block commits by itself.
 bool commits_in_block(const std::vector<SqlTokens>& statements);
-// The columns by whose age a condition may select rows, as in "claimed_at < now() - $1", in lower case. An
-// age does not count if the text gives it as an interval of less than `seconds`.
-std::vector<std::string> columns_with_age(std::string_view sql, double seconds);
-// The columns that are compared with the present time itself, as in "run_at <= now()", in lower case.
-std::vector<std::string> columns_with_deadline(std::string_view sql);
 
 // The text with a question mark for each string and number, without comments, and on one line.
 std::string without_values(std::string_view sql);
@@ -60,6 +55,7 @@ std::vector<std::string> unlocked_tables(const SqlTokens& statement, bool holds_
 
 // The size of the word, comment, quotation or sign at the start of a text that is not empty.
 std::size_t sql_token_size(std::string_view sql);
+bool is_sql_name(const std::string& token);
 std::string unquoted_name(std::string token);
 // `words` has a space before and after each word.
 bool is_among(const std::string& word, std::string_view words);
