@@ -76,6 +76,11 @@ class Horizon(Trials):
     def test_a_job_that_is_due_after_the_horizon_is_inconclusive(self):
         self.trial(3, "", "--horizon", "5min", LEASE="1 hour")
 
+    def test_a_claim_that_is_old_enough_only_after_the_horizon_is_inconclusive(self):
+        self.trial(3, "", "--horizon", "5min", AGE="1 hour")
+        self.assertRegex(self.output, r"will run it 5[45] min after that.* Raise --horizon")
+        self.trial(1, "", "--horizon", "5min", AGE="30 days")
+
     def test_a_file_ages_with_the_clock(self):
         self.assertRegex(self.trial(0, "lock_file"), r"the job ran again 1[01] min later")
 

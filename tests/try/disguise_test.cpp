@@ -46,6 +46,9 @@ class Disguise {
     }
     for (auto* const names : {&history.traits.aged_columns, &history.traits.deadline_columns})
       *names = renamed(*names);
+    for (const auto& [place, ages] : std::exchange(history.traits.column_ages, {})) {
+      for (const auto& [name, age] : ages) history.traits.column_ages[renamed(place)][renamed(name)] = age;
+    }
   }
 
  private:

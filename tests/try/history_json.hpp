@@ -100,7 +100,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     splits_transactions, names_payment_first, uses_redis, is_watch_refused, expiring_keys, unix_server,
     mail_like_operations, certain_losses, unnamed_channels, conditions, client_library, privileged_program,
     has_abandoned_login, longest_start, unplaced_requests, commit_delay, optional_messages,
-    rejects_usual_alone, has_recurring_work)
+    rejects_usual_alone, has_recurring_work, column_ages)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(History, runs, finished, baseline, traits, is_counted,
                                                 fault_free_runs, stores)
 

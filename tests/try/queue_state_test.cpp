@@ -163,6 +163,17 @@ TEST_CASE_METHOD(Queue, "a time in a job's row is its due time only on evidence"
     CHECK(hours_ahead(0, {{"enqueued_for", "2027-01-15 17:00:00+00"}}) == 7);
     CHECK(hours_ahead(2, {{"enqueued_for", "2027-01-15 11:00:00"}}) == 0);
   }
+  SECTION("of the age at which a query selects it") {
+    const auto hours_with_age = [&](const std::string& table, double hours, const std::string& claimed_at) {
+      history.traits.column_ages = {{row(table, kLater, {}).place, {{"started_at", hours * kHour}}}};
+      return hours_ahead(0, {{"started_at", "2027-01-15 " + claimed_at + ":00+00"}});
+    };
+    CHECK(hours_with_age("jobs", 5, "08:00") == 3);
+    CHECK(hours_with_age("sessions", 5, "08:00") == 0);
+    CHECK(hours_with_age("jobs", 1, "08:00") == 0);
+    CHECK(hours_with_age("jobs", 1, "10:00") == 0);  // the job has had a second attempt
+    CHECK(hours_with_age("jobs", 30 * 24, "08:00") == 0);
+  }
   SECTION("of the first run") {
     const Values leased{{"bis", "2027-01-15 11:00:00"}}, postponed{{"updated_at", "2027-01-15 17:00:00+00"}},
         with_token{{"token_until", "2027-02-14 08:00:00+00"}, {"frist", "2027-01-15 08:00:00+00"}};

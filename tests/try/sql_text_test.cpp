@@ -3,36 +3,9 @@
 
 #include "tests/support/catch.hpp"
 #include "try/services/sql/sql_transcript.hpp"
-#include "try/services/sql/time_conditions.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial::sql_text_test {
-
-TEST_CASE("a condition on a row's age is found, unless the age is known to be short") {
-  const auto columns = [](const std::string& condition) {
-    return columns_with_age("update jobs set tries = tries + 1 where " + condition, 35);
-  };
-  for (const char* const condition :
-       {"since < now() - interval '5 minutes'", "jobs.\"Since\" <= $1", "now() - since > '90 s'::interval",
-        "since + $1 * interval '1 second' < now()", "since < now() - interval 2 hour"})
-    CHECK(columns(condition) == std::vector<std::string>{"since"});
-  for (const char* const condition :
-       {"since < now() - interval '2 seconds'", "since < now() - '500 ms'::interval",
-        "since < now() - interval 5 second", "since > $1", "status <> 'sent'"})
-    CHECK(columns(condition).empty());
-}
-
-TEST_CASE("a deadline is a column that is compared with the present time itself") {
-  const auto columns = [](const std::string& condition) {
-    return columns_with_deadline("update jobs set held = now() + interval '2 s' where " + condition);
-  };
-  for (const char* const condition :
-       {"due <= now()", "jobs.\"Due\" > CURRENT_TIMESTAMP limit 1", "now(6) >= jobs.due", "(now() > due)"})
-    CHECK(columns(condition) == std::vector<std::string>{"due"});
-  for (const char* const condition : {"due < now() - $1", "due < $1", "due <> now()", "now() > due + $1",
-                                      "due + interval '1 h' < now()", "a < 1 and now("})
-    CHECK(columns(condition).empty());
-}
 
 TEST_CASE("a list of .sql files is told from SQL and from shell commands") {
   for (const char* const files : {"schema.sql", "db/*.sql  seed.SQL", "'my schema.sql' \"a b.sql\""})

@@ -313,8 +313,10 @@ struct Traits {
   std::map<std::string, std::string> conditions;
   std::set<std::string> aged_columns;      // a query selects the rows in which one is long past
   std::set<std::string> deadline_columns;  // a query compares one with the present time
-  bool replica_fails = false;              // a second process cannot run beside the first
-  bool charges_name_jobs = true;           // otherwise a charge belongs to the job that was delivered last
+  // By table and column, the least age in seconds at which a query has selected rows.
+  std::map<StorePlace, std::map<std::string, double>> column_ages;
+  bool replica_fails = false;     // a second process cannot run beside the first
+  bool charges_name_jobs = true;  // otherwise a charge belongs to the job that was delivered last
   bool has_relay = false, relay_has_failed = false, gave_up_waiting = false;
   bool looks_up_work = false;        // a query that named no job returned one, as the poll of a relay does
   bool has_own_relay = false;        // that query was not a queue library's

@@ -64,6 +64,11 @@ std::optional<double> time_in(const std::string& value, std::int64_t now_s) {
   return std::nullopt;
 }
 
+bool lacks_zone(const std::string& value) {
+  constexpr std::string_view kShape = "0000-00-00?00:00";
+  return has_shape(value, kShape) && value.find_first_not_of("0123456789:.", kShape.size()) == value.npos;
+}
+
 bool is_same_number(double one, double other) {
   constexpr double kRoundingError = 1e-4;
   return std::abs(one - other) <=

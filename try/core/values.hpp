@@ -23,6 +23,8 @@ std::optional<double> amount_in(std::string text);
 // The Unix time of an ISO date or timestamp, or of a number of seconds, milliseconds, microseconds or
 // nanoseconds that lies within some years of `now_s`.
 std::optional<double> time_in(const std::string& value, std::int64_t now_s);
+// Whether the text is an ISO timestamp without a time zone.
+bool lacks_zone(const std::string& value);
 bool is_same_number(double one, double other);
 
 // Whether two shifts of a time differ by no more than the lengths of that many months can.

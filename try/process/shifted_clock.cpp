@@ -24,7 +24,7 @@ std::string why_clock_stays(pid_t group, const std::string& folder) {
     if (!(has_loaded(process, "/libc.") || has_loaded(process, "/libc-")) ||
         is_go_file("/proc/" + std::to_string(process) + "/exe") ||
         std::ranges::count(kLaunchers, process_name(process)) > 0)
-      return "Ackboard cannot shift the clock of a Go program, a static program or a container";
+      return "Ackboard cannot start a Go program, a static program or a container on another date";
   }
   return write_clock_preload(folder).empty() ? kNoClockPreload : "";
 }

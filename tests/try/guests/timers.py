@@ -123,6 +123,8 @@ while True:
     if query("select id from jobs where until is not null") and may_take_over():
         query("update jobs set until = null")
     is_due = "until is null or until < now()" if "LEASE" in os.environ else "until is null"
+    if "AGE" in os.environ:
+        is_due += f" or until < now() - interval '{os.environ['AGE']}'"
     for (payment,) in query(f"select id from jobs where {is_due} limit 1"):
         query("update jobs set until = now() + %s where id = %s", os.environ.get("LEASE", "0"), payment)
         if "lock_file" in HABITS or "lasting_lock" in HABITS:

@@ -1,19 +1,16 @@
 #include "try/core/compare/run_clock.hpp"
 
+#include <boost/algorithm/string/case_conv.hpp>
 #include <cmath>
 
 #include "try/core/compare/times.hpp"
+#include "try/core/timeouts.hpp"
 #include "try/core/values.hpp"
 
 namespace ackboard::trial {
 namespace {
 
 constexpr double kStampSlackSeconds = 300;  // a stamp may be rounded down or backdated
-
-bool lacks_zone(const std::string& value) {
-  constexpr std::string_view kShape = "0000-00-00?00:00";
-  return has_shape(value, kShape) && value.find_first_not_of("0123456789:.", kShape.size()) == value.npos;
-}
 
 // The offsets at which the other timestamps of the row mark the start of the run.
 std::set<std::int64_t> offsets_beside(const RunClock& clock, const std::string& value, const RowChange& row) {
@@ -58,6 +55,21 @@ std::optional<double> RunClock::seconds_until(const std::string& value, const Ro
       lacks_zone(value) ? time_in_likely_zone(*this, value, row, use) : time_in(value, now_s);
   const double ahead = time.value_or(0) - static_cast<double>(now_s);
   return time && ahead < kNever ? std::optional(ahead) : std::nullopt;
+}
+
+double RunClock::seconds_until_aged(const Traits& traits, const RowChange& row,
+                                    const std::string& column) const {
+  constexpr double kShortestAge = 30;  // a lesser one is only the delay of a query
+  const std::string in_sql = boost::to_lower_copy(column);
+  const auto ages = traits.column_ages.find(row.place);
+  if (ages == traits.column_ages.end() || !ages->second.contains(in_sql)) return 0;
+  const double age = ages->second.at(in_sql);
+  const std::optional<double> ahead = seconds_until(row.after.at(column), row, TimeUse::stamp);
+  if (!ahead || age < kShortestAge ||
+      std::chrono::duration<double>(age + kStampSlackSeconds) >= Timeouts::kLongestHorizon)
+    return 0;
+  const bool is_renewed = static_cast<double>(now_s - begin_s) + *ahead >= age;
+  return is_renewed || *ahead + age < 2 ? 0 : *ahead + age;  // the clock is rounded down to a second
 }
 
 RunClock clock_of(const History& history, const Run& run) {

@@ -16,6 +16,11 @@ struct RunClock {
   // "never", such as the year 9999.
   [[nodiscard]] std::optional<double> seconds_until(const std::string& value, const RowChange& row,
                                                     TimeUse use) const;
+  // The seconds until the time in this column has the age at which a query selects the row. Returns 0 if it
+  // has that age, if the run has already outlasted an earlier claim, or if no query states an age that a
+  // horizon can reach.
+  [[nodiscard]] double seconds_until_aged(const Traits& traits, const RowChange& row,
+                                          const std::string& column) const;
 };
 
 // The clock when the run's stores were last read.

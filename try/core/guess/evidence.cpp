@@ -140,11 +140,13 @@ class EvidenceFinder {
     if (const auto update = repeated_conditional_update(history_, job_, difference.place);
         update && row_.outcome == Outcome::twice && !job_.seen_of_copy.empty())
       row_.clues[Clue::unchecked_update] = *update;
-    // The transaction in which a queue claims or deletes its job is not the payment's.
-    const bool has_transaction = std::ranges::any_of(job_.requests, [this](const Request& each) {
+    // The transaction in which a queue claims or deletes its job is not the payment's, and one in another
+    // store cannot take the write.
+    const bool has_transaction = std::ranges::any_of(job_.requests, [&](const Request& each) {
       return each.is_in_transaction &&
-             std::ranges::any_of(history_.fault_free().stores.rows,
-                                 [&](const RowChange& row) { return writes_to(each, row.place); });
+             std::ranges::any_of(history_.fault_free().stores.rows, [&](const RowChange& row) {
+               return row.place.store == difference.place.store && writes_to(each, row.place);
+             });
     });
     const bool commits_all_twice =
         difference.kind == Difference::Kind::repeated &&

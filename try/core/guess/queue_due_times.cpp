@@ -84,6 +84,8 @@ std::optional<std::int64_t> QueueState::due_at(JobId job, const RowChanges& rows
       for (const auto& [column, value] : entry.row.after) {
         if (const std::optional<TimeUse> use = use_as_due_time(entry.row, column, history))
           add(value, entry.row, *use);
+        ahead = std::max(
+            ahead, static_cast<std::int64_t>(clock.seconds_until_aged(history.traits, entry.row, column)));
       }
       continue;
     }

@@ -113,6 +113,8 @@ std::vector<LeftWork> work_left_in_stores(const History& history, const Run& run
         left.push_back({name, ahead});
       } else if (is_odd && history.traits.aged_columns.contains(boost::to_lower_copy(column))) {
         left.push_back({name, Millis(0), true});
+        const double until_aged = clock_of(history, run).seconds_until_aged(history.traits, row, column);
+        if (until_aged > 0) left.push_back({name, std::chrono::seconds(std::llround(until_aged))});
       }
     }
   }

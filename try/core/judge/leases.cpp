@@ -54,7 +54,8 @@ std::string lease_in(const History& history, const RowChange& row, const RunCloc
     if (*ahead >= kLongestLeaseSeconds && (counts_age || !is_deadline)) continue;
     // The time of a snapshot is rounded down to a second.
     if (*ahead >= 1 && (is_deadline || is_aged || !sees_sql)) return name + " is still in the future";
-    if (is_aged && counts_age) return "your consumer selects rows by the age of " + name;
+    if ((is_aged && counts_age) || clock.seconds_until_aged(traits, row, column) > 0)
+      return "your consumer selects rows by the age of " + name;
   }
   return "";
 }
@@ -168,7 +169,8 @@ std::string relay_delay(const History& history, const Job& job) {
   return "";
 }
 
-// An age proves nothing at the horizon, and neither does a key that outlives every finished payment too.
+// An unknown age proves nothing at the horizon, and neither does a key that outlives every finished payment
+// too.
 std::string work_due_later(const History& history, const Run& run) {
   for (const Job& job : run.jobs) {
     if (job.is_settled && job.missed.empty()) continue;
@@ -199,7 +201,8 @@ std::string why_work_may_return(const History& history, const Run& run) {
       if (!ahead || std::ranges::count(row.before, cell) > 0) continue;
       const std::string name = row.place.name + "." + cell.first;
       if (*ahead > 1) return name + " is still in the future";
-      if (!is_at_horizon) return "a lock may expire by the age of " + name;
+      if (!is_at_horizon || clock.seconds_until_aged(history.traits, row, cell.first) > 0)
+        return "a lock may expire by the age of " + name;
     }
   }
   const Traits& traits = history.traits;

@@ -47,9 +47,9 @@ std::string way_back_to_clock(const Traits& traits) {
   }
   if (!traits.unix_server.empty()) servers.push_back(traits.unix_server);
   if (servers.empty() || traits.lost_clock.empty()) return "";
-  return "To let Ackboard skip time, use a temporary server for a store, and --mock for an API. Only for a "
-         "server without state, such as a collector of traces, add --stateless " +
-         boost::join(servers, ",") + ".";
+  return "To let Ackboard skip time, add --stateless " + boost::join(servers, ",") +
+         " if that server holds no state, like a collector of traces. Otherwise replace it with a temporary "
+         "server, or with --mock if it is an API.";
 }
 
 }  // namespace
@@ -94,8 +94,10 @@ Millis lease_left_in(const History& history, const Run& run, const std::vector<R
     const auto job = std::ranges::find(run.jobs, row.owner, &Job::id);
     if (job == run.jobs.end() || !is_left_unfinished(history, *job)) continue;
     if (row.after.contains(kExpiryColumn)) add(static_cast<double>(info_at(history, row.place).lifetime_s));
-    for (const auto& [column, value] : row.after)
+    for (const auto& [column, value] : row.after) {
       add(clock.seconds_until(value, row, TimeUse::maybe_deadline).value_or(0));
+      add(clock.seconds_until_aged(history.traits, row, column));
+    }
   }
   return std::chrono::seconds(longest < 2 ? 0 : std::llround(std::ceil(longest)));
 }

@@ -15,6 +15,7 @@
 #include "try/services/postgres/result_rows.hpp"
 #include "try/services/postgres/unsent_notifications.hpp"
 #include "try/services/sql/sql_proxy.hpp"
+#include "try/services/sql/time_conditions.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -315,7 +316,7 @@ class PostgresProxy : public SqlProxy {
     const std::string sql = link->session.sql_of(message.type, message.body());
     const std::string values = message.bytes + (message.type == 'B' ? binary_ids_in(message.bytes) : "");
     link->notifies = !own_channels(sql, message).empty();
-    if (is_transcribed(history)) link->parameters = bound_values(message);
+    if (is_transcribed(history) || has_inequality(sql)) link->parameters = bound_values(message);
     const SqlPassage statement = co_await pass_statement(link, sql, values);
     if (is_transcribed(history)) link->transcript.add_request(message, link->transcribed);
     if (!statement.is_open) co_return false;

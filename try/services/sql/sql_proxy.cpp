@@ -5,6 +5,8 @@
 
 #include "try/core/known_queues.hpp"
 #include "try/core/net/address.hpp"
+#include "try/core/net/trial_time.hpp"
+#include "try/live/time_zone.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/sql/database_variables.hpp"
 #include "try/services/sql/time_conditions.hpp"
@@ -174,6 +176,29 @@ Job* SqlProxy::job_of_commit(const SqlLink& link) {
   return is_in_progress && !routine_queries_.contains(last_write) ? current : nullptr;
 }
 
+void SqlProxy::note_time_conditions(const SqlLink& link, const SqlText& text) {
+  constexpr std::size_t kMostColumns = 100, kLongestColumn = 64;
+  const StatementContext context{link.parameters, trial_unix_time(), consumer_utc_offset(options)};
+  std::optional<std::set<std::string>> names;
+  for (const SqlTokens& statement : text.statements) {
+    for (const AgedColumn& column : columns_with_age(statement, context)) {
+      const std::string name = column.name.substr(0, kLongestColumn);
+      if (traits.aged_columns.size() < kMostColumns) traits.aged_columns.insert(name);
+      if (!column.age_s || !traits.aged_columns.contains(name) || link.run().is_next_day) continue;
+      if (!names) names = names_in_sql(text);
+      for (const auto& [place, info] : history.stores.places) {
+        if (!names->contains(boost::to_lower_copy(place.name))) continue;
+        double& least = traits.column_ages[place].emplace(name, *column.age_s).first->second;
+        least = std::min(least, *column.age_s);
+      }
+    }
+    for (const std::string& column : columns_with_deadline(statement)) {
+      if (traits.deadline_columns.size() < kMostColumns)
+        traits.deadline_columns.insert(column.substr(0, kLongestColumn));
+    }
+  }
+}
+
 // Records what the trial cannot test about a query, and transactions that miss their writes.
 void SqlProxy::note_query(SqlLink& link, const SqlText& text) {
   const std::string& sql = text.sql;
@@ -186,16 +211,7 @@ void SqlProxy::note_query(SqlLink& link, const SqlText& text) {
       changes_schema(text))
     link.migrates_in_pause = true;
   if (uses_rows) traits.last_query_at = loop.now();
-  constexpr std::size_t kMostAgedColumns = 100, kLongestColumn = 64;
-  const std::chrono::duration<double> patience = std::max(Timeouts::kLease, options.wait);
-  for (const std::string& column : columns_with_age(sql, patience.count())) {
-    if (traits.aged_columns.size() < kMostAgedColumns)
-      traits.aged_columns.insert(column.substr(0, kLongestColumn));
-  }
-  for (const std::string& column : columns_with_deadline(sql)) {
-    if (traits.deadline_columns.size() < kMostAgedColumns)
-      traits.deadline_columns.insert(column.substr(0, kLongestColumn));
-  }
+  if (has_inequality(sql)) note_time_conditions(link, text);
   traits.further.commits_fail =
       traits.further.commits_fail || strcasestr(sql.c_str(), "serializable") != nullptr;
   if (query.commits && link.empty_since.value_or(lone_writes_) != lone_writes_)

@@ -25,7 +25,7 @@ struct SqlLink {
   std::optional<std::size_t> empty_since;   // the count of lone writes at a BEGIN that no query followed
   std::pair<Job*, std::size_t> last_query;  // its place in Job::requests, until it has its response
   TranscriptEntry transcribed;              // its last statement, in the first run
-  std::vector<std::string> parameters;      // of its next statement, in the first run
+  std::vector<std::string> parameters;      // of its next statement, in the first run or for a time condition
   std::string lookup;                       // its last statement without values, if that named no job
   std::string database;                     // that the session uses, in lower case
   Job* job = nullptr;                       // whose ID this transaction named last
@@ -118,6 +118,7 @@ class SqlProxy : public Service, protected ServiceContext {
   Job* job_in(const std::string& text);
   Job* job_of_query(const SqlLink& link, const std::string& sql);
   Job* job_of_commit(const SqlLink& link);
+  void note_time_conditions(const SqlLink& link, const SqlText& text);
   void note_query(SqlLink& link, const SqlText& text);
   void note_library(SqlLink& link, const SqlText& text, bool writes_job);
   void note_lookup(SqlLink& link, const SqlText& text);

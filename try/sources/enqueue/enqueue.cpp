@@ -343,7 +343,7 @@ const SourceKind Enqueue::kKind{
     .not_tested = "",
     .advice_on_loss =
         "Finish a job only after all its work has succeeded, and let the queue retry a job that stalls.",
-    .advice_on_error = "Let the error fail the job, and let the queue retry it.",
+    .advice_on_error = "Let the error fail the job, and turn on the retries of your queue for that error.",
     .payload =
         R"({"id": "{id}", "payment_id": "{id}", "order_id": "{id}", "amount": 999, "currency": "usd"})",
     .make = make_source<EnqueueSource>,
