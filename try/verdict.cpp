@@ -125,7 +125,7 @@ std::string doubt_summary(const TrialAnswer& answer) {
       case Doubt::put_off:
         if (row->harms.contains(Harm::never_accepted))
           return "after " + share + ", the payment is done once, but your consumer never accepts the retry";
-        if (row->harms.contains(Harm::no_recovery) &&
+        if (row->harms.contains(Harm::no_recovery) && row->horizon.count() == 0 &&
             !source_has(*answer.source, SourceProperty::exits_after_work))
           return "after " + share + ", your consumer still rejects a payment";
         return "after " + share + ", a payment may still be waiting for a lease or a retry";

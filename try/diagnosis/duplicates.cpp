@@ -109,7 +109,9 @@ MaybeDiagnosis diagnosis_of_unrecognized_copy(const Symptom& seen) {
     return Diagnosis{"unguarded_change", shown::kDeliveries | shown::kWrites,
                      "The check that protects " + seen.text_of(Clue::guarded_write) + " does not cover " +
                          seen.effect() + ".",
-                     "Make both changes in one step, after the same check."};
+                     seen.shows(Clue::other_store) ? "That change is in another store. Give it a "
+                                                     "deduplication record there, and write both in one step."
+                                                   : "Make both changes in one step, after the same check."};
   if (seen.has_second_event() && !seen.shows(Clue::unique_record) &&
       (seen.shows(Clue::event_record) || seen.recognizes_redelivery()))
     return keyed_by_event();

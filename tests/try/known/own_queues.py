@@ -1,6 +1,7 @@
 """Queues that have no entry in known_queues.jsonc: own_queues.py QUEUE [add]
 
-With "add", it adds a job for each line of its input. With $BUG, a repeated job credits twice.
+With "add", it adds a job for each line of its input. With BUG=bug, a repeated job credits twice, and with
+BUG=wallet, it repeats only a change in Redis.
 """
 import os
 import sys
@@ -20,8 +21,10 @@ def connect():
 def credit(payment):
     once = "with new as (insert into applied values (%s) on conflict do nothing returning payment) "
     always = "with new as (select %s::text as payment) "
+    if os.environ.get("BUG") == "wallet":
+        redis.Redis.from_url(os.environ["REDIS_URL"]).incrby("wallet:" + payment, 999)
     with closing(connect()) as db:
-        db.cursor().execute((always if os.environ.get("BUG") else once)
+        db.cursor().execute((always if os.environ.get("BUG") == "bug" else once)
                             + "insert into ledger (payment, amount) select payment, 999 from new", [payment])
 
 

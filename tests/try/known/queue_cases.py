@@ -1,5 +1,5 @@
 """Known consumers on queues that have no entry in known_queues.jsonc, and the errors of Redis scripts."""
-from known.cases import OWN_REDIS, PASS, Case, pair, temporary
+from known.cases import FAIL, OWN_REDIS, PASS, Case, pair, temporary
 
 
 def own_queue(queue, fault, *options):
@@ -20,6 +20,8 @@ CASES = {
     **pair("state_table", own_queue("Split", "kill after the 2nd commit"), says=("ledger twice",)),
     **pair("receipt_table", own_queue("Receipts", "kill after the commit"), says=("ledger twice",)),
     **pair("stream_group", own_queue("Stream", "kill after the commit", *OWN_REDIS), says=("ledger twice",)),
+    "stream_group:wallet": Case(own_queue("Stream", "kill after the commit", *OWN_REDIS), FAIL,
+                                says=("another store|same store",), never_says=("before its COMMIT",)),
     "script_reads": script(GET, "LOADING"),
     "script_deletes": script(GET + DEL, "READONLY"),
     "script_deletes_first": script(DEL + SET, "READONLY"),

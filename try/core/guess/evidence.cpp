@@ -409,6 +409,7 @@ class EvidenceFinder {
 
   // What the consumer already does against duplicates.
   void find_guards() {
+    const RowChange* guarded = nullptr;
     const ChangeSum actual = sum_of_changes(run_, {job_.id});
     for (const RowChange& row : run_.stores.rows) {
       if (row.owner != job_.id || differing_.contains(row.place) || !row.before.empty()) continue;
@@ -434,9 +435,11 @@ class EvidenceFinder {
             return are_committed_apart(history_, row.place, each);
           }))
         row_.clues[Clue::split_commits];
-      if (is_once && !has_unique_id(row) && names_asset(row.place.name))
-        row_.clues.emplace(Clue::guarded_write, row.place.name);
+      if (is_once && !has_unique_id(row) && names_asset(row.place.name) &&
+          row_.clues.emplace(Clue::guarded_write, row.place.name).second)
+        guarded = &row;
     }
+    if (guarded != nullptr && !row_.clues.contains(Clue::unique_record)) note_store_of(*guarded);
   }
 
   // Whether a finished payment leaves no such row, or one with other columns filled in or other words.
