@@ -21,7 +21,7 @@ CASES = {
     **pair("receipt_table", own_queue("Receipts", "kill after the commit"), says=("ledger twice",)),
     **pair("stream_group", own_queue("Stream", "kill after the commit", *OWN_REDIS), says=("ledger twice",)),
     "stream_group:wallet": Case(own_queue("Stream", "kill after the commit", *OWN_REDIS), FAIL,
-                                says=("another store|same store",), never_says=("before its COMMIT",)),
+                                says=("another store",), never_says=("before its COMMIT",)),
     "script_reads": script(GET, "LOADING"),
     "script_deletes": script(GET + DEL, "READONLY"),
     "script_deletes_first": script(DEL + SET, "READONLY"),
