@@ -40,6 +40,22 @@ struct Handler {
     add({MomentKind::committed});
   }
 
+  // Adds a lockstep run. Each digit names the payment that sends its next statement.
+  void take_turns(const std::string& order) {
+    std::vector<Sight> steps = history.runs.front().jobs.front().sights;
+    std::erase_if(steps, [](const Sight& each) { return each.kind != MomentKind::queried; });
+    Run& run = history.runs.emplace_back();
+    run.faults = {{FaultAction::lockstep, {MomentKind::delivered}}};
+    run.jobs.resize(2);
+    for (const char digit : order) {
+      const auto payment = static_cast<std::uint32_t>(digit - '0');
+      Job& job = run.jobs.at(payment - 1);
+      const Sight& step = job.sights.emplace_back(steps.at(job.sights.size()));
+      run.moments.push_back({step.kind, payment, ++job.seen[step.kind]});
+    }
+    history.finished = {1};
+  }
+
   // For each point of this kind, "x" if the fault runs there and "-" if another one stands for it.
   std::string runs(FaultAction action, MomentKind kind) {
     if (!history.fault_free().jobs.front().seen.contains(MomentKind::settled)) add({MomentKind::settled});
@@ -77,6 +93,32 @@ TEST_CASE_METHOD(Handler, "a pause follows only the reads that another message c
   SECTION("no lockstep run") { options.settings["skip"] = "lockstep"; }
   SECTION("a mail without an ID") { history.traits.charges_name_jobs = false; }
   CHECK(runs(FaultAction::race, MomentKind::queried) == "xxxxxxxxxxx");
+}
+
+TEST_CASE_METHOD(Handler, "a race keeps the pauses at which the lockstep run did not hold both payments") {
+  const auto [order, expected] = GENERATE(table<std::string, std::string>({
+      {"1212121212", "x----"},
+      {"1221211221", "x----"},
+      {"1111122222", "x----"},  // one payment at a time
+      {"1211122221", "xxx--"},  // payment 2 waits for a lock, and then catches up
+      {"1121212122", "xxxx-"},  // one round apart
+      {"12121211", "xxxx-"},    // payment 2 takes two unknown rounds from a cache
+      {"11111", "xxxxx"},
+  }));
+  read("plans", 5);
+  history.traits.further.has_replica = true;
+  take_turns(order);
+  CHECK(runs(FaultAction::race, MomentKind::queried) == expected);
+}
+
+TEST_CASE_METHOD(Handler, "a relay beside a server with one thread adds no pause to its handler") {
+  read("plans", 3);
+  add({MomentKind::settled});
+  lock("inbox");
+  const std::string before = runs(FaultAction::race, MomentKind::queried);
+  take_turns("11122122");
+  CHECK(before.substr(0, 3) == "---");
+  CHECK(runs(FaultAction::race, MomentKind::queried).substr(0, 3) == "---");
 }
 
 TEST_CASE_METHOD(Handler, "a read with a lock is a conflict only when its transaction ends") {

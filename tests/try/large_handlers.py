@@ -48,6 +48,15 @@ class Pauses(Trials):
         self.assertIn("Found: lockstep at the delivery of job 1", self.text)
         self.trial(PASS, "--fault", "lockstep at the delivery of job 1", handler="shared_memory")
 
+    def test_the_payments_meet_again_after_a_lock(self):
+        self.trial(FAIL, *self.ONLY_PAUSES, "--compare", "provider_refs", handler="after_lock", BUG="1")
+        self.assertIn("Found: lockstep at the delivery of job 1", self.text)
+
+    def test_the_pauses_under_a_shared_lock_stay(self):
+        self.trial(FAIL, *self.ONLY_PAUSES, handler="under_lock", BUG="1")
+        self.assertIn("Found: race at the 2nd query of job 1", self.text)
+        self.trial(PASS, *self.ONLY_PAUSES, handler="under_lock")
+
     def test_the_end_of_a_lock_is_a_conflict(self):
         self.trial(FAIL, *self.ONLY_PAUSES, handler="released_lock", BUG="1")
         self.assertIn("Found: replica at the 2nd query of job 1", self.text)

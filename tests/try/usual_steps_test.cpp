@@ -90,6 +90,14 @@ TEST_CASE("lockstep: the payment that is behind catches up") {
   CHECK((turns.is_due(first) && !turns.is_due(second)));
 }
 
+TEST_CASE("lockstep: the payment that is behind catches up before a read that names no payment") {
+  const Sight setting{MomentKind::unnamed_read, "s"};
+  Turns turns({query_named('a'), setting, query_named('b')});
+  turns.leave(turns.arrive(1, query_named('a')));
+  const Turns::Ticket ahead = turns.arrive(1, setting), behind = turns.arrive(2, query_named('a'));
+  CHECK((turns.is_due(behind) && !turns.is_due(ahead)));
+}
+
 TEST_CASE("lockstep: a payment that polls for a lock does not starve its holder") {
   Turns turns({query_named('a'), query_named('b')});
   turns.leave(turns.arrive(1, query_named('a')));

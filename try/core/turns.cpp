@@ -21,7 +21,7 @@ Turns::Ticket Turns::arrive(std::uint32_t payment, const Sight& request) {
   if (is_usual) ++lane.position;
   lane.other_steps = is_usual ? 0 : lane.other_steps + 1;
   lane.is_blocked = lane.other_steps > most_other_steps_;  // it may poll for a lock that the other one holds
-  return *lane.waiting.insert({lane.position, ++arrivals_, payment}).first;
+  return *lane.waiting.insert({lane.position, lane.other_steps, ++arrivals_, payment}).first;
 }
 
 bool Turns::is_due(const Ticket& ticket) const {

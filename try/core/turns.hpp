@@ -12,7 +12,7 @@ class Turns {
  public:
   // A request that waits for its turn.
   struct Ticket {
-    std::size_t position = 0, arrival = 0;
+    std::size_t position = 0, other_steps = 0, arrival = 0;
     std::uint32_t payment = 1;
 
     friend auto operator<=>(const Ticket&, const Ticket&) = default;  // NOLINT(*-use-nullptr)

@@ -69,6 +69,31 @@ def shared_memory(purchase):
         purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
 
 
+def after_lock(purchase):
+    """Like shared_memory, right after the commit for which the other payment has waited."""
+    context = current if os.environ.get("BUG") else {}
+    with purchase.atomic():
+        purchase.sql("select units from stock where item = 1 for update")
+        purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
+    context["order"] = purchase.order
+    purchase.settings("currency")
+    purchase.sql("insert into provider_refs values (%s) on conflict do nothing", context["order"])
+
+
+def under_lock(purchase):
+    """With $BUG, the start of each payment clears a variable that the holder of a shared lock needs."""
+    context = current if os.environ.get("BUG") else {}
+    context.clear()
+    with purchase.atomic():
+        purchase.sql("select units from stock where item = 1 for update")
+        if purchase.status(locks=True) != "new":
+            return
+        context["amount"] = 999
+        purchase.answers(1)
+        purchase.add("ledger", context.get("amount", 0))
+        purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
+
+
 def process(order, customer, _intent):
     with closing(psycopg2.connect(os.environ["DATABASE_URL"])) as connection:
         connection.autocommit = True

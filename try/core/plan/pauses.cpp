@@ -3,6 +3,7 @@
 #include <boost/algorithm/string.hpp>
 
 #include "try/core/plan/equivalents.hpp"
+#include "try/core/plan/lockstep_cover.hpp"
 #include "try/core/plan/usual_steps.hpp"
 #include "try/core/require.hpp"
 
@@ -85,19 +86,6 @@ bool shares_memory(const Choices& choices, const FaultKind& kind) {
   return !kind.makes(Move::terminate) && !goes_to_second_process && !choices.has_two_processes(kind);
 }
 
-// The lockstep run covers the memory that two unrelated payments share, provided that each request shows
-// which of them has sent it.
-bool has_lockstep(const Choices& choices) {
-  const TrialFault lockstep{FaultAction::lockstep, {MomentKind::delivered}};
-  const std::vector<Sight>& steps = choices.history.usual_run().jobs.front().sights;
-  const auto has = [&](MomentKind kind) { return std::ranges::count(steps, kind, &Sight::kind) > 0; };
-  const Run* const run = choices.run_of(lockstep);
-  return (run == nullptr || run->gap.empty()) && choices.history.traits.charges_name_jobs &&
-         has(MomentKind::delivered) && !has(MomentKind::unnamed_publish) && !has(MomentKind::unnamed_entry) &&
-         choices.allows(kind_of(lockstep.action), {lockstep.moment}) &&
-         !choices.is_skipped(choices.schedule_of({lockstep}));
-}
-
 }  // namespace
 
 std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKind& kind,
@@ -145,6 +133,9 @@ std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKi
   for (const Moment& moment : before_conflicts) {
     const Moment& other = first_pauses.empty() ? before_conflicts.front() : first_pauses.begin()->second;
     if (other != moment) others[moment] = other;
+  }
+  if (has_shared_memory) {
+    for (const Moment& moment : points_out_of_step(choices, points)) others.erase(moment);
   }
   for (const auto& each : others)
     require(!others.contains(each.second), "a pause stands for one that is left out");
