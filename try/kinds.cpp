@@ -1,6 +1,8 @@
 #include "try/kinds.hpp"
 
 #include <algorithm>
+#include <array>
+#include <limits>
 #include <stdexcept>
 #include <unordered_set>
 
@@ -52,13 +54,20 @@ std::string payload_of(const TrialOptions& options, const Job& job, Form form) {
 }
 
 Party party_at(MomentKind point) {
-  for (int party = static_cast<int>(Party::first_service);
-       const ServiceKind* const service : Services::all()) {
-    if (std::ranges::count(service->points, point, &InjectionPoint::kind) > 0)
-      return static_cast<Party>(party);
-    ++party;
-  }
-  return Party::source;
+  static const auto parties = [] {
+    std::array<Party, std::numeric_limits<std::underlying_type_t<MomentKind>>::max() + 1> table{};
+    table.fill(Party::source);
+    for (int party = static_cast<int>(Party::first_service);
+         const ServiceKind* const service : Services::all()) {
+      for (const InjectionPoint& each : service->points) {
+        Party& first = table.at(static_cast<std::size_t>(each.kind));
+        if (first == Party::source) first = static_cast<Party>(party);
+      }
+      ++party;
+    }
+    return table;
+  }();
+  return parties.at(static_cast<std::size_t>(point));
 }
 
 const Participant& participant_of(Party party, const SourceKind& source) {

@@ -114,7 +114,7 @@ class Pairs {
     const bool is_still_paused = makes_copy(run.faults.front().action) || run.has_race();
     for (const Point& point : std::span(points).subspan(run.moments_at_hit - (is_still_paused ? 1 : 0))) {
       for (const FaultKind& kind : fault_kinds()) {
-        if (can_follow(run, kind, point)) add(run, kind, point, points);
+        if (can_follow(run, kind, point) && choices_.allows(kind, point)) add(run, kind, point, points);
       }
     }
   }
@@ -124,7 +124,7 @@ class Pairs {
     const bool is_plain = kind_of(first.action).workload == WorkloadKind::plain;
     if (run.role_of(point.moment.job) == JobRole::fresh ||
         (is_plain && point.moment.job > choices_.options.jobs) ||
-        first == TrialFault{kind.action, point.moment} || !choices_.allows(kind, point))
+        first == TrialFault{kind.action, point.moment})
       return false;
     // The consumer missed the provider's response, so its retry may find the first request still in progress.
     if (kind.error == ErrorKind::in_progress)
