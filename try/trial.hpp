@@ -386,7 +386,7 @@ struct TrialAnswer : Ending {
   bool passes_on_same_day = false;       // the crash of a --fault with the next day does no harm by itself
   std::string queue_library{};           // of --enqueue or --worker, if it is known
   std::string client_library{};          // of a broker, if it is known
-  std::optional<TimeSpent> time;         // missing in a divided trial
+  std::optional<TimeSpent> time;         // missing after a merge of shards
   std::vector<LocatedRun> located_runs;  // for judge_again(); their secrets are not masked
 
   [[nodiscard]] bool has_runs() const { return !rows.empty() || crowd.has_value(); }

@@ -88,7 +88,7 @@ std::string failure_summary(const TrialAnswer& answer, const TrialRow& first) {
   const char* const alone =
       std::ranges::any_of(answer.rows, is_new_failure) || answer.is_one_fault || answer.comparison
           ? ""
-          : ", although no single fault does";
+          : ", although no single fault did";
   if (is_crowd_run(answer, first)) return "many payments at once cause " + harm_text(answer, {first}) + alone;
   const bool is_pair = first.faults.size() > 1;
   if (answer.is_one_fault)

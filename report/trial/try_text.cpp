@@ -269,7 +269,9 @@ class TrialText {
         answer_.has_contract ? "Ignored" : "Ignored (correct either list with --compare)";
     return joined_blocks({trial_details(answer_, style_), paragraphs("Note: ", answer_.notes),
                           effects + list("Compared", answer_.compared) + list(ignored, answer_.ignored),
-                          list("Not tested", untested(answer_)), list("Time", time_phrases(answer_))});
+                          list("Not tested", untested(answer_)),
+                          list(answer_.time && answer_.time->is_sum ? "Time, summed over the copies" : "Time",
+                               time_phrases(answer_))});
   }
 
   [[nodiscard]] std::string brief_coverage() const {

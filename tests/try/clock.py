@@ -158,9 +158,10 @@ class Copies(Trials):
         return " ".join(result.stdout.split())
 
     def test_each_copy_skips_the_lease(self):
-        output = self.parallel(ENQUEUE, "--skip", "cut,fail,long outage,sigterm")
+        output = self.parallel(ENQUEUE, "--verbose", "--skip", "cut,fail,long outage,sigterm")
         self.assertNotIn("serially", output)
         self.assertRegex(output, r"PASS: .* the job ran again [56] min later")
+        self.assertRegex(output, r"Time, summed over the copies: - [\d.]+ s for \d+ starts")
 
     def test_a_command_cannot_write_a_shared_file(self):
         self.assertIn("runs serially, because the --enqueue command writes to", self.parallel("touch shared; false"))

@@ -49,11 +49,11 @@ def assert_same(serial, divided):
     """Payment IDs are random, and the number of possible pairs varies even between two serial trials.
 
     The review command of a merge has --review last, and refers to $BUG because a shard stores no value of --env.
-    A divided trial does not say where its time went.
+    The times differ too.
     """
     def comparable(text):
         text = re.sub(r"(ackboard try )(.*)(--review \S+ )", r"\1\3\2", text)
-        text = re.sub(r"\nTime:\n(  - .*\n)+", "", text)
+        text = re.sub(r"\nTime(, summed over the copies)?:\n(  - .*\n)+", "", text)
         return re.sub(r"\d{9,}|\d+ of \d+(?= pairs of faults)|(?<=--env BUG=)\S+", "N", text).splitlines()
     lines = [comparable(serial), comparable(divided)]
     assert lines[0] == lines[1], "\n".join(difflib.unified_diff(*lines, lineterm=""))

@@ -100,12 +100,12 @@ TEST_CASE("a pair or a concurrent run fails a trial whose single faults pass") {
   TrialRow failed = run_of(FaultAction::twin, MomentKind::requested, Outcome::lost, {Harm::missing_charge});
   answer.crowd = failed;
   CHECK(verdict_line(answer) ==
-        "FAIL: many payments at once cause a missing charge, although no single fault does.");
+        "FAIL: many payments at once cause a missing charge, although no single fault did.");
   failed.faults.push_back({FaultAction::kill, failed.faults.front().moment});
   failed.clues[Clue::copy_accepted];
   answer.pairs = {failed};
   CHECK(verdict_line(answer) ==
-        "FAIL: 1 of 1 fault pair causes a missing charge, although no single fault does.");
+        "FAIL: 1 of 1 fault pair causes a missing charge, although no single fault did.");
   CHECK(advice_for(answer).at(0).starts_with("Do not accept a duplicate while the first copy"));
 }
 

@@ -24,6 +24,13 @@ enum class TimeSink : std::uint8_t {
 struct TimeSpent {
   std::map<TimeSink, std::chrono::milliseconds> uses;
   std::size_t starts = 0;
+  bool is_sum = false;  // of the copies of --parallel
+
+  void add(const TimeSpent& copy) {
+    for (const auto& [use, time] : copy.uses) uses[use] += time;
+    starts += copy.starts;
+    is_sum = true;
+  }
 };
 
 }  // namespace ackboard::trial

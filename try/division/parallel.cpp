@@ -72,7 +72,10 @@ class ParallelTrial {
       return answer;
     }
     set_aside_unconfirmed(end);
-    return answer_of(options_, merged_, end);
+    TrialAnswer answer = answer_of(options_, merged_, end);
+    answer.time.emplace();
+    for (const ShardResult& shard : shards_) answer.time->add(shard.time);
+    return answer;
   }
 
  private:

@@ -33,6 +33,7 @@ ShardResult Shard::run(TrialOptions options) {
   options.share = this;
   History history;
   const TrialAnswer answer = run_trial(options, &history);
+  result_.time = answer.time.value_or(TimeSpent());
   return finish(options, std::move(history), answer);
 }
 

@@ -50,6 +50,7 @@ struct ShardResult {
   std::vector<Traits> traits_before;             // each of kStages that it reached
   std::vector<std::optional<Outcome>> outcomes;  // of History::finished, as the shard judged them
   std::vector<LocatedRun> located_runs;
+  TimeSpent time;
 };
 
 class Shard : public Share {

@@ -573,7 +573,7 @@ TrialAnswer run_attempts(TrialOptions options, History* record) {
   time_sheet() = {};
   std::optional<TrialAnswer> answer;
   while (!answer) answer = run_with_servers(options, record);
-  if (options.share == nullptr) answer->time = time_sheet().spent();
+  answer->time = time_sheet().spent();
   return std::move(*answer);
 }
 
