@@ -86,7 +86,10 @@ class Loop(Trials):
 class Shop(Trials):
     def test_it_passes_with_few_pauses_and_starts(self):
         self.trial(PASS, "--quick", LAZY="1")
-        self.assertLessEqual(sum(bool(PAUSES.match(fault)) for fault in self.faults), 140)
+        pauses = {fault for fault in self.faults if PAUSES.match(fault)}
+        under_shared_lock = {"race at the 31st query of job 1", "race at the 32nd query of job 1"}  # of the stock
+        self.assertLessEqual(under_shared_lock, pauses)
+        self.assertLessEqual(len(pauses - under_shared_lock), 140)
         self.assertLessEqual(self.starts, 20)
 
 
