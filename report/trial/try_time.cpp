@@ -13,7 +13,7 @@ std::string purpose_of(trial::TimeSink use, std::size_t starts) {
     case TimeSink::consumer:
       return "in your consumer and its servers";
     case TimeSink::command:
-      return "in the commands of your options, and for the start of servers";
+      return "in commands such as --setup and --enqueue, and for the start of servers";
     case TimeSink::ackboard:
       return "in Ackboard, with its snapshots";
     case TimeSink::quiet:

@@ -2,6 +2,8 @@
 #include "try/core/plan/equivalents.hpp"
 
 #include "tests/support/catch.hpp"
+#include "try/core/plan/lockstep_cover.hpp"
+#include "try/core/plan/pauses.hpp"
 
 namespace ackboard::trial::equivalents_test {
 
@@ -95,20 +97,37 @@ TEST_CASE_METHOD(Handler, "a pause follows only the reads that another message c
   CHECK(runs(FaultAction::race, MomentKind::queried) == "xxxxxxxxxxx");
 }
 
-TEST_CASE_METHOD(Handler, "a race keeps the pauses at which the lockstep run did not hold both payments") {
+TEST_CASE_METHOD(Handler, "the lockstep run covers the steps at which it held both payments") {
   const auto [order, expected] = GENERATE(table<std::string, std::string>({
-      {"1212121212", "x----"},
-      {"1221211221", "x----"},
-      {"1111122222", "x----"},  // one payment at a time
-      {"1211122221", "xxx--"},  // payment 2 waits for a lock, and then catches up
-      {"1121212122", "xxxx-"},  // one round apart
-      {"12121211", "xxxx-"},    // payment 2 takes two unknown rounds from a cache
+      {"1212121212", "====="},
+      {"1221211221", "====="},
+      {"1111122222", "....."},  // one payment at a time
+      {"1211122221", "=xx=="},  // payment 2 waits for a lock, and then catches up
+      {"1121212122", "xxxx="},  // one round apart
+      {"12121211", "xxxx="},    // payment 2 takes two unknown rounds from a cache
       {"11111", "xxxxx"},
   }));
   read("plans", 5);
-  history.traits.further.has_replica = true;
   take_turns(order);
-  CHECK(runs(FaultAction::race, MomentKind::queried) == expected);
+  const LockstepCover cover = lockstep_cover(Choices(options, history), points_of(history.fault_free()));
+  std::string marks;
+  for (std::uint32_t count = 1; count <= 5; ++count) {
+    const Moment query{MomentKind::queried, 1, count};
+    marks += cover.in_step.contains(query) ? '=' : cover.out_of_step.contains(query) ? 'x' : '.';
+  }
+  CHECK(marks == expected);
+}
+
+TEST_CASE_METHOD(Handler, "only a long handler leaves races to the lockstep run") {
+  const int more = GENERATE(0, 1);
+  read("plans", 20);
+  read("inbox", 2 + more);
+  std::string order = "121122";  // the second read is out of step
+  for (int step = 3; step < 22 + more; ++step) order += "12";
+  take_turns(order);
+  CHECK(runs(FaultAction::race, MomentKind::queried) ==
+        (more > 0 ? "xx" + std::string(21, '-') : std::string(22, 'x')));
+  CHECK(races_left_to_lockstep(Choices(options, history)) == (more > 0 ? 21U : 0U));
 }
 
 TEST_CASE_METHOD(Handler, "a relay beside a server with one thread adds no pause to its handler") {

@@ -57,6 +57,10 @@ class Pauses(Trials):
         self.assertIn("Found: race at the 2nd query of job 1", self.text)
         self.trial(PASS, *self.ONLY_PAUSES, handler="under_lock")
 
+    def test_a_short_handler_with_threads_keeps_its_races(self):
+        self.trial(FAIL, *self.ONLY_PAUSES, handler="reused_variable", BUG="1")
+        self.assertIn("Found: race at the 2nd query of job 1", self.text)
+
     def test_the_end_of_a_lock_is_a_conflict(self):
         self.trial(FAIL, *self.ONLY_PAUSES, handler="released_lock", BUG="1")
         self.assertIn("Found: replica at the 2nd query of job 1", self.text)
@@ -91,6 +95,7 @@ class Shop(Trials):
         self.assertLessEqual(under_shared_lock, pauses)
         self.assertLessEqual(len(pauses - under_shared_lock), 140)
         self.assertLessEqual(self.starts, 20)
+        self.assertRegex(self.text, r"\d+ races that only a shared variable can fail")
 
 
 class ShopBugs(Trials):

@@ -94,6 +94,19 @@ def under_lock(purchase):
         purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
 
 
+def reused_variable(purchase):
+    """With $BUG, a variable of the module holds the amount and then the fee. Each payment has the same ones."""
+    context = current if os.environ.get("BUG") else {}
+    with purchase.atomic():
+        if purchase.status(locks=True) != "new":
+            return
+        context["value"] = 999
+        purchase.answers(1)
+        purchase.add("ledger", context["value"])
+        context["value"] = 30
+        purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
+
+
 def process(order, customer, _intent):
     with closing(psycopg2.connect(os.environ["DATABASE_URL"])) as connection:
         connection.autocommit = True

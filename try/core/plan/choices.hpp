@@ -7,9 +7,6 @@
 
 namespace ackboard::trial {
 
-// A step that one delivery repeats more often gets faults only at some of its rounds.
-inline constexpr std::size_t kMostUnsampledRepeats = 20;
-
 // Why a fault did not run. Of several reasons at one step, the first in this list is reported.
 enum class Omission : std::uint8_t {
   none,

@@ -38,7 +38,7 @@ bool has_lockstep(const Choices& choices) {
          !choices.is_skipped(choices.schedule_of({lockstep}));
 }
 
-std::set<Moment> points_out_of_step(const Choices& choices, const std::vector<Point>& points) {
+LockstepCover lockstep_cover(const Choices& choices, const std::vector<Point>& points) {
   const Run* const run = choices.run_of(lockstep_fault());
   if (run == nullptr) return {};
   std::set<StepOfPayment> background;
@@ -52,7 +52,7 @@ std::set<Moment> points_out_of_step(const Choices& choices, const std::vector<Po
     if (point.moment.job <= 2 && is_own_request(point))
       arrivals[background.contains(step_of_payment(point))].push_back(point);
   }
-  std::set<Moment> missed;
+  LockstepCover cover;
   for (const auto& [is_background, requests] : arrivals) {
     // A process that handles one payment at a time does so at any pause.
     const auto payment = [](const Point& each) { return each.moment.job; };
@@ -61,11 +61,11 @@ std::set<Moment> points_out_of_step(const Choices& choices, const std::vector<Po
     for (const Point& point : points) {
       const StepOfPayment step = step_of_payment(point);
       if (point.moment.job == 1 && is_own_request(point) && background.contains(step) == is_background &&
-          !met.contains(step))
-        missed.insert(point.moment);
+          !is_in_long_loop(point))
+        (met.contains(step) ? cover.in_step : cover.out_of_step).insert(point.moment);
     }
   }
-  return missed;
+  return cover;
 }
 
 }  // namespace ackboard::trial

@@ -1,5 +1,5 @@
-// Two payments in one process share its memory. The lockstep run tests that at each request at which both
-// waited together, so a race needs no pause there.
+// Two payments in one process share its memory. The lockstep run tests most of that at each request at
+// which both waited together. It misses a variable that another part of the handler overwrites.
 #pragma once
 
 #include "try/core/plan/choices.hpp"
@@ -9,8 +9,14 @@ namespace ackboard::trial {
 // Whether the trial has a lockstep run, and each request shows which payment has sent it.
 bool has_lockstep(const Choices& choices);
 
-// Those of payment 1's `points` at which the lockstep run did not hold both payments, for example because one
-// waited for the other's lock. The result is empty before that run.
-std::set<Moment> points_out_of_step(const Choices& choices, const std::vector<Point>& points);
+// The points of payment 1 in a process that has worked on both payments at once, without the middle
+// of a long loop.
+struct LockstepCover {
+  std::set<Moment> in_step;      // the run held both payments there
+  std::set<Moment> out_of_step;  // for example, one payment waited for the other's lock
+};
+
+// The result is empty before the lockstep run.
+LockstepCover lockstep_cover(const Choices& choices, const std::vector<Point>& points);
 
 }  // namespace ackboard::trial

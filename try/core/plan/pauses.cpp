@@ -86,6 +86,19 @@ bool shares_memory(const Choices& choices, const FaultKind& kind) {
   return !kind.makes(Move::terminate) && !goes_to_second_process && !choices.has_two_processes(kind);
 }
 
+std::size_t count_among(const std::set<Moment>& points, const std::map<Moment, Moment>& left_out) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(points, [&](const Moment& each) { return left_out.contains(each); }));
+}
+
+// Only a race shows all that the other payment does to the memory, so a trial runs those that it can afford.
+void keep_pauses_for_memory(const LockstepCover& cover, std::map<Moment, Moment>& left_out) {
+  constexpr std::size_t kAffordablePauses = 20;
+  for (const Moment& moment : cover.out_of_step) left_out.erase(moment);
+  if (count_among(cover.in_step, left_out) > kAffordablePauses) return;
+  for (const Moment& moment : cover.in_step) left_out.erase(moment);
+}
+
 }  // namespace
 
 std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKind& kind,
@@ -134,9 +147,7 @@ std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKi
     const Moment& other = first_pauses.empty() ? before_conflicts.front() : first_pauses.begin()->second;
     if (other != moment) others[moment] = other;
   }
-  if (has_shared_memory) {
-    for (const Moment& moment : points_out_of_step(choices, points)) others.erase(moment);
-  }
+  if (has_shared_memory) keep_pauses_for_memory(lockstep_cover(choices, points), others);
   for (const auto& each : others)
     require(!others.contains(each.second), "a pause stands for one that is left out");
   return others;
@@ -154,6 +165,13 @@ std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKi
   return equivalent_pauses(
       choices, kind, kind.points_from ? choices.points_of_first_wave(*kind.points_from) : points_of(usual),
       rivals != nullptr ? *rivals : plain);
+}
+
+std::size_t races_left_to_lockstep(const Choices& choices) {
+  const FaultKind& race = kind_of(FaultAction::race);
+  if (!shares_memory(choices, race)) return 0;
+  return count_among(lockstep_cover(choices, points_of(choices.history.usual_run())).in_step,
+                     equivalent_pauses(choices, race));
 }
 
 }  // namespace ackboard::trial

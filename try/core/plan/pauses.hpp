@@ -14,4 +14,7 @@ std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKi
 // This form finds the points of the kind itself. The result is empty for a kind that makes no pause.
 std::map<Moment, Moment> equivalent_pauses(const Choices& choices, const FaultKind& kind);
 
+// The number of races that are left out although their two payments can share memory.
+std::size_t races_left_to_lockstep(const Choices& choices);
+
 }  // namespace ackboard::trial

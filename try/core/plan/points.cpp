@@ -45,6 +45,11 @@ std::vector<Point> points_of(const Run& run) {
   return points;
 }
 
+bool is_in_long_loop(const Point& point) {
+  constexpr std::size_t kFirstRounds = 2;
+  return point.rounds > kMostUnsampledRepeats && point.round > kFirstRounds && point.round < point.rounds;
+}
+
 bool is_one_time_point(const History& history, const Moment& moment) {
   const auto lacks_point = [&](const Job& job) { return count_of(job.seen, moment.kind) < moment.count; };
   return moment.job == 1 && history.fault_free_runs > 1 && lacks_point(history.fault_free().jobs.back()) &&

@@ -5,6 +5,9 @@
 
 namespace ackboard::trial {
 
+// A step that one delivery repeats more often gets faults only at some of its rounds.
+inline constexpr std::size_t kMostUnsampledRepeats = 20;
+
 struct Point {
   Moment moment;
   std::string operation{};  // a path, a command, or SQL without values
@@ -20,6 +23,8 @@ struct Point {
 
 // One point for each of the run's moments.
 std::vector<Point> points_of(const Run& run);
+// One statement may read many different settings, so each round needs its faults, except in a long loop.
+bool is_in_long_loop(const Point& point);
 // Whether only the trial's very first payment reached the point, as when it creates a shared row.
 bool is_one_time_point(const History& history, const Moment& moment);
 // Whether a default trial leaves the fault out because it would only test a queue library. A library's

@@ -6,12 +6,6 @@
 namespace ackboard::trial {
 namespace {
 
-// One statement may read many different settings, so each round needs its faults, except in a long loop.
-bool is_in_long_loop(const Point& point) {
-  constexpr std::size_t kFirstRounds = 2;
-  return point.rounds > kMostUnsampledRepeats && point.round > kFirstRounds && point.round < point.rounds;
-}
-
 class Singles {
  public:
   Singles(const Choices& choices, Stage stage) : choices_(choices), stage_(stage) {}

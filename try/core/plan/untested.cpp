@@ -5,6 +5,7 @@
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/accounting.hpp"
 #include "try/core/plan/order.hpp"
+#include "try/core/plan/pauses.hpp"
 #include "try/core/plan/planner.hpp"
 
 namespace ackboard::trial {
@@ -153,6 +154,8 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
   if (has_failed && !choices.options.fails_fast)
     gaps.emplace_back("the less promising faults after the first failure (add --keep-going)");
   if (has_failed) return;
+  if (const std::size_t races = races_left_to_lockstep(choices); races > 0)
+    gaps.push_back(counted(races, "race") + " that only a shared variable can fail (add --exhaustive)");
   if (has_made(Move::overtake)) {
     answer.add_standing_limit("races that need three payments, or a pause where Ackboard sees no request");
   } else {
