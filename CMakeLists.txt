@@ -14,7 +14,7 @@ option(ACKBOARD_PROGRAMS "Build the programs, and not only the library" ${PROJEC
 option(ACKBOARD_TESTS "Build the tests" ${ACKBOARD_PROGRAMS})
 option(ACKBOARD_BENCHMARKS "Build the benchmarks" OFF)
 option(ACKBOARD_FUZZERS "Build the fuzzers, which need the compiler and the flags of the preset `fuzz`" OFF)
-option(ACKBOARD_FAST_BUILD "Compile up to 16 files as one unit, with precompiled headers" ON)
+option(ACKBOARD_FAST_BUILD "Compile many files as one unit, with precompiled headers" ON)
 option(ACKBOARD_OPTIMIZE_ALL "Optimize everything fully; OFF uses -Og outside the engine and compiles much faster" ON)
 option(ACKBOARD_STATIC "Link ackboard so that it needs no library of the system" OFF)
 option(ACKBOARD_WERROR "Treat warnings as errors" OFF)

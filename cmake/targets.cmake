@@ -21,7 +21,7 @@ endif()
 # Gives a target the project's include path, warnings and unity batches. The files of a batch are one translation unit,
 # so names in unnamed namespaces must be unique within a target.
 function(ackboard_target target)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 16)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${ACKBOARD_FAST_BUILD} UNITY_BUILD_BATCH_SIZE 40)
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow
                                            -Wold-style-cast -Wnon-virtual-dtor $<$<BOOL:${ACKBOARD_WERROR}>:-Werror>)

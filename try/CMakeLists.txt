@@ -37,9 +37,8 @@ endif()
 # Each unit is a set of folders, so that a new file rebuilds only its own unit. A unit costs several seconds before its first
 # line, so small folders share one. The first matching pattern decides, and other files form the last unit.
 ackboard_unity_groups(ackboard_try
-  core/compare core/guess core/judge core/plan|diagnosis core division|secrets drive "live/[a-p]" live model|locations
-  "process/(clock|files|spring)" process "services/(aws|mongodb)" "services/(mock|smtp)" "services/(mysql|postgres)"
-  "services/(provider|inherited)" services/sql services sources/kafka "sources/(rabbitmq|sqs)" "sources/(cron|enqueue)" sources)
+  "core/(compare|guess)" "core/(judge|plan)|diagnosis" division|secrets|model|locations drive|live process
+  "services/(aws|mongodb|mock|smtp)" "services/(mysql|postgres|sql)" services "sources/(kafka|rabbitmq|sqs)" sources)
 target_precompile_headers(ackboard_try PRIVATE <utility> <boost/asio.hpp> <boost/algorithm/string.hpp>
                           <cmake/precompiled.hpp>)
 
