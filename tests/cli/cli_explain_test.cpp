@@ -70,7 +70,8 @@ TEST_CASE("explain tells why a goal was missed that no story is about, goals of 
         nlohmann::json({{"measure", "drain_time"}, {"goal", "< 5 s"}, {"value", nullptr}, {"cause", cause}}));
 }
 
-TEST_CASE("stories that are alike are told three times and then counted, unless all are asked for") {
+TEST_CASE("stories that are alike are told three times and then counted, unless all are asked for",
+          "[slow]") {
   const std::string board = source_path("scenarios/idempotent-consumer.json");
   const Answer some = ackboard_says({"explain", board, "--variant", "every-delivery", "--verbose"});
   CHECK(some.status == 0);
@@ -114,7 +115,7 @@ TEST_CASE("the options --seed and --set change what is explained, as in a run") 
   CHECK(contains(answer.out, "Job 2 was charged at 0.301 s and again at 0.458 s: "));
 }
 
-TEST_CASE("an interrupt ends an explanation with what was told, and says so") {
+TEST_CASE("an interrupt ends an explanation with what was told, and says so", "[slow]") {
   // An event cannot be interrupted, and jobs that arrive at once are all published in one event.
   const std::string explain =
       "\"$ACKBOARD\" explain '" + mini_board() +
@@ -127,7 +128,7 @@ TEST_CASE("an interrupt ends an explanation with what was told, and says so") {
   CHECK(status.status == 130);
 }
 
-TEST_CASE("an interrupt ends the whole story of a job, too") {
+TEST_CASE("an interrupt ends the whole story of a job, too", "[slow]") {
   const std::string endless = "'" + mini_board() +
                               "' --job 1 --set faults=[] --set board.broker.redelivery=lease --set "
                               "board.broker.lease='\"100 ms\"' --set board.broker.tries='\"unlimited\"'";

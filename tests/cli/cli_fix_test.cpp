@@ -46,28 +46,28 @@ std::string working_advice(const std::string& board) {
 
 }  // namespace
 
-TEST_CASE("a duplicate charge at a provider gets an idempotency key, not a deduplication table") {
+TEST_CASE("a duplicate charge at a provider gets an idempotency key, not a deduplication table", "[slow]") {
   const std::string advice = working_advice(
       worker_board(R"(["begin", "record", "call", "effect", "commit", "ack"])", crash_after("call")));
   CHECK(contains(advice, "idempotency key"));
   CHECK_FALSE(contains(advice, "deduplication table"));
 }
 
-TEST_CASE("a duplicate database write gets a deduplication table, not an idempotency key") {
+TEST_CASE("a duplicate database write gets a deduplication table, not an idempotency key", "[slow]") {
   const std::string advice = working_advice(
       worker_board(R"([{"step": "call", "key": "business_id"}, "effect", "ack"])", crash_after("effect")));
   CHECK(contains(advice, "deduplication table"));
   CHECK_FALSE(contains(advice, "idempotency key"));
 }
 
-TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment") {
+TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment", "[slow]") {
   const std::string advice = working_advice(
       worker_board(R"([{"step": "call", "key": "business_id"}, "ack", "effect"])", crash_after("ack")));
   CHECK(contains(advice, "send the acknowledgment after the commit"));
   CHECK(contains(advice, "deduplication table"));  // a crash before the late acknowledgment repeats the write
 }
 
-TEST_CASE("a long fix names the settings that the run needs") {
+TEST_CASE("a long fix names the settings that the run needs", "[slow]") {
   const std::string board = R"(
       {"version": 1, "name": "lease", "board": {"shop": {"kind": "producer",
       "jobs": 20, "arrivals": "every 200 ms"}, "queue": {"kind": "broker", "redelivery": "lease",
@@ -85,7 +85,7 @@ TEST_CASE("a long fix names the settings that the run needs") {
   CHECK(ackboard_says({"run", "-", "--set", "board.queue.lease=2s"}, board).status == 0);
 }
 
-TEST_CASE("a suggested fix never trades a duplicate for a loss, or a loss for a duplicate") {
+TEST_CASE("a suggested fix never trades a duplicate for a loss, or a loss for a duplicate", "[slow]") {
   for (std::string board :
        {worker_board(R"(["call", "ack"])", crash_after("call")),
         worker_board(R"(["record", {"step": "call", "requests": 1}, "ack"])", crash_after("record"))}) {
@@ -97,7 +97,7 @@ TEST_CASE("a suggested fix never trades a duplicate for a loss, or a loss for a 
   }
 }
 
-TEST_CASE("the fix for a run also survives a crash elsewhere, or there is none") {
+TEST_CASE("the fix for a run also survives a crash elsewhere, or there is none", "[slow]") {
   const auto explained = [](const std::string& file, const std::string& variant) {
     return ackboard_says({"explain", source_path(file), "--variant", variant}).out;
   };
@@ -125,7 +125,7 @@ TEST_CASE("a repair that moves a call before the commit says so") {
   CHECK(contains(out, "\nWrote " + folder.file("fixed.json") + ".\n"));
 }
 
-TEST_CASE("no fix is suggested for a violation that no known change removes") {
+TEST_CASE("no fix is suggested for a violation that no known change removes", "[slow]") {
   const Answer answer =
       ackboard_says({"run", mini_board(), "--variant", "id-check", "--set", "goals.monthly_cost=< 1 USD"});
   CHECK(answer.status == 1);
@@ -145,7 +145,7 @@ TEST_CASE("a search gives the verdict, then the cause, the fix and the limits") 
   CHECK_FALSE(contains(out, "crash before ack"));
 }
 
-TEST_CASE("webhooks, claims, time limits and event order get the fix of their cause") {
+TEST_CASE("webhooks, claims, time limits and event order get the fix of their cause", "[slow]") {
   const auto advice = [](const std::string& name, const std::string& variant,
                          const std::string& setting = "") {
     ReadOptions options;

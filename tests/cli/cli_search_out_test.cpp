@@ -151,7 +151,7 @@ TEST_CASE("fewer jobs are no counterexample of too many") {
 }
 
 // All sets of six faults would take hours, so a search that ignores its budget ends at CTest's timeout.
-TEST_CASE("a search ends with its budget, and says what part it tried") {
+TEST_CASE("a search ends with its budget, and says what part it tried", "[slow]") {
   const Answer answer = ackboard_says(
       {"search", mini_board(), "--variant", "id-check", "--faults", "6", "--budget", "2s", "--format=json"});
   CHECK((answer.status == 1 || answer.status == 5));  // a break may be found in time
@@ -162,7 +162,7 @@ TEST_CASE("a search ends with its budget, and says what part it tried") {
   CHECK(depths.size() < 7);
 }
 
-TEST_CASE("each variant has its share of the budget, however long the first would take") {
+TEST_CASE("each variant has its share of the budget, however long the first would take", "[slow]") {
   // Of one kind: a slow machine tries all pairs in time, and no machine all sets of six.
   const Answer answer =
       ackboard_says({"search", mini_board(), "--variant", "every-delivery", "--variant", "id-check",

@@ -96,7 +96,7 @@ TEST_CASE("the JSON of a search has what the text has, and every place") {
   CHECK(variant["depths"][2]["total"] == variant["depths"][2]["schedules"]);
 }
 
-TEST_CASE("a counterexample is written with the fewest jobs and misses the same goal") {
+TEST_CASE("a counterexample is written with the fewest jobs and misses the same goal", "[slow]") {
   const std::string handler = "board.payments.handler=";
   check_round_trip({"--set", handler + "every_delivery_runs_the_effect", "--faults", "1"}, "duplicates", 1);
   check_round_trip({"--set", handler + "check_then_act", "--set", kNoFaults}, "duplicates", 1);
@@ -173,7 +173,7 @@ TEST_CASE("a set of three faults that breaks a goal is called that") {
   CHECK(says(answer.out, "sets of 3 faults violate a goal."));
 }
 
-TEST_CASE("goals that count on the faults of the file are told to be such") {
+TEST_CASE("goals that count on the faults of the file are told to be such", "[slow]") {
   const std::string file = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/poison.json";
   const std::string hint = "The goals may depend on the file's own faults, which were disabled.";
   CHECK(says(search_says({"--faults", "1", "--set", "search={}"}, file).out, hint));
@@ -248,7 +248,7 @@ TEST_CASE("where there is no terminal, progress is a line now and then, without 
                      [](char c) { return c != '\n' && c < ' ' && c >= 0; }));
 }
 
-TEST_CASE("no line of a search is wider than its terminal, except a command to copy") {
+TEST_CASE("no line of a search is wider than its terminal, except a command to copy", "[slow]") {
   const Answer answer = terminal_says({"search", mini_board(), "--variant", "every-delivery"}, 50, "1");
   const auto widest_without_command = [](std::string shown) {
     const std::size_t command = std::min(shown.find("Repeat it: "), shown.size());

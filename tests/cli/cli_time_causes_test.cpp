@@ -7,7 +7,7 @@
 
 namespace ackboard::testing::cli_time_causes_test {
 
-TEST_CASE("a run that is too large to trace says where its time went, in each report", "[time]") {
+TEST_CASE("a run that is too large to trace says where its time went, in each report", "[time][slow]") {
   const std::string format = GENERATE("", "junit", "markdown", "html");
   std::vector<std::string> arguments{
       "run",   idempotent_consumer(),      "--variant", "id-check",

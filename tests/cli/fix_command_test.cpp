@@ -158,7 +158,7 @@ TEST_CASE("fix writes the repair in place, and keeps the rest of the file") {
   CHECK(file_text(out) == after);
 }
 
-TEST_CASE("fix finds the one change that a design lacks") {
+TEST_CASE("fix finds the one change that a design lacks", "[slow]") {
   Shop paying{.handler = R"(["begin", "record", "call", "commit", "ack"])"};
   CHECK(
       contains(first_repair(paying.calling("bank", R"("kind": "payment_provider")"), 1), "idempotency key"));
@@ -172,7 +172,7 @@ TEST_CASE("fix finds the one change that a design lacks") {
   CHECK(contains(first_repair({.worker = R"("requeue_after": "2 s", "on_failure": "ack")"}, 1), "requeue"));
 }
 
-TEST_CASE("fix does not compare the latency with that of a run which lost jobs") {
+TEST_CASE("fix does not compare the latency with that of a run which lost jobs", "[slow]") {
   const Shop shop{.worker = R"("prefetch": 1, "requeue_after": "2 s", "handling_time": "3 s")",
                   .queue = R"(, "time_to_live": "1 s")"};
   Json latency = fixed(shop.text())["repairs"][0]["cost"]["latency_p99"];

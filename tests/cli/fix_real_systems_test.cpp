@@ -95,7 +95,7 @@ TEST_CASE("fix repairs the ledger and the status, and leaves a choice for the ma
             .status == 0);
 }
 
-TEST_CASE("fix says that its budget ended, and not that no repair exists") {
+TEST_CASE("fix says that its budget ended, and not that no repair exists", "[slow]") {
   ScenarioFile file;
   file.text = file_text(finding("stripe-random-arrivals"));
   file.scenario = read_scenario(file.text, {}).scenario;

@@ -49,7 +49,7 @@ TEST_CASE("a handler that charges twice for every delivery misses the goal on du
         1);
 }
 
-TEST_CASE("a board on which nobody is charged misses a goal that nobody wrote") {
+TEST_CASE("a board on which nobody is charged misses a goal that nobody wrote", "[slow]") {
   const Settings nobody{"board.queue.tries=1", "board.queue.dead_letter_queue=true",
                         R"(faults=[{"kind":"crash","part":"bank","before":"effect","every":1}])"};
   CHECK(status("mine", nobody) == 1);
@@ -58,7 +58,7 @@ TEST_CASE("a board on which nobody is charged misses a goal that nobody wrote") 
   CHECK(status("mine", with(nobody, {"goals.applied=any"})) == 0);
 }
 
-TEST_CASE("an end before the lease ends hides no duplicates") {
+TEST_CASE("an end before the lease ends hides no duplicates", "[slow]") {
   const Settings cut = with(kSlowLease, {"board.bank.handler=every_delivery_runs_the_effect",
                                          R"(faults=[{"kind":"lose","what":"acknowledgment","every":10}])"});
   CHECK(status("mine", cut) == 1);
@@ -86,7 +86,7 @@ TEST_CASE("a sum that cannot be counted is told as such, and is no little one", 
   CHECK(says(run("wasted-time-overflow", {}).out, "over 292 years"));
 }
 
-TEST_CASE("who is told that a payment failed that was made pays again") {
+TEST_CASE("who is told that a payment failed that was made pays again", "[slow]") {
   const Settings told = with(kSlowLease, {"links.0.protocol=http1", "board.shop.publishes=1",
                                           R"(faults=[{"kind":"lose","what":"confirm","every":1}])"});
   CHECK(status("mine", told) == 1);
@@ -94,7 +94,7 @@ TEST_CASE("who is told that a payment failed that was made pays again") {
   CHECK(status("mine", with(told, {"goals.told_wrong=any"})) == 0);
 }
 
-TEST_CASE("a broker that is down for ever wins nothing by doing nothing") {
+TEST_CASE("a broker that is down for ever wins nothing by doing nothing", "[slow]") {
   CHECK(status("mine", {R"(goals={"duplicates":"none","lost_writes":"none"})",
                         R"(faults=[{"kind":"crash","part":"queue","at":"0 s","restart_after":"never"}])"}) ==
         1);
@@ -138,7 +138,7 @@ TEST_CASE("a fault that hits nothing proves nothing") {
   }
 }
 
-TEST_CASE("one seed is one draw: on a hundred a rare fault shows what it does") {
+TEST_CASE("one seed is one draw: on a hundred a rare fault shows what it does", "[slow]") {
   const Settings rare =
       with(kSlowLease, {"board.bank.handler=every_delivery_runs_the_effect", "goals.completion_time=any",
                         R"(faults=[{"kind":"lose","what":"acknowledgment","probability":"1%"}])"});

@@ -569,7 +569,7 @@ TEST_CASE("an import reads a template as AWS does") {
   CHECK_THAT(limits.out, Contains("at most 1,000"));
 }
 
-TEST_CASE("a redrive depends on the retention of the dead-letter queue") {
+TEST_CASE("a redrive depends on the retention of the dead-letter queue", "[slow]") {
   const auto kept_for = [](const std::string& seconds, const std::string& more = "") {
     return sam(more + "RedrivePolicy: {deadLetterTargetArn: !GetAtt D.Arn, maxReceiveCount: 2}", "", "",
                "  D: {Type: 'AWS::SQS::Queue', Properties: {MessageRetentionPeriod: " + seconds + "}}");
@@ -611,7 +611,7 @@ TEST_CASE("a check does not pass a targeted plan, or one that destroys a redrive
   CHECK(check(state.files, text_of("redrive-deleted-plan.json")).status == 1);
 }
 
-TEST_CASE("a dead letter's age counts from its own publish, and only on a standard SQS queue") {
+TEST_CASE("a dead letter's age counts from its own publish, and only on a standard SQS queue", "[slow]") {
   // The second queue gets the message after 24 h, and dead-letters it one lease later.
   const std::string chain = R"({"version": 1, "name": "chain", "board": {
     "shop": {"kind": "producer", "jobs": 1}, "orders": {"kind": "broker", "product": "sqs-standard"},

@@ -58,7 +58,7 @@ TEST_CASE("comments that are never closed are looked at once") {
   CHECK(told(text) == "1:2 : The comment that begins here is never closed; expected \"*/\".\n");
 }
 
-TEST_CASE("a name of a megabyte is not repeated by everything below it") {
+TEST_CASE("a name of a megabyte is not repeated by everything below it", "[slow]") {
   std::string text = "{\"" + std::string(1'000'000, 'x') + "\": [";
   for (std::size_t at = 0; at < kMany; ++at) text += "1e999, ";
   text += "0]}";

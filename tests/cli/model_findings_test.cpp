@@ -36,7 +36,7 @@ TEST_CASE("JetStream has at most 1,000 unacknowledged messages by default") {
         10);
 }
 
-TEST_CASE("Lambda takes batches of 100 from Kafka") {
+TEST_CASE("Lambda takes batches of 100 from Kafka", "[slow]") {
   CHECK(answer_to("run", patched(model("lambda-kafka"), R"({"until": "1 min"})")).status == 1);
   CHECK(answer_to("run", model("lambda-kafka", R"("w": {"batch": 10})")).status == 0);
   CHECK(answer_to("run", model("lambda-kafka", R"("w": {"prefetch": 20})")).status == 0);
@@ -91,7 +91,7 @@ TEST_CASE("a failed SQS message stays hidden for its visibility timeout") {
   CHECK(seconds(R"("queue": {"returns_after": "3 s"})") == 3);
 }
 
-TEST_CASE("a function on SQS FIFO stops at a failed message and reports the rest") {
+TEST_CASE("a function on SQS FIFO stops at a failed message and reports the rest", "[slow]") {
   const Answer partial = answer_to("run", model("fifo-partial"));
   CHECK(partial.status == 0);
   CHECK(says(partial.error, "rest_of_batch"));

@@ -58,7 +58,7 @@ TEST_CASE("Windows-1252 is read, but damaged text and other legacy encodings are
   CHECK(parse_document(as_utf8(cut)).problems.at(0).place == Place{2, 8});
 }
 
-TEST_CASE("a saved file gives the result of a clean one, also on standard input") {
+TEST_CASE("a saved file gives the result of a clean one, also on standard input", "[slow]") {
   const Answer clean = ackboard_says({"run", "-"}, clean_text());
   REQUIRE(contains(clean.out, "Duplicates"));
   for (const char* name : {"saved-utf16.json", "saved-nbsp.json", "saved-trailing-comma.jsonc"}) {
@@ -79,7 +79,7 @@ TEST_CASE("invisible spaces and trailing commas keep positions, and strings keep
   CHECK(contains(told("\"tries\"", "\"tries\u00A0\""), "\"tries\\u00a0\" is unknown here. -> max_attempts"));
 }
 
-TEST_CASE("a lease without a unit gets the unit that suits it") {
+TEST_CASE("a lease without a unit gets the unit that suits it", "[slow]") {
   const Answer answer = ackboard_says({"check", saved("saved-units.json")});
   CHECK(answer.status == 2);
   CHECK(says(answer.error, "write \"30 s\""));
@@ -152,7 +152,7 @@ TEST_CASE("the same mistake in an output file has the same status in every comma
   CHECK(ackboard_says({"sweep", mini_board(), "--vary=seed=1", "--report=json=/dev/full"}).status == 4);
 }
 
-TEST_CASE("amounts are read as people type them, and an ambiguous price gets a note") {
+TEST_CASE("amounts are read as people type them, and an ambiguous price gets a note", "[slow]") {
   const auto run_with = [](const std::string& setting) {
     return ackboard_says({"run", mini_board(), "--set", setting});
   };

@@ -183,7 +183,7 @@ TEST_CASE("a pause that is longer than assumed is labelled, and shown only if no
   CHECK_FALSE(says(renewal.out, "to meet a scan"));
 }
 
-TEST_CASE("a guard is not blamed for the transition that it is there for") {
+TEST_CASE("a guard is not blamed for the transition that it is there for", "[slow]") {
   CHECK(says(single_faults("search", "cause-blames-a-correct-guard", "default").out,
              "`void` was committed before the undo, so its guard stopped the retry"));
 }
@@ -202,7 +202,7 @@ TEST_CASE("the empty outcome does not fit a job that is stuck between two status
       "do not list the status `rejected`"));
 }
 
-TEST_CASE("a compensated job is stuck only if its compensation stopped halfway") {
+TEST_CASE("a compensated job is stuck only if its compensation stopped halfway", "[slow]") {
   const auto run = [](const std::string& more_steps) {
     return answer_on("stuck-status-counts-as-untouched", {"run"},
                      R"({
@@ -238,7 +238,7 @@ TEST_CASE("a debit that a given-up job keeps gets a note, and fails once an outc
   CHECK_FALSE(says(listed.error, "do not list"));
 }
 
-TEST_CASE("the statuses that an outcome ignores get a note, and no blame") {
+TEST_CASE("the statuses that an outcome ignores get a note, and no blame", "[slow]") {
   const Answer answer = answer_on("stuck-status-counts-as-untouched", {"run"},
                                   R"({"outcomes": {"ready": ["file"], "untouched": null}})");
   CHECK(says(answer.error, "do not list the status `exporting` or `ready`"));

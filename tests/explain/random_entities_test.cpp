@@ -186,7 +186,7 @@ void check_random_boards(std::uint64_t first, std::uint64_t end) {
 
 }  // namespace
 
-TEST_CASE("random boards with shared entities balance their books and are explained") {
+TEST_CASE("random boards with shared entities balance their books and are explained", "[slow]") {
   check_random_boards(0, 400);
 }
 

@@ -211,11 +211,11 @@ TEST_CASE("a compensation after a rollback overwrites a total from its own read"
   CHECK(replay.value(JobId{0}, 0) == 100);
 }
 
-TEST_CASE("random boards with recovery balance their books and are explained") {
+TEST_CASE("random boards with recovery balance their books and are explained", "[slow]") {
   check_random_boards(0, 600);
 }
 
-TEST_CASE("random boards with statuses balance their books and are explained") {
+TEST_CASE("random boards with statuses balance their books and are explained", "[slow]") {
   const std::map<What, int> seen = check_random_boards(0, 600, random_scenario_with_statuses);
   CHECK(seen.contains(What::status_unmatched));
   CHECK(seen.contains(What::error_ignored));

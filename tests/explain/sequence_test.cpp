@@ -201,7 +201,7 @@ TEST_CASE("the short explanation of a counterexample shows its fault", "[sequenc
   CHECK(checked > 20);
 }
 
-TEST_CASE("every cause on a random board has a short explanation", "[sequence]") {
+TEST_CASE("every cause on a random board has a short explanation", "[sequence][slow]") {
   std::size_t checked = 0;
   for (std::uint64_t at = 0; at < 300; at += kOneIn) {
     const std::uint64_t number = at % 2 == 0 ? at : kDesigns + at;

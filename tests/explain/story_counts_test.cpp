@@ -64,14 +64,14 @@ TEST_CASE("every scenario has as many stories as its measures count") {
   }
 }
 
-TEST_CASE("random boards have as many stories as their measures count") {
+TEST_CASE("random boards have as many stories as their measures count", "[slow]") {
   for (std::uint64_t number = 0; number < 3000; number += kOneIn) {
     INFO("random board " << number);
     check_stories(random_board(number), number);
   }
 }
 
-TEST_CASE("every count in the sentences about random boards agrees with the trace") {
+TEST_CASE("every count in the sentences about random boards agrees with the trace", "[slow]") {
   std::size_t checked = 0;
   for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
     INFO("random board " << number);
@@ -83,7 +83,8 @@ TEST_CASE("every count in the sentences about random boards agrees with the trac
   CHECK(checked * kOneIn > 500);
 }
 
-TEST_CASE("every measure of random boards has its cause told, and every moment of each job its words") {
+TEST_CASE("every measure of random boards has its cause told, and every moment of each job its words",
+          "[slow]") {
   for (std::uint64_t number = 0; number < 1000; number += kOneIn) {
     const Board board = random_board(number);
     Simulation simulation(board);

@@ -266,7 +266,7 @@ TEST_CASE("a missed cost goal lists the prices, the highest first", "[time]") {
         "A month costs 12 USD for worker (3 replicas at 4 USD) and 5 USD for broker.");
 }
 
-TEST_CASE("the shares of a random board add up to the value of each time measure", "[time]") {
+TEST_CASE("the shares of a random board add up to the value of each time measure", "[time][slow]") {
   for (const std::uint64_t family : {std::uint64_t{0}, kTopics, kLimits, kChains, kPauses, kDesigns}) {
     for (std::uint64_t number = family; number < family + 150; number += kOneIn) {
       const std::optional<Board> board = make_board(random_design(number)).board;

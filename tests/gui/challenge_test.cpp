@@ -7,7 +7,7 @@
 
 namespace ackboard::challenge_test {
 
-TEST_CASE("the player breaks the Redis guard by hand, and only one crash does it", "[player][stage]") {
+TEST_CASE("the player breaks the Redis guard by hand, and only one crash does it", "[player][stage][slow]") {
   const bool is_phone = GENERATE(false, true);
   Driver driver(is_phone ? 360 : 1280, is_phone ? 740 : 800);
   const Stage& stage = driver.player.stage;

@@ -323,7 +323,7 @@ TEST_CASE("no text of the editor is drawn without being said", "[player][languag
   reader.check();
 }
 
-TEST_CASE("no text of a dialog is drawn without being said", "[player][language]") {
+TEST_CASE("no text of a dialog is drawn without being said", "[player][language][slow]") {
   Driver driver(1280, 720);
   driver.frame();
   Reader reader(driver);

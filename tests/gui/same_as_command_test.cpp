@@ -172,7 +172,7 @@ bool is_on_screen(const std::string& words) {
 
 }  // namespace
 
-TEST_CASE("the start of every level has the counts and causes of ackboard explain", "[player][stage]") {
+TEST_CASE("the start of every level has the counts and causes of ackboard explain", "[player][stage][slow]") {
   const LevelPlay play;
   for (const LevelFile& file : level_files()) {
     const Level& level = play.levels()[play.find(file.name).value()];
@@ -225,7 +225,7 @@ TEST_CASE("a pass of single faults says that it tried no pairs, and offers them"
   CHECK(is_on_screen("A pair of faults violates a goal."));
 }
 
-TEST_CASE("the search of a scenario file is that of ackboard search", "[player]") {
+TEST_CASE("the search of a scenario file is that of ackboard search", "[player][slow]") {
   const std::string name = GENERATE("mini-board", "poison", "lost-confirm", "designs/redis-guard");
   Driver driver;
   driver.player.open_file(source_path("scenarios/" + name + ".json"));

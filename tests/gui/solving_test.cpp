@@ -15,7 +15,7 @@
 
 namespace ackboard::solving_test {
 TEST_CASE("every level is won by the mouse alone, and nothing is won before its run was seen",
-          "[player][stage]") {
+          "[player][stage][slow]") {
   for (std::size_t place = 0; place < level_files().size(); place += kOneIn) {
     Driver driver(1280, 720);
     INFO(level_files()[place].name);

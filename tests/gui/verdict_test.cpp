@@ -214,7 +214,7 @@ TEST_CASE("payments that a poison message takes along are explained too", "[play
   CHECK(contains(why(*answer), "on Cleo’s payment, with this one in its buffer"));
 }
 
-TEST_CASE("the protection that a debrief credits is at work in the trace", "[player][stage]") {
+TEST_CASE("the protection that a debrief credits is at work in the trace", "[player][stage][slow]") {
   std::set<std::string> seen;
   for (const LevelFile& file : level_files()) {
     const Level& level = level_named(file.name);

@@ -91,7 +91,7 @@ TEST_CASE("keys of time and zoom leave the keyboard's focus where it is", "[play
   CHECK(driver.focused() == focused);
 }
 
-TEST_CASE("restart, steps, scrubbing and playing move one clock", "[player]") {
+TEST_CASE("restart, steps, scrubbing and playing move one clock", "[player][slow]") {
   Driver driver;
   driver.player.open_file(scenario("mini-board"));
   driver.frames(3);

@@ -37,7 +37,7 @@ TEST_CASE("a text cut off anywhere is read or told") {
   for (std::size_t size = 0; size <= kSample.size(); ++size) check_reading(kSample.substr(0, size));
 }
 
-TEST_CASE("a text with random bytes changed, lost or doubled is read or told") {
+TEST_CASE("a text with random bytes changed, lost or doubled is read or told", "[slow]") {
   std::mt19937 random(1);
   const std::string likely = "{}[]:,\"\\/*0123456789eE+-.tfn \r\n\t\xEF\x80\xC3";
   for (std::uint64_t round = 0; round < 20'000; round += kOneIn) {
@@ -54,7 +54,7 @@ TEST_CASE("a text with random bytes changed, lost or doubled is read or told") {
   }
 }
 
-TEST_CASE("texts of random tokens are read or told") {
+TEST_CASE("texts of random tokens are read or told", "[slow]") {
   std::mt19937 random(2);
   const std::vector<std::string> tokens = {
       "{", "}",    "[",    "]", ",",     ":", "\"a\"", "\"b\"", "1",   "0", "-3", "1.5", "1e99",   "e5", ".",

@@ -91,7 +91,7 @@ TEST_CASE("a scenario cut off anywhere is told with a place") {
   }
 }
 
-TEST_CASE("a random --set is read or told") {
+TEST_CASE("a random --set is read or told", "[slow]") {
   std::mt19937 random(2);
   const std::vector<std::string> paths = {"board",
                                           "board.users",

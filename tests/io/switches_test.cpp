@@ -180,7 +180,7 @@ void check_presses(const Node& start, const std::string& work, Dice& dice) {
 }
 
 TEST_CASE("two presses change nothing, and no press changes a call, a write or the acknowledgment",
-          "[switches]") {
+          "[switches][slow]") {
   const std::vector<Node> boards = bundled_boards();
   Dice dice(1);
   std::size_t checked = 0;

@@ -56,7 +56,7 @@ TEST_CASE("an amount is written short and in the largest unit that suits") {
   CHECK(exact_text(Q::rate, 200'000'000) == "200/s");
 }
 
-TEST_CASE("what exact_text writes is read back as the same amount") {
+TEST_CASE("what exact_text writes is read back as the same amount", "[slow]") {
   std::mt19937_64 random(1);
   for (int round = 0; round < 20'000; ++round) {
     const std::int64_t value = any_amount(random);
@@ -112,7 +112,7 @@ TEST_CASE("tables show money in cents, counts with every digit, ratios without i
   CHECK(rounded_text(Q::rate, 12'345'678'000) == "12,346/s");
 }
 
-TEST_CASE("a rounded amount is never more than half of its third digit away") {
+TEST_CASE("a rounded amount is never more than half of its third digit away", "[slow]") {
   std::mt19937_64 random(2);
   for (int round = 0; round < 20'000; ++round) {
     const std::int64_t value = any_amount(random) / 2;

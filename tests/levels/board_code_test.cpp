@@ -18,7 +18,7 @@ std::string code_of_solution(std::string_view name) {
 
 }  // namespace
 
-TEST_CASE("a code gives the board back") {
+TEST_CASE("a code gives the board back", "[slow]") {
   for (const LevelFile& file : level_files()) {
     const Level level = *read_level(file.text).level;
     INFO(file.name);

@@ -40,7 +40,7 @@ std::string drawn_after(const std::vector<WorkDone>& reports, std::chrono::milli
 
 }  // namespace
 
-TEST_CASE("a terminal shows a preview below the progress line, and erases both") {
+TEST_CASE("a terminal shows a preview below the progress line, and erases both", "[slow]") {
   std::ostringstream terminal;
   std::atomic<int> draws{0};
   {
@@ -108,7 +108,7 @@ TEST_CASE("text is broken at spaces, and inside a word only where it must") {
   CHECK(paragraph("- ", "one two three", 9) == "- one two\n  three\n");
 }
 
-TEST_CASE("progress moves within a run, and never back") {
+TEST_CASE("progress moves within a run, and never back", "[slow]") {
   CHECK(progress_text(0, 500, 1, 3) == "[##########..........] run 1 of 1, 3 s");
   CHECK(progress_text(1, 500, 2, 3) == "[###############.....] run 2 of 2, 3 s");
   std::chrono::milliseconds first_drawn{};
@@ -124,7 +124,7 @@ TEST_CASE("a line of progress gives up its last clauses, and then its bar, to fi
   CHECK(fitted_progress(line, 7) == "1,234");
 }
 
-TEST_CASE("progress is shown only after a second, and leaves nothing behind") {
+TEST_CASE("progress is shown only after a second, and leaves nothing behind", "[slow]") {
   CHECK(progress_text(2, 0, 4, 3) == "[##########..........] run 3 of 4, 3 s");
   std::ostringstream quick;
   { const WatchedWork work(watched(quick), {}, progress_of_runs(2)); }
@@ -143,7 +143,7 @@ TEST_CASE("a log gets a line of progress every 5 seconds, and after minutes less
   CHECK(pause_between_lines(10h) == 1min);
 }
 
-TEST_CASE("a child process is not forked while the progress thread is at work") {
+TEST_CASE("a child process is not forked while the progress thread is at work", "[slow]") {
   std::ostringstream terminal;
   std::atomic<bool> has_begun{false}, is_at_work{false};
   const ProgressLine line(watched(terminal), [&](std::chrono::milliseconds) {

@@ -36,7 +36,7 @@ TEST_CASE("a folder's table has each variant's values and goals", "[overview]") 
   CHECK_FALSE(contains(ackboard_says({"run", mini_board(), mini_board(), "--quiet"}).out, "Verdict"));
 }
 
-TEST_CASE("a row names a violated goal that has no column", "[overview]") {
+TEST_CASE("a row names a violated goal that has no column", "[overview][slow]") {
   CHECK(says(
       ackboard_says({"run", mini_board(), mini_board(), "--set", "goals.deliveries=10", "--format=text"}).out,
       "12 USD/mo on Deliveries 13 (goal: exactly 10)"));

@@ -72,7 +72,7 @@ TEST_CASE("reports for Jenkins and GitLab are valid by their schema") {
   CHECK(shell_says(check + folder.file("wrong.xml") + " 2>&1").status != 0);
 }
 
-TEST_CASE("the JSON of every run is valid by its schema") {
+TEST_CASE("the JSON of every run is valid by its schema", "[slow]") {
   const std::vector<std::vector<std::string>> runs{
       {source_path("scenarios")},
       {mini_board(), "no-such-file.json"},
@@ -91,7 +91,7 @@ TEST_CASE("the JSON of every run is valid by its schema") {
       report_schema().faults_of(nlohmann::json::parse(R"({"schema_version": 2, "files": []})")).empty());
 }
 
-TEST_CASE("GitHub is shown ten failures at most, at the lines of their goals") {
+TEST_CASE("GitHub is shown ten failures at most, at the lines of their goals", "[slow]") {
   const Answer one = ackboard_says(missing_run({"--quiet", "--report", "github=-"}));
   CHECK(contains(
       one.out,

@@ -297,7 +297,7 @@ TEST_CASE("every report of a pass has its margins, and a margin that shrank is a
   CHECK(contains(markdown_report(narrow), "shrank from 38 s to 18 s"));
 }
 
-TEST_CASE("the action and the hook fail a key that comes from the message's ID") {
+TEST_CASE("the action and the hook fail a key that comes from the message's ID", "[slow]") {
   const Designs designs;
   const std::string file = source_path("tests/data/findings/search/key-from-message-id.json");
   const auto action_says = [&](const std::string& inputs) {

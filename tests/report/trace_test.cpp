@@ -27,7 +27,7 @@ TEST_CASE("a trace in lines of JSON has every entry, with what led to it") {
   CHECK(count == playback.trace().size());
 }
 
-TEST_CASE("a streamed trace has the values of a recorded one") {
+TEST_CASE("a streamed trace has the values of a recorded one", "[slow]") {
   const std::string file = source_path("tests/data/findings/search/stall-at-a-middle-job.json");
   const ReadResult read = read_scenario(file_text(file), {});
   const Recording recording(read.scenario->variants.front(), read.scenario->seed);

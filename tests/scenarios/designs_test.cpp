@@ -252,7 +252,7 @@ TEST_CASE("only the wallet with a locked read declines the third debit") {
   CHECK(locked.count("declined") == 1);
 }
 
-TEST_CASE("the saga undoes a late order in full, and needs serializable to agree on one outcome") {
+TEST_CASE("the saga undoes a late order in full, and needs serializable to agree on one outcome", "[slow]") {
   CHECK(run_design("order-saga", "confirm-always").count("half_done") == 1);
   CHECK(run_design("order-saga", "one-outcome").count("undone") == 1);
   const auto search = ackboard_says({"search", testing::source_path("scenarios/designs/order-saga.json"),

@@ -32,7 +32,7 @@ TEST_CASE("given back at once, a message has used up its five tries before a dat
   CHECK(contains(broken.out, "49 of 470 single faults violate a goal"));
 }
 
-TEST_CASE("a provider that remembers an error gives it to every repeat, and the sentence says so") {
+TEST_CASE("a provider that remembers an error gives it to every repeat, and the sentence says so", "[slow]") {
   const auto broken = search_with(
       {"--faults", "1", "--kinds", "fail", "--verbose", "--set", R"(board.bank.product="stripe")"});
   INFO(broken.out);

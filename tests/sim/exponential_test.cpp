@@ -37,7 +37,7 @@ TEST_CASE("a million exponential draws have the moments of the distribution") {
   CHECK(std::abs(power_mean(drawn, 3) - 6) < 4 * std::sqrt(684 / 1e6));
 }
 
-TEST_CASE("a million exponential draws pass the test of Kolmogorov and Smirnov") {
+TEST_CASE("a million exponential draws pass the test of Kolmogorov and Smirnov", "[slow]") {
   std::vector<double> drawn = exponentials(1'000'000);
   std::sort(drawn.begin(), drawn.end());
   const auto count = static_cast<double>(drawn.size());
@@ -50,7 +50,7 @@ TEST_CASE("a million exponential draws pass the test of Kolmogorov and Smirnov")
   CHECK(farthest * std::sqrt(count) < 1.63);  // a true sample exceeds it once in a hundred times
 }
 
-TEST_CASE("the tail of the exponential lies beyond the last edge as often as it should") {
+TEST_CASE("the tail of the exponential lies beyond the last edge as often as it should", "[slow]") {
   const std::vector<double> drawn = exponentials(4'000'000);
   const auto beyond = [&](double x) {
     return static_cast<double>(std::count_if(drawn.begin(), drawn.end(), [x](double y) { return y > x; }));

@@ -31,7 +31,7 @@ void must_hold(Property property, Of what = Of::queues) {
 
 }  // namespace
 
-TEST_CASE("every run of a random board ends and its books balance") {
+TEST_CASE("every run of a random board ends and its books balance", "[slow]") {
   must_hold(run_ends_and_books_balance, Of::chains);
 }
 
@@ -94,7 +94,7 @@ TEST_CASE("a record that is committed with its effect stops every repeat and los
   must_hold(record_with_its_effect_stops_every_repeat, Of::safe_queues);
 }
 
-TEST_CASE("a claim that never expires and is never released stops every repeat") {
+TEST_CASE("a claim that never expires and is never released stops every repeat", "[slow]") {
   for (std::uint64_t number = kDesigns; number < kDesigns + kDesignBoards; number += kOneIn)
     REQUIRE(broken(lasting_claim_stops_every_repeat, number).empty());
 }

@@ -118,7 +118,8 @@ class Disguise {
 };
 
 // A folder has a correct consumer and broken versions of it.
-TEST_CASE("with a contract, no name and no scale of amounts changes a verdict", "[contract][disguise]") {
+TEST_CASE("with a contract, no name and no scale of amounts changes a verdict",
+          "[contract][disguise][slow]") {
   const std::set<fs::path> families = files_in(fs::path(kFolder) / "generated");
   REQUIRE(families.size() >= 8);
   for (unsigned seed = Catch::rngSeed(); const fs::path& family : families) {

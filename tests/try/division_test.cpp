@@ -78,7 +78,7 @@ std::vector<std::string> lines_of(const TrialAnswer& answer) {
   return lines;
 }
 
-TEST_CASE("merged shards give the result of the whole trial", "[division]") {
+TEST_CASE("merged shards give the result of the whole trial", "[division][slow]") {
   for (const Script script : {correct, swallows_errors, gives_up_after_retry, loses_retry}) {
     ScriptedTrial trial(script);
     configure(trial);
@@ -89,7 +89,7 @@ TEST_CASE("merged shards give the result of the whole trial", "[division]") {
   }
 }
 
-TEST_CASE("shards whose fault-free runs differ do not pass", "[division]") {
+TEST_CASE("shards whose fault-free runs differ do not pass", "[division][slow]") {
   for (const Script other : {has_another_point, uses_another_path}) {
     CHECK(verdict_line(merged({other, other})).starts_with("PASS"));
     for (const TrialAnswer& answer : {merged({correct, other}), merged({other, correct})}) {

@@ -43,8 +43,7 @@ TEST_CASE("an endpoint that charges for each event charges twice when it dies af
                                                   "kill before the answer", "cut before the answer"});
 }
 
-TEST_CASE("the mended endpoint holds under every fault, at the provider and in its own books",
-          "[real][quick]") {
+TEST_CASE("the mended endpoint holds under every fault, at the provider and in its own books", "[real]") {
   NEEDS("python3 --version");
   const TemporaryFolder folder;
   const std::string database = folder.file("shop.db");
@@ -412,7 +411,7 @@ TEST_CASE("no process is left behind when Ackboard itself is killed", "[real][qu
   CHECK(works("flock --timeout 60 " + mark + " true"));
 }
 
-TEST_CASE("a shim is passed once, and what it stands for is started directly from then on", "[real][quick]") {
+TEST_CASE("a shim is passed once, and what it stands for is started directly from then on", "[real]") {
   NEEDS("/usr/bin/python3 --version");
   const TemporaryFolder folder;
   const std::string shim = folder.file("shims/python9"), starts = folder.file("starts");

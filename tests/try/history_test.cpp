@@ -256,7 +256,7 @@ TEST_CASE("history: a duplicate that trusts the first copy is followed by a kill
   CHECK(first_failure(answer)->found == "payment 1 never charged");
 }
 
-TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes") {
+TEST_CASE("history: a safe worker meets a 409 and concurrent runs, and passes", "[slow]") {
   SavedTrial trial("queue-keyed");
   CHECK(trial.planned(Stage::extras) == Names{"republish after the acknowledgment of job 1"});
   CHECK(trial.planned(Stage::batches) ==

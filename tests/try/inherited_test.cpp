@@ -184,7 +184,8 @@ std::string random_value(Dice& dice) {
   return dice.one_in(6) ? url.substr(0, dice.below(url.size() + 1)) : url;
 }
 
-TEST_CASE("no environment breaks the checks before a trial, and none of it keeps a replaced address") {
+TEST_CASE("no environment breaks the checks before a trial, and none of it keeps a replaced address",
+          "[slow]") {
   for (std::uint64_t seed = 1; seed <= 150; ++seed) {
     INFO("seed " << seed);
     Dice dice(seed);

@@ -57,7 +57,7 @@ TrialAnswer answer_of(const Json& worker) {
 
 }  // namespace
 
-TEST_CASE("boards take each fault as workers did that do the same steps on real systems") {
+TEST_CASE("boards take each fault as workers did that do the same steps on real systems", "[slow]") {
   const Json record = Json::parse(text_of("tests/data/real-workers.json"));
   std::map<std::string, TrialAnswer> answers;  // by steps
   for (const Json& worker : record.at("workers")) answers[worker.at("steps")] = answer_of(worker);

@@ -221,7 +221,7 @@ TEST_CASE("SQLite is read while a writer holds its lock, without the uncommitted
   }
 }
 
-TEST_CASE("only the changed tables of SQLite are read again, also if a trigger wrote them", "[state]") {
+TEST_CASE("only the changed tables of SQLite are read again, also if a trigger wrote them", "[state][slow]") {
   const std::string mode = GENERATE("delete", "persist", "wal", "off");
   const std::string page_size = GENERATE("512", "16384");
   const TemporaryFolder folder;
@@ -258,7 +258,7 @@ TEST_CASE("only the changed tables of SQLite are read again, also if a trigger w
   CHECK(after("vacuum").empty());
 }
 
-TEST_CASE("a reader that keeps tables of SQLite agrees with a new one while pages move", "[state]") {
+TEST_CASE("a reader that keeps tables of SQLite agrees with a new one while pages move", "[state][slow]") {
   const std::string mode = GENERATE("delete", "truncate", "persist", "wal");
   const std::string vacuum = GENERATE("none", "full");
   const TemporaryFolder folder;

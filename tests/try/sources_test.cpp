@@ -72,7 +72,7 @@ TEST_CASE("the address of a broker that is not supported is refused in those wor
       " try --queue payments --broker kafka://127.0.0.1:9092 -- true 2>&1 | grep 'Kafka is not supported'"));
 }
 
-TEST_CASE("the sources --sqs and --enqueue refuse options that cannot work") {
+TEST_CASE("the sources --sqs and --enqueue refuse options that cannot work", "[slow]") {
   const auto error_with = [](const Settings& settings) {
     return result_of(one_fault("", {"true", ""}, settings));
   };

@@ -38,7 +38,7 @@ Task<bool> changes_price(ScriptedTrial& trial, Job& job, Form form) {
   co_return is_done;
 }
 
-TEST_CASE("stages: a wrong value fails only if a control run has the right one") {
+TEST_CASE("stages: a wrong value fails only if a control run has the right one", "[slow]") {
   ScriptedTrial drifting(changes_price<true>), broken(changes_price<false>), losing(swallows_errors);
   drifting.options.fault = broken.options.fault = GENERATE("", "kill after the charge of job 1");
   const TrialAnswer answer = drifting.run();

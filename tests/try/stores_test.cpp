@@ -53,7 +53,7 @@ struct Shop {
 };
 
 TEST_CASE_METHOD(Shop, "a kill between two SQLite commits loses a payment, in either journal mode",
-                 "[real][quick]") {
+                 "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   options.settings["effects"] = sqlite("select id from credits");
@@ -65,8 +65,7 @@ TEST_CASE_METHOD(Shop, "a kill between two SQLite commits loses a payment, in ei
   }
 }
 
-TEST_CASE_METHOD(Shop, "a locked SQLite database fails one statement, whatever its busy timeout",
-                 "[real][quick]") {
+TEST_CASE_METHOD(Shop, "a locked SQLite database fails one statement, whatever its busy timeout", "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   const std::string fault = "fail before the SQLite write of job 1";
@@ -79,7 +78,7 @@ TEST_CASE_METHOD(Shop, "a locked SQLite database fails one statement, whatever i
   }
 }
 
-TEST_CASE_METHOD(Shop, "two threads can overwrite a balance in SQLite", "[real][bugs][quick]") {
+TEST_CASE_METHOD(Shop, "two threads can overwrite a balance in SQLite", "[real][bugs]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   options.add_pair("state", "balance=" + sqlite("select cents from account"));
@@ -90,8 +89,7 @@ TEST_CASE_METHOD(Shop, "two threads can overwrite a balance in SQLite", "[real][
   }
 }
 
-TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another write is observed",
-                 "[real][quick]") {
+TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another write is observed", "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   const TemporaryFolder books;
@@ -111,7 +109,7 @@ TEST_CASE_METHOD(Shop, "an effect in a file is inconclusive, although another wr
 }
 
 TEST_CASE_METHOD(Shop, "a file that is written inside a SQLite transaction is not taken for a row",
-                 "[real][quick]") {
+                 "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   std::ofstream(folder.file("ledger")).close();
@@ -125,7 +123,7 @@ TEST_CASE_METHOD(Shop, "a file that is written inside a SQLite transaction is no
   }
 }
 
-TEST_CASE_METHOD(Shop, "a status that the consumer never changes is inconclusive", "[real][quick]") {
+TEST_CASE_METHOD(Shop, "a status that the consumer never changes is inconclusive", "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   options.settings["setup"] = sqlite("insert into orders values ('{id}', 'active')");
@@ -177,7 +175,7 @@ TEST_CASE_METHOD(Shop, "a balance and a final status are effects", "[real]") {
   }
 }
 
-TEST_CASE_METHOD(Shop, "an endpoint must expect a second event and an older one", "[real][quick]") {
+TEST_CASE_METHOD(Shop, "an endpoint must expect a second event and an older one", "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   options.settings.erase("payload");
@@ -189,7 +187,7 @@ TEST_CASE_METHOD(Shop, "an endpoint must expect a second event and an older one"
   CHECK(found("trusts_events", "replay after the answer of job 1").empty());  // it knows that event's ID
 }
 
-TEST_CASE_METHOD(Shop, "a mail must be sent, and not again after the payment is done", "[real][quick]") {
+TEST_CASE_METHOD(Shop, "a mail must be sent, and not again after the payment is done", "[real]") {
   NEEDS_PYTHON();
   NEEDS("sqlite3 --version");
   options.settings["smtp"] = "true";
@@ -303,7 +301,7 @@ TEST_CASE_METHOD(Shop, "a set-user-ID program such as sudo works, and SQLite is 
                             [](const std::string& gap) { return has(gap, "id cannot gain privileges"); }));
 }
 
-TEST_CASE_METHOD(Shop, "the second payment exposes a key that is made from a counter", "[real][quick]") {
+TEST_CASE_METHOD(Shop, "the second payment exposes a key that is made from a counter", "[real]") {
   NEEDS_PYTHON();
   CHECK(found("key_from_counter", "kill after the answer of job 1").starts_with("payment 2 never charged"));
 }

@@ -80,7 +80,7 @@ class Lookalikes {
   std::mt19937 random_{Catch::rngSeed()};
 };
 
-TEST_CASE("any change of a constant value ends a pass, wherever it is stored", "[contract]") {
+TEST_CASE("any change of a constant value ends a pass, wherever it is stored", "[contract][slow]") {
   using Store = std::string (*)(const std::string&);
   const std::array<Store, 5> stores{
       new_row, update, [](const std::string& value) { return new_row("json_object('a', " + value + ")"); },
@@ -135,7 +135,7 @@ void set_cell(RowValues& row, const std::string& column, const std::string& valu
   row = values;
 }
 
-TEST_CASE("any change of a constant value ends the pass of a recording", "[contract]") {
+TEST_CASE("any change of a constant value ends the pass of a recording", "[contract][slow]") {
   Lookalikes values;
   int changes = 0;
   for (const auto& family : files_in(std::filesystem::path(kFolder) / "known")) {
@@ -165,7 +165,7 @@ TEST_CASE("any change of a constant value ends the pass of a recording", "[contr
   CHECK(changes >= 10);
 }
 
-TEST_CASE("a time may move with the trial's clock, also across several midnights", "[contract]") {
+TEST_CASE("a time may move with the trial's clock, also across several midnights", "[contract][slow]") {
   const std::string time = GENERATE(
       "datetime()", "date()", "time()", "strftime('%s')", "strftime('%H:%M', 'now', '+20 minutes')",
       "strftime('%Y-%m-%d %H:00:00')", "date('now', '-6 hours')", "date('now', '+8 days')",
@@ -331,7 +331,7 @@ TEST_CASE("a running balance has no gap, but a sequence may", "[contract]") {
   CHECK(broken_balances(shop.history, shop.history.runs.back()).empty());
 }
 
-TEST_CASE("a list is compared whole, however much a run adds", "[contract]") {
+TEST_CASE("a list is compared whole, however much a run adds", "[contract][slow]") {
   const std::string append =
       "update t set x = json_insert(x, '$[#]', json_object('event', 'evt_{id}', 'amount', 999, "
       "'product', 'A pack of one hundred credits, which are valid in all of our shops'));";

@@ -125,7 +125,7 @@ TEST_CASE("an interim response and a large header are no failure", "[real]") {
   CHECK(node_result("plain_endpoint.js", "early_hints") == "holds");
 }
 
-TEST_CASE("a wrong option of the provider or the sender is refused before the consumer starts") {
+TEST_CASE("a wrong option of the provider or the sender is refused before the consumer starts", "[slow]") {
   const auto error_with = [](const std::string& name, const std::string& value) {
     return result_of(killed_after_charge({"true", ""}, {{name, value}}));
   };

@@ -116,7 +116,7 @@ TEST_CASE("a dead-lettered job is judged, and an empty list allows one without e
             {{"nothing", 1}, {"wrong_outcomes", 0}, {"lost_writes", 3}});
 }
 
-TEST_CASE("a cancelled order may keep its row once an outcome says so", "[outcomes]") {
+TEST_CASE("a cancelled order may keep its row once an outcome says so", "[outcomes][slow]") {
   check_says({"run", "-"}, design("cancelled-order-keeps-its-row"), 1, R"(under "outcomes")");
   check_run(design("cancelled-order-keeps-its-row", kKeepsItsRow),
             {{"cancelled", 1}, {"undone", 1}, {"half_done", 0}, {"lost_writes", 0}, {"met", 1}});
@@ -156,7 +156,7 @@ TEST_CASE("the jobs of a producer that no outcome mentions must still be applied
              "no job can have them all");
 }
 
-TEST_CASE("a failure names the nearest outcome and the difference", "[outcomes]") {
+TEST_CASE("a failure names the nearest outcome and the difference", "[outcomes][slow]") {
   const std::string extra = "The nearest outcome is `sold`, which does not allow `cancelled`.";
   check_says({"run", "-"}, design("outcomes"), 1,
              "in the end, the nearest outcome is `sold`, which does not allow `cancelled`");

@@ -131,7 +131,7 @@ TEST_CASE("a recovery also meets client retries, other jobs and its own replicas
   CHECK(ackboard_says({"run", "-"}, design("serializable-write-skew")).status == 0);
 }
 
-TEST_CASE("explain names what stands and what is missing, and the values of a lost update") {
+TEST_CASE("explain names what stands and what is missing, and the values of a lost update", "[slow]") {
   const auto explained = [](const char* name) {
     return ackboard_says({"explain", "--verbose", "-", "--variant", "bug"}, design(name)).out;
   };

@@ -53,21 +53,21 @@ Duration margin_of(const Variant& variant, const std::string& name) {
 
 }  // namespace
 
-TEST_CASE("a race with a scan is found whenever the job arrives") {
+TEST_CASE("a race with a scan is found whenever the job arrives", "[slow]") {
   for (const char* variant : {"first", "later"}) {
     CHECK(says(failure_in_full(scan_race(), variant), "has `confirmed`, but lacks `charge`"));
     CHECK(status_of_search(scan_race(R"({"board": {"db": {"isolation": "serializable"}}})"), variant) == 0);
   }
 }
 
-TEST_CASE("an outage and a redrive each end at a scan") {
+TEST_CASE("an outage and a redrive each end at a scan", "[slow]") {
   const std::string scenario = scan_race(R"({"board": {"queue": {"redrive_every": null}}})");
   CHECK(says(failure(scenario, "first", {"--faults", "1", "--kinds", "crash"}), "Counterexample: crash"));
   CHECK(
       says(failure(scenario, "first", {"--faults", "1", "--kinds", "redrive"}), "redrive the dead letters"));
 }
 
-TEST_CASE("an assumed outage and its margin count from the soonest scan") {
+TEST_CASE("an assumed outage and its margin count from the soonest scan", "[slow]") {
   const auto assuming = [](const std::string& outage) {
     return scan_race(
         R"({"board": {"queue": {"redrive_every": null}}, "search": {"assume": {"pause": "5 s", "outage": ")" +
@@ -80,7 +80,7 @@ TEST_CASE("an assumed outage and its margin count from the soonest scan") {
     CHECK(margin_of(searched(assuming("1 s"), variant), "margin for outage of worker") == 29min);
 }
 
-TEST_CASE("a redriven job meets a scan that would not have selected its dead letter") {
+TEST_CASE("a redriven job meets a scan that would not have selected its dead letter", "[slow]") {
   const std::string scenario = scan_race(
       R"({"board": {"queue": {"redrive_every": null}, "scan": {"every": "1 min", "older_than": "5 min"}},
     "search": {"assume": {"pause": "5 s", "redrive_within": "5 s"}}})");
@@ -113,7 +113,7 @@ TEST_CASE("a pause that outlasts an entity's lock does not vouch for a longer on
   CHECK(margin_of(searched(locked, "locked"), "margin for pause of app") == 135s);
 }
 
-TEST_CASE("a variant does not pass by having no compensation") {
+TEST_CASE("a variant does not pass by having no compensation", "[slow]") {
   for (const char* patch : {"{}", R"({"goals": {"undone": null}})", R"({"variants": {"some": null}})"})
     CHECK(says(failure_in_full(saga(patch), "none"), "its `charge` is missing"));
   CHECK(status_of_search(saga(R"({"goals": {"undone": null}, "variants": {"some": null}})"), "none") == 0);
@@ -137,7 +137,7 @@ TEST_CASE("retries that never end do not stand in for a compensation", "[long]")
   }
 }
 
-TEST_CASE("a declined charge is retried only until its message expires") {
+TEST_CASE("a declined charge is retried only until its message expires", "[slow]") {
   const std::string expiring =
       saga(R"({"variants": {"some": null}, "goals": {"undone": null, "partially_applied": null},
     "outcomes": {"sold": ["charge", "paid"], "declined": []},
@@ -160,7 +160,7 @@ TEST_CASE("a message that is redelivered until it expires does not violate settl
   CHECK(says(answer.out, "a message is retried until it expires"));
 }
 
-TEST_CASE("a board with several outcomes has each charge declined for good") {
+TEST_CASE("a board with several outcomes has each charge declined for good", "[slow]") {
   // A redrive completes the job after any failure that ends.
   const std::string redriven =
       saga(R"({"variants": {"some": null}, "board": {"queue": {"redrive_every": "1 h"}}})");
@@ -172,11 +172,11 @@ TEST_CASE("a board with several outcomes has each charge declined for good") {
            "let bank decline every `charge` of job 1"));
 }
 
-TEST_CASE("forced faults reach the branch of a job without enough") {
+TEST_CASE("forced faults reach the branch of a job without enough", "[slow]") {
   CHECK(says(failure(finding("timers/card-fallback"), "default"), "Wrong outcomes"));
 }
 
-TEST_CASE("outcomes bring forced faults to their own jobs, and to the other variants") {
+TEST_CASE("outcomes bring forced faults to their own jobs, and to the other variants", "[slow]") {
   CHECK(status_of_search(finding("timers/one-outcome-each"), "default") == 0);
   const std::string plain = saga(R"({"goals": {"undone": null}, "variants": {"some": null}})");
   CHECK(says(ackboard_says({"search", "-", "--faults", "1"}, plain).out, "a call that fails for good"));

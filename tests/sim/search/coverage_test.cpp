@@ -414,7 +414,7 @@ TEST_CASE("the search finds exactly the harm that some interleaving does, on all
   compare_designs(half_of_the_handlers(1), kOneIn, Layout::two_threads);
 }
 
-TEST_CASE("the search agrees with the untimed checker on a sample of claims, leases and offsets") {
+TEST_CASE("the search agrees with the untimed checker on a sample of claims, leases and offsets", "[slow]") {
   compare_claims_leases_and_offsets(1, 1);
 }
 

@@ -61,7 +61,7 @@ TEST_CASE("a credit lands between a declined debit and its redelivery") {
         "wrong_outcomes");
 }
 
-TEST_CASE("a mutex fails only if a pause can outlast it") {
+TEST_CASE("a mutex fails only if a pause can outlast it", "[slow]") {
   const std::string design = finding("designs/shared-entities");
   CHECK(result_of(design, "mutex") == "wrong_totals");
   CHECK(result_of(patched(design, R"({"search": {"assume": {"pause": "10 s"}}})"), "mutex") == "pass");

@@ -38,7 +38,7 @@ using Catch::Contains;
 
 }  // namespace
 
-TEST_CASE("each reported design has its counts, and a search finds its bug") {
+TEST_CASE("each reported design has its counts, and a search finds its bug", "[slow]") {
   const Reported reports[] = {
       {"claim-in-progress", "for-ever", {{"lost_writes", 1}}, "lost_writes"},
       {"claim-in-progress", "busy-200", {{"lost_writes", 1}}, "lost_writes"},

@@ -107,7 +107,7 @@ void compare_on_boards(std::uint64_t first, std::uint64_t last) {
 
 }  // namespace
 
-TEST_CASE("on random boards the search finds what running every schedule from the start finds") {
+TEST_CASE("on random boards the search finds what running every schedule from the start finds", "[slow]") {
   compare_on_boards(1, 60);
 }
 
@@ -115,7 +115,7 @@ TEST_CASE("on many more random boards the search finds what running every schedu
   compare_on_boards(61, 600);
 }
 
-TEST_CASE("on random designs the search finds what running every schedule from the start finds") {
+TEST_CASE("on random designs the search finds what running every schedule from the start finds", "[slow]") {
   for (std::uint64_t number = 1; number <= 6; number += kOneIn) compare_on_board(kDesigns + number);
 }
 
@@ -138,7 +138,7 @@ TEST_CASE("a slow step is paired with a crash, and with nothing else") {
   CHECK(pairs > 0);
 }
 
-TEST_CASE("three faults at a time are found too") {
+TEST_CASE("three faults at a time are found too", "[slow]") {
   for (std::uint64_t number = 1; number <= 20; ++number) {
     INFO("board " << number);
     BoardDraft draft = tiny_draft(number, 1, false);
