@@ -1,4 +1,4 @@
-# commands/ has the files that use CLI11. They fill one unity batch, so that library is compiled only once.
+# commands/ has the files that use CLI11. They share one unity batch, so that library is compiled only once.
 # Everything but main() is a library, so that the tests can call it. Without `try`, without_try.cpp says how to get it.
 if(ackboard_has_try)
   ackboard_library(cli EXCEPT main.cpp commands/without_try.cpp LINK ackboard_report_trial)

@@ -60,6 +60,8 @@ class Pauses(Trials):
     def test_a_short_handler_with_threads_keeps_its_races(self):
         self.trial(FAIL, *self.ONLY_PAUSES, handler="reused_variable", BUG="1")
         self.assertIn("Found: race at the 2nd query of job 1", self.text)
+        self.trial(PASS, *self.ONLY_PAUSES, handler="reused_variable")
+        self.assertNotIn("omitted race", self.text)
 
     def test_the_end_of_a_lock_is_a_conflict(self):
         self.trial(FAIL, *self.ONLY_PAUSES, handler="released_lock", BUG="1")
@@ -95,7 +97,7 @@ class Shop(Trials):
         self.assertLessEqual(under_shared_lock, pauses)
         self.assertLessEqual(len(pauses - under_shared_lock), 140)
         self.assertLessEqual(self.starts, 20)
-        self.assertRegex(self.text, r"\d+ races that only a shared variable can fail")
+        self.assertRegex(self.text, r"shared variables in \d+ omitted races")
 
 
 class ShopBugs(Trials):

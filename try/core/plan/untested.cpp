@@ -155,7 +155,7 @@ void add_omitted_runs(const Choices& choices, TrialAnswer& answer) {
     gaps.emplace_back("the less promising faults after the first failure (add --keep-going)");
   if (has_failed) return;
   if (const std::size_t races = races_left_to_lockstep(choices); races > 0)
-    gaps.push_back(counted(races, "race") + " that only a shared variable can fail (add --exhaustive)");
+    gaps.push_back("shared variables in " + counted(races, "omitted race") + " (add --exhaustive)");
   if (has_made(Move::overtake)) {
     answer.add_standing_limit("races that need three payments, or a pause where Ackboard sees no request");
   } else {
