@@ -51,6 +51,13 @@ class Sample(Trials):
     def test_a_killed_celery_task_runs_again(self):
         self.trial("Celery", FAIL, "ledger twice", "--fault", "kill after the commit of job 1", BROKEN="1")
 
+    def test_no_job_is_added_while_a_twin_has_two_workers(self):
+        # The first worker could take that job just as Ackboard ends it.
+        self.trial(None, PASS, "first copy continues.*commits payment 1.*adds payment 2", "--verbose",
+                   "--fault", "twin before the commit of job 1",
+                   command="--database temporary --migrate 'schema.sql jobs.sql' --proxy redis=temporary "
+                           "--enqueue 'python3 early_ack.py {id}' -- python3 -m celery -A early_ack worker -c 1")
+
 
 class Library:
     """A subclass is named after its heading in the manual, unless it sets `library`."""
