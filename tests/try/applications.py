@@ -19,7 +19,7 @@ from suite import NO_NAMESPACES, main, needs, skip
 ACKBOARD, INSTALLED = Path(sys.argv.pop(1)).resolve(), Path(sys.argv.pop(1)).resolve()
 SETTINGS = Path(__file__).resolve().with_suffix("")
 SERVERS = servers.Servers()
-PASS, FAIL = 0, 1
+FAIL = 1
 # Only the consumer has PAYMENTS_URL. The runs that find the lines come after the verdict.
 COUNT_STARTS = """const { PAYMENTS_URL, NODE_OPTIONS } = process.env;
 if (PAYMENTS_URL && require("worker_threads").isMainThread && !NODE_OPTIONS.includes("ackboard_locate"))
@@ -49,19 +49,24 @@ class Applications(unittest.TestCase):
 
     def check_failure(self, report, found, role, line):
         self.assertRegex(" ".join(each.get("found", "") for each in report["faults"]), found)
-        place = report["causes"][0]["places"][0]
-        self.assertEqual((place["role"], f"{place.get('file')}:{place.get('line')}"), (role, line))
+        places = [cause["places"][0] for cause in report["causes"]]
+        self.assertIn((role, line), [(each["role"], f"{each.get('file')}:{each.get('line')}") for each in places])
 
-    def test_stripe_sync_engine_passes(self):
-        self.assertIn("stripe.subscriptions", " ".join(self.trial(PASS, "libraries/sync.json")["compared"]))
+    def test_stripe_sync_engine_drops_a_newer_event_of_the_same_second(self):
+        report = self.trial(FAIL, "libraries/sync.json")
+        self.check_failure(report, 'subscriptions.status ."incomplete"', "wrong",
+                           "node_modules/@supabase/stripe-sync-engine/dist/index.cjs:2046")
+        self.assertEqual(len(report["causes"]), 1)
 
     def test_better_auth_accepts_an_event_after_an_error(self):
         self.check_failure(self.trial(FAIL, "libraries/auth.json"), "subscription.*no change", "missing",
                            "node_modules/@better-auth/stripe/dist/index.mjs:203")
 
-    def test_vendure_makes_two_payments_of_two_copies(self):
-        self.check_failure(self.trial(FAIL, "vendure/payment.json"), "stock_movement twice", "repeated",
-                           "node_modules/@vendure/core/dist/service/services/stock-movement.service.js:140")
+    def test_vendure_repeats_a_payment_and_loses_an_update(self):
+        report, services = self.trial(FAIL, "vendure/payment.json"), "node_modules/@vendure/core/dist/service/services"
+        self.check_failure(report, "stock_movement twice", "repeated", f"{services}/stock-movement.service.js:140")
+        self.check_failure(report, "stockAllocated changed too little", "wrong",
+                           f"{services}/stock-level.service.js:116")
 
     def test_ghost_records_a_payment_twice(self):
         self.site.name = "ghost_test"
