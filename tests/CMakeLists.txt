@@ -176,7 +176,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Aws CeleryOnSqs Mongo Supabase)
     ackboard_script_test("other stores: ${part}" long try/other_stores.py $<TARGET_FILE:ackboard> "${PROJECT_SOURCE_DIR}/build/stores" ${part})
   endforeach()
-  ackboard_script_test("try runs a killed Celery task again" extended-try try/job_workers.py $<TARGET_FILE:ackboard>
+  ackboard_script_test("try tests a Celery worker" extended-try try/job_workers.py $<TARGET_FILE:ackboard>
                        "${PROJECT_SOURCE_DIR}/build/workers" Sample)
   foreach(part Spring SpringAmqp Go Apache)
     ackboard_script_test("Java and Go consumers: ${part}" long-kafka try/kafka_clients.py $<TARGET_FILE:ackboard>

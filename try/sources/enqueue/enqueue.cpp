@@ -167,7 +167,7 @@ class EnqueueSource : public Source, private SourceContext {
       co_await waiter.until_idle(second, waiter.blocked_window(), Timeouts::kIdleLimit, is_settled);
     }
     if (!paused->is_dead) supervisor.send_signal(*paused, SIGCONT);
-    loop.spawn(retire_between_commands(paused));
+    loop.spawn(retire_between_jobs(paused, job));
   }
 
   // The paused process is frozen until a second one has taken the job.
@@ -205,9 +205,10 @@ class EnqueueSource : public Source, private SourceContext {
   }
 
  private:
-  // If the duplicate began while the next job was being added, that job must not arrive during the kill.
-  Task<> retire_between_commands(ConsumerPointer worker) {
-    while (loop.is_ok() && running_commands_ > 0) co_await loop.changed(Timeouts::kFastPoll);
+  // A duplicate can begin after a later job was added, and the first worker may take that job.
+  Task<> retire_between_jobs(ConsumerPointer worker, const Job& duplicated) {
+    while (loop.is_ok() && !awaited_.empty() && std::ranges::count(awaited_, &duplicated) == 0)
+      co_await loop.changed(Timeouts::kFastPoll);
     co_await waiter.retire(worker);
   }
 
@@ -231,9 +232,7 @@ class EnqueueSource : public Source, private SourceContext {
     job.is_settled = false;
     recorder.run_of(job).last_delivered = job.number;
     recorder.trace(recorder.run_of(job), "Ackboard adds " + job.name() + " to the queue.");
-    ++running_commands_;
     co_await command_.add(job, form);
-    --running_commands_;
     co_await supervisor.stores.queue().after_enqueue();
   }
 
@@ -242,6 +241,7 @@ class EnqueueSource : public Source, private SourceContext {
   Task<> process(Run& run, std::vector<Message> group) {
     const std::vector<Job*> jobs = jobs_of(run, group);
     co_await until_duplicate_has_ended(run);  // one may have hit the work after an acknowledgment
+    awaited_ = jobs;
     const ConsumerPointer consumer = co_await supervisor.running(run);
     const bool is_first = run.is_baseline() && jobs.front()->number == 1;
     const bool freezes = consumer && (is_first || jobs.size() > 1);
@@ -254,6 +254,7 @@ class EnqueueSource : public Source, private SourceContext {
     if (is_first && loop.is_ok()) co_await queue_.find(*jobs.front());
     if (freezes && !consumer->is_dead) supervisor.send_signal(*consumer, SIGCONT);
     co_await until_finished(run, jobs);
+    awaited_.clear();
     while (loop.is_ok() && run.has_race() && run.is_stalled) co_await loop.changed(Timeouts::kFastPoll);
     co_await until_duplicate_has_ended(run);
   }
@@ -339,7 +340,7 @@ class EnqueueSource : public Source, private SourceContext {
   StoredQueue queue_;
   LastResort last_resort_;
   EnqueueCommand command_;
-  int running_commands_ = 0;
+  std::vector<Job*> awaited_;           // the jobs that process() is adding or waiting for
   bool is_job_taken_at_start_ = false;  // a second worker took the paused job before the other one was added
   bool shows_start_ = options.setting("ready").empty();
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
