@@ -68,4 +68,10 @@ TEST_CASE("a run of all stages has every part of each night") {
   CHECK(parts > 7);
 }
 
+TEST_CASE("a command of ./dev prints the help without a build") {
+  const std::string dev = "timeout 20 '" + source_path("dev") + "' ";
+  CHECK(shell_says(dev + "test --help").out.starts_with("usage: ./dev COMMAND"));
+  CHECK(shell_says(dev + "build -h").out.starts_with("usage: ./dev COMMAND"));
+}
+
 }  // namespace ackboard::testing::dev_script_test
