@@ -21,16 +21,20 @@ std::string advice_on_waiting(const TrialAnswer& answer) {
 }
 
 std::string advice_on_doubt(const TrialRow& row, const TrialAnswer& answer) {
+  const bool is_scheduled =
+      answer.source != nullptr && source_has(*answer.source, SourceProperty::exits_after_work);
   switch (row.doubt) {
     case Doubt::put_off:
       if (row.horizon.count() > 0) return "Raise --horizon past the time at which the work may be due.";
+      if (answer.has_lost_clock && answer.longest_lease.count() == 0 && is_scheduled)
+        return "If no later run makes up for such work, add --real-time, which counts it as lost.";
       if (answer.has_lost_clock && answer.longest_lease.count() == 0)
         return "If no timer of your consumer finishes such work, add --real-time, which counts it as lost. "
                "Otherwise shorten the timer for the trial, and outlast it with --wait.";
       if (answer.has_lost_clock)
         return "Shorten your leases and timers for the trial, or " + advice_on_waiting(answer) +
                ". If no timer would finish the work, add --real-time, which counts late work as lost.";
-      if (source_has(*answer.source, SourceProperty::exits_after_work))
+      if (is_scheduled)
         return "Let Ackboard skip time, with temporary servers, or shorten your lock to less than 30 s "
                "for the trial. If the lock never expires, treat this as a failure. Remove it before "
                "the next trial.";

@@ -229,9 +229,10 @@ bool never_starts(const Run& run) {
                                [](const Moment& each) { return each.kind == MomentKind::delivered; }));
 }
 
-std::optional<Excuse> excuse_of_clock(const History& history, const Run& run, const RunFinding& loss) {
+std::optional<Excuse> excuse_of_clock(const History& history, const Run& run, const RunFinding& loss,
+                                      const std::string& agent = "a timer of your consumer") {
   if (run.reused_key || !lacks_skipped_wait(history, run)) return std::nullopt;
-  return Excuse{Doubt::put_off, loss.found + ", but a timer of your consumer may still finish the work"};
+  return Excuse{Doubt::put_off, loss.found + ", but " + agent + " may still finish the work"};
 }
 
 std::optional<Excuse> excuse_for(const History& history, const Run& run, const SourceKind& source,
@@ -248,7 +249,7 @@ std::optional<Excuse> excuse_for(const History& history, const Run& run, const S
   const bool has_exited = source_has(source, SourceProperty::exits_after_work);
   if (run.horizon > Millis(0) || has_exited) {
     const std::string later = has_exited ? run.jobs.front().delay : work_due_later(history, run);
-    return later.empty() ? excuse_of_clock(history, run, loss)
+    return later.empty() ? excuse_of_clock(history, run, loss, "a later run")
                          : std::optional(Excuse{Doubt::put_off, waited + ", and " + later});
   }
   if (run.is_stuck && awaits_leases(history, run, source))
