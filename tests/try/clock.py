@@ -70,6 +70,16 @@ class Relays(unittest.TestCase):
 
 
 class Horizon(Trials):
+    def test_it_counts_from_the_last_fault(self):
+        faults = "kill before the charge of job 1, then kill before the 2nd charge of job 1"
+        for program, *options in (("outbox.py", "--database", "temporary", "--migrate", "outbox.sql"),
+                                  ("lock.py", "--proxy", "redis=temporary")):
+            result = subprocess.run(
+                [ACKBOARD, "try", "--webhook", "/webhook", "--jobs", "1", "--horizon", "20min", "--fault", faults,
+                 *options, "--", sys.executable, "-B", program], cwd=WORKER.parents[1] / "known", text=True,
+                env={**os.environ, "POLL_SECONDS": "30", "LEASE_SECONDS": "800"}, timeout=900, capture_output=True)
+            self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+
     def test_a_lease_of_an_hour(self):
         self.assertRegex(self.trial(0, "", LEASE="1 hour"), r"the job ran again 6[01] min later")
 

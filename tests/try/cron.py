@@ -77,6 +77,10 @@ class Locks(Trials):
         self.trial(0, "lease", *LEASED_CRASH, "--env", "LEASE=86400")
         self.assertIn("locks.until", self.trial(3, "lease", *LEASED_CRASH, "--env", "LEASE=200000"))
 
+    def test_the_horizon_counts_from_the_last_fault(self):
+        self.trial(0, "lease charges", "--env", "LEASE=50000",
+                   "--fault", "kill after the charge of job 1, then kill after the 2nd charge of job 1")
+
     def test_the_horizon_covers_three_periods(self):
         lease = (*LEASED_CRASH, "--env", "LEASE=200000")
         self.assertIn("within 3 days", self.trial(0, "lease", *lease, "--every", "1d"))
@@ -101,7 +105,8 @@ class Locks(Trials):
         self.assertIn("--setup changes the earlier payment", self.trial(0, "daily", "--quick", reset=NEW_DAY))
 
     def test_the_work_of_the_next_day_is_no_recovery(self):
-        self.trial(1, "daily marks_first", *CRASH, reset=NEW_DAY)
+        self.assertIn("a later run may still finish", self.trial(3, "daily marks_first", *CRASH, reset=NEW_DAY))
+        self.trial(1, "daily marks_first", *CRASH, "--real-time", reset=NEW_DAY)
 
 
 class Effects(Trials):

@@ -129,14 +129,12 @@ Task<> LateRows::outlast_timers(Run& run) {
     co_return;
   }
   ConsumerPointer consumer;
-  std::size_t hits = run.hits;
   for (Patience wait = waiter.idle_patience(run); wait.elapsed() < watch_time();) {
     const bool goes_on = co_await waiter.tick(run, wait, watch_time());
     if (!goes_on) co_return;
-    if (consumer != supervisor.current() || hits != run.hits || run.is_duplicating || run.is_stalled)
-      wait.restart();
+    wait.restart_after_fault();
+    if (consumer != supervisor.current() || run.is_duplicating || run.is_stalled) wait.restart();
     consumer = supervisor.current();
-    hits = run.hits;
   }
   if (consumer) co_await waiter.until_idle(consumer, Timeouts::kAfterJob, Timeouts::kIdleLimit);
 }

@@ -119,7 +119,10 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
     const bool goes_on = co_await tick(run, wait, wait.limit(patience(run)));
     if (!goes_on) co_return false;
     const std::size_t left = co_await count_missing(run);
-    if (left >= std::exchange(missing, left)) continue;
+    if (left >= std::exchange(missing, left)) {
+      if (wait.skips()) wait.restart_after_fault();
+      continue;
+    }
     longest_delay_ = std::max(longest_delay_, loop.since(since));
     longest_lateness_ = std::max(longest_lateness_, wait.elapsed());
     wait.learn_recovery();

@@ -279,6 +279,11 @@ void Skipper::explain_wait(Millis real_time) {
 void Patience::restart() {
   start_ = context_.loop.now_with_skips();
   real_start_ = context_.loop.now();
+  hits_at_start_ = run_.hits;
+}
+
+void Patience::restart_after_fault() {
+  if (run_.hits != hits_at_start_) restart();
 }
 
 void Patience::learn_recovery() const {

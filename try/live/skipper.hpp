@@ -92,6 +92,8 @@ class Patience {
       : context_(context), skipper_(skipper), run_(run), may_skip_(may_skip), reason_(reason) {}
 
   void restart();
+  // A further fault can start a new lease, so the horizon counts from the last one.
+  void restart_after_fault();
   // Call this when the work has come.
   void learn_recovery() const;
   [[nodiscard]] Millis elapsed() const {
@@ -115,6 +117,7 @@ class Patience {
   bool may_skip_;
   TimeSink reason_;
   Elapsed start_ = context_.loop.now_with_skips(), real_start_ = context_.loop.now();
+  std::size_t hits_at_start_ = run_.hits;
 };
 
 }  // namespace ackboard::trial

@@ -469,16 +469,23 @@ class CronSource : public Source, private SourceContext {
                          : wait.skips()                              ? waiter.skipper.horizon()
                          : why_work_may_return(history, run).empty() ? options.wait
                                                                      : real_patience_;
-    Millis waited = keeps_period() && !is_unharmed ? period_ : Millis(0);
-    for (Millis next = wait.skips() ? std::max(first_pause_, 2 * waited) : Timeouts::kShortestLease;
-         loop.is_ok() && !run.is_stuck && waited < limit && is_unfinished();
-         next *= waiter.skipper.has_verdict ? 16 : 2) {
+    const auto first_try = [&](Millis waited) {
+      return wait.skips() ? std::max(first_pause_, 2 * waited) : Timeouts::kShortestLease;
+    };
+    Millis waited = keeps_period() && !is_unharmed ? period_ : Millis(0), next = first_try(waited);
+    while (loop.is_ok() && !run.is_stuck && waited < limit && is_unfinished()) {
       Millis pause = (is_slow_ ? limit : std::min(next, limit)) - waited;
       if (keeps_period()) pause = std::max(period_, pause - pause % period_);
       co_await waiter.idle_for(run, pause);
       waited += pause;
+      next *= waiter.skipper.has_verdict ? 16 : 2;
+      const std::size_t earlier_hits = run.hits;
       co_await execute_past_faults(run);
       if (wait.skips() && !is_unfinished()) first_pause_ = waited;
+      if (run.hits == earlier_hits) continue;
+      // The fault may have left a new lock, so the horizon counts from here.
+      waited = keeps_period() ? period_ : Millis(0);
+      next = first_try(waited);
     }
     if (run.skipped > Elapsed(0) && (!traits.sqlite_files.empty() || traits.has_unwatched_state))
       traits.notes.emplace(

@@ -290,7 +290,7 @@ class EnqueueSource : public Source, private SourceContext {
     const std::size_t hits_before = run.hits;
     Referee events(*this, run), referee(*this, run);
     Patience wait = waiter.patience(run), poll = waiter.idle_patience(run);
-    for (std::size_t hits = run.hits; referee.goes_on() && !jobs.empty();) {
+    while (referee.goes_on() && !jobs.empty()) {
       const Millis usual = patience_ + traits.longest_start;
       Patience& next =
           !wait.skips() && poll.skips() && std::ranges::all_of(jobs, waits_for_poll) ? poll : wait;
@@ -309,9 +309,8 @@ class EnqueueSource : public Source, private SourceContext {
       }
       const bool has_finished = std::erase_if(jobs, [](const Job* job) { return job->is_settled; }) > 0;
       if (has_finished) wait.learn_recovery();
-      if (has_finished || run.outage.awaits_retry || run.is_duplicating || run.is_stalled ||
-          std::exchange(hits, run.hits) != run.hits)
-        wait.restart();
+      wait.restart_after_fault();
+      if (has_finished || run.outage.awaits_retry || run.is_duplicating || run.is_stalled) wait.restart();
       if (jobs.empty()) break;
       const std::string trouble = "the queue still holds " + jobs.front()->name();
       if (consumer && wait.has_reached_horizon()) {

@@ -541,6 +541,7 @@ class WebhookSender : public Source, private SourceContext {
       Elapsed ready_at = loop.now();
       if (connection) {
         co_await attempt(run, event, connection);
+        if (!event.is_done) wait.restart_after_fault();
         why = job.is_out ? RunEnd::progress_deadline : RunEnd::delivery_limit;
         ready_at = std::max(ready_at, consumer->start.ended_at);
       }
