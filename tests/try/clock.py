@@ -70,15 +70,21 @@ class Relays(unittest.TestCase):
 
 
 class Horizon(Trials):
+    def two_leases(self, status, first, program, *options, **variables):
+        """Two kills each leave a lease, and only one lease fits into the horizon."""
+        faults = f"kill {first} the charge of job 1, then kill before the 2nd charge of job 1"
+        result = subprocess.run(
+            [ACKBOARD, "try", "--webhook", "/webhook", "--jobs", "1", "--horizon", "20min", "--fault", faults,
+             *options, "--", sys.executable, "-B", program], cwd=WORKER.parents[1] / "known", text=True, timeout=900,
+            env={**os.environ, "POLL_SECONDS": "30", "LEASE_SECONDS": "800", **variables}, capture_output=True)
+        self.assertEqual(result.returncode, status, result.stdout + result.stderr)
+        return " ".join(result.stdout.split())
+
     def test_it_counts_from_the_last_fault(self):
-        faults = "kill before the charge of job 1, then kill before the 2nd charge of job 1"
-        for program, *options in (("outbox.py", "--database", "temporary", "--migrate", "outbox.sql"),
-                                  ("lock.py", "--proxy", "redis=temporary")):
-            result = subprocess.run(
-                [ACKBOARD, "try", "--webhook", "/webhook", "--jobs", "1", "--horizon", "20min", "--fault", faults,
-                 *options, "--", sys.executable, "-B", program], cwd=WORKER.parents[1] / "known", text=True,
-                env={**os.environ, "POLL_SECONDS": "30", "LEASE_SECONDS": "800"}, timeout=900, capture_output=True)
-            self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
+        outbox = ("outbox.py", "--database", "temporary", "--migrate", "outbox.sql")
+        self.two_leases(0, "before", "lock.py", "--proxy", "redis=temporary")
+        self.two_leases(0, "before", *outbox)
+        self.assertIn("charged twice", self.two_leases(1, "after", *outbox, BUG="1"))
 
     def test_a_lease_of_an_hour(self):
         self.assertRegex(self.trial(0, "", LEASE="1 hour"), r"the job ran again 6[01] min later")

@@ -99,6 +99,7 @@ Task<> DeadlineWait::outlast() {
   const Elapsed skipped_before = run_.skipped;
   for (bool goes_on = wait_.skips() || !traits.lost_clock.empty(); goes_on && loop.is_ok();) {
     co_await supervisor.stores.update();
+    wait_.restart_after_fault();
     const LeftWork work = latest_work();
     if (work.due_in <= wait_.elapsed() || has_wrong_effects(history, run_)) co_return;
     if (run_.has_sequence()) co_return leave_untested(work, "a sequence does not wait for them");

@@ -120,11 +120,11 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
     if (!goes_on) co_return false;
     const std::size_t left = co_await count_missing(run);
     if (left >= std::exchange(missing, left)) {
-      if (wait.skips()) wait.restart_after_fault();
+      wait.restart_after_fault();
       continue;
     }
     longest_delay_ = std::max(longest_delay_, loop.since(since));
-    longest_lateness_ = std::max(longest_lateness_, wait.elapsed());
+    longest_lateness_ = std::max({longest_lateness_, wait.elapsed(), loop.since(since)});
     wait.learn_recovery();
     failed_waits_ = 0;
     since = loop.now();
@@ -148,6 +148,7 @@ Task<> LateWork::until_committed(Run& run) {
     const Millis limit = traits.has_relay ? wait.limit(usual) : usual;
     const bool goes_on = co_await tick(run, wait, limit);
     if (!goes_on) co_return;
+    wait.restart_after_fault();
     omits_commits_ = wait.has_passed(limit, usual);
     // One commit can serve several payments, as when a relay claims two rows at once.
     if (wait.elapsed() < Timeouts::kRetryTimer) continue;
