@@ -55,6 +55,25 @@ TEST_CASE("the line is the innermost one that unrelated statements do not share"
   CHECK(chosen_frame({driver, orm, plugin}, {driver}) == plugin);
 }
 
+TEST_CASE("a background query with the stack of a payment does not move the line into the ORM") {
+  const CodeLine orm{"models/base.js", 1}, handler{"hook.js", 9};
+  const auto line_beside = [&](MomentKind other) {
+    std::vector<LocatedRun> runs{{{},
+                                  {{.text = "",
+                                    .moment = Moment{MomentKind::queried},
+                                    .request = "insert into entries values (?)",
+                                    .location = {orm, handler}},
+                                   {.text = "",
+                                    .moment = Moment{other},
+                                    .request = "select * from milestones",
+                                    .location = {handler}}}}};
+    choose_frames(runs, [](const CodeLine& frame) { return frame.line == 9 ? "Entry.add(" : "save("; });
+    return runs[0].story[0].location.at(0);
+  };
+  CHECK(line_beside(MomentKind::unnamed_read) == handler);
+  CHECK(line_beside(MomentKind::queried) == orm);
+}
+
 TEST_CASE("a comment that names the table does not move the line to a caller") {
   const auto line_with = [](const std::string& of_caller) {
     std::vector<LocatedRun> runs{{{},

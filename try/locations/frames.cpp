@@ -142,6 +142,7 @@ class FrameChooser {
  private:
   struct Use {
     std::set<std::string> subjects;
+    std::set<std::string> named_subjects;  // of the requests that name a payment
     std::set<std::pair<MomentKind, std::string>> steps;
   };
 
@@ -151,6 +152,7 @@ class FrameChooser {
       uses_[frame].steps.emplace(kind, line.request);
       if (subject.empty()) continue;
       uses_[frame].subjects.insert(subject);
+      if (!is_unnamed_step(kind)) uses_[frame].named_subjects.insert(subject);
       subjects_.insert(subject);
     }
   }
@@ -171,14 +173,16 @@ class FrameChooser {
   }
 
   // A line with more subjects or steps than its caller is a wrapper such as query(sql). If the runs had only
-  // one insert, an ORM's code for inserts is not shared either, but it does not name the table.
+  // one insert, an ORM's code for inserts is not shared either, but it does not name the table. A promise
+  // library such as Bluebird can give the stack of a payment to a background query, which names no payment.
   std::optional<CodeLine> own_frame(const CodeLocation& frames, const std::string& table) {
     if (frames.empty()) return std::nullopt;
     return *std::ranges::min_element(frames, {}, [&](const CodeLine& frame) {
       const Use& use = uses_[frame];
-      const bool is_specific =
-          use.subjects.size() == 1 && !mailers_.contains(frame) && names_table(source_at_(frame), table);
-      return std::tuple(use.subjects.size(), !is_specific, use.steps.size());
+      const bool is_specific = (use.subjects.size() == 1 || use.named_subjects == std::set{table}) &&
+                               !mailers_.contains(frame) && names_table(source_at_(frame), table);
+      return std::tuple(is_specific ? 1 : use.subjects.size(), !is_specific, use.subjects.size(),
+                        use.steps.size());
     });
   }
 
