@@ -20,10 +20,12 @@ PAUSES = re.compile(r"(twin|replica|lockstep|[\w ]*race) ")
 
 @needs("/usr/bin/python3 -c 'import psycopg2' && ls /usr/lib/postgresql/*/bin/initdb")
 class Trials(unittest.TestCase):
-    def trial(self, status, *options, handler=None, **variables):
+    def trial(self, status, *options, handler=None, tables="", **variables):
         """Sets `text`, `starts` and `faults`, the names of the single faults that ran."""
         with tempfile.TemporaryDirectory() as folder:
             shutil.copytree(HANDLERS, folder, dirs_exist_ok=True)
+            with Path(folder, "schema.sql").open("a") as schema:
+                schema.write(tables)
             if handler:
                 options = ("--webhook", "/", "--database", "temporary", "--migrate", "schema.sql",
                            "--setup", "setup.sql", *options, "--", "python3", "small.py", handler)
@@ -74,6 +76,13 @@ class FirstPayment(Trials):
         self.trial(PASS, "--quick", "--skip", "twin,replica,race,cross,related,second,late,early",
                    handler="first_payment")
         self.assertLess(self.starts, len(self.faults) / 2)
+
+    def test_a_total_that_it_creates_is_no_failure_of_the_relay(self):
+        tables = ("create table outbox (order_id text primary key, is_sent boolean default false);"
+                  "create table revenue (name text primary key, total int)")
+        self.trial(PASS, "--real-time", "--fault", "fail at the 2nd query of job 1", handler="outbox", tables=tables)
+        self.assertIn("changes revenue.total by +999", self.text)
+        self.assertNotIn("has a relay", self.text)  # no wait ran out
 
     def test_the_steps_of_a_new_process_get_their_errors(self):
         self.trial(FAIL, "--quick", "--fail-fast", handler="first_payment", BUG="swallowed_load")

@@ -97,6 +97,8 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
   Patience wait = waiter.patience(run, TimeSink::late_work);
   for (Elapsed since = loop.now(); missing > 0;) {
     if (const Millis limit = patience(run); wait.is_over(limit)) {
+      // A relay that has polled before may be silent because it backs off after an error.
+      if (traits.looks_up_work && !std::exchange(traits.has_relay, true)) continue;
       // On a busy machine, the consumer may be in the middle of the work.
       const ConsumerPointer consumer = supervisor.current();
       if (consumer && limit > Millis(0)) {
@@ -109,6 +111,7 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
         }
       }
       if (wait.has_reached_horizon()) run.horizon = waiter.skipper.horizon();
+      if (run.index < history.fault_free_runs) co_return false;  // the first payment may have done more
       losing_faults_.insert(fault_pattern(run));
       ++failed_waits_;
       traits.relay_has_failed = traits.has_relay;
@@ -167,6 +170,8 @@ Task<> LateWork::until_committed(Run& run) {
 
 Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
+  // A shorter wait is safe only in a trial that can no longer pass.
+  traits.relay_has_failed = traits.relay_has_failed && has_failure(history);
   while (run.is_stalled || run.outage.awaits_retry) co_await loop.changed(Timeouts::kSlowPoll);
   if (run.outage.errors > 0) {
     co_await supervisor.stores.update();

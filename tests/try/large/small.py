@@ -1,7 +1,9 @@
 """Short handlers for the schema of shop.py: small.py HANDLER"""
 import os
 import sys
-from contextlib import closing
+import threading
+import time
+from contextlib import closing, suppress
 
 import psycopg2
 
@@ -107,11 +109,33 @@ def reused_variable(purchase):
         purchase.sql("update orders set status = 'paid' where id = %s", purchase.order)
 
 
+def outbox(purchase):
+    """Leaves the work to relay()."""
+    purchase.sql("insert into outbox values (%s) on conflict do nothing", purchase.order)
+
+
+def relay():
+    """Adds each payment to a total, whose row the first one creates. After an error it pauses for 6 s."""
+    while True:
+        with suppress(psycopg2.Error), closing(psycopg2.connect(os.environ["DATABASE_URL"])) as db:
+            while True:
+                time.sleep(0.3)
+                with db, db.cursor() as sql:
+                    sql.execute("select order_id from outbox where not is_sent")
+                    for row in sql.fetchall():
+                        sql.execute("update outbox set is_sent = true where order_id = %s", row)
+                        sql.execute("insert into revenue values ('shop', 999) "
+                                    "on conflict (name) do update set total = revenue.total + 999")
+        time.sleep(6)
+
+
 def process(order, customer, _intent):
     with closing(psycopg2.connect(os.environ["DATABASE_URL"])) as connection:
         connection.autocommit = True
         globals()[sys.argv[1]](shop.Purchase(connection, order, customer))
 
 
+if sys.argv[1] == "outbox":
+    threading.Thread(target=relay, daemon=True).start()
 shop.process = process
 shop.serve()

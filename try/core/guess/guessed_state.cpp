@@ -84,7 +84,9 @@ class GuessedState : public EndState {
         mail != nullptr && judged_times(history_, *mail, run_, job) == 0)
       missing.insert(mail->key());
     for (const Difference& each : knows_rows ? store_differences(history_, run_, job) : Differences()) {
-      if (each.is_clear && each.kind != Difference::Kind::repeated)
+      // A further run without faults may show more than the first, as when that one created a total's row.
+      const bool is_news = each.kind == Difference::Kind::extra && run_.index < history_.fault_free_runs;
+      if (each.is_clear && each.kind != Difference::Kind::repeated && !is_news)
         missing.insert(std::string(kMissedPlace) + each.place.name);
     }
     return missing;
