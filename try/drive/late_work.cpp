@@ -40,6 +40,13 @@ bool LateWork::absorbs_error(const Run& run) const {
          run.jobs[moment.job - 1].attempts <= fault_free_job(history, moment.job).attempts;
 }
 
+// Whether a retry would still get the error of a short outage.
+bool LateWork::is_in_outage(const Run& run) const {
+  if (run.hits == 0) return false;
+  const auto& [action, moment, order] = run.faults.at(run.hits - 1);
+  return kind_of(action).spread == Spread::retries && injector.has_lasting_error(run.jobs.at(moment.job - 1));
+}
+
 // How long to wait for the next missing effect.
 Millis LateWork::patience(const Run& run) const {
   constexpr int kMostFailedWaits = 3;
@@ -95,6 +102,7 @@ Task<bool> LateWork::tick(Run& run, Patience& wait, Millis limit) {
 
 Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
   Patience wait = waiter.patience(run, TimeSink::late_work);
+  std::size_t events = run.progress();
   for (Elapsed since = loop.now(); missing > 0;) {
     if (const Millis limit = patience(run); wait.is_over(limit)) {
       // A relay that has polled before may be silent because it backs off after an error.
@@ -124,6 +132,7 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
     const std::size_t left = co_await count_missing(run);
     if (left >= std::exchange(missing, left)) {
       wait.restart_after_fault();
+      if (std::exchange(events, run.progress()) != run.progress() && is_in_outage(run)) wait.restart();
       continue;
     }
     longest_delay_ = std::max(longest_delay_, loop.since(since));

@@ -22,6 +22,7 @@ class LateWork : private SourceContext {
 
  private:
   [[nodiscard]] bool absorbs_error(const Run& run) const;
+  [[nodiscard]] bool is_in_outage(const Run& run) const;
   [[nodiscard]] Millis patience(const Run& run) const;
   [[nodiscard]] Millis time_for_timers(const Run& run) const;
   Task<std::size_t> count_missing(const Run& run);
