@@ -35,12 +35,15 @@ TEST_CASE("an endpoint that charges for each event charges twice when it dies af
   const TrialAnswer answer = run_trial(webhook_trial({"python3", example("webhook_naive.py")}));
   INFO(answer.trouble << answer.output);
   CHECK(answer.end == TrialEnd::tried);
-  CHECK(names_of(answer, Outcome::holds) == Names{"cut at the delivery", "kill before the charge",
-                                                  "cut before the charge", "fail before the charge",
-                                                  "kill after the answer"});
-  CHECK(names_of(answer, Outcome::twice) == Names{"twin before the charge", "kill after the charge",
-                                                  "cut after the charge", "twin after the charge",
-                                                  "kill before the answer", "cut before the answer"});
+  CHECK(names_of(answer, Outcome::holds) ==
+        Names{"cut at the delivery", "kill before the charge", "cut before the charge",
+              "fail before the charge", "kill after the answer", "rate limit before the charge",
+              "related after the answer", "race before the charge", "related race before the charge"});
+  CHECK(names_of(answer, Outcome::twice) ==
+        Names{"twin before the charge", "kill after the charge", "cut after the charge",
+              "twin after the charge", "kill before the answer", "cut before the answer",
+              "early event at the delivery", "second event after the answer", "late event after the answer",
+              "replay after the answer"});
 }
 
 TEST_CASE("the mended endpoint holds under every fault, at the provider and in its own books", "[real]") {
@@ -146,13 +149,15 @@ TEST_CASE("what a process does wrongly with one payment only is found", "[long][
   SECTION("with its first") {
     CHECK(faults_of("late_at_first", 2, Outcome::lost) ==
           Names{"kill after the answer of job 1", "kill before the charge of job 1",
-                "cut before the charge of job 1", "fail before the charge of job 1"});
+                "cut before the charge of job 1", "fail before the charge of job 1",
+                "rate limit before the charge of job 1"});
   }
   SECTION("with its third") {
     CHECK(faults_of("careless_at_third", 3, Outcome::twice) ==
           Names{"twin before the charge of job 3", "kill after the charge of job 3",
                 "cut after the charge of job 3", "twin after the charge of job 3",
-                "kill before the answer of job 3", "cut before the answer of job 3"});
+                "kill before the answer of job 3", "cut before the answer of job 3",
+                "second event after the answer of job 1"});
   }
 }
 
@@ -199,8 +204,8 @@ TEST_CASE("a relay that is slow after an error holds, and one that needs a new s
   };
   CHECK(lost_with_rest("5000").empty());
   // After a cut that follows the first payment's charge, the relay never takes the second payment.
-  CHECK(lost_with_rest("999999") ==
-        Names{"cut before the charge", "fail before the charge", "cut after the charge"});
+  CHECK(lost_with_rest("999999") == Names{"cut before the charge", "fail before the charge",
+                                          "cut after the charge", "outage before the charge"});
 }
 
 TEST_CASE("a first copy is held until its lease has ended", "[real]") {
@@ -228,7 +233,7 @@ TEST_CASE("a lock in memory keeps no copy away from a second process", "[long][r
   options.replicas = 2;
   SECTION("and two book a payment twice") {
     const TrialAnswer answer = run_trial(options);
-    CHECK(names_of(answer, Outcome::holds).size() == 12);
+    CHECK(names_of(answer, Outcome::holds).size() == answer.rows.size() - 2);
     CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
     CHECK_FALSE(design_of(answer).has_value());  // its books are in a file
   }

@@ -112,7 +112,8 @@ TEST_CASE("SQS workers with a bug fail at the fault that exposes it", "[long][re
   CHECK(result_of(moto.trial("notifies_last", "kill at the publish")) ==
         "payment 1 never published to the queue receipts");
   CHECK(failures_in(moto.trial("keyed_by_message", "")) ==
-        Names{"republish after the acknowledgment of job 1: " + kTwice});
+        Names{"republish after the acknowledgment of job 1: " + kTwice,
+              "batch after the acknowledgment of job 1: " + kTwice});
   CHECK(result_of(moto.trial("ignores_failed_entries", "fail at the batch entry")) ==
         "payment 1 never published to the queue receipts");
 }

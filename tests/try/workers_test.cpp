@@ -230,7 +230,8 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     INFO(answer.trouble << answer.output);
     CHECK(names_of(answer, Outcome::twice) ==
           Names{"twin before the charge", "kill after the charge", "cut after the charge",
-                "twin after the charge", "kill before the acknowledgment", "cut before the acknowledgment"});
+                "twin after the charge", "kill before the acknowledgment", "cut before the acknowledgment",
+                "republish after the acknowledgment", "batch after the acknowledgment"});
   }
   SECTION("is started again when it gave up waiting for its turn") {
     options.command = {python_with_pika(), guest_program("worker.py"), "impatient"};
@@ -256,7 +257,7 @@ TEST_CASE_METHOD(Worker, "a worker under all single faults", "[rabbitmq][long][r
     CHECK(held.size() == answer.rows.size());
     const std::size_t cross_races =
         std::erase_if(held, [](const std::string& name) { return name.starts_with("cross race"); });
-    CHECK(held.size() + answer.equivalents.size() == 29);
+    CHECK(held.size() + answer.equivalents.size() == 31);  // two kill only the child
     const auto is_missed_race = [](const std::string& gap) { return gap.starts_with("some races"); };
     CHECK(std::ranges::any_of(answer.not_tested, is_missed_race) == (cross_races < 2));
   }

@@ -217,8 +217,8 @@ def redis(*words):
     with socket.create_connection((address[0], int(address[1]))) as wire:
         wire.sendall(("*%d\r\n" % len(words) + "".join("$%d\r\n%s\r\n" % (len(word), word) for word in words)).encode())
         reply = wire.makefile().readline().strip()
-    if not reply:
-        raise OSError("no reply")
+    if not reply or reply.startswith("-"):
+        raise OSError(reply or "no reply")
     return reply
 
 
