@@ -192,13 +192,15 @@ TEST_CASE("the planner asks for exactly the runs of each saved history") {
 TEST_CASE("history: an endpoint without keys charges twice, and only promising faults follow") {
   const SavedTrial trial("webhook-naive");
   CHECK(trial.answer().equivalents.at(0).name == "kill at the delivery of job 1");
-  CHECK(names_of(trial.answer(), Outcome::holds) == Names{"cut at the delivery", "kill before the charge",
-                                                          "cut before the charge", "fail before the charge",
-                                                          "kill after the answer"});
-  CHECK(names_of(trial.answer(), Outcome::twice) == Names{"twin before the charge", "kill after the charge",
-                                                          "cut after the charge", "twin after the charge",
-                                                          "kill before the answer", "cut before the answer"});
-  CHECK(trial.planned(Stage::late_errors, 11) == Names{"rate limit before the charge of job 1"});
+  CHECK(names_of(trial.answer(), Outcome::holds) ==
+        Names{"cut at the delivery", "kill before the charge", "cut before the charge",
+              "fail before the charge", "kill after the answer", "rate limit before the charge",
+              "related after the answer", "race before the charge", "related race before the charge"});
+  CHECK(names_of(trial.answer(), Outcome::twice) ==
+        Names{"twin before the charge", "kill after the charge", "cut after the charge",
+              "twin after the charge", "kill before the answer", "cut before the answer",
+              "early event at the delivery", "second event after the answer", "late event after the answer",
+              "replay after the answer"});
   for (const Stage stage : {Stage::pairs, Stage::concurrent, Stage::concurrent_faults})
     CHECK(trial.planned(stage, 11).empty());
 }
@@ -231,9 +233,13 @@ TEST_CASE("history: options add faults, select one, or name one that does not ex
 
 TEST_CASE("history: a bug that affects only the third payment is found there") {
   const TrialAnswer answer = SavedTrial("webhook-third-job").answer();
-  CHECK(names_of(answer, Outcome::twice).size() == 6);
+  CHECK(names_of(answer, Outcome::twice).size() == 7);
   for (const TrialRow& row : answer.rows) {
-    if (is_break(row.outcome)) CHECK((row.name.ends_with("job 3") && row.found == "payment 3 charged twice"));
+    if (row.name.starts_with("second event after")) {  // it follows the third payment
+      CHECK(row.found == "payment 1 charged twice");
+    } else if (is_break(row.outcome)) {
+      CHECK((row.name.ends_with("job 3") && row.found == "payment 3 charged twice"));
+    }
   }
 }
 
@@ -326,7 +332,7 @@ TEST_CASE("history: state that payments share fails only when one is overtaken")
 
 TEST_CASE("history: an in-memory lock fails only with a second process") {
   const TrialAnswer answer = SavedTrial("webhook-memory-lock").answer();
-  CHECK(names_of(answer, Outcome::holds).size() == 12);
+  CHECK(names_of(answer, Outcome::holds).size() == 20);
   CHECK(names_of(answer, Outcome::twice) == Names{"replica before the charge", "replica after the charge"});
 }
 
