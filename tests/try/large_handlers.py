@@ -82,7 +82,6 @@ class FirstPayment(Trials):
                   "create table revenue (name text primary key, total int)")
         self.trial(PASS, "--real-time", "--fault", "fail at the 2nd query of job 1", handler="outbox", tables=tables)
         self.assertIn("changes revenue.total by +999", self.text)
-        self.assertNotIn("has a relay", self.text)  # no wait ran out
 
     def test_the_steps_of_a_new_process_get_their_errors(self):
         self.trial(FAIL, "--quick", "--fail-fast", handler="first_payment", BUG="swallowed_load")

@@ -390,6 +390,7 @@ TEST_CASE_METHOD(Shop, "an endpoint that charges before its response may still r
   CHECK(substitutes["kill before the 2nd SQLite write of job 1"] == "kill after the SQLite commit of job 1");
   CHECK(substitutes["kill before the charge of job 1"] == "kill after the 2nd SQLite commit of job 1");
   CHECK(found("inbox_with_slow_poller", "fail before the charge of job 1").empty());
+  CHECK(found("backs_off_in_memory", "outage before the charge of job 1").empty());
 }
 
 TEST_CASE_METHOD(Shop, "a temporary Redis serves the consumer and the commands", "[real]") {

@@ -132,7 +132,10 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
     const std::size_t left = co_await count_missing(run);
     if (left >= std::exchange(missing, left)) {
       wait.restart_after_fault();
-      if (std::exchange(events, run.progress()) != run.progress() && is_in_outage(run)) wait.restart();
+      if (std::exchange(events, run.progress()) == run.progress() || !is_in_outage(run)) continue;
+      // A backoff may double the pause before the next retry.
+      longest_delay_ = std::max(longest_delay_, 2 * loop.since(std::exchange(since, loop.now())));
+      wait.restart();
       continue;
     }
     longest_delay_ = std::max(longest_delay_, loop.since(since));
@@ -180,7 +183,7 @@ Task<> LateWork::until_committed(Run& run) {
 Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
   // A shorter wait is safe only in a trial that can no longer pass.
-  traits.relay_has_failed = traits.relay_has_failed && has_failure(history);
+  traits.relay_has_failed = traits.relay_has_failed && !options.known && has_failure(history);
   while (run.is_stalled || run.outage.awaits_retry) co_await loop.changed(Timeouts::kSlowPoll);
   if (run.outage.errors > 0) {
     co_await supervisor.stores.update();

@@ -179,6 +179,13 @@ def claims_and_retries_later(order):
             attempt()
 
 
+def backs_off_in_memory(order, pause=0.5):
+    try:
+        charge(order, order)
+    except OSError:
+        threading.Timer(pause, backs_off_in_memory, (order, 2 * pause)).start()
+
+
 def inbox_with_slow_poller(order):
     try:
         charge(order, order)
