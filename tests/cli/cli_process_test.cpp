@@ -137,7 +137,7 @@ TEST_CASE("output that cannot be written is no success") {
 }
 
 // 60 payments and their pairs of faults take more than this.
-TEST_CASE("a search whose memory ends tells what it tried, on one thread and on two", "[slow]") {
+TEST_CASE("a search whose memory ends tells what it tried, on one thread and on two", "[large]") {
   const std::string limited = "ulimit -v 60000; \"$ACKBOARD\" ";
   if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   for (const std::string threads : {"1", "2"}) {
@@ -153,7 +153,8 @@ TEST_CASE("a search whose memory ends tells what it tried, on one thread and on 
   }
 }
 
-TEST_CASE("a film that needs too much memory is an error of its file, and the reports are still written") {
+TEST_CASE("a film that needs too much memory is an error of its file, and the reports are still written",
+          "[large]") {
   const std::string limited = "ulimit -v 60000; \"$ACKBOARD\" ";
   if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   const Answer answer = shell_says(limited + "run '" + mini_board() +
@@ -163,7 +164,7 @@ TEST_CASE("a film that needs too much memory is an error of its file, and the re
   CHECK(contains(answer.out, "<testsuites"));
 }
 
-TEST_CASE("a search does with fewer threads where there is no memory for all") {
+TEST_CASE("a search does with fewer threads where there is no memory for all", "[large]") {
   const std::string limited = "ulimit -v 400000; \"$ACKBOARD\" ";
   if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   const std::string search = "search '" + mini_board() + "' --variant id-check --threads ";
@@ -201,7 +202,7 @@ TEST_CASE("a file's result is there while the next one is waited for, and SIGTER
   CHECK(document["files"][1]["errors"][0]["message"] == "It was not run, because of an interrupt.");
 }
 
-TEST_CASE("a file that is too large for the memory does not stop the others") {
+TEST_CASE("a file that is too large for the memory does not stop the others", "[large]") {
   const std::string limited = "ulimit -v 400000; \"$ACKBOARD\" ";
   if (shell_says(limited + "--version").status != 0) SKIP_TEST("too little memory for this build to start");
   const TemporaryFolder folder;
