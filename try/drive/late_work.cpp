@@ -50,11 +50,14 @@ bool LateWork::is_in_outage(const Run& run) const {
 // How long to wait for the next missing effect.
 Millis LateWork::patience(const Run& run) const {
   constexpr int kMostFailedWaits = 3;
-  if (traits.has_relay && !traits.relay_has_failed) return std::max(Timeouts::kLease, options.wait);
+  // A trial that writes a baseline and one that compares with it must both see every late effect.
+  const bool may_shorten = !options.keeps_going && !options.known;
+  if (traits.has_relay && !(traits.relay_has_failed && may_shorten))
+    return std::max(Timeouts::kLease, options.wait);
   // Work that other faults have lost says nothing about the retries of a process that survives this one.
   const bool is_hopeless = std::ranges::count(run.faults, FaultAction::kill, &TrialFault::action) > 0 ||
                            losing_faults_.contains(fault_pattern(run));
-  if (!traits.has_relay && failed_waits_ >= kMostFailedWaits && is_hopeless) return Millis(0);
+  if (may_shorten && !traits.has_relay && failed_waits_ >= kMostFailedWaits && is_hopeless) return Millis(0);
   const bool lacks_only_messages = std::ranges::all_of(run.jobs, [this](const Job& job) {
     std::set<std::string> missing = missing_effects(history, job);
     std::erase_if(missing, [this](const std::string& key) { return is_missed_message(history, key); });
@@ -183,7 +186,7 @@ Task<> LateWork::until_committed(Run& run) {
 Task<bool> LateWork::wait(Source& source, Run& run, bool follows_fault) {
   if (run.is_baseline() || run.is_stuck || run.awaits_retry || !loop.is_ok()) co_return true;
   // A shorter wait is safe only in a trial that can no longer pass.
-  traits.relay_has_failed = traits.relay_has_failed && !options.known && has_failure(history);
+  traits.relay_has_failed = traits.relay_has_failed && has_failure(history);
   while (run.is_stalled || run.outage.awaits_retry) co_await loop.changed(Timeouts::kSlowPoll);
   if (run.outage.errors > 0) {
     co_await supervisor.stores.update();
