@@ -122,7 +122,8 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
         }
       }
       if (wait.has_reached_horizon()) run.horizon = waiter.skipper.horizon();
-      if (run.index < history.fault_free_runs) co_return false;  // the first payment may have done more
+      // Without a fault, the missing work may be something that only the first payment does.
+      if (run.index < history.fault_free_runs) co_return false;
       losing_faults_.insert(fault_pattern(run));
       ++failed_waits_;
       traits.relay_has_failed = traits.has_relay;

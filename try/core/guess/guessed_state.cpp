@@ -84,9 +84,9 @@ class GuessedState : public EndState {
         mail != nullptr && judged_times(history_, *mail, run_, job) == 0)
       missing.insert(mail->key());
     for (const Difference& each : knows_rows ? store_differences(history_, run_, job) : Differences()) {
-      // A further run without faults may show more than the first, as when that one created a total's row.
-      const bool is_news = each.kind == Difference::Kind::extra && run_.index < history_.fault_free_runs;
-      if (each.is_clear && each.kind != Difference::Kind::repeated && !is_news)
+      // The first run may have created the row of a total. Later runs without faults then update it.
+      const bool is_unlearned = each.kind == Difference::Kind::extra && run_.index < history_.fault_free_runs;
+      if (each.is_clear && each.kind != Difference::Kind::repeated && !is_unlearned)
         missing.insert(std::string(kMissedPlace) + each.place.name);
     }
     return missing;
