@@ -140,4 +140,22 @@ TEST_CASE("waits: each one gives its reason") {
   CHECK(reason_to_await_poll({.awaits_fault = true}) == std::nullopt);
 }
 
+TEST_CASE("waits: earlier losses shorten the wait for missing work, unless the trial has a baseline") {
+  CHECK(reason_to_await_work({}) == WorkReason::unknown_relay);
+  CHECK(reason_to_await_work({.suggests_relay = true}) == WorkReason::likely_relay);
+
+  MissingWork relay{.has_relay = true, .is_hopeless = true, .failed_waits = 3};
+  CHECK(reason_to_await_work(relay) == WorkReason::relay);
+  relay.relay_has_failed = true;
+  CHECK(reason_to_await_work(relay) == WorkReason::unknown_relay);
+  relay.has_baseline = true;
+  CHECK(reason_to_await_work(relay) == WorkReason::relay);
+
+  CHECK(reason_to_await_work({.is_hopeless = true, .failed_waits = 3}) == std::nullopt);
+  CHECK(reason_to_await_work({.is_hopeless = true, .failed_waits = 2}) == WorkReason::unknown_relay);
+  CHECK(reason_to_await_work({.failed_waits = 3}) == WorkReason::unknown_relay);
+  CHECK(reason_to_await_work({.is_hopeless = true, .failed_waits = 3, .has_baseline = true}) ==
+        WorkReason::unknown_relay);
+}
+
 }  // namespace ackboard::trial::usual_steps_test

@@ -25,6 +25,26 @@ constexpr std::optional<RedeliveryReason> reason_to_redeliver(const Redelivery& 
   return std::nullopt;
 }
 
+// What is known while a payment lacks an effect.
+struct MissingWork {
+  bool has_relay = false, relay_has_failed = false;
+  bool suggests_relay = false;  // it lacks only messages, or the consumer has stored a retry
+  bool is_hopeless = false;     // the run has a kill, or a fault that has lost work before
+  int failed_waits = 0;         // in a row
+  bool has_baseline = false;    // the trial writes one, or compares with one
+};
+enum class WorkReason : std::uint8_t { relay, likely_relay, unknown_relay };
+
+// Earlier losses shorten the wait. With a baseline they do not, because both trials must see every late
+// effect.
+constexpr std::optional<WorkReason> reason_to_await_work(const MissingWork& facts) {
+  constexpr int kMostFailedWaits = 3;
+  if (facts.has_relay && (!facts.relay_has_failed || facts.has_baseline)) return WorkReason::relay;
+  if (!facts.has_relay && !facts.has_baseline && facts.is_hopeless && facts.failed_waits >= kMostFailedWaits)
+    return std::nullopt;
+  return facts.suggests_relay ? WorkReason::likely_relay : WorkReason::unknown_relay;
+}
+
 // What is known about a run in which each payment has its effects.
 struct FinishedWork {
   bool may_have_relay = false;

@@ -47,25 +47,32 @@ bool LateWork::is_in_outage(const Run& run) const {
   return kind_of(action).spread == Spread::retries && injector.has_lasting_error(run.jobs.at(moment.job - 1));
 }
 
+bool LateWork::suggests_relay(const Run& run) const {
+  if (longest_failed_wait_ >= Timeouts::kMessageRelay) return false;
+  if (run.absorbed_error && stores_after_fault(run)) return true;
+  return std::ranges::all_of(run.jobs, [this](const Job& job) {
+    return std::ranges::all_of(missing_effects(history, job),
+                               [this](const std::string& key) { return is_missed_message(history, key); });
+  });
+}
+
 // How long to wait for the next missing effect.
 Millis LateWork::patience(const Run& run) const {
-  constexpr int kMostFailedWaits = 3;
-  // A trial that writes a baseline and one that compares with it must both see every late effect.
-  const bool may_shorten = !options.keeps_going && !options.known;
-  if (traits.has_relay && !(traits.relay_has_failed && may_shorten))
-    return std::max(Timeouts::kLease, options.wait);
   // Work that other faults have lost says nothing about the retries of a process that survives this one.
   const bool is_hopeless = std::ranges::count(run.faults, FaultAction::kill, &TrialFault::action) > 0 ||
                            losing_faults_.contains(fault_pattern(run));
-  if (may_shorten && !traits.has_relay && failed_waits_ >= kMostFailedWaits && is_hopeless) return Millis(0);
-  const bool lacks_only_messages = std::ranges::all_of(run.jobs, [this](const Job& job) {
-    std::set<std::string> missing = missing_effects(history, job);
-    std::erase_if(missing, [this](const std::string& key) { return is_missed_message(history, key); });
-    return missing.empty();
-  });
-  const bool expects_relay = (lacks_only_messages || (run.absorbed_error && stores_after_fault(run))) &&
-                             longest_failed_wait_ < Timeouts::kMessageRelay;
-  return std::max(expects_relay ? Timeouts::kMessageRelay : Timeouts::kUnknownRelay, options.wait) +
+  const std::optional<WorkReason> reason =
+      reason_to_await_work({.has_relay = traits.has_relay,
+                            .relay_has_failed = traits.relay_has_failed,
+                            .suggests_relay = suggests_relay(run),
+                            .is_hopeless = is_hopeless,
+                            .failed_waits = failed_waits_,
+                            .has_baseline = options.keeps_going || options.known});
+  if (!reason) return Millis(0);
+  if (reason == WorkReason::relay) return std::max(Timeouts::kLease, options.wait);
+  const Millis first_poll =
+      reason == WorkReason::likely_relay ? Timeouts::kMessageRelay : Timeouts::kUnknownRelay;
+  return std::max(first_poll, options.wait) +
          std::max({2 * traits.work_after_ack, 2 * waiter.relay_period(), longest_delay_});
 }
 
@@ -103,6 +110,14 @@ Task<bool> LateWork::tick(Run& run, Patience& wait, Millis limit) {
   co_return goes_on;
 }
 
+void LateWork::note_failed_wait(const Run& run, Millis limit) {
+  losing_faults_.insert(fault_pattern(run));
+  ++failed_waits_;
+  traits.relay_has_failed = traits.has_relay;
+  longest_failed_wait_ = std::max(longest_failed_wait_, limit);
+  traits.gave_up_waiting = longest_failed_wait_ > Millis(0);
+}
+
 Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
   Patience wait = waiter.patience(run, TimeSink::late_work);
   std::size_t events = run.progress();
@@ -123,12 +138,7 @@ Task<bool> LateWork::until_none_missing(Run& run, std::size_t missing) {
       }
       if (wait.has_reached_horizon()) run.horizon = waiter.skipper.horizon();
       // Without a fault, the missing work may be something that only the first payment does.
-      if (run.index < history.fault_free_runs) co_return false;
-      losing_faults_.insert(fault_pattern(run));
-      ++failed_waits_;
-      traits.relay_has_failed = traits.has_relay;
-      longest_failed_wait_ = std::max(longest_failed_wait_, limit);
-      traits.gave_up_waiting = longest_failed_wait_ > Millis(0);
+      if (run.index >= history.fault_free_runs) note_failed_wait(run, limit);
       co_return false;
     }
     const bool goes_on = co_await tick(run, wait, wait.limit(patience(run)));

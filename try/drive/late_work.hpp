@@ -23,10 +23,12 @@ class LateWork : private SourceContext {
  private:
   [[nodiscard]] bool absorbs_error(const Run& run) const;
   [[nodiscard]] bool is_in_outage(const Run& run) const;
+  [[nodiscard]] bool suggests_relay(const Run& run) const;
   [[nodiscard]] Millis patience(const Run& run) const;
   [[nodiscard]] Millis time_for_timers(const Run& run) const;
   Task<std::size_t> count_missing(const Run& run);
   Task<bool> tick(Run& run, Patience& wait, Millis limit);
+  void note_failed_wait(const Run& run, Millis limit);
   Task<bool> until_none_missing(Run& run, std::size_t missing);
   Task<> until_committed(Run& run);
 
