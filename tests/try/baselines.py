@@ -108,5 +108,20 @@ class Endpoint(FolderTrials):
         self.assertIn("it changes --setup", " ".join(merged.stdout.split()))
 
 
+class Relay(FolderTrials):
+    def test_a_known_loss_does_not_turn_a_late_charge_into_another(self):
+        self.new_folder()
+        subprocess.run(["sqlite3", self.folder / "shop.db", "create table orders (id unique, status)"], check=True)
+        options = ("--webhook", "/", "--payload", "{id}", "--env", "SHOP_DB=shop.db", "--jobs", "1", "--watch", "0s",
+                   "--real-time", "--skip", "kill,cut,sigterm,twin,replica,race,outage,stall,decline,second,late,"
+                   "early,replay,same,related,fail before the SQLite,fail before the 2nd")
+        command = ("--", sys.executable, "-S", GUESTS / "stores.py", "inbox_without_lease")
+        for status, words in ((1, ("--keep-going",)), (0, GATE)):
+            self.run_try(status, *options, *words, *command)
+            self.assertEqual(self.faults("lost"), {"fail before the charge"})
+            self.assertIn("rate limit before the charge", self.faults("holds"))
+            shutil.copy(self.folder / "report.json", self.folder / "known.json")
+
+
 if __name__ == "__main__":
     suite.main()

@@ -10,9 +10,10 @@ import sys
 import threading
 import time
 from collections import deque
-from contextlib import closing
+from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from queue import Queue
+from urllib.error import HTTPError
 from urllib.request import Request, urlopen
 
 
@@ -202,6 +203,25 @@ def poll_slowly():
     poll_slowly()
 
 
+def inbox_without_lease(order):
+    with lite() as store:
+        store.execute("insert or ignore into orders values (?, 'new')", (order,))
+
+
+def relay_without_lease():
+    """Retries 8 s after a rate limit, and loses the order after any other error."""
+    while True:
+        time.sleep(0.3)
+        with suppress(sqlite3.Error, OSError), lite() as store:
+            for (order,) in store.execute("update orders set status = 'claimed' where status = 'new' "
+                                          "returning id").fetchall():
+                try:
+                    charge(order, order)
+                except HTTPError as error:
+                    if error.code == 429:
+                        threading.Timer(8, charge, (order, order)).start()
+
+
 def forwards(order):
     urlopen(os.environ["LEDGER_URL"], order.encode()).close()
 
@@ -347,6 +367,8 @@ class Endpoint(BaseHTTPRequestHandler):
 design, local, done = sys.argv[1], threading.local(), set()
 if design == "inbox_with_slow_poller":
     threading.Thread(target=poll_slowly).start()
+if design == "inbox_without_lease":
+    threading.Thread(target=relay_without_lease).start()
 if design == "redis_or_exit":
     print("starting")
 pool = Pool() if design.startswith("pool") else None
