@@ -101,7 +101,8 @@ def announcer(broker, option):
 
 
 def celery_task(arguments, *options):
-    return temporary("members.sql", *options, *OWN_REDIS, "--horizon", "5min", "--skip", "pop",
+    # Debian's kombu 5.2 leaves its BRPOP unread after SIGTERM, and so loses a job that arrives within a second.
+    return temporary("members.sql", *options, *OWN_REDIS, "--horizon", "5min", "--skip", "pop,sigterm",
                      "--enqueue", "python3 tasks.py " + arguments, "--", *POOL)
 
 
