@@ -127,7 +127,8 @@ void add_observations(const History& history, std::vector<std::string>& notes) {
         "within " +
         whole_seconds(Timeouts::kLease) +
         " and without a restart. The relay must survive errors and resume the work of a crashed process. "
-        "If it does so only after a longer delay, shorten that delay for the trial.");
+        "If it does so only after a longer delay, shorten that delay for the trial. After the first loss, "
+        "Ackboard waits only a few seconds, except with --keep-going or --baseline.");
   } else if (!traits.has_relay && traits.gave_up_waiting && !has_skipped && traits.lost_clock.empty()) {
     notes.emplace_back(
         "Ackboard waited only a few seconds for missing work, because it saw no background task that would "
