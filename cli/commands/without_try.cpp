@@ -18,12 +18,14 @@ CommandAction declare_missing_try(CLI::App& app) {
   // CLI11 keeps the words after `--` in this command only while a positional argument is still empty.
   app.add_option("REST")->group("");
   app.allow_extras();
-  app.footer("This build of Ackboard is without its `try` command.");
+  app.footer(
+      "This build does not include `ackboard try`.\n"
+      "In a checkout, `./dev ackboard try -h` builds it.");
   return [words](Console& console) {
     return report_bad_input(
-        "this build does not include `ackboard try`. Use a Linux package (with npm, do not omit optional "
-        "dependencies; on macOS or Windows, run it in a container or WSL 2), or build from source with "
-        "Boost.Asio, OpenSSL, SQLite, compression libraries and g++, which `./dev setup try` installs",
+        "this build does not include `ackboard try`. In a checkout, `./dev ackboard try -h` builds it. "
+        "Otherwise use a Linux package (with npm, do not omit optional dependencies; on macOS or Windows, "
+        "run it in a container or WSL 2)",
         "", Format::text, console);
   };
 }
