@@ -285,10 +285,10 @@ std::optional<KeyNumber> number_of(const Board& board, std::size_t part_at, cons
     std::string shown = value_text(spec, value);
     std::erase_if(shown,
                   [](char each) { return each == '{' || each == '}' || each == '"'; });  // of percentiles
-    const std::string origin = shown == usual ? " It is the default. Basis: "
-                               : usual.empty()
-                                   ? " This board sets it. Background: "
-                                   : " This board sets it. Basis of the default of " + usual + ": ";
+    const std::string origin =
+        shown == usual  ? " It is the default. Basis: "
+        : usual.empty() ? " This board or its product sets it. Background: "
+                        : " This board or its product sets it. Basis of the default of " + usual + ": ";
     return KeyNumber{shown, std::string(is_charge ? key.label_of_charge : key.label),
                      std::string(key.meaning) + origin + sentence(std::string(spec.source))};
   }
