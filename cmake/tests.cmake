@@ -1,6 +1,15 @@
 # The functions with which tests/ declares its programs and registers them with CTest.
 include(Catch)
 
+# Most folders lack some tag, and Catch2 2 warns that a program "contains no tests" for each such tag.
+if(Catch2_VERSION VERSION_LESS 3)
+  file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/discover-quietly.cmake" @ONLY CONTENT [[
+set(CMAKE_MESSAGE_LOG_LEVEL ERROR)
+include("@_CATCH_DISCOVER_TESTS_SCRIPT@")
+]])
+  set(_CATCH_DISCOVER_TESTS_SCRIPT "${PROJECT_BINARY_DIR}/discover-quietly.cmake")
+endif()
+
 string(TOUPPER "${CMAKE_BUILD_TYPE}" build_type)
 string(REGEX MATCH "fsanitize" ackboard_is_sanitized "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_${build_type}}")
 
