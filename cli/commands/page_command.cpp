@@ -93,7 +93,10 @@ void note_what_is_missing(const BrowserFiles& files, Console& console) {
 
 ExitStatus write_folder(const PageArguments& arguments, const RunFile& page, const RunFile& demo,
                         Console& console) {
-  const BrowserFiles files = find_browser_files(arguments.assets);
+  BrowserFiles files = find_browser_files(arguments.assets);
+  std::error_code failed;
+  // A web build that failed can leave an engine without the module that loads it.
+  if (!files.has_player && !fs::is_regular_file(files.folder / "ackboard.js", failed)) files = {};
   PageOptions options = arguments.page;
   options.has_playground = files.has_playground;
   if (files.has_player) options.player = player_address(arguments, *page.file.scenario);
@@ -102,7 +105,6 @@ ExitStatus write_folder(const PageArguments& arguments, const RunFile& page, con
     options.loader = files.engine == "runner" ? "loadRunner" : "load";
   }
   const fs::path folder = arguments.out, index = folder / "index.html";
-  std::error_code failed;
   fs::create_directories(folder, failed);
   if (const auto error = check_page_file(index, FileKind::page)) return report_unwritten(*error, console);
   if (!arguments.picture.empty()) {
