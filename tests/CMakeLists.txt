@@ -151,7 +151,7 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   ackboard_script_test("try finds a lost update under a short lease" long try/generated_trials.py
                        $<TARGET_FILE:ackboard> --seed 8231 153)
   ackboard_script_test("try judges 200 generated consumers" long try/generated_trials.py $<TARGET_FILE:ackboard>
-                       --seed today --parallel 8)
+                       --seed today --parallel 8 --limit 2400)
   # A lock that a 402 leaks, an ignored SQLite error, and a lease that two events outlast.
   ackboard_script_test("try finds the generated bugs that it once missed" long try/generated_trials.py
                        $<TARGET_FILE:ackboard> --plain --no-contract --seed 5709 58 123 172)

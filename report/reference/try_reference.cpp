@@ -11,7 +11,7 @@ namespace ackboard {
 namespace {
 
 constexpr std::string_view kNeedsOlder = "An [older event](try-provider.md#events). A queue needs `--older`.";
-constexpr std::string_view kNeedsUnorderedOlder = "An older event, and no Kafka, FIFO queue or `--enqueue`.";
+constexpr std::string_view kNeedsUnorderedOlder = "An older event, and no Kafka or FIFO queue.";
 constexpr std::string_view kNeedsBatches = "A queue that can deliver several messages together.";
 constexpr std::string_view kNeedsCustomer =
     "A payload that [names a customer](try-failures.md#related-payments).";
@@ -99,7 +99,7 @@ constexpr auto kTryActions = std::to_array<TryActionEntry>({
     {"sequence order", "Sends them in another order, such as `2-1`.", "`--sequence`."},
     {"sequence repeat", "Sends them in their listed order, and then one of them again.", "`--sequence`."},
     {"sequence race", "Pauses one of them, and meanwhile sends another. In `2+1`, message 2 is paused.",
-     "`--sequence`, and no Kafka, FIFO queue or `--enqueue`."},
+     "`--sequence`, and no Kafka or FIFO queue."},
     {"sequence kill", "Kills your process during one of them, after those that precede it.", "`--sequence`."},
     {"sequence cut", "Resets a connection during one of them.", "`--sequence`."},
     {"sequence fail", "Returns an error during one of them.", "`--sequence`."},

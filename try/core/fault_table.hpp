@@ -101,7 +101,7 @@ inline constexpr auto kFaultTable = std::to_array<FeatureRow>({
     {Feature::duplicate,      "yyyyyyyy", "yyyyyyyyyyy", "twin", "concurrent duplicates"},
     {Feature::race,           "yyyyyyyn", "yyyyyyyyyyy", "cross race", "races between payments, except by chance"},
     {Feature::race_within,    "yyyyyy--", "yyyyyyyyyyy", "race", "races within one process"},
-    {Feature::rival,          "yyyyNNy-", "yyyyyyyyyyy", "late event race", "two different messages for one payment at the same time"},
+    {Feature::rival,          "yyyyyNy-", "yyyyyyyyyyy", "late event race", "two different messages for one payment at the same time"},
     {Feature::shutdown,       "yyyyyy-n", "yyyyyyyyyyy", "sigterm", "SIGTERM"},
     {Feature::next_day,       "yyyyyyy-", "y----------", "next day", "a redelivery on the next day"},
     {Feature::consumer_group, "-----y--", "yyyyyyyyyyy", "rebalance", "rebalances"},

@@ -24,15 +24,26 @@ constexpr std::array kEnqueuePoints{
                    "after the queue finished {}"}};
 
 constexpr Millis kUsualBlockingPop{2'000};
+constexpr const char* kRivalCameLate =
+    "some races between two messages for one payment (the second worker took over the paused job; lengthen "
+    "its "
+    "lease)";
 
-// Whether the second worker of a race began with the paused job, which the first one had already claimed.
+bool is_named(const Moment& step) {
+  return !is_unnamed_step(step.kind) && !is_sqlite_write(step.kind) && step.kind != MomentKind::written;
+}
+
+// Whether the paused worker had already claimed its job.
+bool is_paused_after_claim(const Run& run) {
+  const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
+  return std::any_of(run.moments.begin(), pause - 1, is_named);
+}
+
+// Whether the second worker of a race began with the paused job.
 bool has_taken_paused_job(const Run& run) {
-  const auto is_named = [](const Moment& each) {
-    return !is_unnamed_step(each.kind) && !is_sqlite_write(each.kind) && each.kind != MomentKind::written;
-  };
   const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
   const auto next = std::find_if(pause, run.moments.end(), is_named);
-  return std::any_of(run.moments.begin(), pause - 1, is_named) && next != run.moments.end() && next->job == 1;
+  return is_paused_after_claim(run) && next != run.moments.end() && next->job == 1;
 }
 
 // A library's poll can come long before the job.
@@ -117,6 +128,7 @@ class EnqueueSource : public Source, private SourceContext {
     }
     if (!loop.is_ok() || run.is_stuck) co_return;
     if (run.is_serial()) co_await waiter.until_processed(run.job_of(wave.messages.back()));
+    if (run.makes(Move::send_rival)) co_await until_duplicate_has_ended(run);
   }
 
   // The first process is frozen, as in a long garbage collection, so that it cannot renew its lock on the
@@ -170,7 +182,6 @@ class EnqueueSource : public Source, private SourceContext {
     loop.spawn(retire_between_jobs(paused, job));
   }
 
-  // The paused process is frozen until a second one has taken the job.
   Task<ConsumerPointer> overtake(Job& job, ConsumerPointer paused) override {
     Run& run = recorder.run_of(job);
     if (job.attempts > 0) co_return paused;
@@ -181,21 +192,11 @@ class EnqueueSource : public Source, private SourceContext {
       supervisor.send_signal(*paused, SIGSTOP);
       co_await enqueue(job, Form::usual);
     }
-    const ConsumerPointer receiver = run.has_two_processes ? worker_beside(paused) : paused;
-    if (!receiver) co_return nullptr;
     const Condition has_job = [&job] { return !job.seen.empty(); };
-    co_await until_restarted(waiter, receiver);
-    co_await waiter.until_idle_after_start(receiver, has_job);
-    if (receiver != paused) supervisor.send_signal(*paused, SIGSTOP);
-    // A library pops ahead while it works, and the frozen worker's pop must not get the job.
-    if (receiver != paused && !history.stores.queue_library.empty() && was_popped(run.jobs.front()) &&
-        waiter.patience(run).skips())
-      co_await while_paused(run, kUsualBlockingPop, has_job);
+    const ConsumerPointer receiver = co_await prepare_receiver(run, paused, has_job);
+    if (!receiver) co_return nullptr;
     if (!adds_first) co_await enqueue(job, Form::usual);
-    const Condition is_over = [&] { return has_job() || receiver->is_dead || receiver->is_reaped; };
-    const Millis poll = receiver != paused ? longest_job_ : Millis(0);
-    co_await while_paused(run, Timeouts::kGrace + poll, is_over);
-    if (receiver != paused) supervisor.send_signal(*paused, SIGCONT);
+    co_await until_taken(run, paused, receiver, has_job);
     if (receiver != paused && has_taken_paused_job(run)) {
       if (adds_first) traits.gaps.emplace(kPausedJobTaken);
       if (!adds_first && run.account) run.gap = kPausedJobTaken;
@@ -204,7 +205,53 @@ class EnqueueSource : public Source, private SourceContext {
     co_return receiver;
   }
 
+  // The steps of the two jobs look alike, so only those that come before the rival exists show a takeover.
+  Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer paused) override {
+    Job& job = run.job_of(message);
+    const Condition has_copy = [&job] { return !job.seen_of_copy.empty(); };
+    const ConsumerPointer receiver = co_await prepare_receiver(run, paused, has_copy);
+    if (!receiver) co_return nullptr;
+    if (has_copy() && is_paused_after_claim(run)) run.gap = kRivalCameLate;
+    const auto before = job.seen_of_copy;
+    const Condition has_rival = [&] { return job.seen_of_copy != before; };
+    const bool is_awaited = !job.is_settled;
+    co_await enqueue(job, message.form);
+    if (!is_awaited) loop.spawn(finish_rival(run, job));
+    co_await until_taken(run, paused, receiver, has_rival);
+    co_return receiver;
+  }
+
  private:
+  // Returns the worker for the job that overtakes. If that is a second one, `paused` is frozen until
+  // until_taken() returns.
+  Task<ConsumerPointer> prepare_receiver(Run& run, ConsumerPointer paused, const Condition& has_job) {
+    const ConsumerPointer receiver = run.has_two_processes ? worker_beside(paused) : paused;
+    if (!receiver) co_return nullptr;
+    co_await until_restarted(waiter, receiver);
+    co_await waiter.until_idle_after_start(receiver, has_job);
+    if (receiver == paused) co_return receiver;
+    supervisor.send_signal(*paused, SIGSTOP);
+    // A library pops ahead while it works, and the frozen worker's pop must not get the job.
+    if (!history.stores.queue_library.empty() && was_popped(run.jobs.front()) && waiter.patience(run).skips())
+      co_await while_paused(run, kUsualBlockingPop, has_job);
+    co_return receiver;
+  }
+
+  Task<> until_taken(Run& run, ConsumerPointer paused, ConsumerPointer receiver, const Condition& has_job) {
+    const Condition is_over = [&] { return has_job() || receiver->is_dead || receiver->is_reaped; };
+    const Millis poll = receiver != paused ? longest_job_ : Millis(0);
+    co_await while_paused(run, Timeouts::kGrace + poll, is_over);
+    if (receiver != paused) supervisor.send_signal(*paused, SIGCONT);
+  }
+
+  // The queue had finished the paused job before its work, so process() does not wait for the rival.
+  Task<> finish_rival(Run& run, Job& job) {
+    has_open_rival_ = true;
+    const std::vector<Job*> jobs(1, &job);
+    co_await until_finished(run, jobs);
+    has_open_rival_ = false;
+  }
+
   // A duplicate can begin after a later job was added, and the first worker may take that job.
   Task<> retire_between_jobs(ConsumerPointer worker, const Job& duplicated) {
     while (loop.is_ok() && !awaited_.empty() && std::ranges::count(awaited_, &duplicated) == 0)
@@ -261,7 +308,8 @@ class EnqueueSource : public Source, private SourceContext {
 
   // The first worker is killed at the end of a duplicate, and would lose a job that it has just taken.
   Task<> until_duplicate_has_ended(const Run& run) {
-    while (loop.is_ok() && (run.is_duplicating || (!run.has_race() && supervisor.runs_two())))
+    const bool keeps_both = run.has_race() || run.makes(Move::send_rival);
+    while (loop.is_ok() && (run.is_duplicating || has_open_rival_ || (!keeps_both && supervisor.runs_two())))
       co_await loop.changed(Timeouts::kFastPoll);
   }
 
@@ -341,6 +389,7 @@ class EnqueueSource : public Source, private SourceContext {
   EnqueueCommand command_;
   std::vector<Job*> awaited_;           // the jobs that process() is adding or waiting for
   bool is_job_taken_at_start_ = false;  // a second worker took the paused job before the other one was added
+  bool has_open_rival_ = false;
   bool shows_start_ = options.setting("ready").empty();
   Millis patience_ = std::max(Timeouts::kStalledJob, options.wait);
   Millis lease_patience_ = patience_;  // for a second worker to get the job of a frozen one
