@@ -78,8 +78,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(
     Run, faults, job_count, pace, index, jobs, moments, exits, hits, moments_at_hit, is_stuck, trouble,
     reused_key, awaits_retry, had_ack_timeout, has_lost_replica, gave_up_early, totals, absorbed_error,
     account, gap, is_next_day, awaits_rows, waves, target, target_role, has_fresh_payment, reference,
-    is_blocked, lost_clock, lease_in_queue, moments_of_first_wave, waited, stores, end, is_reused,
-    is_unconfirmed, is_busy, has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control,
+    is_blocked, lost_clock, lease_in_queue, wave_ends, waited, stores, end, is_reused, is_unconfirmed,
+    is_busy, has_two_processes, shares_account, unusual_wave, idle_time, horizon, is_control,
     skipped_after_end, awaited_restart, outage, skipped, story, last_delivered, response, omitted_fields)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Effect, kind, name, value, step)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Baseline, operations, destinations, effects, counts_rows,

@@ -60,14 +60,15 @@ TEST_CASE("each index into a run's steps keeps its step when heartbeats are drop
   take_step(run, job, MomentKind::unnamed_publish, "heartbeat");
   job.accepted_mails.push_back({0, run.moments.size()});
   take_step(run, job, MomentKind::mailed);
-  run.moments_of_first_wave = run.moments_at_hit = run.moments.size();
+  run.moments_at_hit = run.moments.size();
+  run.wave_ends = {run.moments.size()};
   take_step(run, job, MomentKind::unnamed_publish, "invoices");
   drop_unnamed_messages(run, [](const Sight& each) { return each.operation == "heartbeat"; });
   REQUIRE(run.moments ==
           std::vector<Moment>{{MomentKind::mailing}, {MomentKind::mailed}, {MomentKind::unnamed_publish}});
   CHECK(job.retried.moments_before == 0);
   CHECK(job.accepted_mails.front().moments_before == 1);
-  CHECK(run.moments_of_first_wave == 2);
+  CHECK(run.wave_ends.at(0) == 2);
   CHECK(run.moments_at_hit == 2);
   CHECK(job.seen.at(MomentKind::unnamed_publish) == 1);
   CHECK(job.sights.back().operation == "invoices");

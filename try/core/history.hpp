@@ -187,7 +187,7 @@ struct Run : FaultSchedule {
   bool is_busy = false;         // the consumer still used the CPU when the run was given up
   Millis waited{0};             // from the last fault until the run was given up
   std::vector<Moment> moments;
-  std::size_t moments_of_first_wave = 0;
+  std::vector<std::size_t> wave_ends;  // the number of moments after each wave
   std::vector<StoryLine> story;
   StoreChanges stores;
   std::map<std::string, double> totals;  // how much each --state that prints one number changed in this run

@@ -56,7 +56,7 @@ void drop_unnamed_messages(Run& run, const std::function<bool(const Sight&)>& is
     const auto before = std::span(run.moments).first(std::min(index, run.moments.size()));
     index = before.size() - static_cast<std::size_t>(std::ranges::count_if(before, is_gone));
   };
-  move_index(run.moments_of_first_wave);
+  for (std::size_t& end : run.wave_ends) move_index(end);
   move_index(run.moments_at_hit);
   for (Job& job : run.jobs) {
     move_index(job.retried.moments_before);

@@ -92,6 +92,7 @@ Task<RunEnd> Driver::execute(Run& run) {
     if (works_late && run.is_baseline() && traits.has_store())
       co_await loop.sleep(Timeouts::kWarmUp, TimeSink::start);
     end = co_await send_waves(run);
+    co_await source_.until_rival_ends(run);
   }
   if (works_late && run.is_baseline() && end == RunEnd::finished) co_await late_rows_.watch(run);
   if (end == RunEnd::finished) {
@@ -110,7 +111,7 @@ Task<RunEnd> Driver::send_waves(Run& run) {
     const std::size_t hits = run.hits;
     begin_wave(run, index);
     co_await send(run, wave);
-    if (index == 0) run.moments_of_first_wave = run.moments.size();
+    run.wave_ends.push_back(run.moments.size());
     if (run.makes(Move::send_rival) && run.hits == 0 && index == run.unusual_wave && !run.is_stuck) {
       const Wave rival{std::vector(1, Message{run.target, rival_of(run.faults.front())})};
       co_await send(run, rival);  // the point did not come, but the workload needs its other message

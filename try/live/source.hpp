@@ -41,6 +41,8 @@ class Source {
   virtual Task<ConsumerPointer> send_rival(Run& /*run*/, Message /*message*/, ConsumerPointer /*paused*/) {
     co_return nullptr;
   }
+  // For a rival that came after send() had returned, while the consumer did late work.
+  virtual Task<> until_rival_ends(Run& /*run*/) { co_return; }
   // Delivers the rejected rival again, unless a queue does that by itself. Returns false if the rival is not
   // waiting for a delivery, or if `paused` could not stay paused for longer.
   virtual bool resend_rival(const ConsumerPointer& /*paused*/, Millis /*pause*/) { return true; }

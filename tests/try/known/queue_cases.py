@@ -7,11 +7,12 @@ def own_queue(queue, fault, *options):
                      "--enqueue", f"python3 own_queues.py {queue} add", "--", "python3", "own_queues.py", queue)
 
 
-def order_states(*options):
-    return temporary("order_states.sql", *options, *OWN_REDIS, "--payload", '{"order": "{id}", "state": "paid"}',
-                     "--older", '{"order": "{id}", "state": "pending"}', "--enqueue", "python3 order_states.py {id}",
-                     "--fault", "early event race at the 2nd query of job 1",
-                     "--", "python3", "-m", "celery", "-A", "order_states", "worker", "-c", "1", "--without-mingle")
+def order_states(queue, *options):
+    worker = (("-m", "celery", "-A", "order_states", "worker", "-c", "1", "--without-mingle") if queue == "celery"
+              else ("order_states.py", "work"))
+    return temporary("order_states.sql", *options, *(OWN_REDIS if queue == "celery" else ()),
+                     "--payload", '{"order": "{id}", "state": "paid"}',
+                     "--enqueue", f"python3 order_states.py {queue} {{id}}", "--", "python3", *worker)
 
 
 def script(text, error):
@@ -21,6 +22,10 @@ def script(text, error):
     return Case(words, PASS, says=(rf"\({error}\)",))
 
 
+PENDING = '{"order": "{id}", "state": "pending"}'
+OLDER_RACE = ("--older", PENDING, "--fault", "early event race at the 2nd query of job 1")
+SEQUENCE = ("--sequence", f'[{{"body": {PENDING}}}, {{}}]', "--quick",
+            "--skip", "kill,cut,fail,outage,long,republish,batch,related,sequence kill,sequence fail")
 GET, DEL, SET = (f"redis.call({each}) " for each in ("'get', KEYS[1]", "'del', KEYS[1]", "'setex', KEYS[1], 60, 1"))
 
 CASES = {
@@ -29,8 +34,9 @@ CASES = {
     **pair("stream_group", own_queue("Stream", "kill after the commit", *OWN_REDIS), says=("ledger twice",)),
     "stream_group:wallet": Case(own_queue("Stream", "kill after the commit", *OWN_REDIS), FAIL,
                                 says=("another store",), never_says=("before its COMMIT",)),
-    **pair("order_states", order_states()),
-    **pair("early_order_states", order_states("--env", "EARLY=1")),
+    **pair("order_states", order_states("celery", *OLDER_RACE)),
+    **pair("order_states_early_ack", order_states("table", *OLDER_RACE)),
+    **pair("order_states_listed", order_states("celery", *SEQUENCE), is_quick=False, says=("sequence race",)),
     "script_reads": script(GET, "LOADING"),
     "script_deletes": script(GET + DEL, "READONLY"),
     "script_deletes_first": script(DEL + SET, "READONLY"),

@@ -48,6 +48,7 @@ void add_sequence_races(const Choices& choices, std::string numbers, char paused
     if (point.moment.kind == MomentKind::delivered) ++deliveries;
     if (deliveries == earlier + 1 && party_at(point.moment.kind) != Party::source) points.push_back(point);
   }
+  if (source_has(choices.options, SourceProperty::hides_deliveries)) points = points_of_wave(*run, earlier);
   const FaultKind& kind = kind_of(FaultAction::sequence_race);
   const std::map<Moment, Moment> others = equivalent_pauses(choices, kind, points, *run, order);
   for (const Point& point : points) {

@@ -25,24 +25,30 @@ constexpr std::array kEnqueuePoints{
 
 constexpr Millis kUsualBlockingPop{2'000};
 constexpr const char* kRivalCameLate =
-    "some races between two messages for one payment (the second worker took over the paused job; lengthen "
-    "its "
-    "lease)";
+    "some races between two messages for one payment (the second worker took over the paused job; "
+    "lengthen its lease)";
 
-bool is_named(const Moment& step) {
-  return !is_unnamed_step(step.kind) && !is_sqlite_write(step.kind) && step.kind != MomentKind::written;
+bool is_named(MomentKind kind) {
+  return !is_unnamed_step(kind) && !is_sqlite_write(kind) && kind != MomentKind::written;
+}
+
+// A poll for work can count as a step of the copy too.
+std::size_t named_steps_of_copy(const Job& job) {
+  std::size_t steps = 0;
+  for (const auto& [kind, count] : job.seen_of_copy) steps += is_named(kind) ? count : 0;
+  return steps;
 }
 
 // Whether the paused worker had already claimed its job.
 bool is_paused_after_claim(const Run& run) {
   const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
-  return std::any_of(run.moments.begin(), pause - 1, is_named);
+  return std::ranges::any_of(run.moments.begin(), pause - 1, is_named, &Moment::kind);
 }
 
 // Whether the second worker of a race began with the paused job.
 bool has_taken_paused_job(const Run& run) {
   const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
-  const auto next = std::find_if(pause, run.moments.end(), is_named);
+  const auto next = std::ranges::find_if(pause, run.moments.end(), is_named, &Moment::kind);
   return is_paused_after_claim(run) && next != run.moments.end() && next->job == 1;
 }
 
@@ -128,6 +134,10 @@ class EnqueueSource : public Source, private SourceContext {
     }
     if (!loop.is_ok() || run.is_stuck) co_return;
     if (run.is_serial()) co_await waiter.until_processed(run.job_of(wave.messages.back()));
+    co_await until_rival_ends(run);
+  }
+
+  Task<> until_rival_ends(Run& run) override {
     if (run.makes(Move::send_rival)) co_await until_duplicate_has_ended(run);
   }
 
@@ -208,12 +218,15 @@ class EnqueueSource : public Source, private SourceContext {
   // The steps of the two jobs look alike, so only those that come before the rival exists show a takeover.
   Task<ConsumerPointer> send_rival(Run& run, Message message, ConsumerPointer paused) override {
     Job& job = run.job_of(message);
-    const Condition has_copy = [&job] { return !job.seen_of_copy.empty(); };
+    // The first worker may still send the rest of a pipeline.
+    co_await waiter.until_idle(paused, Timeouts::kAfterJob, Timeouts::kIdleLimit);
+    const std::size_t own_steps = named_steps_of_copy(job);
+    const Condition has_copy = [&] { return named_steps_of_copy(job) > own_steps; };
     const ConsumerPointer receiver = co_await prepare_receiver(run, paused, has_copy);
     if (!receiver) co_return nullptr;
     if (has_copy() && is_paused_after_claim(run)) run.gap = kRivalCameLate;
-    const auto before = job.seen_of_copy;
-    const Condition has_rival = [&] { return job.seen_of_copy != before; };
+    const std::size_t before = named_steps_of_copy(job);
+    const Condition has_rival = [&] { return named_steps_of_copy(job) > before; };
     const bool is_awaited = !job.is_settled;
     co_await enqueue(job, message.form);
     if (!is_awaited) loop.spawn(finish_rival(run, job));

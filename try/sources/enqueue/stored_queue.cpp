@@ -215,7 +215,9 @@ Task<std::vector<Job*>> StoredQueue::unfinished(std::vector<Job*> jobs) {
     const Run& run = recorder.run_of(*job);
     const bool is_paused =
         run.is_stalled && run.hits > 0 && run.faults[run.hits - 1].moment.job == job->number;
-    bool is_finished = !is_left(job) && !(is_paused && may_be_in_transit(*job));
+    // The end of a paused job would count as that of its rival.
+    bool is_finished =
+        !is_left(job) && !(is_paused && (may_be_in_transit(*job) || run.makes(Move::send_rival)));
     // The first job of an inferred queue can look finished although it only moves to another place.
     const bool is_first = run.is_baseline() && job->number == 1 && history.stores.queue_libraries.empty();
     if (command_.empty() && run.index < history.fault_free_runs && (!is_finished || is_first))
