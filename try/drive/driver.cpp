@@ -160,6 +160,7 @@ Task<> Driver::send(Run& run, const Wave& wave) {
   if (run.has_sequence() && !run.is_stuck)
     co_await late_rows_.follow_listed_message(run, wave.messages.front().form);
   while (run.is_duplicating && loop.is_ok()) co_await loop.changed(Timeouts::kFastPoll);
+  co_await source_.until_rival_ends(run);
   if (run.has_hopeless_job()) mark_if_blocked(run, Referee(*this, run));
   // The payment has all its usual events already, so only a pause shows the end of the work.
   const ConsumerPointer consumer = supervisor.current();

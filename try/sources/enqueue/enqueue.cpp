@@ -42,7 +42,9 @@ std::size_t named_steps_of_copy(const Job& job) {
 // Whether the paused worker had already claimed its job.
 bool is_paused_after_claim(const Run& run) {
   const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
-  return std::ranges::any_of(run.moments.begin(), pause - 1, is_named, &Moment::kind);
+  const auto wave =
+      run.moments.begin() + static_cast<std::ptrdiff_t>(run.wave_ends.empty() ? 0 : run.wave_ends.back());
+  return wave < pause && std::ranges::any_of(wave, pause - 1, is_named, &Moment::kind);
 }
 
 // Whether the second worker of a race began with the paused job.
@@ -231,6 +233,10 @@ class EnqueueSource : public Source, private SourceContext {
     co_await enqueue(job, message.form);
     if (!is_awaited) loop.spawn(finish_rival(run, job));
     co_await until_taken(run, paused, receiver, has_rival);
+    if (!is_named(run.faults.front().moment.kind)) co_return receiver;
+    co_await waiter.until_started(receiver, Timeouts::kSecondWorker, has_rival);
+    if (!has_rival())
+      run.gap = "some races between two messages for one payment (no worker took the second job)";
     co_return receiver;
   }
 
