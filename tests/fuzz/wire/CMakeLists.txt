@@ -69,7 +69,7 @@ ackboard_wire_fuzzer(provider services/provider/fields.cpp services/provider/obj
 ackboard_wire_fuzzer(redis services/proxy/resp.cpp)
 ackboard_wire_fuzzer(smtp services/smtp/smtp_session.cpp)
 ackboard_wire_fuzzer(snapshot live/snapshot.cpp services/proxy/redis_tables.cpp services/proxy/resp.cpp core/job_ids.cpp
-                     core/elements.cpp core/row_values.cpp live/pickle.cpp live/row_file.cpp live/table.cpp)
+                     core/elements.cpp core/row_values.cpp live/encoded_text.cpp live/pickle.cpp live/row_file.cpp live/table.cpp)
 ackboard_wire_fuzzer(url core/url.cpp)
 foreach(subject mock provider snapshot)  # core/job_ids.cpp needs base64
   target_sources(ackboard_fuzz_${subject} PRIVATE "${PROJECT_SOURCE_DIR}/try/core/base64.cpp")
