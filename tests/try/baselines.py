@@ -115,7 +115,7 @@ class Relay(FolderTrials):
         options = ("--webhook", "/", "--payload", "{id}", "--env", "SHOP_DB=shop.db", "--jobs", "1", "--watch", "0s",
                    "--real-time", "--skip", "kill,cut,sigterm,twin,replica,race,outage,stall,decline,second,late,"
                    "early,replay,same,related,fail before the SQLite,fail before the 2nd")
-        command = ("--", sys.executable, "-S", GUESTS / "stores.py", "inbox_without_lease")
+        command = ("--", sys.executable, "-S", GUESTS / "stores.py", "inbox_with_lossy_relay")
         for status, words in ((1, ("--keep-going",)), (0, GATE)):
             self.run_try(status, *options, *words, *command)
             self.assertEqual(self.faults("lost"), {"fail before the charge"})

@@ -203,12 +203,12 @@ def poll_slowly():
     poll_slowly()
 
 
-def inbox_without_lease(order):
+def inbox_with_lossy_relay(order):
     with lite() as store:
         store.execute("insert or ignore into orders values (?, 'new')", (order,))
 
 
-def relay_without_lease():
+def lossy_relay():
     """Retries 8 s after a rate limit, and loses the order after any other error."""
     while True:
         time.sleep(0.3)
@@ -367,8 +367,8 @@ class Endpoint(BaseHTTPRequestHandler):
 design, local, done = sys.argv[1], threading.local(), set()
 if design == "inbox_with_slow_poller":
     threading.Thread(target=poll_slowly).start()
-if design == "inbox_without_lease":
-    threading.Thread(target=relay_without_lease).start()
+if design == "inbox_with_lossy_relay":
+    threading.Thread(target=lossy_relay).start()
 if design == "redis_or_exit":
     print("starting")
 pool = Pool() if design.startswith("pool") else None
