@@ -44,7 +44,7 @@ target_link_libraries(ackboard_fuzz_login PRIVATE OpenSSL::Crypto)
 ackboard_wire_fuzzer(mock HARNESS ackboard_wire_harness_with_io
                      services/mock/api_call.cpp services/mock/api_objects.cpp services/mock/mocked_host.cpp
                      services/mock/graphql.cpp services/mock/known_apis.cpp services/mock/request_key.cpp
-                     services/mock/response_template.cpp core/contract.cpp
+                     services/mock/response_template.cpp core/contract.cpp core/time_distance.cpp
                      services/mock/response_file.cpp services/provider/fields.cpp services/provider/object_changes.cpp
                      services/provider/object_query.cpp services/provider/object_store.cpp
                      services/provider/provider_book.cpp services/provider/stripe_objects.cpp services/provider/terms.cpp
