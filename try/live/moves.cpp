@@ -344,8 +344,7 @@ Task<> Injector::send_rival(TrialFault fault, Job& job, ConsumerPointer paused) 
   const ConsumerPointer receiver = co_await source_->send_rival(run, rival, paused);
   const Condition has_rival = [&] { return !job.seen_of_copy.empty(); };
   co_await waiter_.until_started(receiver, Timeouts::kSecondWorker, has_rival);
-  if (job.seen_of_copy.empty())
-    run.gap = "some races between two messages for one payment (no process received the second)";
+  if (job.seen_of_copy.empty()) run.gap = kRivalNotReceived;
   if (receiver) co_await until_rival_rests(job, paused, receiver);
   run.is_duplicating = run.is_stalled = paused->is_paused = false;
   if (!run.hits_at(fault.moment)) recorder.trace(run, "The first message continues.");

@@ -7,6 +7,10 @@
 
 namespace ackboard::trial {
 
+// The gap of a race whose second message reached no process.
+inline constexpr const char* kRivalNotReceived =
+    "some races between two messages for one payment (no process received the second)";
+
 struct SourceContext : ServiceContext {
   Supervisor& supervisor;
   Waiter& waiter;

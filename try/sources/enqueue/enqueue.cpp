@@ -11,6 +11,7 @@
 #include "try/sources/enqueue/enqueue_command.hpp"
 #include "try/sources/enqueue/last_resort.hpp"
 #include "try/sources/enqueue/stored_queue.hpp"
+#include "try/sources/enqueue/takeover.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -27,32 +28,6 @@ constexpr Millis kUsualBlockingPop{2'000};
 constexpr const char* kRivalCameLate =
     "some races between two messages for one payment (the second worker took over the paused job; "
     "lengthen its lease)";
-
-bool is_named(MomentKind kind) {
-  return !is_unnamed_step(kind) && !is_sqlite_write(kind) && kind != MomentKind::written;
-}
-
-// A poll for work can count as a step of the copy too.
-std::size_t named_steps_of_copy(const Job& job) {
-  std::size_t steps = 0;
-  for (const auto& [kind, count] : job.seen_of_copy) steps += is_named(kind) ? count : 0;
-  return steps;
-}
-
-// Whether the paused worker had already claimed its job.
-bool is_paused_after_claim(const Run& run) {
-  const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
-  const auto wave =
-      run.moments.begin() + static_cast<std::ptrdiff_t>(run.wave_ends.empty() ? 0 : run.wave_ends.back());
-  return wave < pause && std::ranges::any_of(wave, pause - 1, is_named, &Moment::kind);
-}
-
-// Whether the second worker of a race began with the paused job.
-bool has_taken_paused_job(const Run& run) {
-  const auto pause = run.moments.begin() + static_cast<std::ptrdiff_t>(run.moments_at_hit);
-  const auto next = std::ranges::find_if(pause, run.moments.end(), is_named, &Moment::kind);
-  return is_paused_after_claim(run) && next != run.moments.end() && next->job == 1;
-}
 
 // A library's poll can come long before the job.
 bool waits_for_poll(const Job* job) {
@@ -136,7 +111,7 @@ class EnqueueSource : public Source, private SourceContext {
     }
     if (!loop.is_ok() || run.is_stuck) co_return;
     if (run.is_serial()) co_await waiter.until_processed(run.job_of(wave.messages.back()));
-    co_await until_rival_ends(run);
+    co_await until_rival_ends(run);  // the driver times a listed message's late work from its end
   }
 
   Task<> until_rival_ends(Run& run) override {
@@ -233,10 +208,9 @@ class EnqueueSource : public Source, private SourceContext {
     co_await enqueue(job, message.form);
     if (!is_awaited) loop.spawn(finish_rival(run, job));
     co_await until_taken(run, paused, receiver, has_rival);
-    if (!is_named(run.faults.front().moment.kind)) co_return receiver;
+    if (!is_named_step(run.faults.front().moment.kind) && !is_paused_after_claim(run)) co_return receiver;
     co_await waiter.until_started(receiver, Timeouts::kSecondWorker, has_rival);
-    if (!has_rival())
-      run.gap = "some races between two messages for one payment (no worker took the second job)";
+    if (!has_rival() && run.gap.empty()) run.gap = kRivalNotReceived;
     co_return receiver;
   }
 
