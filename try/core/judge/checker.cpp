@@ -55,8 +55,10 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   judge_progress(history, run, source, row);
   compare_with_control(history, run, row);
   row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
-    if (run.has_sequence()) return count_of(job.seen, MomentKind::delivered) > run.waves.size();
-    return job.attempts > history.fault_free().jobs.back().attempts &&
+    if (run.has_sequence() && !source_has(options, SourceProperty::hides_deliveries))
+      return count_of(job.seen, MomentKind::delivered) > run.waves.size();
+    const std::size_t messages = run.has_sequence() ? run.waves.size() : 1;
+    return job.attempts > messages * history.fault_free().jobs.back().attempts &&
            (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);
   });
   judge_open_questions(options, history, run, differences, row);

@@ -295,15 +295,9 @@ bool Choices::has_passed(const Run& run) const {
 
 std::vector<Point> Choices::points_of_first_wave(FaultAction workload) const {
   const Run* const run = run_of(workload_fault(kind_of(workload)));
-  return run == nullptr ? std::vector<Point>() : points_of_wave(*run, 0);
-}
-
-std::vector<Point> points_of_wave(const Run& run, std::size_t wave) {
-  if (wave >= run.wave_ends.size()) return {};
-  std::vector<Point> points = points_of(run);
-  points.resize(run.wave_ends[wave]);
-  if (wave > 0)
-    points.erase(points.begin(), points.begin() + static_cast<std::ptrdiff_t>(run.wave_ends[wave - 1]));
+  if (run == nullptr || run->wave_ends.empty()) return {};
+  std::vector<Point> points = points_of(*run);
+  points.resize(run->wave_ends.front());
   std::erase_if(points, [](const Point& each) { return party_at(each.moment.kind) == Party::source; });
   return points;
 }

@@ -71,9 +71,6 @@ class Choices {
 // The fault of a kind that has no injection point of its own.
 TrialFault workload_fault(const FaultKind& kind);
 
-// The consumer's steps from the sending of a wave until its messages were settled.
-std::vector<Point> points_of_wave(const Run& run, std::size_t wave);
-
 // The sources of candidates.
 std::vector<Candidate> single_faults(const Choices& choices, Stage stage);
 std::vector<Candidate> sequence_faults(const Choices& choices, Stage stage);

@@ -31,6 +31,26 @@ std::vector<TrialFault> orders_and_repeats(std::string numbers) {
   return faults;
 }
 
+struct ListedPoint {
+  Point point;
+  std::size_t message;  // how many messages have arrived so far
+};
+
+// Where no delivery can be seen, a message begins with its wave.
+std::vector<ListedPoint> listed_points(const Choices& choices, const Run& run) {
+  const bool uses_waves = source_has(choices.options, SourceProperty::hides_deliveries);
+  std::vector<ListedPoint> points;
+  std::size_t message = uses_waves ? 1 : 0;
+  for (const Point& point : points_of(run)) {
+    const bool begins =
+        uses_waves ? message < run.wave_ends.size() && std::ranges::count(run.wave_ends, points.size()) > 0
+                   : point.moment.kind == MomentKind::delivered;
+    if (begins) ++message;
+    points.push_back({point, message});
+  }
+  return points;
+}
+
 // The messages that are listed before both come first, and the rest last. The run in which the two take
 // turns shows where the first can be paused.
 void add_sequence_races(const Choices& choices, std::string numbers, char paused, char rival,
@@ -42,13 +62,10 @@ void add_sequence_races(const Choices& choices, std::string numbers, char paused
   if (run == nullptr) return;
   std::string order = order_with(numbers);
   order.at(2 * earlier + 1) = '+';
-  std::size_t deliveries = 0;
   std::vector<Point> points;
-  for (const Point& point : points_of(*run)) {
-    if (point.moment.kind == MomentKind::delivered) ++deliveries;
-    if (deliveries == earlier + 1 && party_at(point.moment.kind) != Party::source) points.push_back(point);
+  for (const auto& [point, message] : listed_points(choices, *run)) {
+    if (message == earlier + 1 && party_at(point.moment.kind) != Party::source) points.push_back(point);
   }
-  if (source_has(choices.options, SourceProperty::hides_deliveries)) points = points_of_wave(*run, earlier);
   const FaultKind& kind = kind_of(FaultAction::sequence_race);
   const std::map<Moment, Moment> others = equivalent_pauses(choices, kind, points, *run, order);
   for (const Point& point : points) {
@@ -121,17 +138,15 @@ void add_interruptions(const Choices& choices, const TrialFault& plain, Stage st
       (source_has(choices.source, SourceProperty::responds_to_sender) &&
        count_of(run->jobs.front().seen, MomentKind::acknowledged) < run->waves.size()))
     return;
-  // In another order, only an early message is new, and only if the consumer accepts it.
+  // In another order, only an early message is new, and only if it is not seen to come again.
   const bool is_reordered = plain.action == FaultAction::sequence_order;
-  if (is_reordered && count_of(run->jobs.front().seen, MomentKind::delivered) != run->waves.size()) return;
-  std::map<MomentKind, std::uint32_t> counts;
-  for (const Point& point : points_of(*run)) {
+  const std::vector<ListedPoint> points = listed_points(choices, *run);
+  if (is_reordered && (points.empty() || points.back().message != run->waves.size())) return;
+  std::map<std::pair<std::size_t, MomentKind>, std::uint32_t> counts;
+  for (const auto& [point, message] : points) {
+    if (is_reordered && message > 1) break;
     const MomentKind at = point.moment.kind;
-    if (at == MomentKind::delivered) {
-      if (is_reordered && point.moment.count > 1) break;
-      counts.clear();
-    }
-    const Moment in_message{at, 1, ++counts[at]};
+    const Moment in_message{at, 1, ++counts[{message, at}]};
     for (const auto& [action, alone] : kInterruptions) {
       if (kind_of(action).stage != stage || !choices.allows(kind_of(action), point) ||
           choices.is_skipped(choices.schedule_of({{alone, in_message}})))
