@@ -42,7 +42,7 @@ CASES = {
     "stream_group:wallet": Case(own_queue("Stream", "kill after the commit", *OWN_REDIS), FAIL,
                                 says=("another store",), never_says=("before its COMMIT",)),
     **pair("order_states", order_states("celery", *OLDER_RACE)),
-    **pair("order_states_early_ack", order_states("table", *OLDER_RACE)),
+    **pair("order_states_early_ack", order_states("table", *OLDER_RACE), says=("An older event is applied",)),
     **pair("order_states_listed", order_states("celery", *SEQUENCE), is_quick=False, says=("sequence race",)),
     **pair("order_receipts", order_receipts("--fault", "sequence kill 2-1 after the 2nd commit of job 1"),
            never_says=("acknowledged before",)),

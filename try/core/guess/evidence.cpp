@@ -468,7 +468,9 @@ class EvidenceFinder {
     // A queue library's polls are no sign of a relay.
     const bool only_library_polls = !history_.stores.queue_library.empty() && !works_after_ack(history_) &&
                                     !history_.traits.looks_up_work;
-    if (job_.is_settled && may_have_relay(history_) && !only_library_polls &&
+    // If two messages raced and only this row differs, no effect is waiting for a relay.
+    const bool is_overwritten = run_.makes(Move::send_rival) && differing_ == std::set{row.place};
+    if (job_.is_settled && may_have_relay(history_) && !only_library_polls && !is_overwritten &&
         may_be_relayed(history_, row.place) &&
         (names_queue(row.place.name) || is_pending ||
          (history_.traits.looks_up_work && is_unlike_usual(row))))
