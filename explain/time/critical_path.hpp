@@ -7,6 +7,7 @@
 
 #include "explain/time/replay.hpp"
 #include "explain/time/time_use.hpp"
+#include "sim/measure_kind.hpp"
 
 namespace ackboard {
 
