@@ -93,7 +93,12 @@ Task<> LongOutage::await_retries(Run& run) {
   Patience wait = waiter_.patience(run);
   while (loop.is_ok() && job_->run == run.index && !run.is_stuck && run.end == RunEnd::undecided &&
          run.outage.end == OutageEnd::gave_up && !has_left_consumer() && elapsed() < time_of_last_retry()) {
-    co_await wait.step(Timeouts::kRelayPoll, time_of_last_retry());
+    // A published retry may stand behind the job that Ackboard holds back, and would miss the skipped time.
+    if (!job_->put_aside.empty() && waiter_.is_between_jobs()) {
+      co_await loop.sleep(Timeouts::kRetirePoll);
+    } else {
+      co_await wait.step(Timeouts::kRelayPoll, time_of_last_retry());
+    }
     lengthen_if_skipped();
     if (waiter_.is_over_budget()) loop.fail(TrialEnd::budget_ended);
   }

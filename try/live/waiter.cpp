@@ -288,8 +288,10 @@ Task<> Waiter::between_jobs(const Job& job, const Job& next) {
   const bool meets_fault = run.hits < run.faults.size() && run.faults[run.hits].moment.job <= next.number;
   const Millis window = meets_fault ? Timeouts::kBetweenJobs : Millis(0);
   const ConsumerPointer consumer = supervisor_.current();
+  ++waits_between_jobs_;
   const bool is_idle = co_await until_processed(job);
   if (!is_idle && consumer) co_await until_idle(consumer, window, Timeouts::kIdleLimit);
+  --waits_between_jobs_;
 }
 
 Task<> Waiter::until_turn_of(const Job& job, ConsumerPointer consumer) {

@@ -65,6 +65,7 @@ class Waiter : private TrialContext {
   Task<bool> until_processed(const Job& job);
   // Waits for work that Ackboard cannot see, such as a file write, so that the next fault does not hit it.
   Task<> between_jobs(const Job& job, const Job& next);
+  [[nodiscard]] bool is_between_jobs() const { return waits_between_jobs_ > 0; }
   // For queues: holds a job back until the others are done, so that events have one order for any prefetch.
   Task<> until_turn_of(const Job& job, ConsumerPointer consumer);
   // Replaces a paused worker with a new one, to which its queue redelivers the job. Returns when that copy is
@@ -101,6 +102,7 @@ class Waiter : private TrialContext {
   Task<bool> until_baseline_effects(const Job& job, ConsumerPointer consumer);
 
   Supervisor& supervisor_;
+  int waits_between_jobs_ = 0;
   bool is_never_idle_ = false;                                      // for example, because it polls its queue
   std::set<JobId> measured_;                                        // by learn_lease()
   std::map<JobId, std::pair<std::uint32_t, Elapsed>> last_faults_;  // the attempt, and the trial's time
