@@ -57,7 +57,8 @@ TrialRow judge(const TrialOptions& options, const History& history, const Run& r
   row.was_redelivered = std::ranges::any_of(run.jobs, [&](const Job& job) {
     if (run.has_sequence() && !source_has(options, SourceProperty::hides_deliveries))
       return count_of(job.seen, MomentKind::delivered) > run.waves.size();
-    const std::size_t messages = run.has_sequence() ? run.waves.size() : 1;
+    const std::size_t rivals = run.makes(Move::send_rival) ? 1 : 0;
+    const std::size_t messages = run.has_sequence() ? run.waves.size() + rivals : 1;
     return job.attempts > messages * history.fault_free().jobs.back().attempts &&
            (row.broken_jobs.empty() || std::ranges::count(row.broken_jobs, job.number) > 0);
   });
