@@ -168,6 +168,7 @@ struct Outage {
   OutageEnd end = OutageEnd::gave_up;
   Millis length{0}, last_error{0};  // both from the first error
   std::uint32_t republished = 0;    // the deliveries of retries that the consumer itself has published
+  bool has_published = false;       // a message since the last error, which may be a retry
 };
 
 // One execution of a fault schedule, with new job IDs.

@@ -47,10 +47,11 @@ bool LongOutage::is_on_for(const Job& job) const {
 
 const ServiceError* LongOutage::error_for(Job& job) {
   const Sight& request = job.sights.back();
+  Run& run = recorder.run_of(job);
+  if (&job == job_ && request.kind == MomentKind::published) run.outage.has_published = true;
   if (&job != job_ || is_unnamed_step(request.kind) || request.queue.is_of_library ||
       request.is_of_worker != request_.is_of_worker || dependency_of(request) != dependency_of(request_))
     return nullptr;
-  Run& run = recorder.run_of(job);
   const ServiceError* const error = error_at(request, kind_of(FaultAction::long_outage), source_of(options));
   if (error == nullptr) return nullptr;
   lengthen_if_skipped();
@@ -64,6 +65,7 @@ const ServiceError* LongOutage::error_for(Job& job) {
     longest_pause_ = std::max(longest_pause_, elapsed() - run.outage.last_error);
     run.outage.last_error = elapsed();
     ++run.outage.errors;
+    run.outage.has_published = false;
     return error;
   }
   if (failed_operations_.contains(request.operation) && run.outage.end == OutageEnd::gave_up) {
@@ -93,9 +95,11 @@ Task<> LongOutage::await_retries(Run& run) {
   Patience wait = waiter_.patience(run);
   while (loop.is_ok() && job_->run == run.index && !run.is_stuck && run.end == RunEnd::undecided &&
          run.outage.end == OutageEnd::gave_up && !has_left_consumer() && elapsed() < time_of_last_retry()) {
-    // A published retry may stand behind the job that Ackboard holds back, and would miss the skipped time.
-    if (!job_->put_aside.empty() && waiter_.is_between_jobs()) {
+    // A published retry may stand behind the job that Ackboard holds back, so that time does not count.
+    if (run.outage.has_published && waiter_.is_between_jobs()) {
+      const Elapsed since = loop.now_with_skips();
       co_await loop.sleep(Timeouts::kRetirePoll);
+      start_ += loop.now_with_skips() - since;
     } else {
       co_await wait.step(Timeouts::kRelayPoll, time_of_last_retry());
     }

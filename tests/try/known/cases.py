@@ -91,6 +91,11 @@ def retries(attempts, pause):
                      "--", "python3", "guests/outages/consumer.py", "kafka", attempts, pause, "drop")
 
 
+def republisher(*words):
+    return temporary("guests/outages/schema.sql", *OUTAGE, "--horizon", "3min", "--kafka", "payments",
+                     "--", "python3", "republishers.py", *words)
+
+
 def member(handler, *options):
     return temporary("members.sql", *options, "--horizon", "3min", "--webhook", "/hook",
                      "--", "python3", "members.py", handler)
@@ -253,6 +258,8 @@ CASES = {
                                 FAIL, says=("retries run out",)),
     **variants("max_retries", temporary("members.sql", *OUTAGE, "--horizon", "3min", "--queue", "celery",
                                         "--task", "pay", "--", *POOL), ["limit"], says=("max_retries",)),
+    "max_retries_follow_up:limit": Case(temporary("members.sql", *OUTAGE, "--horizon", "3min", "--queue", "celery",
+                                                  "--task", "ship", "--payload", '["{id}"]', "--", *POOL), FAIL),
     # Mail that is repeated avoidably.
     **pair("mail_then_call", mailer("then_call", "--mock", "analytics.test"), says=("mailed",)),
     **pair("mail_then_error",
@@ -267,6 +274,9 @@ CASES = {
                              says=(r"sequence race 2\+1 before the SQLite write",)),
     "retry_limit": Case(retries("9", "25"), PASS, says=("outlasted an outage of 60 s",)),
     "retry_limit:bug": Case(retries("4", "3"), FAIL, says=(r"retries run out after 4 failed requests in \d+ s",)),
+    **pair("retry_record", republisher("payments"), says=("retries run out",)),
+    **pair("retry_record_uncommitted", republisher("payments", "uncommitted"), says=("retries run out",)),
+    **pair("retry_topic_uncommitted", republisher("payments-retry", "uncommitted"), says=("retries run out",)),
     "last_attempt": Case(last_attempt(*OUTAGE), PASS, says=("was parked in bull:payments",)),
     "last_attempt:bug": Case(last_attempt(), FAIL, says=("retries run out",), never_says=("parked",)),
     "last_attempt:patient": Case(last_attempt(*OUTAGE), PASS, says=("outlasted",), never_says=("gave up",)),

@@ -337,7 +337,9 @@ class KafkaSource : public Source, private SourceContext {
       events.gives_up(consumer, {"it stopped fetching before " + (*next)->job->name(), Timeouts::kLease});
     } else if (!run.is_stalled && !rebalance_.withholds(run, **next, next == open.begin()) &&
                (!run.is_duplicating || (*next)->holder)) {
-      bool is_due = next == open.begin() || !run.is_serial() || run.is_ungated;
+      // A retry that the consumer has produced must not wait for the commit of the record that failed.
+      const bool may_hold_retry = run.outage.awaits_retry && run.outage.has_published;
+      bool is_due = next == open.begin() || !run.is_serial() || run.is_ungated || may_hold_retry;
       const bool awaits_race = run.has_race() && !run.has_hit() && silence < Timeouts::kRetryTimer;
       if (!is_due && !awaits_race && silence >= patience_before_next(run))
         is_due = co_await is_idle(run, consumer);
