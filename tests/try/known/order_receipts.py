@@ -13,7 +13,8 @@ import psycopg2
 BUG = os.environ.get("BUG")
 LEASE = "1ms" if BUG == "short_lease" else "5min"
 TAKE = """update jobs set due = now() + %s::interval
-          where id = (select id from jobs where due <= now() order by id limit 1 for update skip locked) returning id, body"""
+          where id = (select id from jobs where due <= now() order by id limit 1 for update skip locked)
+          returning id, body"""
 
 
 def pay(sql, order, sender):

@@ -13,7 +13,8 @@ from confluent_kafka import Consumer, Producer
 
 SERVERS = {"bootstrap.servers": os.environ["KAFKA_BROKERS"]}
 TOPIC, COMMITS_FAILURES = sys.argv[1], "uncommitted" not in sys.argv
-INSERT = "with new as (insert into inbox values (%s) on conflict do nothing returning *) insert into ledger select *, 999 from new"
+INSERT = """with new as (insert into inbox values (%s) on conflict do nothing returning *)
+            insert into ledger select *, 999 from new"""
 
 
 def handle(body):
