@@ -12,6 +12,7 @@
 #include <bit>
 #include <filesystem>
 #include <fstream>
+#include <utility>
 
 namespace ackboard::trial {
 namespace {

@@ -1,5 +1,6 @@
 #include "try/core/judge/dates.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <regex>
 
