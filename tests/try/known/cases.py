@@ -258,8 +258,9 @@ CASES = {
                                 FAIL, says=("retries run out",)),
     **variants("max_retries", temporary("members.sql", *OUTAGE, "--horizon", "3min", "--queue", "celery",
                                         "--task", "pay", "--", *POOL), ["limit"], says=("max_retries",)),
-    "max_retries_follow_up:limit": Case(temporary("members.sql", *OUTAGE, "--horizon", "3min", "--queue", "celery",
-                                                  "--task", "ship", "--payload", '["{id}"]', "--", *POOL), FAIL),
+    **variants("max_retries_follow_up", temporary("members.sql", *OUTAGE, "--horizon", "3min", "--queue", "celery",
+                                                  "--task", "ship", "--payload", '["{id}"]', "--", *POOL),
+               ["limit"], says=("max_retries",)),
     # Mail that is repeated avoidably.
     **pair("mail_then_call", mailer("then_call", "--mock", "analytics.test"), says=("mailed",)),
     **pair("mail_then_error",

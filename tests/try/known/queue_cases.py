@@ -1,5 +1,5 @@
 """Known consumers on queues that have no entry in known_queues.jsonc, and the errors of Redis scripts."""
-from known.cases import FAIL, NO_FAILURE, OWN_REDIS, PASS, Case, pair, temporary
+from known.cases import FAIL, OWN_REDIS, PASS, Case, pair, temporary
 
 
 def own_queue(queue, fault, *options):
@@ -45,9 +45,9 @@ CASES = {
     **pair("order_states_early_ack", order_states("table", *OLDER_RACE), says=("An older event is applied",)),
     **pair("order_states_listed", order_states("celery", *SEQUENCE), is_quick=False, says=("sequence race",)),
     **pair("order_receipts", order_receipts("--fault", "sequence kill 2-1 after the 2nd commit of job 1"),
-           never_says=("acknowledged before",)),
-    "order_receipts:one_worker": Case(RECEIPT_RACE, NO_FAILURE, leaves_out=("no process received the second",)),
-    "order_receipts:short_lease": Case(RECEIPT_RACE, NO_FAILURE, leaves_out=("took over the paused job",)),
+           says=("The redelivery is skipped",)),
+    "order_receipts:one_worker": Case(RECEIPT_RACE, ("inconclusive",), leaves_out=("no process received the second",)),
+    "order_receipts:short_lease": Case(RECEIPT_RACE, ("inconclusive",), leaves_out=("took over the paused job",)),
     "script_reads": script(GET, "LOADING"),
     "script_deletes": script(GET + DEL, "READONLY"),
     "script_deletes_first": script(DEL + SET, "READONLY"),
