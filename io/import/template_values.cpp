@@ -51,10 +51,11 @@ bool is_placeholder(const Evaluated& value) {
 }
 
 const SharedList<Node>& arguments_of(const Node& argument, std::size_t least, std::size_t most,
-                                     const std::string& function) {
+                                     std::string_view function) {
   if (argument.items.size() >= least && argument.items.size() <= most) return argument.items;
   reject(argument.place, "",
-         function + " takes a list of " + (least == most ? "" : "at least ") + counted(least, "value") + ".");
+         std::string(function) + " takes a list of " + (least == most ? "" : "at least ") +
+             counted(least, "value") + ".");
 }
 
 void append_text(Evaluated& whole, const Evaluated& piece, Place place) {

@@ -96,7 +96,7 @@ std::string exact_text(Duration duration) { return exact_text(Quantity::duration
 
 std::string rounded_text(Duration duration) { return rounded_text(Quantity::duration, duration.count()); }
 
-std::string counted(std::size_t number, std::string_view noun) {
+std::string counted(std::uint64_t number, std::string_view noun) {
   return std::to_string(number) + " " + std::string(noun) + (number == 1 ? "" : "s");
 }
 

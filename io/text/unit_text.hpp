@@ -57,6 +57,6 @@ std::string_view expected_text(Quantity quantity);
 std::string_view trimmed(std::string_view text);
 
 // "1 variant", "2 variants". The plural of words that do not just take an s is not needed here.
-std::string counted(std::size_t number, std::string_view noun);
+std::string counted(std::uint64_t number, std::string_view noun);
 
 }  // namespace ackboard

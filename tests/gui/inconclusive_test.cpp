@@ -18,7 +18,7 @@ std::string board_with(const std::string& members) {
          members + "}";
 }
 
-const FinishedSearch& searched(Driver& driver, const std::string& members) {
+const FinishedSearch& searched(Driver& driver, const char* members) {
   driver.player.open_text(board_with(members), "doubt.json");
   driver.frames(2);
   driver.letter('F');

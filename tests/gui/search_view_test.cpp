@@ -70,7 +70,8 @@ TEST_CASE("a pass shows its margins, and the fault just beyond each of them repl
 
 TEST_CASE("a failure that only a timing shows is counted as such, and loads", "[player]") {
   Driver driver;
-  const FinishedSearch& found = search_in(driver, {.keys_kept_for = "1 min"});
+  const InboxScenario forgetful{.keys_kept_for = "1 min"};
+  const FinishedSearch& found = search_in(driver, forgetful);
   CHECK(failure_summary(found.result).starts_with("A single fault violates a goal in "));
   CHECK(star_summary(found.result).starts_with("A fault violates a goal if its timing is unlucky."));
   CHECK_FALSE(driver.sees("holds"));
@@ -102,8 +103,8 @@ TEST_CASE("a counterexample with a freeze and a redrive loads as one step", "[pl
 
 TEST_CASE("a counterexample that needs more jobs is not loaded into the smaller board", "[player]") {
   Driver driver;
-  const FinishedSearch& found =
-      search_in(driver, {.worker = R"("workers": 2,)", .goals = R"("order_kept": true,)"});
+  const InboxScenario two_workers{.worker = R"("workers": 2,)", .goals = R"("order_kept": true,)"};
+  const FinishedSearch& found = search_in(driver, two_workers);
   CHECK(conclusion_of(found) == Conclusion::fail);
   CHECK(driver.sees("needs more jobs"));
   CHECK_FALSE(driver.sees("load break 1"));

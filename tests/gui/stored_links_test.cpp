@@ -24,8 +24,8 @@ std::vector<std::string> stored_codes(const std::string& release = "351f2bc") {
   return codes;
 }
 
-const Playback& opened(Driver& driver, const std::string& code) {
-  driver.player.open("https://example.org/play.html#" + code);
+const Playback& opened(Driver& driver, std::string_view code) {
+  driver.player.open("https://example.org/play.html#" + std::string(code));
   REQUIRE(driver.player.session.boards() == 1);
   return driver.player.session.board(0).playback;
 }

@@ -19,14 +19,16 @@ class SeedRunner {
 
   const RunReport& report_of_seed(std::uint64_t seed) {
     if (seed - first_ >= batch_.size()) run_batch(seed);
-    return batch_[seed - first_];
+    return batch_[static_cast<std::size_t>(seed - first_)];
   }
 
  private:
   void run_batch(std::uint64_t first) {
     constexpr std::uint64_t kSeedsPerThread = 64;
     first_ = first;
-    batch_.assign(std::min(run_.first_seed + run_.seeds - first, kSeedsPerThread * run_.threads), {});
+    const std::uint64_t seeds =
+        std::min(run_.first_seed + run_.seeds - first, kSeedsPerThread * run_.threads);
+    batch_.assign(static_cast<std::size_t>(seeds), {});
     std::atomic<std::size_t> next{0};
     run_on_threads(std::min(run_.threads, batch_.size()), [&](std::size_t /*thread*/) {
       for (std::size_t at = next++; at < batch_.size(); at = next++) {

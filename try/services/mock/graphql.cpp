@@ -68,7 +68,7 @@ class MutationReader {
     const std::string name = directive_ + std::string(before_last_);
     if (token.starts_with('"')) add_argument(name, token.substr(1, token.size() - 2));
     if (!token.starts_with('$')) return;
-    const Fields& value = field_at(variables_, std::string(token.substr(1)));
+    const Fields& value = field_at(variables_, token.substr(1));
     if (value.is_string()) add_argument(name, value.get_ref<const std::string&>());
     std::size_t left = value.is_object() ? kMostGraphqlItems : 0;
     for (auto member = value.begin(); left > 0 && member != value.end(); ++member, --left) {

@@ -92,7 +92,7 @@ Fields request_fields(const std::string& text) {
   return fields;
 }
 
-const Fields& field_at(const Fields& object, const std::string& name) {
+const Fields& field_at(const Fields& object, std::string_view name) {
   static const Fields none;
   const auto found = object.find(name);
   return found == object.end() ? none : *found;

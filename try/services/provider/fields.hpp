@@ -13,7 +13,7 @@ using Fields = nlohmann::json;
 Fields request_fields(const std::string& text);
 
 // Null if `object` is no object or lacks the member.
-const Fields& field_at(const Fields& object, const std::string& name);
+const Fields& field_at(const Fields& object, std::string_view name);
 // The same for a path such as "metadata.order".
 Fields field_along(Fields value, const std::string& path);
 // A string without its quotes, nothing for null, and JSON for any other value.
