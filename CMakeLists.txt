@@ -6,7 +6,7 @@ if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR)
   set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "Flags of a release build")
 endif()
 
-project(Ackboard VERSION 0.2.0 LANGUAGES CXX
+project(Ackboard VERSION 0.3.0 LANGUAGES CXX
         DESCRIPTION "A deterministic simulator of at-least-once message delivery")
 
 # A project that adds Ackboard with FetchContent gets only the library.

@@ -36,7 +36,6 @@ endmacro()
 
 find_package(Threads REQUIRED)
 ackboard_find_header(XXHASH_INCLUDE_DIR xxhash.h libxxhash-dev)
-ackboard_find_header(RANDOM123_INCLUDE_DIR Random123/philox.h librandom123-dev)
 ackboard_find_package(nlohmann_json nlohmann-json3-dev)
 if(ACKBOARD_PROGRAMS)
   ackboard_find_package(CLI11 libcli11-dev)
@@ -57,9 +56,11 @@ if(ACKBOARD_PROGRAMS)
 endif()
 if(ACKBOARD_TESTS)
   ackboard_find_package(Catch2 catch2)
-  # ./dev unpacks its headers here: Debian's package depends on Qt and Poco, which the tests do not use.
-  list(APPEND CMAKE_INCLUDE_PATH "${PROJECT_SOURCE_DIR}/build/valijson/usr/include")
-  ackboard_find_header(VALIJSON_INCLUDE_DIR valijson/validator.hpp libvalijson-dev)
+  # Debian installs Python libraries only for its own interpreter, whichever comes first on PATH.
+  find_program(ACKBOARD_PYTHON python3 HINTS /usr/bin)
+  if(NOT ACKBOARD_PYTHON)
+    ackboard_missing("Python 3" "python3 python3-jsonschema")
+  endif()
 endif()
 if(ACKBOARD_BENCHMARKS)
   ackboard_find_package(benchmark libbenchmark-dev)
@@ -80,7 +81,7 @@ if(NOT ACKBOARD_PLAYER STREQUAL "OFF")
   ackboard_player_needs(glfw3_FOUND GLFW libglfw3-dev)
   ackboard_check_version(player_unsupported glfw3)
   set(OpenGL_GL_PREFERENCE GLVND)
-  find_package(OpenGL QUIET COMPONENTS OpenGL EGL)
+  find_package(OpenGL QUIET)
   ackboard_player_needs(OpenGL_FOUND OpenGL "libgl-dev libopengl-dev libegl-dev")
   find_package(Boost CONFIG QUIET COMPONENTS program_options locale)
   ackboard_player_needs(Boost_FOUND "Boost.Program_options and Boost.Locale"
@@ -90,8 +91,10 @@ if(NOT ACKBOARD_PLAYER STREQUAL "OFF")
   ackboard_player_needs(MSGFMT_PROGRAM gettext gettext)
   include("${CMAKE_CURRENT_LIST_DIR}/find_imgui.cmake")
   ackboard_player_needs(imgui_version "Dear ImGui" libimgui-dev)
-  ackboard_player_needs(STB_INCLUDE_DIR stb libstb-dev)
-  ackboard_player_needs(STB_LIBRARY libstb libstb-dev)
+  find_package(PNG 1.6 QUIET)  # it also finds zlib
+  ackboard_player_needs(PNG_FOUND "libpng and zlib" libpng-dev)
+  find_path(ACKBOARD_FONT_DIR DejaVuSans-Bold.ttf PATH_SUFFIXES fonts share/fonts share/fonts/truetype/dejavu share/fonts/TTF
+                                                                share/fonts/dejavu share/fonts/dejavu-sans-fonts)
   ackboard_version_problem(problem ImGui "${imgui_version}" "${IMGUI_INCLUDE_DIR}")
   list(APPEND player_unsupported ${problem})
 endif()
@@ -110,11 +113,10 @@ elseif(player_missing_names)
   message(STATUS "The player is left out: not found: ${player_missing_names}. `./dev setup play` installs them.")
 endif()
 
-# What `ackboard try` needs besides: Boost's headers, a compiler whose coroutines they support, OpenSSL for signatures and TLS,
-# SQLite for snapshots, and the codecs of Kafka's record batches.
+# What `ackboard try` needs besides: Linux, g++, Boost's headers, OpenSSL for signatures and TLS, SQLite for snapshots,
+# and the codecs of Kafka's record batches. The fuzzers use these libraries with clang++.
 set(ackboard_has_try OFF)
 if(NOT ACKBOARD_TRY STREQUAL "OFF")
-  include(CheckCXXSourceCompiles)
   set(OPENSSL_USE_STATIC_LIBS ${ACKBOARD_STATIC})
   find_package(OpenSSL QUIET COMPONENTS Crypto SSL)
   if(ACKBOARD_STATIC)
@@ -156,35 +158,28 @@ if(NOT ACKBOARD_TRY STREQUAL "OFF")
   find_package(Boost CONFIG QUIET)
   set(try_unsupported)
   ackboard_check_version(try_unsupported Boost)
-  if(NOT ackboard_has_asio_coroutines)
-    unset(ackboard_has_asio_coroutines CACHE)  # it may have been installed since
+  if(NOT (CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU"))
+    list(APPEND try_unsupported "`try` needs Linux and g++")
   endif()
-  set(CMAKE_REQUIRED_FLAGS "-std=c++20")
-  set(CMAKE_REQUIRED_INCLUDES ${Boost_INCLUDE_DIRS})
-  check_cxx_source_compiles("
-    #include <utility>
-    #include <boost/asio/awaitable.hpp>
-    #include <boost/beast/version.hpp>
-    int main() { return sizeof(boost::asio::awaitable<int>) == 0; }" ackboard_has_asio_coroutines)
-  unset(CMAKE_REQUIRED_FLAGS)
-  unset(CMAKE_REQUIRED_INCLUDES)
-  if(ACKBOARD_TRY STREQUAL "ON" AND (try_unsupported OR NOT (Boost_FOUND AND ackboard_has_asio_coroutines AND OPENSSL_FOUND AND SQLite3_FOUND AND has_codecs)))
+  set(try_libraries "Boost, OpenSSL, SQLite, libbson, zlib, Snappy, LZ4 or Zstandard")
+  if(try_unsupported AND ACKBOARD_TRY STREQUAL "ON")
     list(APPEND unsupported ${try_unsupported})
-    ackboard_missing("Boost.Asio with coroutines (needs g++), OpenSSL, SQLite, libbson, zlib, Snappy, LZ4 or Zstandard"
-                     "libboost-dev libssl-dev libsqlite3-dev libbson-dev zlib1g-dev libsnappy-dev liblz4-dev libzstd-dev")
   elseif(try_unsupported)
+    list(JOIN try_unsupported "; " try_unsupported)
     message(STATUS "The command `try` is left out: ${try_unsupported}.")
-  elseif(Boost_FOUND AND ackboard_has_asio_coroutines AND OPENSSL_FOUND AND SQLite3_FOUND AND has_codecs)
+  elseif(Boost_FOUND AND OPENSSL_FOUND AND SQLite3_FOUND AND has_codecs)
     set(ackboard_has_try ON)
+  elseif(ACKBOARD_TRY STREQUAL "ON")
+    ackboard_missing("${try_libraries}"
+                     "libboost-dev libssl-dev libsqlite3-dev libbson-dev zlib1g-dev libsnappy-dev liblz4-dev libzstd-dev")
   else()
-    message(STATUS "The command `try` is left out: it needs Boost.Asio, a compiler whose coroutines Asio supports (g++), "
-                   "OpenSSL, SQLite, libbson, zlib, Snappy, LZ4 and Zstandard. `./dev setup try` installs them.")
+    message(STATUS "The command `try` is left out: not found: ${try_libraries}. `./dev setup try` installs them.")
   endif()
 endif()
 
 if(unsupported)
   list(JOIN unsupported "\n  " unsupported)
-  message(FATAL_ERROR "Unsupported library versions:\n  ${unsupported}\n"
+  message(FATAL_ERROR "Unsupported versions:\n  ${unsupported}\n"
                       "Install a supported version, then configure a new build folder with -D CMAKE_PREFIX_PATH=ITS_PREFIX.\n")
 endif()
 if(missing_names)

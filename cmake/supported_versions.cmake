@@ -4,7 +4,7 @@
 # is not supported. Dear ImGui removes functions in minor releases, so its upper limit is the next minor release.
 set(ackboard_supported_CLI11 "2.1 to 2.x" 2.1 3)
 set(ackboard_supported_nlohmann_json "3.11 to 3.x" 3.11 4)
-set(ackboard_supported_Catch2 "2.13 to 3.x" 2.13 4)
+set(ackboard_supported_Catch2 "2.13, or 3.1 to 3.x" 2.13 3 3.1 4)
 set(ackboard_supported_Boost "1.74 to 1.x" 1.74 2)
 set(ackboard_supported_glfw3 "3.3 to 3.x" 3.3 4)
 set(ackboard_supported_ImGui "1.86, or 1.90 to 1.92" 1.86 1.87 1.90 1.93)

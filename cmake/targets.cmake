@@ -12,6 +12,8 @@ endif()
 if(NOT ACKBOARD_FAST_BUILD OR EMSCRIPTEN)
   set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
 endif()
+# xxHash forces inlining through function pointers, which g++ cannot do at -Og. Only the engine at -O3 turns that back on.
+add_compile_definitions(XXH_NO_INLINE_HINTS)
 if(NOT ACKBOARD_OPTIMIZE_ALL)
   add_compile_options(-Og)
   # To keep the first build short, g++ collects no garbage below 1 GiB. That saves 7% and does not change the code.
@@ -25,6 +27,10 @@ function(ackboard_target target)
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_compile_options(${target} PRIVATE -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow
                                            -Wold-style-cast -Wnon-virtual-dtor $<$<BOOL:${ACKBOARD_WERROR}>:-Werror>)
+  # WebAssembly has 32-bit iterator offsets, so each unsigned index would warn. No vector there is long enough to overflow one.
+  if(EMSCRIPTEN)
+    target_compile_options(${target} PRIVATE -Wno-sign-conversion)
+  endif()
   # g++ 12 reports false overlaps and uninitialized values in std::string and std::variant (bugs 105329, 105593, 105651).
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
     target_compile_options(${target} PRIVATE -Wno-restrict -Wno-array-bounds -Wno-maybe-uninitialized)
@@ -107,7 +113,6 @@ function(ackboard_precompile target header)
 endfunction()
 
 add_library(ackboard_headers INTERFACE)
-target_include_directories(ackboard_headers SYSTEM INTERFACE "${XXHASH_INCLUDE_DIR}" "${RANDOM123_INCLUDE_DIR}")
-target_compile_definitions(ackboard_headers INTERFACE R123_USE_SSE=0)  # the engine uses none of Random123's SSE types
+target_include_directories(ackboard_headers SYSTEM INTERFACE "${XXHASH_INCLUDE_DIR}")
 target_link_libraries(ackboard_headers INTERFACE Threads::Threads nlohmann_json::nlohmann_json)
 ackboard_precompile(ackboard_precompiled cmake/precompiled.hpp)

@@ -50,7 +50,8 @@ endfunction()
 # output counts as a failure. A test counts as skipped only if Catch2's last line reports no failure: CTest would
 # otherwise let SKIP_TEST hide a failed assertion or a leak.
 function(ackboard_discover target spec)
-  catch_discover_tests(${target} TEST_SPEC "${spec}" PROPERTIES ${ARGN} FAIL_REGULAR_EXPRESSION "No tests ran"
+  catch_discover_tests(${target} TEST_SPEC "${spec}" EXTRA_ARGS --rng-seed 0  # Catch2 3 would choose a seed at random
+                       PROPERTIES ${ARGN} FAIL_REGULAR_EXPRESSION "No tests ran"
                        SKIP_REGULAR_EXPRESSION "SKIPPED: .*(in 1 test case.|assertions: - none -)..$")
 endfunction()
 

@@ -1,6 +1,5 @@
 # The player's logic does not use ImGui, and its views do not use a window.
-ackboard_library(player_logic SOURCES logic/*.cpp LINK ackboard_levels Boost::program_options Boost::locale)
-target_include_directories(ackboard_player_logic SYSTEM PRIVATE "${STB_INCLUDE_DIR}")
+ackboard_library(player_logic SOURCES logic/*.cpp LINK ackboard_levels Boost::program_options Boost::locale ZLIB::ZLIB)
 ackboard_library(player_views SOURCES views/*.cpp LINK ackboard_player_logic PkgConfig::IMGUI)
 ackboard_embed(ackboard_player_logic mini_board_files ../scenarios/mini-board.json)
 
@@ -20,8 +19,14 @@ if(EMSCRIPTEN)
   set(compiled_catalogs ${compiled_catalogs} PARENT_SCOPE)
   return()
 endif()
+target_compile_definitions(ackboard_player_views PRIVATE ACKBOARD_FONT_DIR="${ACKBOARD_FONT_DIR}")
 ackboard_library(player_app SOURCES app/*.cpp EXCEPT app/main.cpp
-                 LINK ackboard_player_views glfw OpenGL::OpenGL OpenGL::EGL ${CMAKE_DL_LIBS})
+                 LINK ackboard_player_views glfw OpenGL::GL PNG::PNG ${CMAKE_DL_LIBS})
+# Only --screenshot needs EGL, which macOS lacks.
+if(TARGET OpenGL::EGL)
+  target_link_libraries(ackboard_player_app PUBLIC OpenGL::EGL)
+  target_compile_definitions(ackboard_player_app PRIVATE ACKBOARD_HAS_EGL)
+endif()
 target_compile_definitions(ackboard_player_app PRIVATE ACKBOARD_VERSION="${PROJECT_VERSION}")
 add_executable(ackboard-player app/main.cpp)
 ackboard_target(ackboard-player)

@@ -8,11 +8,11 @@ ackboard_library(sim_setup SOURCES ${setup} LINK ackboard_headers)
 
 if(ACKBOARD_FOR_NODE)
   # Without bulk memory, each large copy calls JavaScript.
-  set(speed -O3 -mbulk-memory -msign-ext)
+  set(speed -O3 -UXXH_NO_INLINE_HINTS -mbulk-memory -msign-ext)
 elseif(EMSCRIPTEN)
   set(speed -Os)
 else()
-  set(speed $<IF:$<CONFIG:Release>,-O3,$<$<NOT:$<BOOL:${ACKBOARD_OPTIMIZE_ALL}>>:-O1>>)
+  set(speed $<IF:$<CONFIG:Release>,-O3,$<$<NOT:$<BOOL:${ACKBOARD_OPTIMIZE_ALL}>>:-O1>> $<$<CONFIG:Release>:-UXXH_NO_INLINE_HINTS>)
 endif()
 ackboard_library(sim EXCEPT ${setup} LINK ackboard_headers OPTIMIZE ${speed} -fno-tree-vectorize)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")

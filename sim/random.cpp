@@ -7,8 +7,7 @@ namespace ackboard {
 std::uint64_t hash_name(std::string_view name) { return XXH3_64bits(name.data(), name.size()); }
 
 Stream::Stream(std::uint64_t seed, std::uint64_t name_hash, Purpose purpose) {
-  const r123::Philox2x64_R<10> philox;
-  key_ = philox({{name_hash, static_cast<std::uint64_t>(purpose)}}, {{seed}})[0];
+  key_ = philox<10>({name_hash, static_cast<std::uint64_t>(purpose)}, seed)[0];
 }
 
 }  // namespace ackboard

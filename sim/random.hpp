@@ -5,11 +5,10 @@
 // the same arrivals and the same latencies, and a difference between them has a cause on the board.
 //
 // The generator is Philox 2x64 with 6 rounds (Salmon, Moraes, Dror, Shaw: "Parallel random numbers: as easy
-// as 1, 2, 3", SC 2011, table 2: the fewest rounds that pass BigCrush), from the Random123 library.
+// as 1, 2, 3", SC 2011, table 2: the fewest rounds that pass BigCrush).
 #pragma once
 
-#include <Random123/philox.h>
-
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -24,6 +23,20 @@ enum class Purpose : std::uint8_t { arrival = 1, handling = 2, fault = 3, unseed
 
 std::uint64_t hash_name(std::string_view name);
 
+// Philox 2x64, as section 3.3 of the paper defines it.
+template <int Rounds>
+constexpr std::array<std::uint64_t, 2> philox(std::array<std::uint64_t, 2> counter, std::uint64_t key) {
+  __extension__ using Wide = unsigned __int128;
+  constexpr std::uint64_t kMultiplier = 0xD2B74407B1CE6E93U;
+  constexpr std::uint64_t kKeyStep = 0x9E3779B97F4A7C15U;
+  for (int round = 0; round < Rounds; ++round, key += kKeyStep) {
+    const Wide product = Wide{kMultiplier} * counter[0];
+    counter = {static_cast<std::uint64_t>(product >> 64U) ^ key ^ counter[1],
+               static_cast<std::uint64_t>(product)};
+  }
+  return counter;
+}
+
 // The draws of one part for one purpose. Made once for each run; then a draw costs one block of Philox.
 class Stream {
  public:
@@ -32,8 +45,7 @@ class Stream {
 
   // 64 uniform bits. `attempt` and `index` tell apart the draws for one job.
   [[nodiscard]] std::uint64_t bits(std::uint64_t job, std::uint32_t attempt, std::uint32_t index) const {
-    const r123::Philox2x64_R<6> philox;
-    return philox({{job, (std::uint64_t{attempt} << 32) | index}}, {{key_}})[0];
+    return philox<6>({job, (std::uint64_t{attempt} << 32) | index}, key_)[0];
   }
 
   // Exponential with mean 1, by ziggurat with constant tables. A rejected candidate draws again with the next

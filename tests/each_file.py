@@ -1,7 +1,7 @@
 #!/usr/bin/python3 -B
 """each_file.py BUILD OTHER [FILE...]: checks the syntax of each file that the build folder has and the other one lacks.
 
-On Debian 12, clang++ cannot compile `try`, so this gives those files to g++. BUILD needs only to be configured.
+Only g++ compiles `try`, so this gives those files to g++. BUILD needs only to be configured.
 """
 import json
 import os

@@ -97,8 +97,7 @@ if(ackboard_has_player)
   # The playground has an engine of its own, with repairs and diagrams and without levels.
   add_executable(playground-engine playground/engine.cpp ../gui/logic/board_link.cpp ../gui/logic/deflate.cpp)
   ackboard_target(playground-engine)
-  target_include_directories(playground-engine SYSTEM PRIVATE "${STB_INCLUDE_DIR}")
-  target_link_libraries(playground-engine PRIVATE ackboard_report)
+  target_link_libraries(playground-engine PRIVATE ackboard_report ZLIB::ZLIB)
   target_link_options(playground-engine PRIVATE -sFILESYSTEM=0 -sEXPORTED_FUNCTIONS=_playground_call)
 
   set(playground "${CMAKE_CURRENT_SOURCE_DIR}/playground")

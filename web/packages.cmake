@@ -14,15 +14,13 @@ endif()
 
 set(web_headers "${PROJECT_BINARY_DIR}/include")
 file(MAKE_DIRECTORY "${web_headers}")
-foreach(header xxhash.h Random123 nlohmann CLI boost)
+foreach(header xxhash.h nlohmann CLI boost)
   find_path(folder_of_${header} "${header}" PATHS /usr/include /usr/local/include /opt/homebrew/include
             NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH REQUIRED)
   file(CREATE_LINK "${folder_of_${header}}/${header}" "${web_headers}/${header}" SYMBOLIC)
 endforeach()
 
-# The wrapper of Random123 comes first.
-set(XXHASH_INCLUDE_DIR "${PROJECT_SOURCE_DIR}/web/include")
-set(RANDOM123_INCLUDE_DIR "${web_headers}")
+set(XXHASH_INCLUDE_DIR "${web_headers}")
 foreach(name nlohmann_json::nlohmann_json CLI11::CLI11 Threads::Threads)
   add_library(${name} INTERFACE IMPORTED)
 endforeach()
@@ -65,8 +63,11 @@ if(IMGUI_SOURCE AND BOOST_SOURCE)
     message(FATAL_ERROR "${problem}. Pass other sources with -D IMGUI_SOURCE=FOLDER.")
   endif()
   set(ackboard_has_player ON)
-  find_path(STB_INCLUDE_DIR stb_image_write.h PATHS /usr/include /usr/local/include /opt/homebrew/include PATH_SUFFIXES stb
-            NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH REQUIRED)
+  enable_language(C)
+  set(zlib "${web_packages}/zlib")
+  file(GLOB zlib_sources "${zlib}/*.c")
+  list(FILTER zlib_sources EXCLUDE REGEX "/gz[a-z]*[.]c$")
+  web_package(ZLIB::ZLIB INCLUDE "${zlib}" SOURCES ${zlib_sources} DEFINE NO_GZIP)  # gzip would add 9 kB of tables
   find_program(MSGFMT_PROGRAM msgfmt REQUIRED)
   file(GLOB options_sources "${BOOST_SOURCE}/libs/program_options/src/*.cpp")
   web_package(Boost::program_options SOURCES ${options_sources})

@@ -1,10 +1,12 @@
 #include "gui/app/picture.hpp"
 
+#ifdef ACKBOARD_HAS_EGL
 #include <EGL/egl.h>
 #include <EGL/eglext.h>
-#include <GL/gl.h>
+#endif
+#include <GLFW/glfw3.h>  // includes the system's OpenGL header
 #include <imgui.h>
-#include <stb_image_write.h>
+#include <png.h>
 
 #include <vector>
 
@@ -19,6 +21,7 @@ namespace {
 // Popups and what depends on the size of something come one frame after what they belong to.
 constexpr int kFrames = 4;
 
+#ifdef ACKBOARD_HAS_EGL
 class Surface {
  public:
   Surface(int width, int height) {
@@ -67,6 +70,12 @@ class Surface {
   EGLContext context_ = EGL_NO_CONTEXT;
   bool ready_ = false;
 };
+#else
+struct Surface {
+  Surface(int, int) {}
+  [[nodiscard]] bool is_ready() const { return false; }
+};
+#endif
 
 // From the bottom row up, without the alpha that blending left behind.
 std::vector<unsigned char> read_pixels(int width, int height) {
@@ -107,13 +116,18 @@ std::string write_picture(Player& player, int width, int height, const std::file
   draw(player, width, height);
   const std::vector<unsigned char> pixels = read_pixels(width, height);
   ImGui_ImplOpenGL3_Shutdown();
-  std::string picture;
-  const auto append = [](void* to, void* bytes, int count) {
-    static_cast<std::string*>(to)->append(static_cast<const char*>(bytes), static_cast<std::size_t>(count));
-  };
-  stbi_flip_vertically_on_write(1);
-  if (stbi_write_png_to_func(append, &picture, width, height, 3, pixels.data(), width * 3) == 0)
+  png_image image{};
+  image.version = PNG_IMAGE_VERSION;
+  image.width = static_cast<png_uint_32>(width);
+  image.height = static_cast<png_uint_32>(height);
+  image.format = PNG_FORMAT_RGB;
+  png_alloc_size_t size = PNG_IMAGE_PNG_SIZE_MAX(image);
+  std::string picture(size, '\0');
+  const int bottom_up_stride = -3 * width;
+  if (png_image_write_to_memory(&image, picture.data(), &size, 0, pixels.data(), bottom_up_stride, nullptr) ==
+      0)
     return say("There is not enough memory for the picture.");
+  picture.resize(size);
   return write_whole_file(file, picture, FileKind::picture);
 }
 

@@ -1,9 +1,5 @@
 #include "gui/app/window.hpp"
 
-#include "gui/logic/texts.hpp"
-
-#define GLFW_INCLUDE_NONE
-#include <GL/gl.h>
 #include <GLFW/glfw3.h>
 #include <imgui.h>
 
@@ -12,6 +8,7 @@
 #include <thread>
 
 #include "gui/logic/input_queue.hpp"
+#include "gui/logic/texts.hpp"
 #include "gui/views/imgui_compat.hpp"
 #include "gui/views/player.hpp"
 

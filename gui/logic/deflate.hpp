@@ -1,4 +1,4 @@
-// Compression in the zlib format (RFC 1950), by stb.
+// Compression in the zlib format (RFC 1950).
 #pragma once
 
 #include <cstddef>

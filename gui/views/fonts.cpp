@@ -24,21 +24,6 @@ constexpr std::array<ImWchar, 17> kGlyphs{0x0020, 0x00FF, 0x2010, 0x2030, 0x2190
                                           0x2212, 0x2212, 0x2260, 0x2265, 0x25A0, 0x25FF,
                                           0x2605, 0x2606, 0x2713, 0x2718, 0};
 
-#ifndef __EMSCRIPTEN__
-constexpr std::array kFolders{"/usr/share/fonts/truetype/dejavu/", "/usr/share/fonts/TTF/",
-                              "/usr/share/fonts/dejavu/", "/usr/share/fonts/dejavu-sans-fonts/",
-                              "/usr/local/share/fonts/"};
-
-std::string found(const char* file) {
-  for (const char* folder : kFolders) {
-    std::error_code failed;
-    if (std::filesystem::is_regular_file(std::string(folder) + file, failed))
-      return std::string(folder) + file;
-  }
-  return {};
-}
-#endif
-
 constexpr float kLarge = 26;
 constexpr float kLargest_px = 56;  // larger glyphs take too much memory
 
@@ -58,8 +43,8 @@ ImFont* load(const char* file, float size) {
   }
   std::abort();  // the build has not embedded this font
 #else
-  const std::string path = found(file);
-  if (path.empty()) return atlas.AddFontDefault(&config);
+  const std::filesystem::path path = std::filesystem::path(ACKBOARD_FONT_DIR) / file;
+  if (std::error_code failed; !is_regular_file(path, failed)) return atlas.AddFontDefault(&config);
   return atlas.AddFontFromFileTTF(path.c_str(), config.SizePixels, &config, kGlyphs.data());
 #endif
 }

@@ -5,11 +5,11 @@
 #include "gui/app/picture.hpp"
 
 #include <imgui.h>
-#include <stb_image.h>
+#include <png.h>
 
 #include <cstdlib>
 #include <filesystem>
-#include <memory>
+#include <vector>
 
 #include "tests/gui/driver.hpp"
 #include "tests/support/catch.hpp"
@@ -22,22 +22,25 @@ constexpr int kFarOff = 48;            // of 255, in any channel
 constexpr double kMostFarOff = 0.004;  // the share of pixels that may be
 
 struct Picture {
-  int width = 0, height = 0;
-  std::unique_ptr<unsigned char, decltype(&stbi_image_free)> pixels{nullptr, stbi_image_free};
+  std::size_t width = 0, height = 0;
+  std::vector<unsigned char> pixels;
 };
 
 Picture read_picture(const std::filesystem::path& file) {
-  Picture picture;
-  int channels = 0;
-  picture.pixels.reset(stbi_load(file.c_str(), &picture.width, &picture.height, &channels, 3));
+  png_image image{};
+  image.version = PNG_IMAGE_VERSION;
+  REQUIRE(png_image_begin_read_from_file(&image, file.c_str()) != 0);
+  image.format = PNG_FORMAT_RGB;
+  Picture picture{image.width, image.height, std::vector<unsigned char>(PNG_IMAGE_SIZE(image))};
+  REQUIRE(png_image_finish_read(&image, nullptr, picture.pixels.data(), 0, nullptr) != 0);
   return picture;
 }
 
 double share_far_off(const Picture& a, const Picture& b) {
-  if (a.width != b.width || a.height != b.height || !a.pixels || !b.pixels) return 1;
-  const std::size_t all = static_cast<std::size_t>(a.width) * static_cast<std::size_t>(a.height);
+  if (a.width != b.width || a.height != b.height) return 1;
+  const std::size_t all = a.width * a.height;
   std::size_t far_off = 0;
-  const unsigned char *one = a.pixels.get(), *other = b.pixels.get();
+  const unsigned char *one = a.pixels.data(), *other = b.pixels.data();
   for (std::size_t at = 0; at < 3 * all; at += 3) {
     if (std::abs(one[at] - other[at]) > kFarOff || std::abs(one[at + 1] - other[at + 1]) > kFarOff ||
         std::abs(one[at + 2] - other[at + 2]) > kFarOff)

@@ -60,9 +60,9 @@ tidy() {
     xargs -P "$(nproc)" -I {} clang-tidy-22 --quiet --warnings-as-errors='*' \
       --checks='-clang-analyzer-*,-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
-      -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb -isystem build/valijson/usr/include \
+      -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb \
       -isystem /usr/include/libbson-1.0 -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
-      -Wreserved-identifier -DR123_USE_SSE=0 -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND}='""' 2>&1 |
+      -Wreserved-identifier -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND,PYTHON,FONT_DIR}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 

@@ -28,8 +28,7 @@ configure() {
   local status=0 name options=()
   for name in CLI11 nlohmann_json Catch2 Boost glfw3; do options+=(-D "${name}_DIR=$folder/stubs/$name"); done
   said=$(cmake -S . -B tree -G Ninja "${options[@]}" -D "IMGUI_INCLUDE_DIR=$folder/stubs/ImGui" -D IMGUI_LIBRARY=stub \
-    -D ACKBOARD_PROGRAMS=ON -D ACKBOARD_TESTS=ON -D VALIJSON_INCLUDE_DIR=stub -D "ACKBOARD_PLAYER=$1" \
-    -D ackboard_has_asio_coroutines=1 2>&1 | tr -s ' \n' ' ') || status=$?
+    -D ACKBOARD_PROGRAMS=ON -D ACKBOARD_TESTS=ON -D "ACKBOARD_PLAYER=$1" 2>&1 | tr -s ' \n' ' ') || status=$?
   ((status == $2)) || fail "exit status $status, expected $2"
 }
 fail() {
@@ -62,4 +61,4 @@ stub CLI11 1.9.1 && stub nlohmann_json 4.0.0 && stub Catch2 2.12.4
 configure OFF 1
 says 'CLI11 1.9.1 in CLI11 is too old (supported: 2.1 to 2.x)'
 says 'nlohmann_json 4.0.0 in nlohmann_json is too new (supported: 3.11 to 3.x)'
-says 'Catch2 2.12.4 in Catch2 is too old (supported: 2.13 to 3.x)'
+says 'Catch2 2.12.4 in Catch2 is too old (supported: 2.13, or 3.1 to 3.x)'

@@ -60,12 +60,26 @@ TEST_CASE("a stage runs its parts, and a part runs alone") {
   CHECK(planned("test_stage client").starts_with("dev: no stage 'client'; there are: quick extended"));
 }
 
-TEST_CASE("a run of all stages has every part of each night") {
+TEST_CASE("each part runs in CI or in some night") {
+  std::string scheduled = planned("for day in 1 2 3 4 5 6 7; do test_nightly $day; done | xargs");
+  scheduled.back() = ' ';
+  const std::string ci = file_text(source_path(".ci/run"));
+  CHECK(ci.find(" ./dev test\n") != std::string::npos);
+  CHECK(ci.find(" ./dev test --stage extended\n") != std::string::npos);
+
   const std::string all = planned("test_all");
-  std::istringstream nights(planned("echo ${every_night[*]} ${by_day[*]}"));
-  int parts = 0;
-  for (std::string part; nights >> part; ++parts) CHECK(all.find(" " + part + " ") != std::string::npos);
-  CHECK(parts > 7);
+  const std::string in_ci = "parts quick extended ";
+  REQUIRE(all.starts_with(in_ci + "try-verdicts "));
+  std::istringstream others(all.substr(in_ci.size()));
+  for (std::string part; others >> part;) CHECK_THAT(scheduled, Catch::Contains(" " + part + " "));
+}
+
+TEST_CASE("a build folder starts over when the conda environment changes, and only then") {
+  const std::string kept = planned(R"(root=$(mktemp -d); mkdir -p $root/build/release; cd $root/build/release
+    for environment in "" /a /a /b "" ""; do
+      touch CMakeCache.txt; forget_other_environment release; [[ -e CMakeCache.txt ]] && echo kept || echo new
+    done | xargs; rm -r $root)");
+  CHECK(kept == "kept new kept new new kept\n");
 }
 
 TEST_CASE("a command of ./dev prints the help without a build") {

@@ -13,18 +13,6 @@ namespace {
 
 using Block = std::array<std::uint64_t, 2>;
 
-// Philox 2x64 as the paper defines it (Salmon et al., SC 2011, section 3.3), written out anew.
-Block philox_by_the_paper(Block counter, std::uint64_t key, int rounds) {
-  __extension__ using Wide = unsigned __int128;
-  for (int round = 0; round < rounds; ++round) {
-    const Wide product = Wide{0xD2B74407B1CE6E93U} * counter[0];
-    counter = {static_cast<std::uint64_t>(product >> 64U) ^ key ^ counter[1],
-               static_cast<std::uint64_t>(product)};
-    key += 0x9E3779B97F4A7C15U;
-  }
-  return counter;
-}
-
 constexpr std::uint64_t kOnes = ~std::uint64_t{0};
 const Block kPi{0x243f6a8885a308d3U, 0x13198a2e03707344U};
 constexpr std::uint64_t kPiKey = 0xa4093822299f31d0U;
@@ -51,11 +39,8 @@ TEST_CASE("Philox gives the answers that its authors published", "[determinism]"
   };
   for (const Row& row : rows) {
     CAPTURE(row.rounds, row.key);
-    CHECK(philox_by_the_paper(row.counter, row.key, row.rounds) == row.answer);
-    const r123::Philox2x64::ctr_type counter{{row.counter[0], row.counter[1]}};
-    const auto drawn = row.rounds == 10 ? r123::Philox2x64_R<10>()(counter, {{row.key}})
-                                        : r123::Philox2x64_R<7>()(counter, {{row.key}});
-    CHECK(Block{drawn[0], drawn[1]} == row.answer);
+    const Block drawn = row.rounds == 10 ? philox<10>(row.counter, row.key) : philox<7>(row.counter, row.key);
+    CHECK(drawn == row.answer);
   }
 }
 
@@ -63,11 +48,11 @@ TEST_CASE("a draw is six rounds of Philox on what it is for", "[determinism]") {
   const std::uint64_t name = hash_name("payments");
   for (std::uint64_t seed = 0; seed < 50; ++seed) {
     const Stream stream(seed, name, Purpose::handling);
-    const std::uint64_t key = philox_by_the_paper({name, 2}, seed, 10)[0];
+    const std::uint64_t key = philox<10>({name, 2}, seed)[0];
     for (std::uint64_t job = 0; job < 20; ++job) {
       const auto attempt = static_cast<std::uint32_t>(seed % 7);
       const std::uint64_t low = (std::uint64_t{attempt} << 32U) | 5U;
-      REQUIRE(stream.bits(job, attempt, 5) == philox_by_the_paper({job, low}, key, 6)[0]);
+      REQUIRE(stream.bits(job, attempt, 5) == philox<6>({job, low}, key)[0]);
     }
   }
 }

@@ -1,30 +1,20 @@
-// Judges JSON by a JSON schema, with valijson.
+// Judges JSON by a JSON schema, with Python's library jsonschema.
 #pragma once
 
-#include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
-
-namespace valijson {
-class Schema;
-class Validator;
-}  // namespace valijson
 
 namespace ackboard::testing {
 
 class JsonSchema {
  public:
-  explicit JsonSchema(const nlohmann::json& schema);
-  ~JsonSchema();
-  JsonSchema(const JsonSchema&) = delete;
-  JsonSchema& operator=(const JsonSchema&) = delete;
+  explicit JsonSchema(const nlohmann::json& schema) : schema_(schema.dump()) {}
 
   // Why it is not valid, a line for each fault; empty: it is.
   [[nodiscard]] std::string faults_of(const nlohmann::json& document) const;
 
  private:
-  std::unique_ptr<valijson::Schema> schema_;
-  std::unique_ptr<valijson::Validator> validator_;  // it caches the compiled patterns
+  std::string schema_;
 };
 
 // A file of the checkout; comments are left out.

@@ -1,4 +1,4 @@
-# clang++ 14 cannot compile Asio's coroutines, so each fuzzer has only its parser and not the library of `try`.
+# Only g++ compiles `try`, so each fuzzer has only its parser and not the library of `try`.
 find_package(Boost CONFIG REQUIRED)
 find_package(OpenSSL REQUIRED COMPONENTS Crypto)
 # These few files replace the library of `io`, which would bring the whole engine.
@@ -50,12 +50,8 @@ ackboard_wire_fuzzer(mock HARNESS ackboard_wire_harness_with_io
                      services/provider/provider_book.cpp services/provider/stripe_objects.cpp services/provider/terms.cpp
                      core/job_ids.cpp core/values.cpp core/guess/names.cpp
                      core/elements.cpp core/net/http_request.cpp core/url.cpp secrets/credentials.cpp)
-if(TARGET ackboard_try)  # a newer clang++ builds it, and a file can be embedded only once
-  target_link_libraries(ackboard_fuzz_mock PRIVATE ackboard_try)
-else()
-  ackboard_embed(ackboard_fuzz_mock provider_files "${PROJECT_SOURCE_DIR}/try/services/provider/stripe_objects.json")
-  ackboard_embed(ackboard_fuzz_mock api_files "${PROJECT_SOURCE_DIR}/try/services/mock/apis/*.jsonc")
-endif()
+ackboard_embed(ackboard_fuzz_mock provider_files "${PROJECT_SOURCE_DIR}/try/services/provider/stripe_objects.json")
+ackboard_embed(ackboard_fuzz_mock api_files "${PROJECT_SOURCE_DIR}/try/services/mock/apis/*.jsonc")
 ackboard_wire_fuzzer(mongodb services/mongodb/bson_document.cpp services/mongodb/mongo_statement.cpp
                      services/mongodb/mongo_wire.cpp services/provider/fields.cpp services/sql/sql_text.cpp core/values.cpp)
 target_link_libraries(ackboard_fuzz_mongodb PRIVATE ${ackboard_codecs})

@@ -1,0 +1,89 @@
+#!/usr/bin/env bash
+# The commands that clean_system.sh runs inside its systems: commands.sh debian|gcc|clang
+set -euo pipefail
+source tests/systems/common.sh
+
+first_trial() {
+  expect 1 '^FAIL: .* duplicate charge' ./dev ackboard try --webhook /webhook -- python3 examples/webhook_naive.py
+}
+
+exercise() (
+  PATH=$PWD/build/release:$PATH
+  cd "$(mktemp -d)"
+  expect 0 charged-once-python ackboard levels exercise 2
+  cd charged-once-python
+  expect 1 '^FAIL: ' ackboard try trial.json
+)
+
+# Prints the front page that `./dev web` serves.
+served_page() {
+  ./dev web &
+  local server=$! fetch='import urllib.request as web; print(web.build_opener(web.ProxyHandler({})).open("http://127.0.0.1:ACKBOARD_PORT/").read())'
+  until python3 -c "${fetch/ACKBOARD_PORT/$ACKBOARD_PORT}" 2>/dev/null; do
+    kill -0 "$server" || return
+    sleep 1
+  done
+  kill "$server"
+}
+
+installed_package() (
+  local install=(env DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends)
+  ((EUID == 0)) || install=(sudo "${install[@]}")
+  expect 0 '^Setting up ackboard' "${install[@]}" "$PWD"/build/packages/ackboard_*.deb
+  cd "$(mktemp -d)"
+  cp /usr/share/doc/ackboard/{scenarios/mini-board.json,examples/webhook_naive.py} .
+  expect 1 '^Counterexample: ' /usr/bin/ackboard search mini-board.json --variant every-delivery
+  expect 1 '^FAIL: .* duplicate charge' /usr/bin/ackboard try --webhook /webhook --jobs 1 -- python3 webhook_naive.py
+)
+
+# In the README's order, so that no command finds a package that only a later one installs.
+with_debian() {
+  first_command
+  rm -f build/screen.png
+  expect 0 . sh -c './dev play 1 --screenshot build/screen.png && test -s build/screen.png && echo drawn'
+  expect 0 '^PASS: ' ./dev run scenarios
+  quick_tests
+  first_trial
+  exercise
+  ACKBOARD_PORT=$(python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])')
+  export ACKBOARD_PORT
+  expect 0 '^dev: open ' served_page
+  expect 0 '^all packages run' ./dev test --stage packages
+  installed_package
+  expect 0 installed ./dev setup play_tests
+  tests/gui/window.sh build/release/ackboard-player
+  expect 0 '^(#|ℹ) fail 0' ./dev web --test
+}
+
+with_gcc() {
+  activate_environment ~/environment
+  first_command
+  quick_tests
+  first_trial
+  [[ -x build/release/ackboard_gui_tests && -x build/release/ackboard_try_tests ]] || fail "CMake left out a program"
+}
+
+# from_source PACKAGE CMAKE_OPTION...: Debian's C++ libraries need libstdc++, so this builds them again.
+from_source() (
+  cd "$(mktemp -d)"
+  apt-get source -qq --download-only -o APT::Sandbox::User= "$1"
+  tar -xf ./*.orig.tar.*z --strip-components=1
+  cmake -S . -B tree -G Ninja -D CMAKE_CXX_FLAGS="$CXXFLAGS -w" -D BUILD_TESTING=OFF "${@:2}"
+  cmake --build tree --parallel "$(nproc)" --target install
+) >/dev/null
+
+with_clang() {
+  export DEBIAN_FRONTEND=noninteractive
+  sed 's/^deb /deb-src /' /etc/apt/sources.list >/etc/apt/sources.list.d/sources.list
+  ./dev setup base tests play >/dev/null 2>&1
+  apt-get install -qq --no-install-recommends clang-22 libc++-22-dev libc++abi-22-dev xz-utils >/dev/null
+  rm -r /usr/include/EGL # macOS has none
+  export CC=clang-22 CXX=clang++-22 CXXFLAGS=-stdlib=libc++
+  from_source catch2
+  from_source boost1.83 -D BOOST_INCLUDE_LIBRARIES='program_options;locale' -D BOOST_LOCALE_ENABLE_ICU=OFF
+  first_command
+  ACKBOARD_STRICT_SKIPS=1 expect 0 '^100% tests passed' ./dev test --preset clang
+  ldd build/clang/ackboard_gui_tests | grep -F libc++.so || fail "the player's tests were not built with libc++"
+}
+
+"with_$1"

@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# Runs the README's first command with the compiler and libraries of environment.yml, and then compiles all programs,
+# tests and benchmarks with them. Any warning fails. CI runs this; it needs micromamba, but neither root nor namespaces.
+set -euo pipefail
+cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.."
+source tests/systems/common.sh
+folder=$PWD/build/systems/current
+rm -rf "$folder"
+copy_checkout "$folder/ackboard"
+cd "$folder/ackboard"
+activate_environment "$folder/environment"
+
+first_command
+expect 0 '^-- Build files' cmake --preset release -DACKBOARD_{TESTS,BENCHMARKS,PLAYER,TRY}=ON
+expect 0 Linking cmake --build --preset release --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(nproc)}" -- -k 0
+
+# This machine has older libraries too. Ninja has recorded each header that the compiler read.
+headers=$(ninja -C build/release -t deps | sed -n 's/^ \+//p' | sort -u)
+grep -q "^$CONDA_PREFIX/include/CLI/" <<<"$headers" || fail "CLI11 did not come from the environment"
+if grep -E '^/usr/(local/)?(include|lib)/' <<<"$headers"; then fail "these headers did not come from the environment"; fi
+rm -rf "$folder"
