@@ -25,4 +25,16 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with: {fetch-depth: 0}
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none}
       - run: bash .ci/run
+
+  # The README's commands on the runner itself, as an ordinary user with sudo.
+  ubuntu:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+        with: {fetch-depth: 0}
+      - run: ./dev run scenarios/mini-board.json --id-check both
+      - run: ./dev test

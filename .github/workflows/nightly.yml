@@ -18,7 +18,8 @@ concurrency:
 jobs:
   stages:
     runs-on: ubuntu-latest
-    container: debian:12
+    # The stage `systems` creates namespaces and mounts.
+    container: {image: "debian:12", options: --privileged}
     timeout-minutes: 300
     steps:
       # Without git in the container, the checkout would be a plain download with no history.
