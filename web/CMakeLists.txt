@@ -28,6 +28,7 @@ set(CMAKE_CXX_FLAGS_RELEASE "-O3 -DNDEBUG")
 add_compile_options(-Oz)
 add_link_options(--no-entry -fexceptions -sMODULARIZE=1 -sEXPORT_ES6=1 -sUSE_ES6_IMPORT_META=1 -sALLOW_MEMORY_GROWTH=1
                  -sENVIRONMENT=web,worker -sEXPORTED_RUNTIME_METHODS=ccall)
+add_link_options(-sTOTAL_STACK=5MB)  # the default of Emscripten 3.1.6; later releases have only 64 kB
 
 # Support for catching exceptions makes code a third larger, so only the files that must catch have it. Any other
 # exception is a bug or a lack of memory, and ends the call from JavaScript.
@@ -67,6 +68,8 @@ if(ackboard_has_player)
   target_link_libraries(player PRIVATE ackboard_player_views)
   target_link_options(player PRIVATE -sFILESYSTEM=0 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
                                      -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
+  # Current Emscripten leaves out the functions that EM_JS calls, unless they are listed.
+  target_link_options(player PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,allocateUTF8,UTF8ToString)
 
   # The player brings its own versions of these files, and has no command line. The linker can skip a file only if it is a unit of its own.
   set_source_files_properties(../io/files/whole_file.cpp ../gui/logic/background_search.cpp "${PROJECT_BINARY_DIR}/gui/catalog_files.cpp"

@@ -23,7 +23,7 @@ after(async () => {
 async function search(page, query) {
   const box = page.getByRole('textbox', {name: 'Search'}), results = page.locator('.md-search-result__item > a:first-child');
   await box.clear();
-  await box.press('Space');  // the theme searches when a key is released
+  await box.press('End');  // the theme searches when a key is released
   await page.getByText('Type to start searching').waitFor();
   await box.fill(query);
   await box.press('End');
