@@ -31,6 +31,10 @@ function(ackboard_target target)
   if(EMSCRIPTEN)
     target_compile_options(${target} PRIVATE -Wno-sign-conversion)
   endif()
+  # Older releases of Catch2 use __COUNTER__, which clang 22 reports as an extension at each test case.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
+    target_compile_options(${target} PRIVATE -Wno-c2y-extensions)
+  endif()
   # g++ 12 reports false overlaps and uninitialized values in std::string and std::variant (bugs 105329, 105593, 105651).
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
     target_compile_options(${target} PRIVATE -Wno-restrict -Wno-array-bounds -Wno-maybe-uninitialized)

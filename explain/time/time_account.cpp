@@ -89,7 +89,7 @@ class TimeMeter {
   static constexpr std::int64_t kSlices = 60;
 
   void note_queue_until(Time next) {
-    const std::int64_t last = std::min((next - 1ns - kStart) / slice_, kSlices - 1);
+    const std::int64_t last = std::min<std::int64_t>((next - 1ns - kStart) / slice_, kSlices - 1);
     for (std::int64_t at = (state_.now - kStart) / slice_; at <= last; ++at) {
       std::uint64_t& peak = account_.queue_peaks[static_cast<std::size_t>(at)];
       peak = std::max(peak, state_.counters.held);

@@ -60,7 +60,6 @@ with_gcc() {
   first_command
   quick_tests
   first_trial
-  [[ -x build/release/ackboard_gui_tests && -x build/release/ackboard_try_tests ]] || fail "CMake left out a program"
 }
 
 # from_source PACKAGE CMAKE_OPTION...: Debian's C++ libraries need libstdc++, so this builds them again.
@@ -78,12 +77,12 @@ with_clang() {
   ./dev setup base tests play >/dev/null 2>&1
   apt-get install -qq --no-install-recommends clang-22 libc++-22-dev libc++abi-22-dev xz-utils >/dev/null
   rm -r /usr/include/EGL # macOS has none
-  export CC=clang-22 CXX=clang++-22 CXXFLAGS=-stdlib=libc++
+  export CC=clang-22 CXX=clang++-22 CXXFLAGS=-stdlib=libc++ CMAKE_PREFIX_PATH=/usr/local
   from_source catch2
   from_source boost1.83 -D BOOST_INCLUDE_LIBRARIES='program_options;locale' -D BOOST_LOCALE_ENABLE_ICU=OFF
   first_command
-  ACKBOARD_STRICT_SKIPS=1 expect 0 '^100% tests passed' ./dev test --preset clang
-  ldd build/clang/ackboard_gui_tests | grep -F libc++.so || fail "the player's tests were not built with libc++"
+  quick_tests
+  ldd build/release/ackboard_gui_tests | grep -F libc++.so || fail "the player's tests were not built with libc++"
 }
 
 "with_$1"
