@@ -11,8 +11,9 @@ async function instantiate(module) {
     print: line => caller?.postMessage({progress: JSON.parse(line)}),
     /** @param {WebAssembly.Imports} imports @param {Function} done */
     instantiateWasm(imports, done) {
-      done(new WebAssembly.Instance(module, imports), module);
-      return {};
+      const instance = new WebAssembly.Instance(module, imports);
+      done(instance, module);
+      return instance.exports;  // current Emscripten replaces the exports that `done` got with these
     },
   });
 }
