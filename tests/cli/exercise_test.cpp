@@ -20,7 +20,8 @@ TEST_CASE("an exercise is a consumer, its helper and valid settings", "[exercise
   CHECK(file_text(out + "/consumer.mjs") ==
         file_text(source_path("examples/lessons/exercise-which-number.mjs")));
   CHECK(file_text(out + "/shop.mjs") == file_text(source_path("examples/lessons/shop.mjs")));
-  CHECK(ackboard_says({"check", out + "/trial.json"}).status == 0);
+  if (!contains(ackboard_says({"try", "-h"}).out, "This build does not include"))
+    CHECK(ackboard_says({"check", out + "/trial.json"}).status == 0);
   CHECK(ackboard_says({"levels", "exercise", "half-done", "--solution", "--out", folder.file("py")}).status ==
         0);
   CHECK(file_text(folder.file("py/consumer.py")) ==

@@ -62,6 +62,7 @@ TEST_CASE("a finished run can drop all its requests, and its deliveries unless i
     if (!simulation.run(sample.options(Keep::tally)).drained_at || !state.queue.empty() ||
         state.calls.size() == 0 || sample.board.positions > 0)
       continue;
+    if (!state.waiting.empty()) continue;  // a request waits for a claim that nothing will release
     simulation.drop_finished_rows();
     CHECK(state.calls.first() == state.calls.size());
     ++finished;
