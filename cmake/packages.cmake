@@ -95,6 +95,7 @@ if(NOT ACKBOARD_PLAYER STREQUAL "OFF")
   ackboard_player_needs(PNG_FOUND "libpng and zlib" libpng-dev)
   find_path(ACKBOARD_FONT_DIR DejaVuSans-Bold.ttf PATH_SUFFIXES fonts share/fonts share/fonts/truetype/dejavu share/fonts/TTF
                                                                 share/fonts/dejavu share/fonts/dejavu-sans-fonts)
+  ackboard_player_needs(ACKBOARD_FONT_DIR "the DejaVu fonts" fonts-dejavu-core)
   ackboard_version_problem(problem ImGui "${imgui_version}" "${IMGUI_INCLUDE_DIR}")
   list(APPEND player_unsupported ${problem})
 endif()

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Checks that nothing sends a user to an address or a registry name that package/address.json does not claim."""
 import json
 import os

@@ -5,11 +5,12 @@
 #   clean_system.sh gcc      with environment.yml, as a user without sudo; needs micromamba
 #   clean_system.sh clang    the simulator, the player and their tests with clang++ and libc++, which macOS has
 #
-# After a failure, the system and its checkout stay in build/systems.
+# After a failure, the system and its checkout stay in build/systems, where they belong to root.
 set -euo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.."
 source tests/systems/common.sh
 [[ ${1-} =~ ^(debian|gcc|clang)$ ]] || fail "usage: clean_system.sh debian|gcc|clang"
+mkdir -p build/systems # before sudo, so that the user owns it
 ((EUID == 0)) || exec sudo --preserve-env env "PATH=$PATH" tests/systems/clean_system.sh "$@"
 folder=$PWD/build/systems/$1
 system=$folder/system
@@ -34,10 +35,12 @@ inside() {
 # new_system PACKAGES: installs nothing else, but takes this machine's network settings.
 new_system() {
   rm -rf --one-file-system "$system"
-  debootstrap --variant=minbase --include="git,ca-certificates${1:+,$1}" trixie "$system" >/dev/null
+  debootstrap --variant=minbase --include="git,ca-certificates${1:+,$1}" trixie "$system" >"$folder/debootstrap.log" ||
+    fail "debootstrap: $(tail "$folder/debootstrap.log")"
   cp --remove-destination /etc/{hosts,resolv.conf} "$system/etc"
   cp -r /usr/local/share/ca-certificates "$system/usr/local/share"
   mkdir "$system/ackboard"
+  touch "$system/etc/ackboard-test-system"
   inside root sh -c 'update-ca-certificates >/dev/null 2>&1 && useradd --create-home user'
 }
 
@@ -50,7 +53,7 @@ case $1 in
     inside user tests/systems/commands.sh debian
     # Root starts with no packages too. It keeps the compiled files, which do not depend on the user.
     new_system
-    rm -r "$folder"/ackboard/build/{.installed-*,sources,packages}
+    rm -r "$folder"/ackboard/build/{.installed-*,sources,packages,release/{CMakeCache.txt,build.ninja}}
     inside root tests/systems/commands.sh debian
     ;;
   gcc)

@@ -2,6 +2,7 @@
 # The commands that clean_system.sh runs inside its systems: commands.sh debian|gcc|clang
 set -euo pipefail
 source tests/systems/common.sh
+[[ -e /etc/ackboard-test-system ]] || fail "these commands change the system; use clean_system.sh, which makes a new one"
 
 first_trial() {
   expect 1 '^FAIL: .* duplicate charge' ./dev ackboard try --webhook /webhook -- python3 examples/webhook_naive.py
@@ -51,7 +52,8 @@ with_debian() {
   expect 0 '^all packages run' ./dev test --stage packages
   installed_package
   expect 0 installed ./dev setup play_tests
-  tests/gui/window.sh build/release/ackboard-player
+  # These need no server, and depend most on the libraries: pictures, a real window, JSON schemas and stored files.
+  expect 0 '^100% tests passed' ctest --preset release-all --parallel "$(nproc)" --label-regex '^extended-(gui|report|compat)$'
   expect 0 '^(#|ℹ) fail 0' ./dev web --test
 }
 

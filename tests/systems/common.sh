@@ -24,8 +24,8 @@ expect() {
     fail "${*:3}: expected status $1 and /$2/, got status $status"
   fi
   # ./dev keeps the output of some builds in a file. Debian's packages warn about the manuals that a small system lacks.
-  if cat "$log" build/release.log 2>/dev/null | grep -vE '^update-alternatives: ' |
-    grep -E -A 3 '\b(warning:|Warning\b|WARNING\b|npm warn)'; then
+  if { cat "$log" && { cat build/release.log 2>/dev/null || true; }; } | grep -v '^update-alternatives: ' |
+    grep -E -A 3 '[Ww]arning:|CMake( Deprecation)? Warning|\bWARNING\b|npm (warn|WARN)'; then
     fail "${*:3}: it printed a warning"
   fi
   grep -E -m 1 "$2" "$log"

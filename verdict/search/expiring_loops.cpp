@@ -43,7 +43,8 @@ void judge_expiring_loops(const Variant& variant, const SearchOptions& options, 
       const bool expires = !is_forced(board, options, last) && judge.judge(last) &&
                            judge.last_ending() == Ending::event_limit &&
                            run_until_expiry(judge.simulation(), default_event_limit(board));
-      at_end = expires ? judge.judge_rest(last) : std::nullopt;
+      at_end.reset();
+      if (expires) at_end = judge.judge_rest(last);
     }
     if (!at_end || (*at_end & found.bit) != 0) continue;
     ended.push_back({*at_end, last, {}, found.is_timing});
