@@ -147,14 +147,15 @@ WatchedWork::WatchedWork(const Console& console, Context context, Text text)
 WatchedWork::Text progress_of_runs(std::size_t runs) {
   return [runs](const WorkDone& now, std::chrono::milliseconds passed) {
     const std::uint64_t thousandths = now.all == 0 ? 0 : std::min(now.done, now.all) * kWhole / now.all;
-    return progress_text(now.step, thousandths, runs, static_cast<std::size_t>(passed / 1s));
+    return progress_text(now.step, static_cast<std::size_t>(thousandths), runs,
+                         static_cast<std::size_t>(passed / 1s));
   };
 }
 
 ScenarioResult run_with_progress(const Scenario& scenario, const RunnerOptions& options,
                                  const Console& console) {
-  const std::size_t runs =
-      scenario.variants.size() * (options.seeds + std::size_t{options.check_determinism});
+  const std::size_t runs = scenario.variants.size() *
+                           (static_cast<std::size_t>(options.seeds) + std::size_t{options.check_determinism});
   const WatchedWork work(console, command_context(), progress_of_runs(runs));
   return run_scenario(scenario, options, work.context());
 }
@@ -194,9 +195,9 @@ std::string time_left_text(std::chrono::milliseconds left) {
          " left";
 }
 
-std::string bar_text(std::size_t done, std::size_t all) {
+std::string bar_text(std::uint64_t done, std::uint64_t all) {
   constexpr std::size_t width = 20;
-  const std::size_t filled = all == 0 ? 0 : std::min(width, width * done / all);
+  const auto filled = static_cast<std::size_t>(all == 0 ? 0 : width * std::min(done, all) / all);
   return "[" + std::string(filled, '#') + std::string(width - filled, '.') + "]";
 }
 

@@ -110,7 +110,7 @@ class TrialProgress {
 std::string time_left_text(std::chrono::milliseconds left);
 
 // "[#####...............]": `done` of `all`.
-std::string bar_text(std::size_t done, std::size_t all);
+std::string bar_text(std::uint64_t done, std::uint64_t all);
 
 // Ctrl-C, SIGTERM and SIGHUP while runs go on: the first one asks to stop as soon as possible, so that what
 // is known can be printed. Ctrl-C once more ends the process at once. A second SIGTERM does not,

@@ -140,6 +140,10 @@ if(NOT ACKBOARD_TRY STREQUAL "OFF")
     list(APPEND ackboard_codecs ${${codec}_CODEC})
     list(APPEND ackboard_codec_headers ${${codec}_CODEC_HEADERS})
   endforeach()
+  if(ACKBOARD_STATIC)  # Debian 13 builds LZ4 without its own copy of xxHash
+    find_library(xxhash_CODEC libxxhash.a REQUIRED)
+    list(APPEND ackboard_codecs ${xxhash_CODEC})
+  endif()
   # libbson's own CMake package names the libraries of the machine that built it, which breaks a cross build.
   if(ACKBOARD_STATIC)
     find_library(bson_CODEC libbson-static-1.0.a)

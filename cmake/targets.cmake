@@ -1,6 +1,9 @@
 # The functions with which each folder declares its targets.
 
-find_program(CCACHE_PROGRAM ccache)
+# A build folder keeps its first choice. Otherwise a package that brings ccache, such as Emscripten, would rebuild everything.
+if(NOT DEFINED CCACHE_PROGRAM)
+  find_program(CCACHE_PROGRAM ccache)
+endif()
 mark_as_advanced(CCACHE_PROGRAM)
 if(CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
   # ccache needs these settings to cache a file that uses a precompiled header, and to share it between clones.

@@ -69,7 +69,9 @@ if(ackboard_has_player)
   target_link_options(player PRIVATE -sFILESYSTEM=0 -sINITIAL_MEMORY=33554432 -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
                                      -Oz -sBINARYEN_EXTRA_PASSES=-Oz)
   # Current Emscripten leaves out the functions that EM_JS calls, unless they are listed.
-  target_link_options(player PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,allocateUTF8,UTF8ToString)
+  file(WRITE "${PROJECT_BINARY_DIR}/js-functions.json" [=[["$stringToNewUTF8"]]=])
+  target_link_options(player PRIVATE -sEXPORTED_RUNTIME_METHODS=ccall,UTF8ToString
+                                     "-sDEFAULT_LIBRARY_FUNCS_TO_INCLUDE=@${PROJECT_BINARY_DIR}/js-functions.json")
 
   # The player brings its own versions of these files, and has no command line. The linker can skip a file only if it is a unit of its own.
   set_source_files_properties(../io/files/whole_file.cpp ../gui/logic/background_search.cpp "${PROJECT_BINARY_DIR}/gui/catalog_files.cpp"

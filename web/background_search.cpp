@@ -18,7 +18,7 @@
 EM_JS(void, page_search, (const void* who, const char* request), { Module.page.search(who, UTF8ToString(request)); });
 EM_JS(void, page_cancel_search, (const void* who), { Module.page.cancelSearch(who); });
 // What the Worker said last; empty if nothing new.
-EM_JS(char*, page_searched, (const void* who), { return allocateUTF8(Module.page.searched(who)); });
+EM_JS(char*, page_searched, (const void* who), { return stringToNewUTF8(Module.page.searched(who)); });
 // In the Worker.
 EM_JS(void, worker_judged, (double judged, double all, int stage), { Module.judged(judged, all, stage); });
 // NOLINTEND

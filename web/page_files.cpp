@@ -11,12 +11,12 @@
 // NOLINTBEGIN: what these do is JavaScript
 // Empty, or why it is not kept.
 EM_JS(char*, page_keep, (const char* name, const char* text), {
-  return allocateUTF8(Module.page.keep(UTF8ToString(name), UTF8ToString(text)));
+  return stringToNewUTF8(Module.page.keep(UTF8ToString(name), UTF8ToString(text)));
 });
 // Null: there is none.
 EM_JS(char*, page_kept, (const char* name), {
   const text = Module.page.kept(UTF8ToString(name));
-  return text === null ? 0 : allocateUTF8(text);
+  return text === null ? 0 : stringToNewUTF8(text);
 });
 EM_JS(void, page_save_file, (const char* name, const char* text), {
   Module.page.saveFile(UTF8ToString(name), UTF8ToString(text));

@@ -43,7 +43,7 @@ use node_modules/.bin/ackboard 1
 expect 0 "$root/tests/package/interrupt.py" node_modules/.bin/ackboard
 expect 0 node --test faults.test.cjs
 
-/usr/bin/python3 -m pip install --quiet --no-index --find-links "$packages" --target wheel ackboard
+/usr/bin/python3 -m pip install --quiet --root-user-action=ignore --no-index --find-links "$packages" --target wheel ackboard
 use wheel/bin/ackboard 1
 for notices in {wheel/*.dist-info,node_modules/ackboard-linux-*}/licenses.txt; do grep -qx '==== OpenSSL ====' "$notices"; done
 PATH=$PWD/wheel/bin:$PATH expect 0 /usr/bin/python3 -m pytest test_faults.py
