@@ -8,6 +8,7 @@ dependencies:
   # the simulator
   - bash
   - cxx-compiler >=2
+  - sel(linux): binutils
   - cmake
   - ninja
   - cli11 >=2.5,<3

@@ -37,24 +37,33 @@ installed_package() (
   expect 1 '^FAIL: .* duplicate charge' /usr/bin/ackboard try --webhook /webhook --jobs 1 -- python3 webhook_naive.py
 )
 
+# These tests need no server, and depend most on the libraries: pictures, a real window, JSON schemas and stored files.
+library_tests() {
+  expect 0 installed ./dev setup play_tests
+  expect 0 '^100% tests passed' ctest --preset release-all --parallel "$(nproc)" --label-regex '^extended-(gui|report|compat)$'
+}
+
 # In the README's order, so that no command finds a package that only a later one installs.
+# The user's run also tests what the commands built. Root's run would only repeat that.
 with_debian() {
   first_command
   rm -f build/screen.png
-  expect 0 . sh -c './dev play 1 --screenshot build/screen.png && test -s build/screen.png && echo drawn'
+  expect 0 drawn sh -c './dev play 1 --screenshot build/screen.png && test -s build/screen.png && echo drawn'
   expect 0 '^PASS: ' ./dev run scenarios
   quick_tests
   first_trial
   exercise
+  ((EUID == 0)) || library_tests
   ACKBOARD_PORT=$(python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])')
   export ACKBOARD_PORT
   expect 0 '^dev: open ' served_page
-  expect 0 '^all packages run' ./dev test --stage packages
+  if ((EUID == 0)); then
+    expect 0 '^dev: build/packages has ' ./dev package
+  else
+    expect 0 '^all packages run' ./dev test --stage packages
+  fi
   installed_package
-  expect 0 installed ./dev setup play_tests
-  # These need no server, and depend most on the libraries: pictures, a real window, JSON schemas and stored files.
-  expect 0 '^100% tests passed' ctest --preset release-all --parallel "$(nproc)" --label-regex '^extended-(gui|report|compat)$'
-  expect 0 '^(#|ℹ) fail 0' ./dev web --test
+  ((EUID == 0)) || expect 0 '^(#|ℹ) fail 0' ./dev web --test
 }
 
 with_gcc() {
