@@ -13,9 +13,13 @@ copy_checkout() {
   git -C "$1" reset --quiet
 }
 
+# A warning fails the script only when it ends, so that one long run reports all of them.
+warnings=${TMPDIR:-/tmp}/ackboard-warnings-$$
+trap 'if [[ -s $warnings ]]; then cat "$warnings" && rm "$warnings" && fail "these commands printed warnings"; fi' EXIT
+
 # expect STATUS PATTERN COMMAND...: the command must exit with that status, print a line that matches, and not warn.
 expect() {
-  local status=0 start=$SECONDS log
+  local status=0 start=$SECONDS log found
   log=$(mktemp)
   echo "\$ ${*:3}"
   "${@:3}" &>"$log" || status=$?
@@ -23,10 +27,10 @@ expect() {
     cat "$log"
     fail "${*:3}: expected status $1 and /$2/, got status $status"
   fi
-  # ./dev keeps the output of some builds in a file. Debian's packages warn about the manuals that a small system lacks.
-  if { cat "$log" && { cat build/release.log 2>/dev/null || true; }; } | grep -v '^update-alternatives: ' |
-    grep -E -A 3 '[Ww]arning:|CMake( Deprecation)? Warning|\bWARNING\b|npm (warn|WARN)'; then
-    fail "${*:3}: it printed a warning"
+  # ./dev keeps the output of some builds in a file. Debian's packages warn that a small system lacks manuals and init.
+  if found=$({ cat "$log" && { cat build/release.log 2>/dev/null || true; }; } | grep -vE '^(update-alternatives|invoke-rc.d): ' |
+    grep -E -A 3 '[Ww]arning:|CMake( Deprecation)? Warning|\bWARNING\b|npm (warn|WARN)'); then
+    printf '$ %s\n%s\n' "${*:3}" "$found" | tee -a "$warnings"
   fi
   grep -E -m 1 "$2" "$log"
   echo "passed in $((SECONDS - start)) s"
