@@ -62,7 +62,14 @@ TEST_CASE("a finished run can drop all its requests, and its deliveries unless i
     if (!simulation.run(sample.options(Keep::tally)).drained_at || !state.queue.empty() ||
         state.calls.size() == 0 || sample.board.positions > 0)
       continue;
-    if (!state.waiting.empty()) continue;  // a request waits for a claim that nothing will release
+    // A request can wait forever for a claim that nothing releases. No other wait may outlast the run.
+    for (const WaitingRow& row : state.waiting) {
+      REQUIRE(row.call != kNone);
+      const CallRow& call = state.calls[row.call];
+      const Part& worker = sample.board.parts[index(sample.board.links[index(call.link)].client)];
+      CHECK(worker.steps.at(call.step).kind->name == "claim");
+    }
+    if (!state.waiting.empty()) continue;
     simulation.drop_finished_rows();
     CHECK(state.calls.first() == state.calls.size());
     ++finished;
