@@ -46,8 +46,8 @@ unit_of() {
 }
 
 # Most of clang-tidy's time goes into library headers, so it reads the files of a unit together. Version 22 parses those
-# headers but does not search them, which halves its time. `./dev tidy` adds the slow static analyzer. The compiler finds
-# reserved names much faster than bugprone-reserved-identifier does.
+# headers but does not search them, which halves its time. The compiler finds reserved names much faster than
+# bugprone-reserved-identifier does.
 tidy() {
   local file units=build/tidy
   rm -rf "$units"
@@ -58,7 +58,7 @@ tidy() {
   # The largest units start first. clang-tidy counts the warnings of system headers, which it does not show.
   find "$units" -name '*.cpp' -printf '%s %p\n' | sort -rn | cut -d ' ' -f 2 |
     xargs -P "$(nproc)" -I {} clang-tidy-22 --quiet --warnings-as-errors='*' \
-      --checks='-clang-analyzer-*,-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
+      --checks='-bugprone-reserved-identifier,clang-diagnostic-reserved*' \
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb \
       -isystem /usr/include/libbson-1.0 -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
