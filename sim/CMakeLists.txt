@@ -24,7 +24,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(ackboard_sim PRIVATE -fprofile-generate)
     target_link_options(ackboard_sim INTERFACE -fprofile-generate)
   elseif(ACKBOARD_PROFILE STREQUAL "use")
-    target_compile_options(ackboard_sim PRIVATE -fprofile-use -fprofile-partial-training)
+    target_compile_options(ackboard_sim PRIVATE -fprofile-use -fprofile-partial-training -Wno-error=coverage-mismatch)
   endif()
   if(ACKBOARD_PROFILE)  # ccache would shorten the headers' paths in only one of the two builds, and lose their profile
     set_target_properties(ackboard_sim PROPERTIES CXX_COMPILER_LAUNCHER "")

@@ -27,5 +27,5 @@ global/bin/ackboard run "$root/scenarios/mini-board.json" --format json | node "
 
 # Every package is published. The native ones come first, because the other depends on them.
 [[ $(tarball_of publish | sort) == "$(compgen -G './packages/*.tgz' | sort)" ]]
-published=$(tarball_of publish | xargs -n 1 npm publish --dry-run --offline --loglevel=error | xargs)
+published=$(tarball_of publish | xargs -n 1 npm publish --dry-run --offline 2> >(grep -v 'requires you to be logged in' >&2) | xargs)
 [[ $published == "+ ackboard-linux-"*"@$version + ackboard@$version" ]]

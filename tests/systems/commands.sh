@@ -4,6 +4,11 @@ set -euo pipefail
 source tests/systems/common.sh
 [[ -e /etc/ackboard-test-system ]] || fail "these commands change the system; use clean_system.sh, which makes a new one"
 
+game() {
+  rm -f build/screen.png
+  expect 0 drawn sh -c './dev play 1 --screenshot build/screen.png && test -s build/screen.png && echo drawn'
+}
+
 first_trial() {
   expect 1 '^FAIL: .* duplicate charge' ./dev ackboard try --webhook /webhook -- python3 examples/webhook_naive.py
 }
@@ -19,9 +24,10 @@ exercise() (
 # Prints the front page that `./dev web` serves.
 served_page() {
   ./dev web &
-  local server=$! fetch='import urllib.request as web; print(web.build_opener(web.ProxyHandler({})).open("http://127.0.0.1:ACKBOARD_PORT/").read())'
+  local server=$! fetch='import urllib.request as web; print(web.build_opener(web.ProxyHandler({})).open("http://127.0.0.1:ACKBOARD_PORT/").read().decode())'
+  local deadline=$((SECONDS + 3600)) # it builds the site first
   until python3 -c "${fetch/ACKBOARD_PORT/$ACKBOARD_PORT}" 2>/dev/null; do
-    kill -0 "$server" || return
+    kill -0 "$server" && ((SECONDS < deadline)) || return
     sleep 1
   done
   kill "$server"
@@ -39,16 +45,17 @@ installed_package() (
 
 # These tests need no server, and depend most on the libraries: pictures, a real window, JSON schemas and stored files.
 library_tests() {
-  expect 0 installed ./dev setup play_tests
-  expect 0 '^100% tests passed' ctest --preset release-all --parallel "$(nproc)" --label-regex '^extended-(gui|report|compat)$'
+  expect 0 '^dev: .* installed' ./dev setup play_tests
+  expect 0 '^100% tests passed' ctest --preset release-all --parallel "$(nproc)" --label-regex '^extended-(gui|report|compat)$' \
+    --output-junit "$PWD/build/tests.xml"
+  python3 -B tests/skips.py build/tests.xml || fail "a test was skipped"
 }
 
 # In the README's order, so that no command finds a package that only a later one installs.
 # The user's run also tests what the commands built. Root's run would only repeat that.
 with_debian() {
   first_command
-  rm -f build/screen.png
-  expect 0 drawn sh -c './dev play 1 --screenshot build/screen.png && test -s build/screen.png && echo drawn'
+  game
   expect 0 '^PASS: ' ./dev run scenarios
   quick_tests
   first_trial
@@ -56,7 +63,7 @@ with_debian() {
   ((EUID == 0)) || library_tests
   ACKBOARD_PORT=$(python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])')
   export ACKBOARD_PORT
-  expect 0 '^dev: open ' served_page
+  expect 0 '<title>.* charged twice' served_page
   if ((EUID == 0)); then
     expect 0 '^dev: build/packages has ' ./dev package
   else
@@ -85,7 +92,7 @@ from_source() (
 with_clang() {
   export DEBIAN_FRONTEND=noninteractive
   sed 's/^deb /deb-src /' /etc/apt/sources.list >/etc/apt/sources.list.d/sources.list
-  ./dev setup base tests play >/dev/null 2>&1
+  expect 0 '^dev: .* installed' ./dev setup base tests play
   apt-get install -qq --no-install-recommends clang-22 libc++-22-dev libc++abi-22-dev xz-utils >/dev/null
   rm -r /usr/include/EGL # macOS has none
   export CC=clang-22 CXX=clang++-22 CXXFLAGS=-stdlib=libc++ CMAKE_PREFIX_PATH=/usr/local

@@ -22,14 +22,15 @@ expect() {
   local status=0 start=$SECONDS log found
   log=$(mktemp)
   echo "\$ ${*:3}"
+  rm -f build/release.log
   "${@:3}" &>"$log" || status=$?
   if ((status != $1)) || ! grep -qE "$2" "$log"; then
     cat "$log"
     fail "${*:3}: expected status $1 and /$2/, got status $status"
   fi
   # ./dev keeps the output of some builds in a file. Debian's packages warn that a small system lacks manuals and init.
-  if found=$({ cat "$log" && { cat build/release.log 2>/dev/null || true; }; } | grep -vE '^(update-alternatives|invoke-rc.d): ' |
-    grep -E -A 3 '[Ww]arning:|CMake( Deprecation)? Warning|\bWARNING\b|npm (warn|WARN)'); then
+  if found=$({ cat "$log" && { cat build/release.log 2>/dev/null || true; }; } | grep -avE '^(update-alternatives|invoke-rc.d): ' |
+    grep -aE -A 3 '[Ww]arning:|CMake( Deprecation)? Warning|\bWARNING\b|npm (warn|WARN)'); then
     printf '$ %s\n%s\n' "${*:3}" "$found" | tee -a "$warnings"
   fi
   grep -E -m 1 "$2" "$log"
