@@ -100,7 +100,7 @@ TEST_CASE("each moment of three levels is as it was approved, at each size", "[p
   };
   const Size size = GENERATE(Size{390, 844, "dark"}, Size{1024, 768, "light"}, Size{1280, 720, "dark"},
                              Size{1920, 1080, "high-contrast"});
-  if (kOneIn > 1 && size.width > 390) SKIP_TEST("a sampled build checks only the smallest size");
+  if (kOneIn > 1 && size.width > 390) return;  // a sampled build checks only the smallest size
   struct StageMoment {
     const char* level;
     const char* name;
