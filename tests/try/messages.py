@@ -208,10 +208,10 @@ class Containers(Messages):
         self.check((2, "docker pause ackboard-try"), "", "--lambda", "a.b", "--signal", recipe["signal"],
                    "--kill", "true", "--start", "cat $ACKBOARD_TRIAL/{name}.STOP; false")
 
-    @needs("docker compose version")
+    @needs("docker-compose version")
     def test_compose_keeps_the_values_of_the_environment_file(self):
         environment = {**os.environ, "TRIAL_ENV": self.captured(b"A=ab$cd #1\n")[1:]}
-        config = subprocess.check_output(["docker", "compose", "config", "--format", "json"], env=environment,
+        config = subprocess.check_output(["docker-compose", "config", "--format", "json"], env=environment,
                                          cwd=EXAMPLES / "compose")
         self.assertEqual(json.loads(config)["services"]["worker"]["environment"]["A"].replace("$$", "$"), "ab$cd #1")
 
