@@ -112,7 +112,7 @@ void draw(Player& player, int width, int height) {
 std::string write_picture(Player& player, int width, int height, const std::filesystem::path& file) {
   const Surface surface(width, height);
   if (!surface.is_ready())
-    return say("There is no OpenGL 3.3 by EGL here; on Debian the package libgl1-mesa-dri brings it.");
+    return say("There is no OpenGL 3.3 by EGL here. On Debian, install libegl-mesa0 and libgl1-mesa-dri.");
   draw(player, width, height);
   const std::vector<unsigned char> pixels = read_pixels(width, height);
   ImGui_ImplOpenGL3_Shutdown();
