@@ -2,6 +2,20 @@
 #
 # All that is missing is collected, so that one run of CMake names all of it.
 include("${CMAKE_CURRENT_LIST_DIR}/supported_versions.cmake")
+
+# A compiler from conda-forge has its own C and C++ libraries, so the system's libraries must not be mixed in.
+# macOS keeps OpenGL outside the environment.
+get_filename_component(toolchain "${CMAKE_CXX_COMPILER}/../.." ABSOLUTE)
+if(PROJECT_IS_TOP_LEVEL AND EXISTS "${toolchain}/conda-meta")
+  list(APPEND CMAKE_PREFIX_PATH "${toolchain}")
+  if(NOT APPLE)
+    list(APPEND CMAKE_FIND_ROOT_PATH ${CMAKE_PREFIX_PATH})
+    foreach(kind INCLUDE LIBRARY PACKAGE)
+      set(CMAKE_FIND_ROOT_PATH_MODE_${kind} ONLY)
+    endforeach()
+  endif()
+endif()
+
 set(unsupported)
 set(missing_names)
 set(missing_packages)
