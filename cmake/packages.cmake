@@ -8,6 +8,7 @@ include("${CMAKE_CURRENT_LIST_DIR}/supported_versions.cmake")
 get_filename_component(toolchain "${CMAKE_CXX_COMPILER}/../.." ABSOLUTE)
 if(PROJECT_IS_TOP_LEVEL AND EXISTS "${toolchain}/conda-meta")
   list(APPEND CMAKE_PREFIX_PATH "${toolchain}")
+  set(CMAKE_DISABLE_FIND_PACKAGE_PkgConfig ON)  # it would describe the system's libraries
   if(NOT APPLE)
     list(APPEND CMAKE_FIND_ROOT_PATH ${CMAKE_PREFIX_PATH})
     foreach(kind INCLUDE LIBRARY PACKAGE)
