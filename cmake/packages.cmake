@@ -3,11 +3,11 @@
 # All that is missing is collected, so that one run of CMake names all of it.
 include("${CMAKE_CURRENT_LIST_DIR}/supported_versions.cmake")
 
-# A compiler from conda-forge has its own C and C++ libraries, so the system's libraries must not be mixed in.
-# macOS keeps OpenGL outside the environment.
-get_filename_component(toolchain "${CMAKE_CXX_COMPILER}/../.." ABSOLUTE)
-if(PROJECT_IS_TOP_LEVEL AND EXISTS "${toolchain}/conda-meta")
-  list(APPEND CMAKE_PREFIX_PATH "${toolchain}")
+# The environment of environment.yml has its own C++ library, so the system's libraries must not be mixed in.
+# `./dev` recognizes it by the same two files. macOS keeps OpenGL outside it.
+set(conda "$ENV{CONDA_PREFIX}")
+if(PROJECT_IS_TOP_LEVEL AND conda AND EXISTS "${conda}/bin/ninja" AND EXISTS "${conda}/include/CLI/CLI.hpp")
+  list(APPEND CMAKE_PREFIX_PATH "${conda}")
   set(CMAKE_DISABLE_FIND_PACKAGE_PkgConfig ON)  # it would describe the system's libraries
   if(NOT APPLE)
     list(APPEND CMAKE_FIND_ROOT_PATH ${CMAKE_PREFIX_PATH})

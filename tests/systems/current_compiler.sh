@@ -18,4 +18,5 @@ expect 0 Linking cmake --build --preset release --parallel "${CMAKE_BUILD_PARALL
 headers=$(ninja -C build/release -t deps | sed -n 's/^ \+//p' | sort -u)
 grep -q "^$CONDA_PREFIX/include/CLI/" <<<"$headers" || fail "CLI11 did not come from the environment"
 if grep -E '^/usr/(local/)?(include|lib)/' <<<"$headers"; then fail "these headers did not come from the environment"; fi
+if grep -E '^ *LINK_LIBRARIES = .*[ ,:L]/usr/(local/)?lib' build/release/build.ninja; then fail "these link a library of the system"; fi
 rm -rf "$folder"
