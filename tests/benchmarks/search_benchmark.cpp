@@ -71,10 +71,10 @@ BENCHMARK(search_rabbitmq)
     ->Args({2, 20})
     ->Args({2, 200});
 
-void add_sizes(benchmark::internal::Benchmark* benchmark) {
+constexpr auto add_sizes = [](auto* benchmark) {  // the releases of the library name its type differently
   benchmark->ArgNames({"faults", "threads"})->Unit(benchmark::kMillisecond)->UseRealTime();
   for (const std::int64_t threads : {1, 2}) benchmark->Args({1, threads})->Args({2, threads});
-}
+};
 
 BENCHMARK(search_every_delivery)->Apply(add_sizes);
 BENCHMARK(search_id_check)->Apply(add_sizes)->Args({3, 1})->Args({3, 2});
