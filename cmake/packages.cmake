@@ -8,14 +8,25 @@ include("${CMAKE_CURRENT_LIST_DIR}/supported_versions.cmake")
 set(conda "$ENV{CONDA_PREFIX}")
 if(PROJECT_IS_TOP_LEVEL AND conda AND EXISTS "${conda}/bin/ninja" AND EXISTS "${conda}/include/CLI/CLI.hpp")
   list(APPEND CMAKE_PREFIX_PATH "${conda}")
-  set(CMAKE_DISABLE_FIND_PACKAGE_PkgConfig ON)  # it would describe the system's libraries
+  set(ENV{PKG_CONFIG_LIBDIR} "${conda}/lib/pkgconfig")
+  unset(ENV{PKG_CONFIG_PATH})
   if(NOT APPLE)
     list(APPEND CMAKE_FIND_ROOT_PATH ${CMAKE_PREFIX_PATH})
     foreach(kind INCLUDE LIBRARY PACKAGE)
       set(CMAKE_FIND_ROOT_PATH_MODE_${kind} ONLY)
     endforeach()
   endif()
+else()
+  set(conda "")
 endif()
+
+# Sets `remedy` to the advice for a missing library. The argument is the advice for a build with the system's packages.
+function(ackboard_remedy remedy)
+  if(conda)
+    set(remedy "Update the active conda environment from environment.yml, or deactivate it to use the system's packages.")
+  endif()
+  set(remedy "${remedy}" PARENT_SCOPE)
+endfunction()
 
 set(unsupported)
 set(missing_names)
@@ -126,7 +137,8 @@ elseif(player_unsupported)
   message(STATUS "The player is left out: ${player_unsupported}.")
 elseif(player_missing_names)
   list(JOIN player_missing_names ", " player_missing_names)
-  message(STATUS "The player is left out: not found: ${player_missing_names}. `./dev setup play` installs them.")
+  ackboard_remedy("`./dev setup play` installs them.")
+  message(STATUS "The player is left out: not found: ${player_missing_names}. ${remedy}")
 endif()
 
 # What `ackboard try` needs besides: Linux, g++, Boost's headers, OpenSSL for signatures and TLS, SQLite for snapshots,
@@ -193,7 +205,8 @@ if(NOT ACKBOARD_TRY STREQUAL "OFF")
     ackboard_missing("${try_libraries}"
                      "libboost-dev libssl-dev libsqlite3-dev libbson-dev zlib1g-dev libsnappy-dev liblz4-dev libzstd-dev")
   else()
-    message(STATUS "The command `try` is left out: not found: ${try_libraries}. `./dev setup try` installs them.")
+    ackboard_remedy("`./dev setup try` installs them.")
+    message(STATUS "The command `try` is left out: not found: ${try_libraries}. ${remedy}")
   endif()
 endif()
 
@@ -205,8 +218,8 @@ endif()
 if(missing_names)
   list(JOIN missing_names ", " missing_names)
   list(JOIN missing_packages " " missing_packages)
-  message(FATAL_ERROR "Not found: ${missing_names}.\n"
-                      "On Debian and Ubuntu `./dev setup` installs what is missing, or, by hand:\n"
-                      "  apt-get install --no-install-recommends ${missing_packages}\n")
+  set(by_hand "apt-get install --no-install-recommends ${missing_packages}")
+  ackboard_remedy("On Debian and Ubuntu `./dev setup` installs what is missing, or, by hand:\n  ${by_hand}")
+  message(FATAL_ERROR "Not found: ${missing_names}.\n${remedy}\n")
 endif()
 

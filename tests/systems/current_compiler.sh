@@ -10,6 +10,9 @@ copy_checkout "$folder/ackboard"
 cd "$folder/ackboard"
 activate_environment "$folder/environment"
 
+# An editor may call the system's CMake. It must get as far as the advice, which must not name apt.
+expect 1 'Update the active conda environment' env PATH="/usr/bin:$PATH" cmake -B ../incomplete -G Ninja -D CMAKE_DISABLE_FIND_PACKAGE_CLI11=ON
+
 first_command
 expect 0 '^-- Build files' cmake --preset release -DACKBOARD_{TESTS,BENCHMARKS,PLAYER,TRY}=ON
 expect 0 Linking cmake --build --preset release --parallel "${CMAKE_BUILD_PARALLEL_LEVEL:-$(nproc)}" -- -k 0
