@@ -23,7 +23,7 @@ endif()
 # Sets `remedy` to the advice for a missing library. The argument is the advice for a build with the system's packages.
 function(ackboard_remedy remedy)
   if(conda)
-    set(remedy "Update the active conda environment from environment.yml, or deactivate it to use the system's packages.")
+    set(remedy "Update the active conda environment from environment.yml, or deactivate it and configure a new build folder.")
   endif()
   set(remedy "${remedy}" PARENT_SCOPE)
 endfunction()

@@ -11,7 +11,9 @@ cd "$folder/ackboard"
 activate_environment "$folder/environment"
 
 # An editor may call the system's CMake. It must get as far as the advice, which must not name apt.
-expect 1 'Update the active conda environment' env PATH="/usr/bin:$PATH" cmake -B ../incomplete -G Ninja -D CMAKE_DISABLE_FIND_PACKAGE_CLI11=ON
+expect 1 'Update the active conda environment' env PATH="/usr/bin:$PATH" bash -o pipefail -c \
+  'cmake -B ../incomplete -G Ninja -D CMAKE_DISABLE_FIND_PACKAGE_CLI11=ON 2>&1 | tee ../advice'
+if grep -w apt-get ../advice; then fail "the advice in a conda environment names apt"; fi
 
 first_command
 expect 0 '^-- Build files' cmake --preset release -DACKBOARD_{TESTS,BENCHMARKS,PLAYER,TRY}=ON
