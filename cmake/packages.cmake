@@ -3,14 +3,14 @@
 # All that is missing is collected, so that one run of CMake names all of it.
 include("${CMAKE_CURRENT_LIST_DIR}/supported_versions.cmake")
 
-# The environment of environment.yml has its own C++ library, so the system's libraries must not be mixed in.
-# `./dev` recognizes it by the same two files. macOS keeps OpenGL outside it.
+# The conda environment from environment.yml has its own C++ standard library, so CMake must not mix in the system's
+# libraries. `./dev` detects that environment by the same two files.
 set(conda "$ENV{CONDA_PREFIX}")
 if(PROJECT_IS_TOP_LEVEL AND conda AND EXISTS "${conda}/bin/ninja" AND EXISTS "${conda}/include/CLI/CLI.hpp")
   list(APPEND CMAKE_PREFIX_PATH "${conda}")
   set(ENV{PKG_CONFIG_LIBDIR} "${conda}/lib/pkgconfig")
   unset(ENV{PKG_CONFIG_PATH})
-  if(NOT APPLE)
+  if(NOT APPLE)  # on macOS, OpenGL must come from the system
     list(APPEND CMAKE_FIND_ROOT_PATH ${CMAKE_PREFIX_PATH})
     foreach(kind INCLUDE LIBRARY PACKAGE)
       set(CMAKE_FIND_ROOT_PATH_MODE_${kind} ONLY)

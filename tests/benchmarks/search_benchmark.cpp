@@ -71,7 +71,7 @@ BENCHMARK(search_rabbitmq)
     ->Args({2, 20})
     ->Args({2, 200});
 
-constexpr auto add_sizes = [](auto* benchmark) {  // the releases of the library name its type differently
+constexpr auto add_sizes = [](auto* benchmark) {  // Google Benchmark has renamed the parameter's type
   benchmark->ArgNames({"faults", "threads"})->Unit(benchmark::kMillisecond)->UseRealTime();
   for (const std::int64_t threads : {1, 2}) benchmark->Args({1, threads})->Args({2, threads});
 };

@@ -10,7 +10,7 @@ copy_checkout "$folder/ackboard"
 cd "$folder/ackboard"
 activate_environment "$folder/environment"
 
-# An editor may call the system's CMake. It must get as far as the advice, which must not name apt.
+# An editor may call the system's CMake. If a library is missing, the error must point to conda and not to apt.
 expect 1 'Update the active conda environment' env PATH="/usr/bin:$PATH" bash -o pipefail -c \
   'cmake -B ../incomplete -G Ninja -D CMAKE_DISABLE_FIND_PACKAGE_CLI11=ON 2>&1 | tee ../advice'
 if grep -w apt-get ../advice; then fail "the advice in a conda environment names apt"; fi
@@ -23,5 +23,5 @@ expect 0 Linking cmake --build --preset release --parallel "${CMAKE_BUILD_PARALL
 headers=$(ninja -C build/release -t deps | sed -n 's/^ \+//p' | sort -u)
 grep -q "^$CONDA_PREFIX/include/CLI/" <<<"$headers" || fail "CLI11 did not come from the environment"
 if grep -E '^/usr/(local/)?(include|lib)/' <<<"$headers"; then fail "these headers did not come from the environment"; fi
-if grep -E '^ *LINK_LIBRARIES = .*[ ,:L]/usr/(local/)?lib' build/release/build.ninja; then fail "these link a library of the system"; fi
+if grep -E '^ *LINK_LIBRARIES =.*[ ,:L]/usr/(local/)?lib' build/release/build.ninja; then fail "these link a library of the system"; fi
 rm -rf "$folder"
