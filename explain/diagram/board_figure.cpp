@@ -1,66 +1,91 @@
-// Lays out a board from left to right, with one icon for all replicas of a part.
+// Draws a board's layout as a figure: a card for each part, and a labeled arrow for each link.
 #include <algorithm>
-#include <map>
-#include <set>
 #include <utility>
 
 #include "explain/diagram/figure.hpp"
-#include "explain/playback/ranks.hpp"
+#include "explain/layout/drafted_board.hpp"
 #include "io/text/quoted_text.hpp"
 
 namespace ackboard {
 namespace {
 
-using PartCenters = std::map<std::string, FigurePoint>;  // by Part::drafted
+constexpr int kCardPadding = 7, kWidestName = 110, kBoardMargin = 2, kPhoneFigure = 400;
 
-void add_board_arrows(const Board& board, const PartCenters& centers, Figure& figure) {
-  std::set<std::pair<std::string, std::string>> arrows;
-  const auto name = [&](PartId part) { return board.parts[index(part)].drafted; };
-  for (const Link& link : board.links) arrows.emplace(name(link.from), name(link.to));
-  for (const Part& part : board.parts) {
-    if (part.notifies != kNoPart) arrows.emplace(part.drafted, name(part.notifies));
-  }
-  for (const auto& [sender, receiver] : arrows) {
-    FigurePoint from = centers.at(sender), to = centers.at(receiver);
-    const int side = to.x < from.x ? -kIconSide : kIconSide;
-    to.x += to.x == from.x ? side : -side;
-    from.x += side;
-    figure.add(FigureShape::Kind::line, Tone::soft, from, to);
-    figure.add_arrow_head(Tone::soft, from, to);
-  }
+FigurePoint figure_point(LayoutPoint point, int left) {
+  return {left + static_cast<int>(point.x), kBoardMargin + static_cast<int>(point.y)};
+}
+
+LayoutPoint layout_size(int width, int height) {
+  return {static_cast<float>(width), static_cast<float>(height)};
+}
+
+struct FigureCard {
+  const Part* part = nullptr;
+  bool is_damaged = false;
+  TextBlock name;
+};
+
+FigureCard figure_card(const Board& board, PartId id, std::span<const Sequence> failures) {
+  const Part& part = board.parts[index(id)];
+  const auto replicas = std::count_if(board.parts.begin(), board.parts.end(),
+                                      [&](const Part& each) { return each.drafted == part.drafted; });
+  const bool is_damaged = std::any_of(failures.begin(), failures.end(),
+                                      [&](const Sequence& each) { return each.has_damage_at(part.drafted); });
+  return {&part, is_damaged,
+          TextBlock((is_damaged ? "✗ " : "") + printable(part.drafted) +
+                        (replicas > 1 ? " ×" + std::to_string(replicas) : ""),
+                    kWidestName)};
+}
+
+void add_figure_card(Figure& figure, const FigureCard& card, FigurePoint from, FigurePoint to) {
+  const int middle = (from.x + to.x) / 2;
+  figure.add(FigureShape::Kind::box, card.is_damaged ? Tone::damage : Tone::rule, from, to);
+  figure.add_icon(card.part->kind->name, card.is_damaged ? Tone::damage : Tone::icon,
+                  {middle, from.y + kCardPadding + kIconSide / 2});
+  figure.add_text(FigureShape::Kind::bold_text, card.is_damaged ? Tone::damage : Tone::ink,
+                  {middle, from.y + kCardPadding + kIconSide + 2}, card.name);
+}
+
+void add_figure_link(Figure& figure, const LinkRoute& route, const TextBlock& label, int left) {
+  std::vector<FigurePoint> points;
+  points.reserve(route.points.size());
+  for (const LayoutPoint point : route.points) points.push_back(figure_point(point, left));
+  figure.shapes.push_back({FigureShape::Kind::line, Tone::soft, points});
+  figure.add_arrow_head(Tone::soft, points[points.size() - 2], points.back());
+  figure.add_text(FigureShape::Kind::text, Tone::soft,
+                  figure_point({route.label.center().x, route.label.from.y}, left), label);
 }
 
 }  // namespace
 
 Figure board_figure(const Board& board, std::span<const Sequence> failures, int width) {
-  constexpr int kLeastColumnWidth = 80, kHalfBox = 18;
-  const std::vector<std::size_t> ranks = ranks_of(board);
-  std::vector<int> bottoms(*std::max_element(ranks.begin(), ranks.end()) + 1);
-  const int columns = static_cast<int>(bottoms.size()), step = std::max(kLeastColumnWidth, width / columns);
-  Figure parts;
-  PartCenters centers;
-  for (std::size_t at = 0; at < ranks.size(); ++at) {
-    const Part& part = board.parts[at];
-    const int x = static_cast<int>(ranks[at]) * step + step / 2, y = bottoms[ranks[at]] + kHalfBox + 2;
-    if (!centers.emplace(part.drafted, FigurePoint{x, y}).second) continue;
-    const auto replicas = std::count_if(board.parts.begin(), board.parts.end(),
-                                        [&](const Part& each) { return each.drafted == part.drafted; });
-    const bool is_damaged = std::any_of(failures.begin(), failures.end(), [&](const Sequence& each) {
-      return each.has_damage_at(part.drafted);
-    });
-    const TextBlock name((is_damaged ? "✗ " : "") + printable(part.drafted) +
-                             (replicas > 1 ? " ×" + std::to_string(replicas) : ""),
-                         step * 9 / 10);
-    parts.add(FigureShape::Kind::box, is_damaged ? Tone::damage : Tone::rule, {x - kHalfBox, y - kHalfBox},
-              {x + kHalfBox, y + kHalfBox});
-    parts.add_icon(part.kind->name, is_damaged ? Tone::damage : Tone::icon, {x, y});
-    parts.add_text(FigureShape::Kind::bold_text, is_damaged ? Tone::damage : Tone::ink, {x, y + kHalfBox + 3},
-                   name);
-    bottoms[ranks[at]] = y + kHalfBox + name.height() + 10;
+  DraftedBoard drafted(board);
+  std::vector<FigureCard> cards;
+  std::vector<TextBlock> labels;
+  for (std::size_t at = 0; at < drafted.parts.size(); ++at) {
+    const TextBlock& name = cards.emplace_back(figure_card(board, drafted.parts[at], failures)).name;
+    drafted.graph.cards[at].size = layout_size(std::max(name.width, 2 * kIconSide) + 2 * kCardPadding,
+                                               kIconSide + name.height() + 2 * kCardPadding);
   }
-  Figure figure{columns * step, *std::max_element(bottoms.begin(), bottoms.end())};
-  add_board_arrows(board, centers, figure);
-  figure.shapes.insert(figure.shapes.end(), parts.shapes.begin(), parts.shapes.end());
+  for (std::size_t at = 0; at < drafted.labels.size(); ++at) {
+    const TextBlock& label = labels.emplace_back(drafted.labels[at], kWidestName);
+    drafted.graph.arrows[at].label = layout_size(label.width, label.height());
+  }
+  // A figure may shrink by a quarter. A board that needs more width flows downward, if that is narrower.
+  const auto room = static_cast<float>(width - 2 * kBoardMargin);
+  BoardLayout layout = lay_out_board(drafted.graph, Flow::rightward, room);
+  if (layout.size.x > (width < kPhoneFigure ? room : room * 4 / 3)) {
+    BoardLayout downward = lay_out_board(drafted.graph, Flow::downward);
+    if (downward.size.x < layout.size.x) layout = std::move(downward);
+  }
+  const int used = static_cast<int>(layout.size.x);
+  Figure figure{std::max(width, used + 2 * kBoardMargin), static_cast<int>(layout.size.y) + 2 * kBoardMargin};
+  const int left = (figure.width - used) / 2;
+  for (std::size_t at = 0; at < labels.size(); ++at)
+    add_figure_link(figure, layout.routes[at], labels[at], left);
+  for (std::size_t at = 0; at < cards.size(); ++at)
+    add_figure_card(figure, cards[at], figure_point(layout.cards[at].from, left),
+                    figure_point(layout.cards[at].to, left));
   return figure;
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "explain/playback/ranks.hpp"
+#include "explain/layout/drafted_board.hpp"
 #include "io/text/quoted_text.hpp"
 
 namespace ackboard {
@@ -27,19 +27,20 @@ bool only_recovers(const Board& board, PartId id) {
                      [id](const BrokerQueue& queue) { return queue.broker != id || queue.is_for_recovery; });
 }
 
-// The order is users, brokers, handlers and what they call. The parts of a recovery come last.
+// The order of the board's layout, except that the parts of a recovery come last.
 std::vector<PartId> from_top_to_bottom(const Board& board) {
-  std::vector<PartId> order;
-  for (std::uint16_t at = 0; at < board.parts.size(); ++at) {
-    if (board.parts[at].first_replica == at) order.push_back(PartId{at});
+  const DraftedBoard drafted(board);
+  const std::vector<std::size_t> ranks = flow_ranks(drafted.graph);
+  std::vector<std::tuple<bool, std::size_t, bool, Role, PartId>> places;
+  for (std::size_t card = 0; card < ranks.size(); ++card) {
+    const Role role = drafted.graph.cards[card].role;
+    places.emplace_back(only_recovers(board, drafted.parts[card]), ranks[card], role != Role::scheduler, role,
+                        drafted.parts[card]);
   }
-  const std::vector<std::size_t> ranks = ranks_of(board);
-  const auto place = [&](PartId id) {
-    const Role role = board.parts[index(id)].role;
-    return std::tuple(only_recovers(board, id), ranks[index(id)], role != Role::scheduler, role);
-  };
-  std::stable_sort(order.begin(), order.end(),
-                   [&](PartId one, PartId other) { return place(one) < place(other); });
+  std::sort(places.begin(), places.end());
+  std::vector<PartId> order;
+  order.reserve(places.size());
+  for (const auto& place : places) order.push_back(std::get<PartId>(place));
   return order;
 }
 
@@ -51,14 +52,6 @@ std::uint8_t replicas_of(const Board& board, PartId first, std::size_t parts) {
 }
 
 }  // namespace
-
-std::string protocol_words(const Link& link) {
-  static const std::map<std::string_view, std::string_view> kWords{{"amqp", "AMQP"},    {"http1", "HTTP/1.1"},
-                                                                   {"http2", "HTTP/2"}, {"sql", "SQL"},
-                                                                   {"sqs", "SQS"},      {"resp", "RESP"}};
-  const auto found = kWords.find(link.protocol->name);
-  return name_as_words(found != kWords.end() ? found->second : link.protocol->name);
-}
 
 RowKey BoardRows::key_of(const Board& board, const Stay& stay) {
   const Part& part = board.parts[index(stay.part)];
@@ -112,7 +105,7 @@ BoardRows::BoardRows(const Board& board, const std::map<RowKey, std::uint8_t>& u
         return link.to == id || PartId{board.parts[index(link.to)].first_replica} == id;
       });
       const Link& link = above != board.links.end() ? *above : board.links[index(part.links.front())];
-      band.protocol = protocol_words(link);
+      band.protocol = protocol_words(*link.protocol);
       const PartId other =
           link.to == id || PartId{board.parts[index(link.to)].first_replica} == id ? link.from : link.to;
       band.is_wired = PartId{board.parts[index(other)].first_replica} == bands_.back().part;

@@ -13,9 +13,6 @@
 
 namespace ackboard {
 
-// "HTTP/1.1", "in process": what people call the protocol.
-std::string protocol_words(const Link& link);
-
 // What a row of a part shows.
 enum class Shelf : std::uint8_t { told_failed, queue, set_aside, work, record, effect, declined, selected };
 

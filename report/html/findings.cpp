@@ -6,13 +6,13 @@
 #include <optional>
 
 #include "explain/film/board_film.hpp"
+#include "explain/layout/drafted_board.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 #include "io/values/value_text.hpp"
-#include "report/html/board_rows.hpp"
 #include "verdict/run/run_words.hpp"
 
 namespace ackboard {
@@ -315,7 +315,8 @@ std::vector<KeyNumber> key_numbers(const Board& board) {
   const int trips = consuming->protocol->acknowledgment_round_trips;
   numbers.push_back({std::to_string(trips),
                      std::string(trips == 1 ? "round trip" : "round trips") +
-                         " for a delivery and its acknowledgment (" + protocol_words(*consuming) + ")",
+                         " for a delivery and its acknowledgment (" + protocol_words(*consuming->protocol) +
+                         ")",
                      "Basis: " + sentence(std::string(consuming->protocol->source))});
   return numbers;
 }

@@ -1,0 +1,23 @@
+// A compiled board as its file states it: all replicas of a part are one part, and so are their links.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "explain/layout/board_layout.hpp"
+#include "sim/board.hpp"
+
+namespace ackboard {
+
+struct DraftedBoard {
+  explicit DraftedBoard(const Board& board);
+
+  BoardGraph graph;                 // its sizes are left to the caller
+  std::vector<PartId> parts;        // the first replica of each card
+  std::vector<std::string> labels;  // of each arrow: its protocol, or "events" from a provider
+};
+
+// The usual spelling of a protocol: "HTTP/1.1", "in process".
+std::string protocol_words(const ProtocolKind& protocol);
+
+}  // namespace ackboard
