@@ -68,7 +68,7 @@ std::string write_shared_board(const std::string& file, const trial::TrialAnswer
   std::string error = write_board(file, answer, board, shared);
   if (error.empty() && !board.file && is_masked)
     console.error << "note: passwords and tokens are masked in " << printable(file)
-                  << ". To repeat the trial, give those options again or use --save.\n";
+                  << ". To repeat the trial, give those options again.\n";
   return error;
 }
 

@@ -214,10 +214,16 @@ bool agrees_to(const std::string& question, Console& console) {
 
 void ask_about_trial(const Review& review, Console& console) { Interview(review, console).run(); }
 
+void note_left_out(const trial::SettingsFile::Result& saved, Console& console) {
+  if (!saved.left_out.empty())
+    console.error << "note: the file keeps no new password or token, so each trial asks for these again: "
+                  << printable(listed(saved.left_out)) << '\n';
+}
+
 ReviewSaver::ReviewSaver(std::string file, trial::TrialOptions given, const std::string& contract,
                          Console& console)
     : name_(std::move(file)),
-      file_(name_),
+      file_(name_, trial::SettingsFile::Use::update),
       given_(std::move(given)),
       contract_(parsed_json(contract, true)),
       console_(console) {}
@@ -262,9 +268,7 @@ bool ReviewSaver::report() {
   if (!last_.error.empty()) return false;
   console_.error << "The file has the settings and the contract. Repeat the trial with: ackboard try "
                  << file_word(name_) << '\n';
-  if (!last_.left_out.empty())
-    console_.error << "note: the file keeps no new password or token, so each trial asks for these again: "
-                   << printable(listed(last_.left_out)) << '\n';
+  note_left_out(last_, console_);
   return true;
 }
 

@@ -9,6 +9,9 @@
 
 namespace ackboard {
 
+// Names the options that a settings file lacks because of their secrets.
+void note_left_out(const trial::SettingsFile::Result& saved, Console& console);
+
 // Saves each answer as soon as it is given, so that no way of ending a review loses one.
 class ReviewSaver {
  public:
@@ -26,11 +29,11 @@ class ReviewSaver {
 
  private:
   std::string name_;
-  trial::ReviewedFile file_;
+  trial::SettingsFile file_;
   trial::TrialOptions given_;
   Json contract_;
   Console& console_;
-  trial::ReviewedFile::Result last_;
+  trial::SettingsFile::Result last_;
 };
 
 struct Review {

@@ -85,12 +85,14 @@ bool save_options(const TryArguments& arguments, const trial::TrialOptions& opti
   const std::string& file = arguments.settings_file;
   if (file.empty()) return true;
   const bool is_input = !arguments.scenario.empty() && name_one_regular_file(arguments.scenario, file);
-  if (const std::string error = trial::save_settings(file, options, is_input); !error.empty()) {
-    report_bad_input(error, "", arguments.format, console);
+  using Use = trial::SettingsFile::Use;
+  const auto saved = trial::SettingsFile(file, is_input ? Use::update : Use::replace).save(options);
+  if (!saved.error.empty()) {
+    report_bad_input(saved.error, "", arguments.format, console);
     return false;
   }
-  console.error << "Saved the options in " << printable(file)
-                << ", including any passwords and tokens. Only you can read it.\n";
+  console.error << "Saved the options in " << printable(file) << ".\n";
+  note_left_out(saved, console);
   return true;
 }
 

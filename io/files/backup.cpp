@@ -58,9 +58,6 @@ std::string Backups::protect(const std::filesystem::path& file, std::string_view
     return file.string() + " cannot be written: " + failed.message() +
            ". It may have your edits, so it needs a copy first.";
   }
-  using std::filesystem::perms;
-  if (kind == FileKind::trial_settings)
-    std::filesystem::permissions(copy, perms::owner_read | perms::owner_write, failed);
   active_backups->announce_(file, copy);
   return {};
 }

@@ -189,21 +189,19 @@ std::string write_whole_file(const fs::path& file, std::string_view text, FileKi
   const fs::path target = end_of_links(file);
   const fs::path folder = folder_of(target);
   std::error_code failed;
-  const bool is_private = kind == FileKind::trial_settings,
-             is_generated = authorship == Authorship::generated;
-  if (kind == FileKind::own || is_private) fs::create_directories(folder, failed);
+  const bool is_generated = authorship == Authorship::generated;
+  if (kind == FileKind::own || kind == FileKind::trial_settings) fs::create_directories(folder, failed);
   if (std::string fault = why_unwritable(file, kind); !fault.empty()) return fault;
   struct stat there {};
   const bool is_there = ::stat(file.c_str(), &there) == 0;
   if (is_there && S_ISCHR(there.st_mode)) return write_to_device(file, text);
   if (std::string fault = is_generated ? Backups::protect(target, text, kind) : ""; !fault.empty())
     return fault;
-  if (is_private) there.st_mode = 0600;
 
   const fs::path temporary = temporary_name(folder);
   const HeldSignals until_it_is_gone;
-  const int descriptor = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC,
-                                is_there || is_private ? 0600 : 0666);
+  const int descriptor =
+      ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, is_there ? 0600 : 0666);
   if (descriptor < 0) return unwritable(file);
   if (is_generated) Backups::seal(descriptor, text);
   const bool written = (!is_there || give_rights(descriptor, there)) && write_all(descriptor, text) &&

@@ -17,8 +17,8 @@ enum class FileKind : std::uint8_t {
   picture,         // PNG
   page,            // HTML that says that Ackboard wrote it
   report,          // of a run, in one of the forms that Ackboard writes
-  trial_settings,  // only its owner may read it, because it can hold passwords
-  own,             // settings and progress: whoever writes them has read what was there, or has set it aside
+  trial_settings,
+  own,  // settings and progress: whoever writes them has read what was there, or has set it aside
 };
 
 enum class Authorship : std::uint8_t {

@@ -55,7 +55,8 @@ Json try_schema() {
   };
   members["command"] = words("The command that starts your consumer, one word in each item.");
   members["required"] = words(
-      "What the command line must add, such as `--env API_TOKEN`. A review lists the options with secrets "
+      "What the command line must add, such as `--env API_TOKEN`. --save and --review list the options with "
+      "secrets "
       "here.");
   members["allow_hosts"] =
       words("The remote hosts that a broker, a database or a proxied service may be on.");

@@ -377,7 +377,6 @@ class Settings(InFolder):
         self.assertEqual(self.read("s.json"), self.MINE)
         self.save(1, "s.json")
         self.assertTrue(self.read("s.json").startswith(self.MINE[:-2]), self.read("s.json"))
-        self.assertEqual((self.folder / "s.json").stat().st_mode & 0o777, 0o600)
         self.trial(1, "s.json", *FAULT)
 
     def test_an_edited_value_is_kept_in_a_copy(self):
@@ -388,12 +387,14 @@ class Settings(InFolder):
         self.assertIn("s.json.replaced-1", self.save(1, *HOOK))
         self.assertEqual(self.read("s.json.replaced-1"), edited)
 
-    def test_a_saved_trial_has_the_same_body_and_secret(self):
-        self.save(1, *HOOK, "--payload", self.BODY, "--secret", "s3", "--watch", "10ms")
+    def test_a_saved_trial_has_the_same_body_and_asks_for_its_secrets(self):
+        self.save(1, *HOOK, "--payload", self.BODY, "--secret", "planted-1", "--env", "API_TOKEN=planted-2",
+                  "--watch", "10ms")
         self.assertEqual(json.loads(self.read("s.json"))["try"]["watch"], "10 ms")
-        self.assertEqual((self.folder / "s.json").stat().st_mode & 0o777, 0o600)
-        self.assertEqual(json.loads(self.read("s.json"))["try"]["secret"], "s3")
-        self.assertIn(self.SENT, self.trial(1, "s.json", *FAULT))
+        self.assertEqual(json.loads(self.read("s.json"))["try"]["required"], ["--env API_TOKEN", "--secret"])
+        self.assertNotIn("planted", self.read("s.json"))
+        self.assertIn("add --env API_TOKEN=VALUE and --secret", self.trial(2, "s.json", *FAULT))
+        self.assertIn(self.SENT, self.trial(1, "s.json", "--env", "API_TOKEN=a", *FAULT, WEBHOOK_SECRET="s3"))
 
     def test_a_payload_can_be_a_file(self):
         for name, encoding in ("@e.json", "utf-8-sig"), ("e.json", "utf-16"):

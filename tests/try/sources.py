@@ -264,9 +264,9 @@ class Options(Trials):
         file = self.folder / "trial.json"
         self.check(TWICE, "kill after the charge", "--save", file, "--webhook", "/webhook", "--secret", "hidden",
                    "--env", "A={provider}", "--budget", "5min", "--", PYTHON, EXAMPLES / "webhook_naive.py")
-        self.assertEqual(json.loads(file.read_text())["try"]["secret"], "hidden")
+        self.assertEqual(json.loads(file.read_text())["try"]["required"], ["--secret"])
         self.assertEqual(json.loads(file.read_text())["try"]["environment"], {"A": "{provider}"})
-        self.check(TWICE, "kill after the charge", file)
+        self.check(TWICE, "kill after the charge", file, "--secret", "hidden")
         file.write_text('{"try": {"kafak": "a"}}')
         self.check((2, '"kafka"'), "", file)
         file.write_text('{"name": "other"}')

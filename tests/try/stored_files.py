@@ -68,8 +68,9 @@ class Secrets(Stored):
         self.assertEqual(self.stored()["required"], ["--env API_TOKEN", "--secret", "--state n", "command"])
         with mock.patch.dict(os.environ, API_TOKEN="planted-2", WEBHOOK_SECRET="planted-3"):
             self.assertIn("add --env API_TOKEN=VALUE, --state n=VALUE and the command", self.run_try(2, self.file))
+        reviewed = self.file.read_text()
         self.run_try(0, self.file, "--save", self.file, *flags)
-        self.run_try(0, self.file, *CUT)
+        self.assertEqual(self.file.read_text(), reviewed)
 
     def test_a_scenario_keeps_its_waits_and_asks_for_what_is_masked(self):
         naive = ("--", sys.executable, "-S", GUESTS.parents[2] / "examples/webhook_naive.py")

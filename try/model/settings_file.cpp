@@ -15,7 +15,6 @@
 #include "try/model/required.hpp"
 #include "try/model/section.hpp"
 #include "try/secrets/secrets.hpp"
-#include "try/services/provider/live_keys.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -65,10 +64,18 @@ std::string updated_settings(const std::string& text, const Node& written, const
   return edited_text(text, written, updated);
 }
 
-// Git may have changed the line endings.
-bool has_generated_layout(std::string text, const Node& written) {
-  std::erase(text, '\r');
-  return text == document_text(written);
+std::string text_of_settings(const std::string& path) { return as_utf8(read_whole_file(path).value_or("")); }
+
+// Returns an error.
+std::string replace_settings(const std::string& path, const Node& wanted) {
+  std::string text = text_of_settings(path);
+  std::erase(text, '\r');  // Git may have changed the line endings
+  if (is_settings_file(text) && text != document_text(parse_document(text).root.value()))
+    return path +
+           " was written or edited by hand, so --save does not replace it. Choose another name, or update "
+           "it: ackboard try " +
+           path + " --save " + path + " ...";
+  return write_whole_file(path, document_text(wanted), FileKind::trial_settings);
 }
 
 // Puts the stored value, or none, in the place of each option that has a secret, and requires that option.
@@ -181,31 +188,15 @@ class FolderLock {
 
 }  // namespace
 
-std::string save_settings(const std::string& path, const TrialOptions& options, bool is_input) {
-  if (std::string error = live_key_error(options); !error.empty()) return error;
-  const std::optional<Node> wanted = settings_document(options);
-  if (!wanted) return kNotUtf8;
-  if (const std::string text = as_utf8(read_whole_file(path).value_or("")); is_settings_file(text)) {
-    const Node written = parse_document(text).root.value();
-    if (is_input)
-      return write_whole_file(path, updated_settings(text, written, *wanted), FileKind::trial_settings,
-                              Authorship::edited);
-    if (!has_generated_layout(text, written))
-      return path +
-             " was written or edited by hand, so --save does not replace it. Choose another name, or update "
-             "it: ackboard try " +
-             path + " --save " + path + " ...";
-  }
-  return write_whole_file(path, document_text(*wanted), FileKind::trial_settings);
-}
-
-ReviewedFile::ReviewedFile(std::string path)
+SettingsFile::SettingsFile(std::string path, Use use)
     : path_(std::move(path)),
-      original_(stored_options(parse_document(as_utf8(read_whole_file(path_).value_or(""))).root)),
+      use_(use),
+      original_(
+          stored_options(use == Use::update ? parse_document(text_of_settings(path_)).root : std::nullopt)),
       saved_(original_) {}
 
-std::optional<std::string> ReviewedFile::reread_contract(std::vector<Problem>& problems) {
-  const auto document = parse_document(as_utf8(read_whole_file(path_).value_or("")));
+std::optional<std::string> SettingsFile::reread_contract(std::vector<Problem>& problems) {
+  const auto document = parse_document(text_of_settings(path_));
   TrialOptions stored;
   problems =
       document.root && document.problems.empty() ? read_section(*document.root, stored) : document.problems;
@@ -213,12 +204,14 @@ std::optional<std::string> ReviewedFile::reread_contract(std::vector<Problem>& p
   return saved_.settings["contract"] = stored.setting("contract");
 }
 
-ReviewedFile::Result ReviewedFile::save(const TrialOptions& options) {
+SettingsFile::Result SettingsFile::save(const TrialOptions& options) {
   Result result;
   const TrialOptions wanted = SecretFilter(options, original_, result.left_out).options();
-  if (!settings_document(wanted)) return {kNotUtf8, {}, {}};
+  const std::optional<Node> document = settings_document(wanted);
+  if (!document) return {kNotUtf8, {}, {}};
   const FolderLock lock(path_);
-  const std::string text = as_utf8(read_whole_file(path_).value_or(""));
+  if (use_ == Use::replace) return {replace_settings(path_, *document), result.left_out, {}};
+  const std::string text = text_of_settings(path_);
   const std::optional<Node> written = parse_document(text).root;
   const bool is_scenario = written && written->find("board") != nullptr;
   result.error = why_unwritable(path_, is_scenario ? FileKind::scenario : FileKind::trial_settings);

@@ -5,13 +5,14 @@
 
 namespace ackboard::trial {
 
-// Saves the options, except --fault, and returns an error. If the options came from this file (`is_input`),
-// only the changed members are rewritten. Otherwise a handwritten file is refused.
-std::string save_settings(const std::string& path, const TrialOptions& options, bool is_input);
-
-// The file of a review, which is meant to be committed. An editor or another review may change it meanwhile.
-class ReviewedFile {
+// The file of --save or --review, which is meant to be committed. An editor or a review may change it
+// meanwhile.
+class SettingsFile {
  public:
+  enum class Use : std::uint8_t {
+    update,   // the options came from this file, if it exists
+    replace,  // an earlier file is replaced, unless it was written by hand
+  };
   struct Result {
     std::string error;
     std::vector<std::string> left_out;  // the options that have a new secret
@@ -19,8 +20,8 @@ class ReviewedFile {
         conflicts;  // the members that somebody else changed too, and that keep that value
   };
 
-  // Reads the file as it is before the review.
-  explicit ReviewedFile(std::string path);
+  // Reads the file as it is before the trial.
+  SettingsFile(std::string path, Use use);
 
   // Applies what has changed in the options since the last call to the file as it is now. Its comments and
   // its mode stay, and it gains no secret.
@@ -31,6 +32,7 @@ class ReviewedFile {
 
  private:
   std::string path_;
+  Use use_;
   TrialOptions original_, saved_;
 };
 
