@@ -97,6 +97,10 @@ inline constexpr std::array kCommonOptions{
                "Servers that hold no state of your consumer, such as a collector of traces, separated by "
                "commas. Each is HOST:PORT, a remote HOST or the path of a Unix socket. Their requests are no "
                "effects, and do not stop the skipping of idle time."},
+    OptionSpec{
+        "disposable", "", "Use a Redis that has keys, or a queue that has messages; they may be lost",
+        "Whether the trial may use a Redis that has keys, and a queue that has messages. They may be lost.",
+        OptionSpec::Scope::local, OptionSpec::Form::flag},
     OptionSpec{"listen", "NAME=PORT",
                "Fix the port of database, queue, provider, smtp, smtps or a --proxy (repeatable)",
                "Fixed ports, for a consumer that cannot read them from variables. A name is database, queue, "

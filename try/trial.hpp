@@ -9,12 +9,14 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "try/core/before_trial.hpp"
 #include "try/core/code_place.hpp"
 #include "try/core/contract.hpp"
 #include "try/core/file_outcome.hpp"
@@ -89,6 +91,8 @@ struct TrialOptions {
   std::string why_real_time;            // set by run_trial(), unless time is skipped or --real-time is given
   bool means_to_skip = false;           // set by run_trial(): no option keeps the trial in real time
   bool separates_api_objects = false;   // set by run_trial(): each payment finds the hosts of --mock empty
+  std::shared_ptr<BeforeTrial> before =
+      std::make_shared<BeforeTrial>();  // each copy of the options shares it
   std::function<bool()> interrupted = [] { return false; };
   // Before each run with faults. `all` is an estimate, because results decide which runs follow.
   std::function<void(std::size_t done, std::size_t all)> progress = [](std::size_t, std::size_t) {};
@@ -114,6 +118,8 @@ struct TrialOptions {
     }
     return all;
   }
+
+  [[nodiscard]] bool has_disposable_stores() const { return !setting("disposable").empty(); }
 
   // Whether a failure also ends the stage in which it is found.
   [[nodiscard]] bool stops_early() const { return (fails_fast || is_quick) && !keeps_going && !reviews; }

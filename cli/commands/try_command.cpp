@@ -41,8 +41,8 @@ void set_try_help(CLI::App& app) {
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
        {"Connect stores and APIs",
-        "--setup --database-setting --proxy --emulator --mock --smtp --objects --key --stateless "
-        "--allow-host"},
+        "--setup --database-setting --proxy --disposable --emulator --mock --smtp --objects --key "
+        "--stateless --allow-host"},
        {"Say what is right",
         "--contract --compare --effects --effect --state --may-refuse --strict --exercise"},
        {"Choose faults",

@@ -1,6 +1,6 @@
 """Claims a payment in Redis for a short time, and marks it as done after the charge.
 
-    ackboard try --webhook /webhook --jobs 1 --proxy redis=$REDIS --env TTL=1 -- python3 redis_claim.py
+    ackboard try --webhook /webhook --jobs 1 --proxy redis=temporary --env TTL=1 -- python3 redis_claim.py
 """
 import os
 

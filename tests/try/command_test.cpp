@@ -239,7 +239,8 @@ TEST_CASE("what is wrong with a database or a path is named, and not what follow
     return std::regex_replace(said.out, std::regex("\\s+"), " ");
   };
   const std::string server = "127.0.0.1:" + closed_port(), database = "--database postgres://" + server;
-  CHECK(contains(said_with(database + "/latest -- true"), "does not look like a test database"));
+  CHECK(contains(said_with(database + "/latest -- true"),
+                 "does not look like a test database: use --database temporary, or"));
   CHECK(contains(
       said_with(database + "/test -- python3 -c \"import os, socket; "
                            "socket.create_connection(('127.0.0.1', os.environ['PGPORT'])).recv(1)\""),

@@ -208,7 +208,7 @@ def redis(site):
     needs_key = 'exec python3 "$(LD_PRELOAD= redis-cli -p $REDIS_PORT get script)"'  # redis-cli fails with libfaketime.
     # A duplicate that ran before a copy had found the lease would be repeated on the original.
     words += ["--skip", "twin,replica,second event,late event,early event,related,race,cross race,sigterm"]
-    run_parallel(site, 0, *QUICK, *words, "--", "sh", "-c", needs_key)
+    run_parallel(site, 0, *QUICK, *words, "--disposable", "--", "sh", "-c", needs_key)
     assert subprocess.check_output([*client, "keys", "*"]) == b"script\n"
 
 

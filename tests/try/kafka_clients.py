@@ -162,7 +162,7 @@ class Apache(Trials, cases={name: case for name, case in {**SPRING, **GO}.items(
             assert server.poll() is None, log.read_text()
             time.sleep(0.2)
         cls.address = f"127.0.0.1:{port}"
-        cls.broker = "--broker", "kafka://" + cls.address
+        cls.broker = "--broker", "kafka://" + cls.address, "--disposable"  # the trials share their topic
 
     def test_the_proxy_responds_like_the_real_coordinators(self):
         client = sys.executable, SOURCES / "protocol.py", *INSTALLED.glob("broker/libs/kafka-clients-*.jar")

@@ -339,7 +339,7 @@ class Steps(Shop):
 
     @needs(f"which redis-server && {sys.executable} -c 'import redis'")
     def test_a_lost_publish_fails_if_it_is_listed(self):
-        proxy = "--proxy", f"redis=127.0.0.1:{self.site.redis()}"
+        proxy = "--proxy", f"redis=127.0.0.1:{self.site.redis()}", "--disposable"
         self.loses("publish paid ORDER", *proxy)
         self.loses("publish paid news", *proxy)
 

@@ -47,8 +47,7 @@ def run_example(series, site, words):
         if not NODE_MODULES.exists():
             raise NotInstalled("stripe")
         (site.folder / "node_modules").symlink_to(NODE_MODULES)
-    redis = "127.0.0.1:" + site.redis() if "--proxy" in words else ""
-    result = series.trial(site, [site.database() if word == "$DB" else word.replace("$REDIS", redis) for word in words])
+    result = series.trial(site, [site.database() if word == "$DB" else word for word in words])
     return judged(result, site, LOSS if "# Lacks " in (LESSONS / words[-1]).read_text() else None)
 
 

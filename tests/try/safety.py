@@ -185,7 +185,7 @@ class Inherited(InFolder):
         dev, second = f"postgres://me@{other}/dev", f"postgres://me@{other}/queue_test"
         (self.folder / ".env").write_text(f'DIRECT_URL="{dev}" # for migrations\nDB_HOST=elsewhere.invalid\n')
         self.trial(2, *HOOK, "--database", f"postgres://shop:p@ss/50%off@{server}/shop_test", "--compare", "not *",
-                   "--proxy", "redis=" + redis, "--migrate", "env >migrate", "--setup", "env >setup",
+                   "--proxy", "redis=" + redis, "--disposable", "--migrate", "env >migrate", "--setup", "env >setup",
                    "--start", "env >consumer # {name}", "--signal", "env >signal # {signal} {name}",
                    "--env", "MINE=" + dev, DATABASE_URL=dev, PGDATABASE="dev", PGHOSTADDR="127.0.0.2", PGSERVICE="dev",
                    ORM=f"postgresql+asyncpg://{other}/dev", JDBC=f"jdbc:postgresql://{other}/dev", DB_NAME="dev",
@@ -244,7 +244,7 @@ class Inherited(InFolder):
                   "LEDGER": "ledger", "LOCKS": "redis://{redis}/2", "REDIS_DB": "2", "RAILS_ENV": "test",
                   "FLASK_CONFIG": "testing"}
         shell = dict.fromkeys([*others, *stores, "REDIS_URL"], "exported")
-        options = ("--database", url, "--compare", "not *", "--proxy", "redis=" + redis,
+        options = ("--database", url, "--compare", "not *", "--proxy", "redis=" + redis, "--disposable",
                    *(f"--env={name}={value}" for name, value in {**others, **stores}.items()))
         output = self.trial(2, *HOOK, *options, "--setup", "env >setup", "--effects", "env >effects",
                             "--start", "true {name}", "--signal", "env >signal # {signal} {name}", **shell)
@@ -262,7 +262,7 @@ class Inherited(InFolder):
 
     def test_a_fixed_port_in_env_leads_a_command_to_the_server_of_the_proxy(self):
         redis, postgres, fixed, fixed_sql = (self.silent_server() for _ in range(4))
-        self.start("--proxy", "redis=" + redis, "--listen", "redis=" + fixed.split(":")[1],
+        self.start("--proxy", "redis=" + redis, "--disposable", "--listen", "redis=" + fixed.split(":")[1],
                    "--database", f"postgres://{postgres}/test", "--listen", "database=" + fixed_sql.split(":")[1],
                    "--env", f"CACHE=redis://{fixed}/2", "--env", "CACHE_PORT=" + fixed.split(":")[1],
                    "--env", f"SHOP=postgres://{fixed_sql}/test", "--migrate", "env >migrate; false")
@@ -272,7 +272,7 @@ class Inherited(InFolder):
 
     def test_an_error_names_the_replaced_variables(self):
         url = f"postgres://{self.silent_server()}/test"
-        options = "--database", url, "--compare", "not *", "--proxy", "redis=" + self.silent_server()
+        options = "--database", url, "--compare", "not *", "--proxy", "redis=" + self.silent_server(), "--disposable"
         (self.folder / ".env").write_text("REDIS_HOST=planted.invalid")
         for words in (), ("--migrate", "false"), ("--setup", "false"):
             _, output = self.start(*options, *words, DB_NAME="planted", DATABASE_URL=url)
@@ -442,7 +442,7 @@ class Limits(InFolder):
                 ("nesting", "64 levels"), ("values", "100,000 values"), ("form", "100,000 values"), ("body", "8 MiB"),
                 ("header", "1 MiB"), ("field", "65,533 bytes"), ("response-field", "65,533 bytes"),
                 ("chunk", "4,096 bytes"), ("response", "8 MiB"), ("connections", "112 MiB"),
-                ("requests", "112 MiB"), ("redis", "16 MiB", "--proxy", "redis=" + server),
+                ("requests", "112 MiB"), ("redis", "16 MiB", "--proxy", "redis=" + server, "--disposable"),
                 ("mail", "16 MiB", "--smtp"), ("nothing", "16 MiB", "--setup", "yes")]:
             with self.subTest(action=action):
                 self.assertIn("limit of " + limit, self.trial(2, *HOOK, *words, *CONSUMER, action))

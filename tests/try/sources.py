@@ -65,7 +65,7 @@ class Kafka(Trials):
     def test_a_running_broker_serves_one_trial_after_another(self):
         url = self.start(PYTHON, ROOT / "try/sources/kafka/mock_cluster.py").stdout.readline().strip()
         self.check(TWICE, "kill before the offset commit", "--broker", url, *confluent("no-key"))
-        self.check(PASS, "kill after the offset commit", "--broker", url, *confluent("no-key"))
+        self.check(PASS, "kill after the offset commit", "--broker", url, "--disposable", *confluent("no-key"))
 
     def test_a_request_that_the_proxy_cannot_read_is_refused(self):
         client = ("import os, socket, sys, time; s = socket.create_connection(os.environ['KAFKA_BROKERS'].split(':'));"

@@ -33,6 +33,7 @@ struct Redis : OwnRedis {
     TrialOptions options = one_fault(fault, {"node", "job_worker.js", "bullmq", design},
                                      {{"enqueue", job_settings + " " + add_job()}});
     options.add_pair("proxy", "redis=127.0.0.1:" + port);
+    options.settings["disposable"] = "true";  // the trials of a test share their Redis
     return options;
   }
 };
@@ -195,6 +196,7 @@ TEST_CASE("the queue between an endpoint and its worker redelivers without its o
                    {"payload", R"({"order_id": "{id}"})"},
                    {"worker", "node " + guest_program("sdk/job_worker.js") + " bullmq " + design}});
     options.add_pair("proxy", "redis=127.0.0.1:" + redis.port);
+    options.settings["disposable"] = "true";
     options.environment = {{"LOCK", "600000"}, {"STALLED_INTERVAL", "600000"}};
     CHECK(result_of(options) == (design == "naive" ? kTwice : "holds"));
   }

@@ -14,6 +14,7 @@
 #include <fstream>
 #include <thread>
 
+#include "io/files/whole_file.hpp"
 #include "io/fork_lock.hpp"
 #include "try/core/judge/checker.hpp"
 #include "try/core/plan/promising.hpp"
@@ -95,6 +96,7 @@ class ClaimingShard : public Shard {
 };
 
 std::string result_path(const TrialOptions& copy) { return copy.copy->folder + ".shard"; }
+std::string older_texts_path(const TrialOptions& copy) { return copy.copy->folder + ".older"; }
 
 // The parent's callbacks belong to its terminal and its threads, so all of them are replaced.
 bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignals& signals) {
@@ -111,6 +113,8 @@ bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignal
   };
   ShardFile file;
   file.result = ClaimingShard(claims_folder, signals).run(options);
+  if (!(std::ofstream(older_texts_path(options)) << options.before->texts.bytes() << std::flush))
+    return false;
   return !(std::ofstream(result_path(options)) << shard_file_text(std::move(file), "", nullptr) << std::flush)
               .fail();
 }
@@ -138,6 +142,7 @@ std::string read_copy_result(const TrialOptions& copy, ShardResult& result) {
   if (!read_shard_file(std::string(std::istreambuf_iterator<char>(stream), {}), "", file).empty())
     return "a copy ended without a result";
   result = std::move(file.result);
+  copy.before->texts.merge(read_whole_file(older_texts_path(copy)).value());
   // The serial trial reports the details, unless the copies were the cause.
   return result.ending.end == TrialEnd::guest_failed ? "your consumer does not work as a copy"
                                                      : result.ending.trouble;

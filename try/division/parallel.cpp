@@ -7,6 +7,8 @@
 #include "try/division/copies.hpp"
 #include "try/division/merge.hpp"
 #include "try/division/store_copies.hpp"
+#include "try/drive/given_texts.hpp"
+#include "try/drive/occupied_stores.hpp"
 #include "try/process/files/old_files.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
@@ -236,6 +238,8 @@ TrialAnswer run_parallel_trial(const TrialOptions& options) {
   if (const std::string obstacle = obstacle_to_copies(options); !obstacle.empty())
     return run_serially(options, obstacle);
   try {
+    if (auto refusal = refusal_of_occupied_store(options)) return std::move(*refusal);
+    allow_given_texts(options);
     const auto run = [&](const TrialOptions& given) {
       if (copies_start_servers(given)) return ParallelTrial(given).run();
       const PreparedDatabase database(given);

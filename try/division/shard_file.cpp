@@ -206,8 +206,9 @@ Archive::Mask conceal(ShardFile& file, const Secrets& secrets) {
   conceal_requests(file.options, file.result.history);
   conceal_rows(file.result.history);
   mask_quotations(file, secrets);
-  return [&secrets, tokens = std::move(tokens)](std::string text) {
-    text = secrets.mask(text, Secrets::Text::evidence);
+  // The runs without faults come first, so their older texts have the same labels in every shard.
+  return [&secrets, tokens = std::move(tokens), labels = OlderTexts::Labels()](std::string text) mutable {
+    text = secrets.mask(text, Secrets::Text::evidence, &labels);
     for (const auto& [token, label] : tokens) boost::replace_all(text, token, label);
     return text;
   };

@@ -8,6 +8,8 @@
 #include "try/core/plan/usual_steps.hpp"
 #include "try/drive/driver.hpp"
 #include "try/drive/first_run_report.hpp"
+#include "try/drive/given_texts.hpp"
+#include "try/drive/occupied_stores.hpp"
 #include "try/drive/share.hpp"
 #include "try/drive/stages.hpp"
 #include "try/drive/version_check.hpp"
@@ -581,6 +583,8 @@ TrialAnswer run_attempts(TrialOptions options, History* record) {
 
 TrialAnswer run_trial(const TrialOptions& given, History* record) {
   try {
+    if (auto refusal = refusal_of_occupied_store(given)) return std::move(*refusal);
+    allow_given_texts(given);
     const auto run = [&](const TrialOptions& options) { return run_attempts(options, record); };
     // A copy of --parallel may change only its own files.
     return !given.copy && (may_skip_time(given) || has_temporary_server(given)) ? with_old_files(given, run)

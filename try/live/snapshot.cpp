@@ -49,15 +49,9 @@ std::optional<Values> members_of_json(const std::string& name, std::string_view 
 }
 
 Values unpacked(std::string_view packed) {
-  const auto take = [&packed] {
-    const std::string_view text = packed.substr(0, packed.find('\0'));
-    packed.remove_prefix(text.size() + 1);
-    return text;
-  };
   Values row;
-  while (!packed.empty()) {
-    const std::string name(take());
-    const std::string_view value = take();
+  for (const auto& [column, value] : packed_cells(packed)) {
+    const std::string name(column);
     if (std::optional<Values> members = members_of_json(name, value)) {
       row.merge(*members);
     } else {

@@ -6,6 +6,7 @@
 #include "try/core/guess/names.hpp"
 #include "try/core/net/trial_time.hpp"
 #include "try/core/values.hpp"
+#include "try/live/older_rows.hpp"
 #include "try/live/queue_watch.hpp"
 #include "try/live/service.hpp"
 #include "try/live/time_zone.hpp"
@@ -83,6 +84,7 @@ Task<Snapshot> StoreWatch::read_all() {
   Snapshot snapshot;
   for (Service* const service : services_) co_await service->read_store(snapshot);
   is_reading_ = false;
+  note_older_rows(options, snapshot, known_);
   queue_->recognize(snapshot);
   co_return snapshot;
 }
@@ -140,6 +142,11 @@ Task<> StoreWatch::update() {
       (is_late && !is_shared ? late_ : run_->stores.rows).push_back(std::move(change));
   }
   record_catalog();
+  for (const RowChange& row : run_->stores.rows) {
+    const auto info = history.stores.places.find(row.place);
+    if (run_->is_baseline() && info != history.stores.places.end())
+      allow_names_of(row, info->second, options.before->texts);
+  }
   queue_->separate(*run_, last_);
   queue_->remove_queue_state(late_);
 }

@@ -50,6 +50,20 @@ void pack_column(std::string& row, std::string_view name, std::string_view value
   }
 }
 
+std::vector<std::pair<std::string_view, std::string_view>> packed_cells(std::string_view row) {
+  const auto take = [&row] {
+    const std::string_view text = row.substr(0, row.find('\0'));
+    row.remove_prefix(text.size() + 1);
+    return text;
+  };
+  std::vector<std::pair<std::string_view, std::string_view>> cells;
+  while (!row.empty()) {
+    const std::string_view name = take();
+    cells.emplace_back(name, take());
+  }
+  return cells;
+}
+
 bool TableWriter::keep_part(std::int64_t part, std::string_view checksum, const Table* earlier) {
   Table::Part& kept = table_.parts[part];
   kept.checksum = checksum;
@@ -92,6 +106,10 @@ void TableWriter::flush() {
 std::shared_ptr<const Table> TableWriter::finish() {
   flush();
   return has_failed_ ? nullptr : std::make_shared<const Table>(std::move(table_));
+}
+
+void visit_rows(const Table& table, const std::function<void(std::string_view)>& visit) {
+  visit_unshared_rows(sorted_blocks(table), {}, visit);
 }
 
 std::optional<std::vector<std::string>> rows_only_in(const Table& table, const Table& other) {

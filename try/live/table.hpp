@@ -1,6 +1,7 @@
 // The rows of a table at one time. They lie in blocks of a RowFile, and only those that differ are loaded.
 #pragma once
 
+#include <functional>
 #include <optional>
 
 #include "try/core/facts.hpp"
@@ -20,6 +21,8 @@ inline constexpr std::size_t kFewRows = 200;
 
 // Appends a column that is not null to a packed row. Only rows that change are unpacked.
 void pack_column(std::string& row, std::string_view name, std::string_view value);
+// The names and values of a packed row, which they refer to.
+std::vector<std::pair<std::string_view, std::string_view>> packed_cells(std::string_view row);
 
 struct Table {
   // Rows for which a server computes one checksum, so that they are read again only if it changes.
@@ -62,6 +65,8 @@ class TableWriter {
   bool has_failed_ = false;
 };
 inline constexpr const char* kUnwritable = "Ackboard cannot write a temporary copy";
+
+void visit_rows(const Table& table, const std::function<void(std::string_view packed_row)>& visit);
 
 // The packed rows that `table` has more often than `other`, sorted. Returns nothing if they are too many.
 std::optional<std::vector<std::string>> rows_only_in(const Table& table, const Table& other);

@@ -13,6 +13,7 @@
 #include "try/core/url.hpp"
 #include "try/process/env_files.hpp"
 #include "try/secrets/escaped_match.hpp"
+#include "try/secrets/older_answer.hpp"
 #include "try/secrets/value_filter.hpp"
 
 namespace ackboard::trial {
@@ -142,7 +143,7 @@ void hide_sql_passwords(std::string& output) {
 
 }  // namespace
 
-Secrets::Secrets(const TrialOptions& options, EnvFiles files) {
+Secrets::Secrets(const TrialOptions& options, EnvFiles files) : before_(options.before) {
   for (const auto& variable : options.environment) {
     const auto is_its_host = [&](const auto& mock) { return mock.first == variable.second; };
     if (std::ranges::none_of(options.pairs("mock"), is_its_host))
@@ -266,13 +267,15 @@ std::vector<Secrets::Piece> Secrets::split(std::string_view text, Text kind) con
   return pieces;
 }
 
-std::string Secrets::mask(std::string_view text, Text kind) const {
+std::string Secrets::mask(std::string_view text, Text kind, OlderTexts::Labels* labels) const {
   std::string masked;
   for (const auto& [plain, secret] : split(text, kind)) {
     masked += plain;
     if (secret != nullptr) masked += is_variable_name(secret->name) ? "$" + secret->name : "***";
   }
-  return kind == Text::option ? masked : without_passwords(masked);
+  if (kind == Text::option) return masked;
+  masked = without_passwords(masked);
+  return kind == Text::rendered ? masked : before_->texts.mask(masked, labels);
 }
 
 std::string Secrets::shell_word(const std::string& word) const {
@@ -372,6 +375,7 @@ void hide_secrets(const TrialOptions& options, TrialAnswer& answer) {
   std::ranges::for_each(answer.rows, hide_in);
   std::ranges::for_each(answer.pairs, hide_in);
   if (answer.crowd) hide_in(*answer.crowd);
+  hide_older_texts(options.before->texts, answer);
 }
 
 }  // namespace ackboard::trial

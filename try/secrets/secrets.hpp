@@ -26,8 +26,13 @@ class Secrets {
     option,    // the value of an option, which must stay usable
   };
 
-  // Replaces each secret with $NAME, and the password of a URL with ***.
-  [[nodiscard]] std::string mask(std::string_view text, Text kind) const;
+  // Replaces each secret with $NAME, and the password of a URL with ***. In a quotation and in evidence, it
+  // also masks the texts of older rows, as OlderTexts::mask() does.
+  [[nodiscard]] std::string mask(std::string_view text, Text kind,
+                                 OlderTexts::Labels* labels = nullptr) const;
+  [[nodiscard]] bool has_older_text(const std::string& text) const {
+    return before_->texts.mask(text) != text;
+  }
   // Whether a value of --env may be printed.
   [[nodiscard]] bool is_harmless(const std::string& name, const std::string& value) const;
   // One word of a shell command, which takes each secret from the variable "$NAME".
@@ -50,6 +55,7 @@ class Secrets {
   [[nodiscard]] std::string unused_variable(const std::string& name) const;
   [[nodiscard]] std::vector<Piece> split(std::string_view text, Text kind) const;
 
+  std::shared_ptr<const BeforeTrial> before_;
   std::vector<Secret> secrets_;  // the longest value first
 };
 

@@ -91,6 +91,7 @@ bool ValueFilter::has_secret(const std::string& text) const {
 }
 
 std::string ValueFilter::objection_to_name(const std::string& name) const {
+  if (secrets_.has_older_text(name)) return "from an older row";
   if (has_secret(name)) return "a secret";
   if (has_mail_address(name)) return "an e-mail address";
   return "";

@@ -76,7 +76,10 @@ std::string selector_value(const std::string& value) {
 
 bool names_place(const History& history, const std::string& pattern, const std::string& name) {
   if (boost::iequals(pattern, name)) return true;
-  if (!matches_pattern(boost::to_lower_copy(pattern), boost::to_lower_copy(name), ":/.")) return false;
+  const bool has_mask = boost::contains(pattern, "***");
+  if (has_mask ? !is_masked_form(pattern, name)
+               : !matches_pattern(boost::to_lower_copy(pattern), boost::to_lower_copy(name), ":/."))
+    return false;
   const auto has_its_name = [&](const auto& each) { return each.first.name == pattern; };
   return !is_listed_effect(history, name) && std::ranges::none_of(history.stores.places, has_its_name) &&
          std::ranges::none_of(history.baseline.standard->own, has_its_name);

@@ -10,10 +10,12 @@
 namespace ackboard::trial {
 namespace {
 
-// A report has "$NAME" or "***" in place of a secret. Masking is slow, so only such a text needs it.
+// A report has "$NAME" or "***" in place of a secret or of an older row's text. Masking is slow, so only such
+// a text needs it. Another machine has other rows, and a shard has masks where its baseline may have none.
 bool matches_stored(const TrialOptions& options, const std::string& stored, const std::string& text) {
-  return stored == text || ((boost::contains(stored, "$") || boost::contains(stored, "***")) &&
-                            Secrets(options).mask(text, Secrets::Text::evidence) == stored);
+  return stored == text || is_masked_form(stored, text) || is_masked_form(text, stored) ||
+         ((boost::contains(stored, "$") || boost::contains(stored, "***")) &&
+          Secrets(options).mask(text, Secrets::Text::evidence) == stored);
 }
 
 // The number of misses is compared for the whole trial, in doubt_further_misses().

@@ -46,6 +46,12 @@ class Loop {
     });
   }
 
+  // Runs a task before a trial, or beside it, and blocks until that has ended.
+  void run_alone(Task<> task, const std::function<bool()>& interrupted) {
+    spawn(std::move(task));
+    while (!io_.stopped() && !interrupted()) io_.run_for(Timeouts::kPoll);
+  }
+
   // Wakes every task in changed(), so that it checks its condition again.
   void notify() {
     for (const Sleeper* const each : sleepers_) {

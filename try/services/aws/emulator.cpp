@@ -3,6 +3,10 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <cstdlib>
 
+#include "try/services/aws/aws_call.hpp"
+#include "try/services/aws/sqs_requests.hpp"
+#include "try/services/sql/sql_text.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -17,7 +21,7 @@ void replace_aws_body(HttpAnswer& response, std::string body) {
   erase_headers(response.fields, "x-amz-crc32");
 }
 
-AwsEmulator::AwsEmulator(const TrialOptions& options, Loop& loop) : loop_(loop) {
+AwsEmulator::AwsEmulator(const TrialOptions& options, Loop& loop) : options_(options), loop_(loop) {
   const char* const usual = std::getenv("AWS_ENDPOINT_URL");
   const std::string given = options.setting("emulator");
   const bool has_queue = !options.setting("sqs").empty();
@@ -34,7 +38,38 @@ AwsEmulator::AwsEmulator(const TrialOptions& options, Loop& loop) : loop_(loop) 
   }
 }
 
+Task<std::string> AwsEmulator::refusal_of_queue(std::string queue_url, std::string region) {
+  const std::string queue = queue_url.substr(queue_url.rfind('/') + 1);
+  auto& refusals = options_.before->refusals;
+  if (!refusals.contains(sqs_store_name(queue))) {
+    const AwsResponse response = co_await send(sqs_attributes_request(queue_url, port(), region));
+    refusals.try_emplace(sqs_store_name(queue),
+                         sqs_refusal(queue, Fields::parse(response ? response->body : "", nullptr, false)));
+  }
+  co_return refusals.at(sqs_store_name(queue));
+}
+
+// A queue is counted at its first request of any kind, so that the consumer's own messages do not count.
+Task<bool> AwsEmulator::spares_older_messages(const HttpRequest* request) {
+  const bool is_for_sqs = request->field("X-Amz-Target").starts_with("AmazonSQS.") ||
+                          boost::contains(request->field("Authorization"), "/sqs/");
+  if (!is_for_sqs || options_.has_disposable_stores()) co_return true;
+  const AwsCall call(*request);
+  const std::string queue_url = text_at(call.parameters, "QueueUrl");
+  if (queue_url.empty()) co_return true;
+  const std::string refusal = co_await refusal_of_queue(queue_url, call.region);
+  if (refusal.empty() || !is_among(call.action, " ReceiveMessage PurgeQueue DeleteQueue ")) co_return true;
+  loop_.refuse(refusal);
+  co_return false;
+}
+
 Task<AwsResponse> AwsEmulator::forward(HttpRequest request) {
+  const bool may_pass = co_await spares_older_messages(&request);
+  if (!may_pass) co_return std::nullopt;
+  co_return co_await send(std::move(request));
+}
+
+Task<AwsResponse> AwsEmulator::send(HttpRequest request) {
   const auto port = static_cast<std::uint16_t>(url_.port.value_or(80));
   const auto socket = std::make_shared<tcp::socket>(loop_.io());
   asio::steady_timer timeout(loop_.io(), Timeouts::kBaselineProgress);

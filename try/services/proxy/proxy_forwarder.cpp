@@ -84,6 +84,7 @@ Task<bool> ProxyForwarder::pass(MomentKind point, ProxyRequest request, Connecti
 
 Task<bool> ProxyForwarder::forward_request(LinkPointer link, std::string bytes) {
   const std::optional<ProxyRequest> request = link->protocol->read_request(bytes);
+  if (!loop.is_ok() && !link->client->socket.is_open()) co_return false;  // the protocol has refused it
   if (!request) co_return co_await write_bytes(link->server, bytes);
   if (link->is_http) co_await pass(MomentKind::http_requested, *request, link->client);
   if (std::exchange(link->client->error, {})) {

@@ -1,6 +1,7 @@
 #include "try/services/proxy/redis_protocol.hpp"
 
 #include "try/services/proxy/redis_errors.hpp"
+#include "try/services/proxy/redis_keys.hpp"
 #include "try/services/proxy/redis_login.hpp"
 #include "try/services/proxy/resp.hpp"
 
@@ -16,6 +17,13 @@ std::string RedisProtocol::target_of(std::string_view request) const {
 std::optional<ProxyRequest> RedisProtocol::read_request(std::string& bytes) {
   if (options.started_servers.contains(server_.name)) bytes = with_default_login(std::move(bytes));
   const std::string command = resp_command(bytes);
+  if (const std::string refusal =
+          redis_command_refusal(options, server_.name, server_.url, command, link_.database);
+      !refusal.empty()) {
+    loop.refuse(refusal);
+    client_->close();
+    return std::nullopt;
+  }
   // A subscription is confirmed by messages that are no replies, one for each channel.
   if (command.ends_with("SUBSCRIBE")) return std::nullopt;
   const bool is_signal = command.empty() ? has_size_of_signal(bytes) : is_resp_housekeeping(command);

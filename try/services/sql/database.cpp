@@ -101,8 +101,11 @@ std::string database_url_error(const DatabaseAddress& address, const DatabaseKin
   if (address.port <= 0 || address.port > 65535)
     return "the port of --database must be a number from 1 to 65535";
   if (is_test_database(address.name) || is_local_supabase(address, options)) return "";
-  return "the database " + address.name +
-         " does not look like a test database: use one with \"test\" in its name";
+  return "the database " + address.name + " does not look like a test database: use " +
+         (kind.schemes.front() == "mongodb" ? ""
+          : kind.schemes.front() == "mysql" ? "--database temporary:mysql, or "
+                                            : "--database temporary, or ") +
+         "one with \"test\" in its name";
 }
 
 std::unique_ptr<Service> make_database(const ServiceContext& context) {

@@ -162,6 +162,24 @@ Task<> Broker::negotiate() {
   }
 }
 
+Task<std::uint64_t> Broker::count_records(std::string topic) {
+  constexpr int kEarliest = -2;
+  co_await negotiate();
+  Fields request = object_with("creates", 0);
+  request["topics"][0]["name"] = topic;
+  Fields cluster = co_await call(ApiKey::metadata, request);
+  const Fields partitions = cluster["topics"][0]["partitions"], earliest = object_with("time", kEarliest),
+               latest;
+  std::int64_t records = 0;
+  for (const Fields& partition : partitions) {
+    const PartitionName name(topic, number_at(partition, "index"));
+    const Fields start = co_await call_partition(ApiKey::list_offsets, name, earliest);
+    const Fields end = co_await call_partition(ApiKey::list_offsets, name, latest);
+    records += std::max<std::int64_t>(0, number_at(end, "offset") - number_at(start, "offset"));
+  }
+  co_return static_cast<std::uint64_t>(records);
+}
+
 Task<> Broker::open() {
   if (options.setting("broker").empty()) co_await start_mock();
   if (loop.is_ok()) co_await negotiate();

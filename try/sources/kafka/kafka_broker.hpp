@@ -16,6 +16,8 @@ class Broker : private TrialContext {
 
   // Returns when the topics of --kafka and --topics are ready, or fails the trial.
   Task<> open();
+  // Counts the records in all partitions of the broker of --broker. Call this instead of open().
+  Task<std::uint64_t> count_records(std::string topic);
   // Uses the newest version that both sides know. Returns null, and fails the trial, without a response.
   Task<Fields> call(ApiKey key, Fields request);
   // Returns an error code. A topic that exists stays as it is, and is no error.

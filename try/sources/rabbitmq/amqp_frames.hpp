@@ -29,7 +29,8 @@ inline constexpr Method kStart{10, 10}, kStartOk{10, 11}, kTune{10, 30}, kTuneOk
     kOpenOk{10, 41}, kClose{10, 50}, kCloseOk{10, 51};
 inline constexpr Method kChannelOpen{20, 10}, kChannelOpenOk{20, 11}, kChannelClose{20, 40},
     kChannelCloseOk{20, 41};
-inline constexpr Method kDeclare{50, 10}, kDeclareOk{50, 11}, kPurge{50, 30}, kPurgeOk{50, 31};
+inline constexpr Method kDeclare{50, 10}, kDeclareOk{50, 11}, kPurge{50, 30}, kPurgeOk{50, 31},
+    kDelete{50, 40};
 inline constexpr Method kConsume{60, 20}, kPublish{60, 40}, kDeliver{60, 60}, kGet{60, 70}, kGetOk{60, 71},
     kAck{60, 80}, kReject{60, 90}, kNack{60, 120};
 inline constexpr Method kExchangeDeclare{40, 10}, kExchangeDeclareOk{40, 11}, kBind{50, 20}, kBindOk{50, 21},

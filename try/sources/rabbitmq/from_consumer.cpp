@@ -90,6 +90,8 @@ Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
     } else if (method == methods::kPublish || link->publishing.contains(frame->channel)) {
       may_pass = co_await publish(link, *frame);
       continue;
+    } else if (method == methods::kPurge || method == methods::kDelete) {
+      may_pass = co_await queue_.may_take_from(fields_of(*frame, 2).short_text());
     } else if (method == methods::kDeclare) {
       FieldReader fields = fields_of(*frame, 2);
       const std::string queue = fields.short_text();
@@ -100,6 +102,8 @@ Task<> AmqpProxy::read_consumer(AmqpLinkPointer link) {
         queue_.transience = (bits & kAutoDeleteBit) != 0  ? "auto-delete"
                             : (bits & kExclusiveBit) != 0 ? "exclusive"
                                                           : "";
+      // Counting now leaves out the messages that the consumer itself will publish.
+      if (!queue.empty() && (bits & kExclusiveBit) == 0) co_await queue_.refusal_of(queue);
       if (is_passive && queue == queue_.name)
         co_await queue_.expect(link->connection->consumer, link->first_passive_declaration);
       if (!is_passive && !queue.empty())
@@ -183,7 +187,7 @@ Task<bool> AmqpProxy::subscribe(AmqpLinkPointer link, const Frame& frame) {
   if (is_consume && !tag.empty()) channel.is_auto_ack[tag] = auto_ack;
   if (!queue.empty() && queue != queue_.name) {
     other_queue_ = queue;
-    co_return true;
+    co_return co_await queue_.may_take_from(queue);
   }
   const bool is_ours = co_await queue_.verify(link->connection->consumer);
   if (!is_ours) co_return false;

@@ -32,7 +32,35 @@ Task<> watch_own_broker(const OwnBroker* broker, Loop* loop) {
   loop->notify();
 }
 
+std::string filled_queue_error(const std::string& queue, std::uint64_t messages) {
+  return "the queue " + queue + " is not empty: it has " + counted(messages, "message") +
+         ". Remove --broker to use a temporary broker, or add --disposable if its messages may be lost";
+}
+
 }  // namespace
+
+// Several connections of the consumer can ask at once, so each question has its own client.
+Task<std::string> TestQueue::refusal_of(std::string queue) {
+  if (options.setting("broker").empty() || options.has_disposable_stores()) co_return std::string();
+  const std::string store = "--queue " + queue;
+  auto& refusals = options.before->refusals;
+  if (!refusals.contains(store)) {
+    AmqpClient own(loop.io());
+    const bool is_connected = co_await own.connect(broker);
+    if (!is_connected) co_return std::string();
+    const std::optional<QueueCounts> state = co_await own.look_at(queue);
+    refusals.try_emplace(store,
+                         state && state->messages > 0 ? filled_queue_error(queue, state->messages) : "");
+  }
+  co_return refusals.at(store);
+}
+
+Task<bool> TestQueue::may_take_from(std::string queue) {
+  const std::string refusal = co_await refusal_of(queue);
+  if (refusal.empty()) co_return true;
+  loop.refuse(refusal);
+  co_return false;
+}
 
 Task<> TestQueue::open() {
   if (options.setting("broker").empty()) {
@@ -60,11 +88,8 @@ Task<bool> TestQueue::verify(ConsumerPointer consumer) {
   while (is_checked_ && !is_ours_ && loop.is_ok() && !consumer->is_dead) co_await loop.changed();
   if (std::exchange(is_checked_, true)) co_return is_ours_;
   const std::optional<QueueCounts> state = co_await client.look_at(name);
-  if (state && state->messages > 0)
-    loop.refuse("the queue " + name + " is not empty: it has " + counted(state->messages, "message") +
-                ". Ackboard never touches messages that it did not send, so use a test queue. To remove "
-                "messages left by an earlier trial, run: rabbitmqctl purge_queue -p " +
-                broker.virtual_host + " " + name);
+  const bool is_filled = state && state->messages > 0;
+  if (is_filled && !options.has_disposable_stores()) loop.refuse(filled_queue_error(name, state->messages));
   if (state && state->consumers > 0)
     loop.refuse("another consumer is reading from the queue " + name + "; stop it first");
   if (!state && !own_broker_)
@@ -72,6 +97,7 @@ Task<bool> TestQueue::verify(ConsumerPointer consumer) {
                 ", and your consumer reads from it without declaring it. Declare the "
                 "queue first, or remove --broker");
   if (!loop.is_ok()) co_return false;
+  if (is_filled) co_await client.purge(name);
   if (!state) {
     co_await client.declare(name);
     learn_declaration(name, "", false);

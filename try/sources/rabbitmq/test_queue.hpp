@@ -13,7 +13,12 @@ class TestQueue : private TrialContext {
 
   // Starts a broker if the user named none, connects to it, and locks out other trials.
   Task<> open();
-  // Runs when a consumer subscribes. Returns false if the queue has foreign messages or another consumer.
+  // The error that refuses any queue of the user's broker, if it had messages when the trial first met it.
+  Task<std::string> refusal_of(std::string queue);
+  // Fails the trial and returns false if the consumer must not read, purge or delete that queue.
+  Task<bool> may_take_from(std::string queue);
+  // Runs when a consumer subscribes. Returns false if the queue has another consumer, or messages that are
+  // not disposable.
   Task<bool> verify(ConsumerPointer consumer);
   // Runs at a passive declaration. Spring AMQP repeats that until the queue exists, so a later one on the
   // same connection creates it on a temporary broker. The first does not, because a consumer may go on to

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "try/live/option_values.hpp"
+#include "try/services/aws/sqs_requests.hpp"
 #include "try/sources/rabbitmq/celery_task.hpp"
 
 namespace ackboard::trial {
@@ -21,16 +22,9 @@ std::string SqsQueue::checked_name() {
   return given.empty() ? " " : given;
 }
 
-// Emulators check no signature, but read the region and the service from it.
 Task<Fields> SqsQueue::call(std::string action, Fields parameters) {
   if (!url.empty()) parameters["QueueUrl"] = url;
-  HttpRequest request{"POST", "/", json_text(parameters), {}, false};
-  request.fields = {{"Host", "127.0.0.1:" + std::to_string(emulator.port())},
-                    {"Content-Type", "application/x-amz-json-1.0"},
-                    {"X-Amz-Target", "AmazonSQS." + action},
-                    {"X-Amz-Date", "20250101T000000Z"},
-                    {"Authorization", "AWS4-HMAC-SHA256 Credential=ackboard/20250101/" + region +
-                                          "/sqs/aws4_request, SignedHeaders=host, Signature=0"}};
+  const HttpRequest request = sqs_request(action, parameters, emulator.port(), region);
   const std::optional<HttpAnswer> response = co_await emulator.forward_in_turn(request);
   if (!response) co_return Fields();
   const Fields body =
@@ -55,15 +49,15 @@ Task<> SqsQueue::check_attributes(bool must_be_empty) {
   const Fields parameters = one_field("AttributeNames", Fields::array({"All"}));
   const Fields response = co_await call("GetQueueAttributes", parameters);
   const Fields& attributes = field_at(response, "Attributes");
-  for (const std::string state : {"", "NotVisible", "Delayed"}) {
-    const std::string count = text_at(attributes, "ApproximateNumberOfMessages" + state);
-    if (must_be_empty && !count.empty() && count != "0")
-      loop.refuse("the queue " + name + " is not empty. Purge it, or use another queue");
-  }
+  const std::string refusal = must_be_empty ? sqs_refusal(name, response) : "";
+  if (!refusal.empty() && !options.has_disposable_stores()) loop.refuse(refusal);
   if (!text_at(attributes, "RedrivePolicy").empty())
     loop.refuse("the queue " + name +
                 " has a redrive policy. Ackboard redelivers without waiting for the visibility timeout, so "
                 "payments would reach the dead-letter queue too early: use a queue without one");
+  if (refusal.empty() || !loop.is_ok()) co_return;
+  const Fields purged = co_await call("PurgeQueue", Fields::object());
+  if (purged.is_null()) loop.refuse("the emulator cannot purge the queue " + name + ": " + last_error_);
 }
 
 Task<bool> SqsQueue::send(Run& run, std::vector<Message> group) {

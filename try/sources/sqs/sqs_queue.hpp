@@ -20,7 +20,8 @@ class SqsQueue : private SourceContext {
  public:
   explicit SqsQueue(const SourceContext& context) : SourceContext(context) {}
 
-  // Creates the queue if it is missing. Fails the trial if it has messages or a dead-letter queue.
+  // Creates the queue if it is missing. Fails the trial if it has a dead-letter queue, or messages that are
+  // not disposable.
   Task<> open();
   Task<> check_attributes(bool must_be_empty);
   Task<bool> send(Run& run, std::vector<Message> group);
