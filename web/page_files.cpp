@@ -18,6 +18,7 @@ EM_JS(char*, page_kept, (const char* name), {
   const text = Module.page.kept(UTF8ToString(name));
   return text === null ? 0 : stringToNewUTF8(text);
 });
+EM_JS(void, page_forget, (const char* name), { Module.page.forget(UTF8ToString(name)); });
 EM_JS(void, page_save_file, (const char* name, const char* text), {
   Module.page.saveFile(UTF8ToString(name), UTF8ToString(text));
 });
@@ -52,6 +53,7 @@ std::filesystem::path set_aside(const std::filesystem::path& file, std::string_v
   const std::optional<std::string> text = read_whole_file(file);
   const std::filesystem::path name = file.string() + "." + std::string(why);
   if (!text || !write_whole_file(name, *text, FileKind::own).empty()) return {};
+  page_forget(file.c_str());
   return name;
 }
 

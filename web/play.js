@@ -100,6 +100,7 @@ const searches = new Map();  // by who asked
 const page = {
   keep: (name, text) => kept.put(name, text),
   kept: name => kept.get(name),
+  forget: name => localStorage.removeItem('ackboard:' + name),
   setAddress,
   describe,
   async copy(text) {
