@@ -22,6 +22,7 @@ dependencies:
   - libpng
   - zlib
   - gettext-tools
+  - font-inter
   - font-ttf-dejavu
   - sel(linux): libgl-devel
   - sel(linux): libegl-devel

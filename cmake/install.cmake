@@ -63,7 +63,7 @@ else()
                   OUTPUT_VARIABLE system ERROR_QUIET)
   set(CPACK_DEBIAN_FILE_NAME "ackboard_${PROJECT_VERSION}_${system}.deb")
   set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-  set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-dejavu-core")
+  set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-inter, fonts-dejavu-core")
   set(CPACK_DEBIAN_PACKAGE_SECTION devel)
   set(CPACK_DEBIAN_PACKAGE_DESCRIPTION
       "Ackboard finds duplicate and lost side effects, such as a double charge, in systems with at-least-once message

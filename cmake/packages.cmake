@@ -119,9 +119,12 @@ if(NOT ACKBOARD_PLAYER STREQUAL "OFF")
   ackboard_player_needs(imgui_version "Dear ImGui" libimgui-dev)
   find_package(PNG 1.6 QUIET)  # it also finds zlib
   ackboard_player_needs(PNG_FOUND "libpng and zlib" libpng-dev)
-  find_path(ACKBOARD_FONT_DIR DejaVuSans-Bold.ttf PATH_SUFFIXES fonts share/fonts share/fonts/truetype/dejavu share/fonts/TTF
-                                                                share/fonts/dejavu share/fonts/dejavu-sans-fonts)
-  ackboard_player_needs(ACKBOARD_FONT_DIR "the DejaVu fonts" fonts-dejavu-core)
+  find_path(ACKBOARD_INTER_DIR Inter-SemiBold.otf PATH_SUFFIXES fonts share/fonts share/fonts/opentype/inter share/fonts/inter
+                                                                share/fonts/OTF share/fonts/rsms-inter-fonts)
+  ackboard_player_needs(ACKBOARD_INTER_DIR "the font Inter" fonts-inter)
+  find_path(ACKBOARD_CODE_FONT_DIR DejaVuSansMono.ttf PATH_SUFFIXES fonts share/fonts share/fonts/truetype/dejavu share/fonts/TTF
+                                                                    share/fonts/dejavu share/fonts/dejavu-sans-mono-fonts)
+  ackboard_player_needs(ACKBOARD_CODE_FONT_DIR "the DejaVu fonts" fonts-dejavu-core)
   ackboard_version_problem(problem ImGui "${imgui_version}" "${IMGUI_INCLUDE_DIR}")
   list(APPEND player_unsupported ${problem})
 endif()

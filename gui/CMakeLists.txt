@@ -1,6 +1,8 @@
 # The player's logic does not use ImGui, and its views do not use a window.
 ackboard_library(player_logic SOURCES logic/*.cpp LINK ackboard_levels Boost::program_options Boost::locale ZLIB::ZLIB)
 ackboard_library(player_views SOURCES views/*.cpp LINK ackboard_player_logic PkgConfig::IMGUI)
+set_source_files_properties(views/fonts.cpp PROPERTIES COMPILE_DEFINITIONS
+                            "ACKBOARD_FONT_DIR=\"${ACKBOARD_INTER_DIR}\";ACKBOARD_CODE_FONT_DIR=\"${ACKBOARD_CODE_FONT_DIR}\"")
 ackboard_embed(ackboard_player_logic mini_board_files ../scenarios/mini-board.json)
 
 # gettext checks and compiles the translations.
@@ -19,7 +21,6 @@ if(EMSCRIPTEN)
   set(compiled_catalogs ${compiled_catalogs} PARENT_SCOPE)
   return()
 endif()
-target_compile_definitions(ackboard_player_views PRIVATE ACKBOARD_FONT_DIR="${ACKBOARD_FONT_DIR}")
 ackboard_library(player_app SOURCES app/*.cpp EXCEPT app/main.cpp
                  LINK ackboard_player_views glfw OpenGL::GL PNG::PNG ${CMAKE_DL_LIBS})
 # Only --screenshot needs EGL, which macOS lacks.

@@ -23,7 +23,7 @@ PLAYER = BOOST | ZLIB | {"Dear ImGui": "libimgui-dev", "stb": "libstb-dev"}  # s
 WINDOW = {"GLFW": "libglfw3-dev", "libpng": "libpng-dev", "libglvnd": "libgl-dev"}
 NATIVE = {"GNU C Library": "libc6-dev", "libstdc++ and libgcc": "libstdc++-*-dev"}
 WASM = {"Emscripten, with musl, libc++ and compiler-rt": "emscripten"}
-PAGES = {"DejaVu fonts": "fonts-dejavu-core", "Material for MkDocs": "mkdocs-material"}
+PAGES = {"Inter": "fonts-inter", "DejaVu fonts": "fonts-dejavu-core", "Material for MkDocs": "mkdocs-material"}
 PRODUCTS = {
     "static": ENGINE | COMMAND | TRY | NATIVE,
     "deb": ENGINE | COMMAND | TRY | PLAYER | WINDOW | NATIVE,

@@ -84,15 +84,15 @@ if(ackboard_has_player)
 
   # The fonts keep only Latin letters and the signs that the player shows.
   find_program(SUBSET_PROGRAM pyftsubset REQUIRED)
-  string(CONCAT signs "U+0020-007E,U+00A0-00FF,U+2010-2026,U+2190-2193,U+21C4,U+21E4,U+2212,U+2264-2265,U+25A0,U+25B2,"
+  string(CONCAT signs "U+0020-007E,U+00A0-00FF,U+2010-2026,U+2190-2193,U+21E4,U+2212,U+2264-2265,U+25A0,U+25B2,"
                       "U+25B6,U+25C0,U+25C6,U+2605-2606,U+2713,U+2717")
-  set(font_folder /usr/share/fonts/truetype/dejavu)
-  foreach(font DejaVuSans.ttf DejaVuSans-Bold.ttf DejaVuSansMono.ttf)
+  foreach(path opentype/inter/Inter-Regular.otf opentype/inter/Inter-SemiBold.otf truetype/dejavu/DejaVuSansMono.ttf)
+    get_filename_component(font "${path}" NAME)
     if(font MATCHES Mono)
       set(signs U+0020-007E)  # code is in ASCII
     endif()
     add_custom_command(OUTPUT "${PROJECT_BINARY_DIR}/${font}"
-      COMMAND "${SUBSET_PROGRAM}" "${font_folder}/${font}" "--unicodes=${signs}" "--layout-features=" --no-hinting --no-glyph-names
+      COMMAND "${SUBSET_PROGRAM}" "/usr/share/fonts/${path}" "--unicodes=${signs}" "--layout-features=" --no-hinting --desubroutinize --no-glyph-names
               --drop-tables+=MATH,GDEF,GPOS,GSUB,FFTM "--output-file=${PROJECT_BINARY_DIR}/${font}"
       DEPENDS "${CMAKE_CURRENT_LIST_FILE}" VERBATIM)
     list(APPEND fonts "${PROJECT_BINARY_DIR}/${font}")

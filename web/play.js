@@ -105,7 +105,7 @@ const page = {
   describe,
   async copy(text) {
     try { await navigator.clipboard.writeText(text); } catch {
-      if (!text.startsWith(playerUrl)) return;
+      if (!text.startsWith(playerUrl)) return program.ccall('ackboard_text_not_copied', null, ['string'], [text.slice(0, 200)]);
       setAddress(text.slice(playerUrl.length));
       program._ackboard_link_not_copied();
     }
@@ -280,16 +280,12 @@ function listenToScreenKeyboard() {
 
 // ---- the bar ---------------------------------------------------------------------------------------------------------
 
-let leavesWithBoard = false;  // the playground gets the unsaved edits, so leaving needs no warning
-
 function listenToBar() {
   document.getElementById('playground').onclick = () => {
     const code = program.ccall('ackboard_board_code', 'string', [], []);
     if (!code) return program._ackboard_share();  // which says that the board is too large for a link
-    leavesWithBoard = true;
     location.href = 'playground.html#' + code;
   };
-  window.addEventListener('pageshow', () => { leavesWithBoard = false; });
   document.getElementById('share').onclick = () => {
     program._ackboard_share();
     canvas.focus();
@@ -326,6 +322,9 @@ async function start() {
     return;
   }
   if (fault) program.ccall('ackboard_tell', null, ['string'], [fault]);
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  reducedMotion.onchange = () => program._ackboard_reduce_motion(reducedMotion.matches ? 1 : 0);
+  reducedMotion.onchange();
   listenToPointers();
   listenToKeys();
   listenToScreenKeyboard();
@@ -333,7 +332,8 @@ async function start() {
   canvas.addEventListener('dragover', event => event.preventDefault());
   canvas.addEventListener('drop', event => { event.preventDefault(); if (event.dataTransfer.files[0]) openFile(event.dataTransfer.files[0]); });
   window.addEventListener('pagehide', () => program._ackboard_leave());
-  window.addEventListener('beforeunload', event => !leavesWithBoard && program._ackboard_has_unsaved_edits() && event.preventDefault());
+  // A phone may discard a hidden tab without the event "pagehide".
+  document.addEventListener('visibilitychange', () => document.hidden && program._ackboard_leave());
   window.addEventListener('hashchange', () => fragment() && pasted(fragment()));
   let isTyping = 0;
   const frame = now => {

@@ -23,6 +23,7 @@
 #include "gui/views/screen_text.hpp"
 #include "web/catalogs.hpp"
 #include "gui/logic/board_link.hpp"
+#include "gui/logic/written_text.hpp"
 
 // NOLINTBEGIN: what these do is JavaScript
 EM_JS(void, page_copy, (const char* text), { Module.page.copy(UTF8ToString(text)); });
@@ -264,7 +265,7 @@ EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, c
   }
   const ReadCommandLine read = read_options(options);
   const std::string fault = read.fault.empty() ? player.start(read.line) : read.fault;
-  if (!player.session.is_open()) player.open("1");
+  if (!player.session.is_open()) player.open("");
   if (!fault.empty()) player.tell(fault, true);
   return 1;
 }
@@ -333,8 +334,9 @@ EMSCRIPTEN_KEEPALIVE void ackboard_pasted(const char* text) {
 // Returns the open board as a code for the playground. It is empty if the board is too large.
 EMSCRIPTEN_KEEPALIVE const char* ackboard_board_code() {
   static std::string code;
+  page->player.ui.finish_typing();
   const Session& session = page->player.session;
-  code = scenario_code({session.variant(), document_text(session.edits().document())}).value_or("");
+  code = scenario_code({session.variant(), with_edits_written(session.source(), session.edits().document())}).value_or("");
   return code.c_str();
 }
 EMSCRIPTEN_KEEPALIVE void ackboard_open(const char* text, const char* name) {
@@ -350,12 +352,12 @@ EMSCRIPTEN_KEEPALIVE void ackboard_tell(const char* words) { page->player.tell(w
 EMSCRIPTEN_KEEPALIVE void ackboard_wake() { page->frames_wanted = kFramesAfterInput; }
 // The page is left: a board that was changed just now is kept.
 EMSCRIPTEN_KEEPALIVE void ackboard_leave() {
-  if (page->player.has_unsaved_edits()) return;  // the browser has asked, and the address has the board
-  page->player.quit();
-  page->player.wants_to_quit = false;
+  page->player.keep_work();
 }
-
-EMSCRIPTEN_KEEPALIVE int ackboard_has_unsaved_edits() { return page->player.has_unsaved_edits() ? 1 : 0; }
+EMSCRIPTEN_KEEPALIVE void ackboard_reduce_motion(int reduces) {
+  page->player.system_reduces_motion = reduces != 0;
+  page->player.apply_settings();
+}
 
 EMSCRIPTEN_KEEPALIVE void ackboard_share() {
   page->frames_wanted = kFramesAfterInput;
@@ -364,6 +366,9 @@ EMSCRIPTEN_KEEPALIVE void ackboard_share() {
 // The browser refused to copy a link, which the page has put into the address bar instead.
 EMSCRIPTEN_KEEPALIVE void ackboard_link_not_copied() {
   page->player.tell(say("The browser did not allow copying. Copy the link from the address bar."), true);
+}
+EMSCRIPTEN_KEEPALIVE void ackboard_text_not_copied(const char* text) {
+  page->player.tell(say("The browser did not allow copying: {1}", {text}), true);
 }
 
 // For tests: what is shown of which variant at which moment, what is told, and then what could be clicked in the last

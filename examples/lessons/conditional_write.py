@@ -11,7 +11,7 @@ from shop import serve_events
 
 def handle(event: dict[str, Any]) -> None:
     with connect() as db:
-        # A debit still needs level 2's transaction.
+        # A debit still needs a transaction.
         db.execute(
             "INSERT INTO subscriptions AS s VALUES"
             " (%(id)s, %(plan)s, %(version)s)"

@@ -12,7 +12,7 @@ def handle(payment: Payment) -> None:
             "INSERT INTO processed VALUES (%s)"
             " ON CONFLICT DO NOTHING", [payment.id])
         # Lacks a transaction: a crash here loses
-        # the payment. Level 2 adds one.
+        # the payment. The next level adds one.
         if new.rowcount:  # 0 rows: a duplicate
             debit(db, payment)
 

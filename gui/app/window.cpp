@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <thread>
 
 #include "gui/logic/input_queue.hpp"
@@ -79,6 +80,18 @@ void feed_input(GLFWwindow* window) {
         break;
     }
   }
+}
+
+bool has_display() {
+#ifdef __APPLE__
+  return true;
+#else
+  const auto is_set = [](const char* variable) {
+    const char* value = std::getenv(variable);  // NOLINT(concurrency-mt-unsafe)
+    return value != nullptr && *value != 0;
+  };
+  return is_set("DISPLAY") || is_set("WAYLAND_DISPLAY");
+#endif
 }
 
 std::string reason() {
@@ -168,16 +181,13 @@ bool mouse_moved() {
 }  // namespace
 
 std::string show_in_window(Player& player, int width, int height) {
+  // Without this check, libwayland would print an error of its own.
+  if (!has_display())
+    return say(
+        "There is no display, because neither DISPLAY nor WAYLAND_DISPLAY is set. "
+        "Use --screenshot FILE for a picture, or `ackboard run FILE` for the results as text.");
   const Window window(player, width, height);
-  if (window.get() == nullptr) {
-    const std::string why = reason();
-    return say(why.empty()
-                   ? later("There is no display to open a window on; --screenshot FILE writes a picture "
-                           "without one, and `ackboard run` prints the table.")
-                   : later("There is no display to open a window on ({1}); --screenshot FILE writes a "
-                           "picture without one, and `ackboard run` prints the table."),
-               {why});
-  }
+  if (window.get() == nullptr) return say("The window cannot be opened: {1}", {reason()});
   WallClock::time_point last = WallClock::now();
   while (!player.wants_to_quit) {
     if (glfwWindowShouldClose(window.get()) == GLFW_TRUE) {

@@ -58,13 +58,14 @@ ReadCommandLine read_command_line(const std::vector<std::string>& words) {
 std::string command_line_help() {
   std::ostringstream text;
   text << say("usage: ackboard-player [FILE | LEVEL | LINK | CODE] [OPTIONS]") << "\n\n"
-       << say("Opens a scenario file, a level, or a shared link or code. The default is the first level.")
+       << say("Opens a scenario file, a level, or a shared link or code. The default is the ID check on a "
+              "first launch, and later the map.")
        << "\n"
        << say("In the player, F1 lists all keys, and I switches a scenario's ID check on and off.") << "\n\n"
        << visible_options() << "\n"
        << say("Examples:")
        << "\n  ackboard-player scenarios/mini-board.json --at break\n"
-          "  ackboard-player 3 --theme light\n"
+          "  ackboard-player poison --theme light\n"
           "  ackboard-player scenarios/poison.json --variant no-limit --screenshot poison.png\n";
   return text.str();
 }

@@ -14,14 +14,14 @@ namespace ackboard {
 
 // What is shown besides the board, in a picture or at the start.
 inline constexpr std::string_view kViews =
-    "board, compare, log, story, faults, levels, settings, keys, search, editor";
+    "board, compare, log, story, faults, levels, settings, keys, search, counterexample, editor";
 
 struct CommandLine {
-  std::string what;               // a file, or the name or the place of a level; empty: the first level
-  std::optional<Time> at;         // --at 2.5s
-  bool at_break = false;          // --at break
-  std::string variant;            // --variant
-  int width = 0, height = 0;      // --size; 0: as the settings say
+  std::string what;           // a file, or the name or the place of a level; empty: the first stop or the map
+  std::optional<Time> at;     // --at 2.5s
+  bool at_break = false;      // --at break
+  std::string variant;        // --variant
+  int width = 0, height = 0;  // --size; 0: as the settings say
   std::optional<double> scale;    // --scale
   std::string theme;              // --theme
   std::filesystem::path picture;  // --screenshot

@@ -13,22 +13,19 @@
 
 namespace ackboard {
 
-// `board` is a page of its own only in a narrow window.
-enum class EditorPage : std::uint8_t { board, part, goals, variants };
 enum class PartTab : std::uint8_t { settings, links, handler };
 
 class Editor {
  public:
-  // Both results are kept until the document changes.
-  const Sketch& sketch(const Session& session);
+  // The result is kept until the document changes.
   const std::vector<LinkOffer>& offers(const Session& session, const std::string& part);
 
-  bool is_open = false;
-  EditorPage page = EditorPage::board;
   PartTab tab = PartTab::settings;
   bool shows_all_settings = false;
   std::optional<std::size_t> open_link;  // the link whose settings are shown
-  float status_height = 0;               // in pixels, as of the last frame
+  float head_bottom = 0;                 // where the measures above the board ended in the last frame
+  std::string revealed;                  // the selected part, once the camera has moved to it
+  bool wants_fix = false;                // as soon as a search has found what to fix
 
   struct Drag {
     std::string from;
@@ -46,8 +43,7 @@ class Editor {
   std::chrono::seconds time_for_fix{10};
 
  private:
-  std::uint64_t sketched_ = 0, offered_ = 0;  // revisions of the session
-  Sketch sketch_;
+  std::uint64_t offered_ = 0;  // a revision of the session
   std::string offered_part_;
   std::vector<LinkOffer> offers_;
 };

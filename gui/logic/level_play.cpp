@@ -6,6 +6,7 @@
 #include "gui/logic/texts.hpp"
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/document.hpp"
+#include "io/document/node_edit.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
 #include "levels/level/own_flaw.hpp"
@@ -50,10 +51,6 @@ std::optional<std::size_t> LevelPlay::find(std::string_view name_or_number) cons
   return find_level(name_or_number);
 }
 
-std::string LevelPlay::number_words() const {
-  return levels_[*open_].is_retired ? say("Retired") : std::to_string(*open_ + 1);
-}
-
 void LevelPlay::open(std::size_t place, Session& session) {
   close();
   const Level& level = levels_[place];
@@ -94,6 +91,7 @@ void LevelPlay::close() {
   code_.clear();
   shown_code_.clear();
   own_code_.clear();
+  borrowed_.clear();
   builds_on_solution_ = false;
   stars_ = {};
   judged_ = false;
@@ -202,6 +200,8 @@ void LevelPlay::keep_board(const Session& session, Progress& progress) {
   const Node* board = session.edits().document().find("board");
   if (board == nullptr || builds_on_solution_) return;
   const std::string text = document_text(*board);
+  if (text == borrowed_) return;
+  borrowed_.clear();
   const Node untouched = level_document(level);
   const bool is_done = stars_.count() == kStars || text == document_text(*untouched.find("board"));
   const auto known = progress.levels.find(level.name);
@@ -220,6 +220,19 @@ std::optional<Node> LevelPlay::left_board(const Progress& progress) const {
   Node document = level_document(levels_[*open_]);
   *document.find("board") = left;
   return document;
+}
+
+std::optional<Node> LevelPlay::best_board(const Progress& progress) const {
+  const auto known = open_ ? progress.levels.find(levels_[*open_].name) : progress.levels.end();
+  for (std::size_t star = kStars; known != progress.levels.end() && star > 0; --star) {
+    const std::optional<BestBoard>& best = known->second.best[star - 1];
+    if (std::optional<Node> document = best ? document_of(best->code) : std::nullopt) return document;
+  }
+  return std::nullopt;
+}
+
+void LevelPlay::borrow(const Session& session) {
+  borrowed_ = document_text(node_at(session.edits().document(), "board"));
 }
 
 std::optional<Node> LevelPlay::document_of(const std::string& code) const {

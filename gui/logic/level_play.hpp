@@ -28,8 +28,6 @@ class LevelPlay {
   [[nodiscard]] std::span<const Level> all_levels() const { return levels_; }
   // The place of the level with this name, or of the current level with this number.
   [[nodiscard]] std::optional<std::size_t> find(std::string_view name_or_number) const;
-  // What stands before the title of the open level: its number, or "Retired".
-  [[nodiscard]] std::string number_words() const;
   // The open one; nullptr in free play.
   [[nodiscard]] const Level* level() const { return open_ ? &levels_[*open_] : nullptr; }
   [[nodiscard]] std::optional<std::size_t> place() const { return open_; }  // from 0
@@ -51,6 +49,12 @@ class LevelPlay {
   // The level's document with the board that was in the making when it was last left; nothing if there is
   // none, or it does not fit the level any more.
   [[nodiscard]] std::optional<Node> left_board(const Progress& progress) const;
+  // The level's document with the best board that won the most stars; nothing before the first star.
+  [[nodiscard]] std::optional<Node> best_board(const Progress& progress) const;
+  // The session's board came from a link or from the best boards. It replaces the board in the making only
+  // once the player changes it.
+  void borrow(const Session& session);
+
   // Of the board as it stands.
   [[nodiscard]] const Stars& stars() const { return stars_; }
   // Whether the star for faults is still looked for; its progress is search().
@@ -117,6 +121,7 @@ class LevelPlay {
   std::string not_judged_;
   std::string shown_code_;  // of the solution, once it was shown
   std::string own_code_;    // of the board that it was shown over
+  std::string borrowed_;    // the text of a board
   bool judged_ = false;
   Judgement judgement_;
   std::vector<LeftBehind> left_behind_;

@@ -199,6 +199,7 @@ std::string ProgressFile::save() {
   std::string fault = write_whole_file(file_, text, FileKind::own);
   if (!fault.empty()) return fault;
   known_ = text;
+  for (auto& level : progress.levels) level.second.has_new_board = false;
   return told;
 }
 

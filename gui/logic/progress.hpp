@@ -36,7 +36,7 @@ struct LevelProgress {
   // The member "board" of the level's document as it was left, which may be too unfinished to run; nothing
   // where it is as the level has it, or has all that can be won.
   std::optional<Node> board;
-  bool has_new_board = false;  // `board` was changed since the file was read; not kept
+  bool has_new_board = false;  // `board` was changed since the file was read or written; not kept
 };
 
 struct Progress {

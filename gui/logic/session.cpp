@@ -1,6 +1,7 @@
 #include "gui/logic/session.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "gui/logic/break_moment.hpp"
@@ -9,6 +10,7 @@
 #include "gui/logic/stale_faults.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/logic/variant_edit.hpp"
+#include "gui/logic/variant_labels.hpp"
 #include "io/document/document.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
@@ -39,20 +41,6 @@ bool has_value_at(const Node& node, Place place) {
                      [place](const Member& each) { return has_value_at(each.value, place); });
 }
 
-// A label from the file no longer describes a variant whose switches were flipped.
-void label_by_switches(Variant& variant, const Node& original_file) {
-  const std::vector<std::string> names = variant_names(original_file);
-  if (std::find(names.begin(), names.end(), variant.name) == names.end()) return;
-  const Node original = seen_by(original_file, variant.name);
-  std::string label;
-  for (const Switch which : kSwitches) {
-    const SwitchState now = switch_state(variant.document, which), before = switch_state(original, which);
-    if (now != SwitchState::absent && before != SwitchState::absent && now != before)
-      label.append(label.empty() ? "" : ", ") += position_words(which, now);
-  }
-  if (!label.empty()) variant.label = say("{1} (changed)", {label});
-}
-
 // Problems with a file that is too large to be shown.
 std::vector<Problem> problems_of_size(const Scenario& scenario) {
   for (const Variant& variant : scenario.variants) {
@@ -78,9 +66,11 @@ std::vector<Problem> Session::open(std::string_view text, std::filesystem::path 
   edits_.emplace(std::move(*parsed.root));
   file_ = std::move(file);
   has_comments_ = ackboard::has_comments(text);
+  source_ = text;
   variants_ = variant_names(edits_->document());
   in_hand_ = 0;
-  compares_ = variants_.size() > 1;
+  compares_ = false;
+  shown_ = {0};
   both_ways_.reset();
   panels_.clear();
   cursor_ = Cursor();
@@ -94,7 +84,7 @@ std::vector<Problem> Session::open(std::string_view text, std::filesystem::path 
 std::string Session::name() const { return is_open() ? text_at(edits_->document(), "name") : ""; }
 
 void Session::change(Node document, std::string name) {
-  edits_->change(std::move(document), std::move(name));
+  edits_->change(with_true_labels(std::move(document), edits_->first()), std::move(name));
   document_changed();
 }
 
@@ -218,45 +208,64 @@ void Session::document_changed() {
   run();
 }
 
-std::optional<Variant> Session::other_variant(const Scenario& scenario) const {
-  if (const std::optional<Switch> which = both_ways()) return twin(*which);
-  if (!variants_.empty()) {
-    if (variants_.size() == 1) return std::nullopt;
-    return scenario.variants[in_hand_ == 0 ? 1 : 0];
-  }
-  if (has_switch_) return std::nullopt;
-  ReadResult read = read_scenario_or_level(document_text(edits_->first()), {});
-  if (!read.scenario) return std::nullopt;
-  read.scenario->variants.front().label = say("As you found it");
-  return std::move(read.scenario->variants.front());
+std::size_t Session::place_of(std::size_t board) const {
+  return static_cast<std::size_t>(std::find(shown_.begin(), shown_.end(), board) - shown_.begin());
 }
 
-// The board in hand with that switch the other way.
-std::optional<Variant> Session::twin(Switch which) const {
-  SwitchPanel panel = panels_.contains(variant()) ? panels_.at(variant()) : SwitchPanel();
-  const Node pressed = panel.press(scenario(), which);
-  const Node document = with_scenario(edits_->document(), variant(), pressed);
-  ReadResult read = read_scenario_or_level(document_text(document), {});
-  if (!read.scenario) return std::nullopt;
-  Variant variant = std::move(read.scenario->variants[in_hand_]);
-  variant.label = position_words(which, switch_state(pressed, which));
-  return variant;
+std::string Session::board_label() const { return variant_label(edits_->document(), variant()); }
+
+void Session::add_other_variant(std::vector<Variant>& boards) {
+  if (variants_.size() > 1) {
+    const std::size_t other = in_hand_ == 0 ? 1 : 0;
+    boards.push_back(scenario_->variants[other]);
+    boards.back().label = variant_label(edits_->document(), variants_[other]);
+    const auto order = [&](std::size_t board, std::size_t in_file) {
+      return std::tuple(switch_state(boards[board].document, Switch::id_check),
+                        switch_state(boards[board].document, Switch::call_key), in_file);
+    };
+    shown_ = order(0, in_hand_) < order(1, other) ? std::vector<std::size_t>{0, 1}
+                                                  : std::vector<std::size_t>{1, 0};
+  } else if (variants_.empty() && !has_switch_) {
+    ReadResult read = read_scenario_or_level(document_text(edits_->first()), {});
+    if (!read.scenario) return;
+    boards.push_back(std::move(read.scenario->variants.front()));
+    boards.back().label = say("As you found it");
+    shown_ = {1, 0};
+  }
+}
+
+void Session::add_both_ways(std::vector<Variant>& boards, Switch which) {
+  std::vector<std::size_t> shown;
+  for (const bool on : {false, true}) {
+    const bool is_in_hand = on ? is_on(state_of(which)) : state_of(which) == SwitchState::off;
+    shown.push_back(is_in_hand ? 0 : boards.size());
+    if (is_in_hand) continue;
+    // A press gives the board that the user gets from the switch, such as a check that was not atomic before.
+    SwitchPanel panel = panels_[variant()];
+    const Node twin = state_of(which) == SwitchState::partial ? switched(scenario(), which, on)
+                                                              : panel.press(scenario(), which);
+    ReadResult read =
+        read_scenario_or_level(document_text(with_scenario(edits_->document(), variant(), twin)), {});
+    if (!read.scenario) return boards.resize(1);
+    boards.push_back(std::move(read.scenario->variants[in_hand_]));
+  }
+  for (Variant& board : boards) board.label = position_words(which, switch_state(board.document, which));
+  shown_ = std::move(shown);
 }
 
 void Session::run() {
   if (!scenario_ || !problems_.empty()) return;
   seed_ = scenario_->seed;
-  Variant first = scenario_->variants[std::min(in_hand_, scenario_->variants.size() - 1)];
-  std::optional<Variant> second = compares_ ? other_variant(*scenario_) : std::nullopt;
-  if (const std::optional<Switch> which = both_ways(); second && which) {
-    first.label = position_words(*which, state_of(*which));
-  } else {
-    label_by_switches(first, edits_->first());
-    if (second) label_by_switches(*second, edits_->first());
+  std::vector<Variant> boards{scenario_->variants[std::min(in_hand_, scenario_->variants.size() - 1)]};
+  boards.front().label = variants_.empty() ? say("Your board") : board_label();
+  shown_ = {0};
+  if (const std::optional<Switch> which = both_ways()) {
+    add_both_ways(boards, *which);
+  } else if (compares_) {
+    add_other_variant(boards);
   }
-  std::vector<std::shared_ptr<BoardRun>> runs{std::make_shared<BoardRun>(std::move(first), seed_)};
-  if (second) runs.push_back(std::make_shared<BoardRun>(std::move(*second), seed_));
-  runs_ = std::move(runs);
+  runs_.clear();
+  for (Variant& board : boards) runs_.push_back(std::make_shared<BoardRun>(std::move(board), seed_));
   std::vector<Playback*> playbacks;
   for (const auto& each : runs_) playbacks.push_back(&each->playback);
   cursor_.show(std::move(playbacks));

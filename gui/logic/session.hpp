@@ -32,6 +32,8 @@ class Session {
   [[nodiscard]] const std::filesystem::path& file() const { return file_; }
   // Whether that file has comments, which saving drops.
   [[nodiscard]] bool has_comments() const { return has_comments_; }
+  // The text that was opened, before any edit.
+  [[nodiscard]] const std::string& source() const { return source_; }
   [[nodiscard]] std::string name() const;
 
   // The document, and how it is changed. `name` says what was done.
@@ -86,7 +88,14 @@ class Session {
   // The consumer that the list of steps is about; the first of the board.
   [[nodiscard]] std::string consumer() const { return consumer_; }
 
-  // The boards that are shown.
+  // The boards that are shown, in their order: off before on, and otherwise as in the file. A switch that is
+  // partly on is compared as off and on, so neither is the board in hand.
+  [[nodiscard]] const std::vector<std::size_t>& shown() const { return shown_; }
+  [[nodiscard]] std::size_t place_of(std::size_t board) const;
+  // The label of the variant in hand.
+  [[nodiscard]] std::string board_label() const;
+
+  // The boards that were run. The first is the one in hand.
   [[nodiscard]] std::size_t boards() const { return runs_.size(); }
   [[nodiscard]] BoardRun& board(std::size_t at) { return *runs_[at]; }
   [[nodiscard]] const BoardRun& board(std::size_t at) const { return *runs_[at]; }
@@ -109,12 +118,13 @@ class Session {
   void change_faults(const Node& document, const Node& faults, std::string name);
   void document_changed();
   void run();
-  [[nodiscard]] std::optional<Variant> other_variant(const Scenario& scenario) const;
-  [[nodiscard]] std::optional<Variant> twin(Switch which) const;
+  void add_other_variant(std::vector<Variant>& boards);
+  void add_both_ways(std::vector<Variant>& boards, Switch which);
 
   std::optional<Edits> edits_;
   std::filesystem::path file_;
   bool has_comments_ = false;
+  std::string source_;
   std::vector<std::string> variants_;
   std::size_t in_hand_ = 0;
   bool compares_ = false;
@@ -127,6 +137,7 @@ class Session {
   std::vector<Problem> problems_;
   std::optional<Scenario> scenario_;  // the last that could be read
   std::vector<std::shared_ptr<BoardRun>> runs_;
+  std::vector<std::size_t> shown_{0};
   Cursor cursor_;
   std::uint64_t seed_ = 1;
   std::uint64_t generation_ = 0;

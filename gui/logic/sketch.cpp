@@ -4,6 +4,7 @@
 #include <cctype>
 #include <cstdlib>
 
+#include "explain/layout/drafted_board.hpp"
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/document_edit.hpp"
 #include "gui/logic/handler_edit.hpp"
@@ -26,54 +27,43 @@ std::string summary_of(const Node& scenario, const PartDraft& part) {
     return say_count(static_cast<std::uint64_t>(node_at(written, "jobs").integer), "{1} job", "{1} jobs");
   if (part.kind->role == Role::scheduler)
     return say("every {1}", {exact_text(std::any_cast<const SchedulerParams&>(part.params).every)});
-  if (part.kind->role != Role::consumer || is_called(scenario, part.name))
-    return term_words(text_at(written, "product"));
-  std::string steps;
-  for (const Node& step : handler_steps(handler_in(scenario, part.name)))
-    steps.append(steps.empty() ? "" : ", ").append(step_name(step));
-  return steps;
+  if (written.find("product") != nullptr) return term_words(text_at(written, "product"));
+  return part.name == part.kind->name ? "" : term_words(part.kind->name);
 }
 
-// A part without links stands where its kind usually does.
-std::size_t least_rank(const Node& scenario, const SketchPart& part) {
-  switch (part.kind->role) {
-    case Role::publisher:
-    case Role::scheduler:
-      return 0;
-    case Role::broker:
-      return 1;
-    case Role::consumer:
-      return is_called(scenario, part.name) ? 3 : 2;
-    case Role::relay:
-      return 4;
-    default:
-      return 3;
+// The price of an unfinished board, whose parts are not built, is an estimate, because some prices depend on
+// the links.
+SketchPart sketch_part(const Node& scenario, const PartDraft& draft, const Part* built) {
+  const bool called = is_called(scenario, draft.name);
+  SketchPart part{draft.name, draft.kind,
+                  called && draft.kind->role == Role::consumer ? Role::called : draft.kind->role,
+                  summary_of(scenario, draft)};
+  if (part.role == Role::consumer) {
+    for (const StepLine& line : lines_in(scenario, draft.name)) part.steps.push_back(line.title);
   }
+  const std::any& params = built != nullptr ? built->params : draft.params;
+  if (part.kind->replicas != nullptr) part.replicas = part.kind->replicas(params);
+  if (built != nullptr || !called) part.micro_usd = part.kind->price_micro_usd(params) * part.replicas;
+  return part;
 }
 
-void rank_parts(Sketch& sketch, const Node& scenario) {
-  for (SketchPart& part : sketch.parts) part.rank = least_rank(scenario, part);
-  // The number of passes is limited, because the links of an unfinished board can form a cycle.
-  for (std::size_t pass = 0; pass < sketch.parts.size(); ++pass) {
-    for (const SketchLink& link : sketch.links) {
-      SketchPart *first = &sketch.parts[link.from], *next = &sketch.parts[link.to];
-      if (first->kind->role == Role::relay && next->kind->role == Role::store) std::swap(first, next);
-      next->rank = std::max(next->rank, first->rank + 1);
-    }
-  }
-}
-
-// The price of an unfinished board is an estimate, because some prices depend on the links.
-void add_prices(Sketch& sketch, const Session& session, const BoardDraft& draft) {
-  for (std::size_t at = 0; at < draft.parts.size(); ++at) {
-    SketchPart& part = sketch.parts[at];
-    const std::any& params = session.problems().empty() ? session.board(0).playback.board().parts[at].params
-                                                        : draft.parts[at].params;
-    if (part.kind->replicas != nullptr) part.replicas = part.kind->replicas(params);
-    if (session.problems().empty() || !is_called(session.seen(), part.name))
-      part.micro_usd = part.kind->price_micro_usd(params) * part.replicas;
-    sketch.micro_usd += part.micro_usd;
-  }
+Sketch sketch_of_scenario(const Node& scenario, const Board* board) {
+  Sketch sketch;
+  std::vector<Problem> ignored;
+  const BoardDraft draft = read_board_draft(Spot{scenario, {}, ignored}).value_or(BoardDraft{});
+  for (std::size_t at = 0; at < draft.parts.size(); ++at)
+    sketch.parts.push_back(
+        sketch_part(scenario, draft.parts[at], board != nullptr ? &board->parts[at] : nullptr));
+  const auto add_link = [&](const std::string& from, const std::string& to, std::string label) {
+    const SketchLink link{sketch.index_of(from), sketch.index_of(to), std::move(label)};
+    if (link.from != link.to && std::max(link.from, link.to) < sketch.parts.size())
+      sketch.links.push_back(link);
+  };
+  for (const LinkDraft& link : draft.links)
+    add_link(link.from, link.to, link.protocol != nullptr ? protocol_words(*link.protocol) : "");
+  for (const PartDraft& part : draft.parts)
+    add_link(part.name, text_at(node_at(node_at(scenario, "board"), part.name), "notifies"), say("events"));
+  return sketch;
 }
 
 bool is_linked(const Sketch& sketch, std::size_t part) {
@@ -150,20 +140,12 @@ std::size_t Sketch::index_of(std::string_view part) const {
   return at;
 }
 
+Sketch sketch_of(const Variant& variant) { return sketch_of_scenario(variant.document, &variant.board); }
+
 Sketch sketch_of(const Session& session) {
-  Sketch sketch;
+  if (session.problems().empty()) return sketch_of(session.board(0).playback.variant());
   const Node& scenario = session.seen();
-  std::vector<Problem> ignored;
-  const BoardDraft draft = read_board_draft(Spot{scenario, {}, ignored}).value_or(BoardDraft{});
-  for (const PartDraft& part : draft.parts)
-    sketch.parts.push_back({part.name, part.kind, summary_of(scenario, part)});
-  for (const LinkDraft& link : draft.links) {
-    const SketchLink ends{sketch.index_of(link.from), sketch.index_of(link.to)};
-    if (std::max(ends.from, ends.to) < sketch.parts.size()) sketch.links.push_back(ends);
-  }
-  rank_parts(sketch, scenario);
-  add_prices(sketch, session, draft);
-  if (session.problems().empty()) return sketch;
+  Sketch sketch = sketch_of_scenario(scenario, nullptr);
   // The problems of other variants name their variant, and show once this one has none.
   Node alone = with_only_variant(session.edits().document(), session.variant());
   set_member(alone, kLevelMember, {});

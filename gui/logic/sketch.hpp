@@ -12,26 +12,28 @@
 namespace ackboard {
 
 class Session;
+struct Variant;
 
 struct SketchPart {
   std::string name;
   const PartKind* kind = nullptr;
-  std::string summary;  // its number of jobs, its product or its steps
+  Role role{};                       // of its kind, unless it is called
+  std::string summary;               // its number of jobs, its product or its kind
+  std::vector<std::string> steps{};  // the titles of its handler's steps
   std::int64_t replicas = 1;
   std::int64_t micro_usd = 0;           // a month, for all replicas
-  std::size_t rank = 0;                 // a part has a higher rank than those that send to it
   std::vector<std::string> problems{};  // each continues the part's name: "has no consumer"
 };
 
 struct SketchLink {
   std::size_t from = 0, to = 0;  // indices of parts
+  std::string label;
 };
 
 struct Sketch {
   std::vector<SketchPart> parts;
-  std::vector<SketchLink> links;
+  std::vector<SketchLink> links;      // those of the file, and then the events of providers
   std::vector<std::string> problems;  // those that belong to no part
-  std::int64_t micro_usd = 0;         // a month, for the whole board
 
   // Returns parts.size() if there is no such part.
   [[nodiscard]] std::size_t index_of(std::string_view part) const;
@@ -39,6 +41,7 @@ struct Sketch {
 
 // Describes the variant that the session has in hand.
 Sketch sketch_of(const Session& session);
+Sketch sketch_of(const Variant& variant);
 
 // True if the editor can show and correct all these problems of the file. A misspelled name, for example,
 // needs a text editor.

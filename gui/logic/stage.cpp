@@ -7,8 +7,7 @@ namespace ackboard {
 
 void Stage::set_act(Act act) {
   act_ = act;
-  shows_second_page = false;
-  chosen_diagram.reset();
+  chosen_diagram = 0;
   playing_ = act == Act::run || act == Act::arrival;
   if (act != Act::arrival) wanted_.reset();
 }
@@ -56,6 +55,7 @@ void Stage::play(Run run) {
   challenge_.reset();
   now_ = {};
   disturbed_ = false;
+  added_faults_.clear();
   answers_guess_ = act_ == Act::guess;
   set_act(Act::run);
 }

@@ -59,10 +59,8 @@ class Stage {
   void go_to(Duration now);
   void step(bool forwards);  // to the next thing worth a look, or the one before
   Tempo tempo = Tempo::normal;
-  // A phone shows the settings instead of the steps, or the rest of the lesson. Each act resets it.
-  bool shows_second_page = false;
-  // The cause in why() whose diagram the user has chosen. Each act resets it.
-  std::optional<std::size_t> chosen_diagram;
+  // The cause in why() whose diagram is shown. Each act resets it.
+  std::size_t chosen_diagram = 0;
 
   // For the person that much time passes. True if the run came to its end by that.
   bool pass(Duration passed);
@@ -85,7 +83,9 @@ class Stage {
   [[nodiscard]] bool has_seen_harm() const;
   // The person made mishaps of their own in this run.
   [[nodiscard]] bool is_disturbed() const { return disturbed_; }
-  void set_disturbed() { disturbed_ = true; }
+  // `faults` names those that the search added.
+  void set_disturbed(std::string faults) { disturbed_ = true, added_faults_ = std::move(faults); }
+  [[nodiscard]] const std::string& added_faults() const { return added_faults_; }
   // This run answers what was guessed.
   [[nodiscard]] bool answers_guess() const { return answers_guess_; }
 
@@ -109,6 +109,7 @@ class Stage {
   std::optional<Scene> scene_, last_scene_;
   std::size_t shown_ = 0;  // entries in scene_
   bool last_is_over_ = false;
+  std::string added_faults_;
   RunSummary summary_;
   Saying outcome_;
   std::vector<Telling> why_;

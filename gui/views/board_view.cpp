@@ -1,142 +1,104 @@
 #include "gui/views/board_view.hpp"
 
 #include <algorithm>
-#include <array>
-#include <string>
-#include <string_view>
 
-#include "gui/logic/fault_by_hand.hpp"
-#include "gui/logic/texts.hpp"
-#include "gui/views/board_drawing.hpp"
+#include "gui/views/drawers.hpp"
+#include "gui/views/imgui_compat.hpp"
 #include "gui/views/message_menu.hpp"
+#include "io/text/say.hpp"
 
 namespace ackboard {
 namespace {
 
-constexpr float kLeastZoom = 0.4F;
-constexpr float kMostZoom = 6;
-
-// The wheel zooms at the pointer; dragging the background moves the board.
-void move_camera(Camera& camera, ImVec2 middle) {
+// The wheel zooms at the pointer, and a drag moves the board. On a narrow screen both scroll the page
+// instead, and a drag moves the board only sideways.
+void move_camera(Player& player, Box room) {
   const ImGuiIO& io = ImGui::GetIO();
-  if (!ImGui::IsWindowHovered()) return;
-  if (io.MouseWheel != 0) {
-    const float before = camera.zoom;
-    camera.zoom = std::clamp(camera.zoom * (io.MouseWheel > 0 ? 1.15F : 1 / 1.15F), kLeastZoom, kMostZoom);
-    const float grown = camera.zoom / before;
-    camera.moved.x = (io.MousePos.x - middle.x) * (1 - grown) + camera.moved.x * grown;
-    camera.moved.y = (io.MousePos.y - middle.y) * (1 - grown) + camera.moved.y * grown;
+  if (!ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem)) return;
+  const bool is_narrow = player.ui.is_narrow;
+  if (io.MouseWheel != 0 && !is_narrow && room.contains(io.MousePos))
+    player.camera.zoom_by(io.MouseWheel > 0 ? 1.15F : 1 / 1.15F,
+                          {io.MousePos.x - room.middle().x, io.MousePos.y - room.middle().y});
+  const bool drags = ImGui::IsMouseDragging(ImGuiMouseButton_Left) && !player.editor.drag &&
+                     room.contains(io.MouseClickedPos[0]);
+  if (!drags && !ImGui::IsMouseDragging(ImGuiMouseButton_Middle)) return;
+  player.camera.moved.x += io.MouseDelta.x;
+  if (!is_narrow) player.camera.moved.y += io.MouseDelta.y;
+}
+
+// Moves the board until the card is in view.
+void reveal_card(Player& player, Box card, Box room) {
+  ImVec2& moved = player.camera.moved;
+  moved.x += std::max(0.0F, room.from.x - card.from.x) - std::max(0.0F, card.to.x - room.to.x);
+  if (!player.ui.is_narrow)
+    moved.y += std::max(0.0F, room.from.y - card.from.y) - std::max(0.0F, card.to.y - room.to.y);
+}
+
+void draw_cards(Player& player, std::size_t board, const BoardCanvas& canvas, Box room) {
+  const bool can_link = board == 0 && player.levels.level() == nullptr && !player.ui.is_narrow;
+  for (std::size_t card = 0; card < canvas.cards().size(); ++card) {
+    const std::string& name = canvas.cards()[card].name;
+    const Touched touched = touch(player.ui, "part " + name + (board == 0 ? "" : " 2"), canvas.box_of(card));
+    const bool is_new = board == 0 && player.editor.revealed != name && player.selection.part == name;
+    if (is_new) player.editor.revealed = name;
+    if (is_new || (ImGui::IsItemFocused() && ImGui::GetIO().NavVisible))
+      reveal_card(player, canvas.box_of(card), room);
+    if (can_link && ImGui::IsItemActivated() && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
+      player.editor.drag = {name, {}};
+    const bool was_dragged = ImGui::GetIO().MouseDragMaxDistanceSqr[0] > player.ui.px(12) * player.ui.px(12);
+    if (touched.pressed && !(was_dragged && ImGui::IsMouseReleased(ImGuiMouseButton_Left)))
+      player.after_frame([name](Player& each) { each.select_part(name); });
+    canvas.draw_card(card, touched.hovered);
   }
-  const bool drags = ImGui::IsMouseDragging(ImGuiMouseButton_Left) && !ImGui::IsAnyItemActive();
-  if (drags || ImGui::IsMouseDragging(ImGuiMouseButton_Middle)) {
-    camera.moved.x += io.MouseDelta.x;
-    camera.moved.y += io.MouseDelta.y;
+}
+
+// A card that is dragged onto another links the two.
+void follow_drag(Player& player, const BoardCanvas& canvas) {
+  Editor::Drag& drag = *player.editor.drag;
+  const std::size_t from = player.sketch(0).index_of(drag.from), cards = canvas.cards().size();
+  const ImVec2 pointer = ImGui::GetMousePos();
+  if (pointer.x >= 0) {  // a finger that is lifted has no position
+    drag.over.reset();
+    for (std::size_t card = 0; card < cards; ++card) {
+      if (card != from && canvas.box_of(card).contains(pointer)) drag.over = card;
+    }
   }
-}
-
-struct BoardVerdict {
-  ImU32 colour;
-  std::array<std::string, 3> wordings;  // the longest first
-};
-
-// Only a board that a search has passed is green, because one run proves little.
-BoardVerdict verdict_on_board(const Player& player, std::size_t board) {
-  const Theme& theme = player.ui.theme;
-  const BoardRun& run = player.session.board(board);
-  if (run.playback.report().goals.empty()) return {theme.text, {}};
-  Conclusion conclusion = conclusion_of(run.judged);
-  if (conclusion == Conclusion::fail) return {theme.bad, {say("✗ violates a goal"), say("✗ fails"), "✗"}};
-  if (conclusion == Conclusion::pass) {
-    const std::optional<FinishedSearch>& for_star = player.levels.found();
-    const bool misses_star = for_star && !for_star->result.breaks.empty();
-    if (board != 0 || (!misses_star && !player.is_search_current()))
-      return {theme.text, {say("✓ passes this one run"), say("✓ this run"), "✓"}};
-    conclusion = misses_star ? Conclusion::fail : conclusion_of(*player.found);
+  if (from < cards && ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
+    if (canvas.box_of(from).contains(pointer)) return;
+    for (std::size_t card = 0; card < cards; ++card) {
+      const Box box = canvas.box_of(card);
+      const bool accepts = player.editor.offers(player.session, drag.from)[card].refusal.empty();
+      if (card != from)
+        canvas.signs().panel(box.from, box.to, accepts ? 0 : faded(player.ui.theme.background, 0.65F),
+                             accepts ? player.ui.theme.good : 0, 12, 2);
+    }
+    return canvas.signs().arrow(canvas.box_of(from).middle(), pointer, player.ui.theme.accent);
   }
-  if (conclusion == Conclusion::fail) return {theme.bad, {say("✗ fails under a fault"), say("✗ fails"), "✗"}};
-  if (conclusion == Conclusion::pass)
-    return {theme.good, {say("✓ passes the faults tried"), say("✓ passes"), "✓"}};
-  return {theme.warning, {say("? inconclusive"), "?", "?"}};
-}
-
-// The longest of the verdict's wordings beside which the whole title fits; else the shortest.
-std::string verdict_beside(const Player& player, const std::array<std::string, 3>& wordings, float title,
-                           float room) {
-  const ImFont& font = *player.ui.fonts.body;
-  for (const std::string& words : wordings) {
-    if (title + text_size(player.ui.fonts.body, font_size(&font), words).x <= room) return words;
-  }
-  return wordings.back();
-}
-
-// A title that is too long stands in two smaller lines, so that two boards are told apart by more than their
-// first words.
-void draw_name(const Ui& ui, ImDrawList& list, ImVec2 at, const std::string& name, float room) {
-  if (text_size(ui.fonts.bold, font_size(ui.fonts.bold), name).x <= room)
-    return draw_text(list, ui.fonts.bold, font_size(ui.fonts.bold), {at.x, at.y + ui.px(10)}, ui.theme.text,
-                     name);
-  const std::string lines = in_lines(ui.fonts.small, name, room);
-  const std::size_t end = lines.find('\n');
-  const float size = font_size(ui.fonts.small);
-  draw_text(list, ui.fonts.small, size, {at.x, at.y + ui.px(3)}, ui.theme.text, lines.substr(0, end), room);
-  if (end == std::string::npos) return;
-  std::string rest = lines.substr(end + 1);
-  std::replace(rest.begin(), rest.end(), '\n', ' ');
-  draw_text(list, ui.fonts.small, size, {at.x, at.y + ui.px(3) + size}, ui.theme.text, rest, room);
-}
-
-void draw_title(const Player& player, std::size_t board, ImVec2 from, ImVec2 to) {
-  const Ui& ui = player.ui;
-  const BoardRun& run = player.session.board(board);
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  const bool is_answer = player.levels.level() != nullptr && board == 0;
-  const std::string name = is_answer ? say("Your board") : say(run.playback.variant().label);
-  const float margin = ui.px(14), gap = ui.px(14);
-  const float room = to.x - from.x - 2 * margin - gap;
-  const float title = text_size(ui.fonts.bold, font_size(ui.fonts.bold), name).x;
-  const auto [colour, wordings] = verdict_on_board(player, board);
-  const std::string verdict = verdict_beside(player, wordings, title, room);
-  const float size = font_size(ui.fonts.body);
-  const float width = text_size(ui.fonts.body, size, verdict).x;
-  draw_name(ui, list, {from.x + margin, from.y}, name, room - width);
-  draw_text(list, ui.fonts.body, size, {to.x - width - margin, from.y + ui.px(10)}, colour, verdict);
-}
-
-void tell_of(const BoardDrawing& drawing, const PickedFlight& picked) {
-  tooltip(drawing.player.ui,
-          flight_words(drawing.player, picked) + "\n" + say("Click to lose it, or to see why it is here."));
+  if (from < cards && drag.over && *drag.over < cards)
+    player.after_frame([offer = player.editor.offers(player.session, drag.from)[*drag.over]](Player& each) {
+      add_link(each, offer);
+    });
+  player.editor.drag.reset();
 }
 
 }  // namespace
 
-void draw_board(Player& player, std::size_t board, ImVec2 from, ImVec2 to) {
-  ImGui::PushStyleColor(ImGuiCol_WindowBg, player.ui.theme.background);
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(0, 0));
-  begin_pane(board == 0 ? "Board" : "Other board", from, to,
-             kBackPaneFlags | ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse);
-  ImGui::PopStyleVar();
-  ImGui::PopStyleColor();
-  draw_title(player, board, from, to);
-  const ImVec2 top(from.x, from.y + player.ui.px(34));
-  move_camera(player.cameras[board], {(top.x + to.x) / 2, (top.y + to.y) / 2});
-  BoardRun& run = player.session.board(board);
-  const BoardLayout layout = lay_out(run.playback.board(), top, to, player.cameras[board], player.ui.scale);
-  const BoardDrawing drawing{player,
-                             board,
-                             run,
-                             layout,
-                             *ImGui::GetWindowDrawList(),
-                             player.session.cursor().position(board),
-                             player.session.cursor().now()};
-  draw_links(drawing);
-  draw_cards(drawing);
-  const std::optional<PickedFlight> under_pointer = draw_flights(drawing);
+void draw_board(Player& player, std::size_t board, BoardCanvas& canvas, Box room) {
+  move_camera(player, room);
+  canvas.place(room, player.camera);
+  ImGui::PushClipRect({0, room.from.y}, {ImGui::GetIO().DisplaySize.x, room.to.y}, true);
+  canvas.draw_links();
+  draw_cards(player, board, canvas, room);
+  const std::optional<PickedFlight> under_pointer =
+      player.can_run() ? draw_flights(player, board, canvas) : std::nullopt;
+  if (board == 0 && player.editor.drag) follow_drag(player, canvas);
+  ImGui::PopClipRect();
   if (under_pointer && ImGui::IsWindowHovered()) {
-    tell_of(drawing, *under_pointer);
+    tooltip(player.ui,
+            flight_words(player, *under_pointer) + "\n" + say("Click to lose it, or to see why it is here."));
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) pick(player, *under_pointer);
   }
   draw_message_menu(player, board);
-  ImGui::End();
 }
 
 }  // namespace ackboard

@@ -7,7 +7,7 @@
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
-#include "gui/views/editor_view.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
@@ -24,17 +24,10 @@ constexpr KeyPress control_shift(char upper_case) { return {letter(upper_case), 
 constexpr KeyPress shift(Key key) { return {key, false, true}; }
 constexpr KeyPress kNoKey{};
 
-void zoom(Player& player, float by) {
-  for (Camera& camera : player.cameras) {
-    const float before = camera.zoom;
-    camera.zoom = std::clamp(camera.zoom * by, 0.4F, 6.0F);
-    camera.moved = {camera.moved.x * camera.zoom / before, camera.moved.y * camera.zoom / before};
-  }
-}
+void zoom(Player& player, float by) { player.camera.zoom_by(by); }
 
 void move(Player& player, float x, float y) {
-  for (Camera& camera : player.cameras)
-    camera.moved = {camera.moved.x + player.ui.px(x), camera.moved.y + player.ui.px(y)};
+  player.camera.moved = {player.camera.moved.x + player.ui.px(x), player.camera.moved.y + player.ui.px(y)};
 }
 
 void next_part(Player& player) {
@@ -45,7 +38,7 @@ void next_part(Player& player) {
                                [&](const Member& member) { return member.name == now; });
   const auto next =
       at == board->members.end() || at + 1 == board->members.end() ? board->members.begin() : at + 1;
-  player.selection.part = next->name;
+  player.select_part(next->name);
 }
 
 void next_theme(Player& player) {
@@ -95,8 +88,10 @@ void close_or_clear(Player& player) {
 }
 
 void lose_or_remove(Player& player) {
-  if (player.focused_step && ImGui::GetIO().NavVisible) return change_step(player, 0);
+  if (player.focused_step) return change_step(player, 0);
   if (player.picked && player.picked->board == 0) return lose(player, *player.picked);
+  if (player.drawer == Drawer::part && player.levels.level() == nullptr)
+    return remove_part(player, player.part_in_hand());
   player.tell("Choose a message on its way first: G.");
 }
 
@@ -151,19 +146,11 @@ const std::array kStageCommands{
     KeyCommand{"", "", "", control(Key::down), kNoKey, [](Player& p) { change_chosen_step(p, 1); }},
 };
 
-void remove_step_or_part(Player& player) {
-  if (player.focused_step) return change_step(player, 0);
-  remove_part(player, player.part_in_hand());
-}
-
-// The cheat sheet describes these keys in kCommands.
-const std::array kEditorCommands{
-    KeyCommand{"", "", "", plain('E'), plain(Key::space), toggle_editor},
-    KeyCommand{"", "", "", plain(Key::remove), kNoKey, remove_step_or_part},
-    KeyCommand{"", "", "", plain('P'), kNoKey, next_part},
-    KeyCommand{"", "", "", plain('V'), kNoKey, [](Player& p) { p.next_variant(); }},
-    KeyCommand{"", "", "", plain('X'), kNoKey, [](Player& p) { p.show(Drawer::faults); }},
-    KeyCommand{"", "", "", plain('F'), kNoKey, [](Player& p) { p.try_every_fault(); }},
+const std::array kFirstStopCommands{
+    KeyCommand{"", "", "", plain('I'), plain(Key::space), [](Player& p) { p.flip(Switch::id_check); }},
+    KeyCommand{"", "", "", plain(Key::end), kNoKey, [](Player& p) { p.stage.end(); }},
+    KeyCommand{"", "", "", plain('R'), plain(Key::home),
+               [](Player& p) { p.stage.play(p.session.shared_run()); }},
 };
 
 const std::array kCommands{
@@ -190,25 +177,26 @@ const std::array kCommands{
                [](Player& p) { p.session.cursor().clock().faster(); }},
     KeyCommand{"Time", "-", later("slower; below 0.1x time waits for each message"), plain(Key::minus),
                kNoKey, [](Player& p) { p.session.cursor().clock().slower(); }},
-    KeyCommand{"Boards", "E", later("free play: edit the board, or watch it run"), plain('E'), kNoKey,
-               toggle_editor},
+    KeyCommand{"Boards", "E", later("open or close the settings of a part"), plain('E'), kNoKey,
+               [](Player& p) { p.show(Drawer::part); }},
     KeyCommand{"Boards", "I", later("switch the ID check"), plain('I'), kNoKey,
                [](Player& p) { p.flip(Switch::id_check); }},
     KeyCommand{"Boards", "U", later("switch the idempotency key"), plain('U'), kNoKey,
                [](Player& p) { p.flip(Switch::call_key); }},
     KeyCommand{"Boards", "C", later("compare two boards on one clock"), plain('C'), kNoKey,
-               [](Player& p) { p.compare(!p.session.compares()); }},
+               [](Player& p) { p.session.set_compares(!p.session.compares()); }},
     KeyCommand{"Boards", "V", later("select the next variant"), plain('V'), kNoKey,
                [](Player& p) { p.next_variant(); }},
     KeyCommand{"Boards", "P", later("the next part's parameters"), plain('P'), kNoKey, next_part},
     KeyCommand{"Boards", "G", later("choose the next message on its way"), plain('G'), kNoKey,
                [](Player& p) {
-                 if (!pick_next(p)) p.tell("Nothing is on its way now.");
+                 if (!p.can_run() || !pick_next(p)) p.tell("Nothing is on its way now.");
                },
                true, false, true},
-    KeyCommand{"Boards", "Delete", later("lose the chosen message; take out the step in focus"),
+    KeyCommand{"Boards", "Delete",
+               later("lose the chosen message; remove the step in focus or the selected part"),
                plain(Key::remove), kNoKey, lose_or_remove, true, false, true},
-    KeyCommand{"Boards", "K", later("crash the part that the button Crash names"), plain('K'), kNoKey,
+    KeyCommand{"Boards", "K", later("crash the selected part"), plain('K'), kNoKey,
                [](Player& p) { crash_now(p, p.part_in_hand()); }},
     KeyCommand{"Boards", "Page Up", later("zoom in (the wheel does it too)"), plain(Key::page_up), kNoKey,
                [](Player& p) { zoom(p, 1.2F); }},
@@ -220,7 +208,7 @@ const std::array kCommands{
     KeyCommand{"", "", "", shift(Key::up), kNoKey, [](Player& p) { move(p, 0, 40); }},
     KeyCommand{"", "", "", shift(Key::down), kNoKey, [](Player& p) { move(p, 0, -40); }},
     KeyCommand{"Boards", "0", later("fit the board again"), plain(Key::digit_0), kNoKey,
-               [](Player& p) { p.cameras = {}; }},
+               [](Player& p) { p.camera = {}; }},
     KeyCommand{"Changes", "Ctrl+Z", later("undo"), control('Z'), kNoKey, [](Player& p) { p.undo(); }},
     KeyCommand{"Changes", "Ctrl+Y", later("redo"), control('Y'), control_shift('Z'),
                [](Player& p) { p.redo(); }},
@@ -238,10 +226,10 @@ const std::array kCommands{
                [](Player& p) { p.show(Drawer::faults); }},
     KeyCommand{"Why", "F", later("try every single fault"), plain('F'), kNoKey,
                [](Player& p) { p.try_every_fault(); }},
-    KeyCommand{"Levels", "M", later("all levels"), plain('M'), kNoKey,
+    KeyCommand{"Levels", "M", later("the map"), plain('M'), kNoKey,
                [](Player& p) { p.show(Overlay::levels); }, false, true},
-    KeyCommand{"Levels", "Y", later("between the level and its workbench"), plain('Y'), kNoKey,
-               [](Player& p) { p.is_on_stage() ? open_workbench(p) : back_to_stage(p); }},
+    KeyCommand{"Levels", "Y", later("open the level as a board, and go back"), plain('Y'), kNoKey,
+               [](Player& p) { p.screen != Screen::board ? open_workbench(p) : back_to_stage(p); }},
     KeyCommand{"Levels", "H", later("the next hint"), plain('H'), kNoKey, [](Player& p) { p.next_hint(); },
                true, true},
     KeyCommand{"Levels", "N", later("the next level"), plain('N'), kNoKey, next_level, false},
@@ -271,6 +259,6 @@ const std::array kCommands{
 
 std::span<const KeyCommand> commands() { return kCommands; }
 std::span<const KeyCommand> stage_commands() { return kStageCommands; }
-std::span<const KeyCommand> editor_commands() { return kEditorCommands; }
+std::span<const KeyCommand> first_stop_commands() { return kFirstStopCommands; }
 
 }  // namespace ackboard

@@ -27,7 +27,7 @@ std::span<const KeyCommand> commands();
 // On the stage of a level these go before the others, of which those about time and boards do nothing there,
 // and those that ask why lead to the workbench.
 std::span<const KeyCommand> stage_commands();
-// In the editor these go before the others, of which those about time, boards and why do nothing there.
-std::span<const KeyCommand> editor_commands();
+// The same holds for these at the first stop.
+std::span<const KeyCommand> first_stop_commands();
 
 }  // namespace ackboard

@@ -7,7 +7,7 @@
 
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/texts.hpp"
-#include "gui/views/editor_view.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
@@ -43,6 +43,12 @@ void draw_designs(Player& player) {
   if (flowing_button(player.ui, say("Open a file"), "Open a scenario file", false))
     player.overlay = Overlay::open_file;
   ImGui::Dummy({0, player.ui.px(2)});
+  if (ImGui::IsWindowAppearing()) player.listed_drafts = player.drafts.read();
+  if (!player.listed_drafts.empty()) heading(player.ui, "Your unsaved boards, newest first");
+  for (std::size_t at = 0; at < player.listed_drafts.size(); ++at) {
+    if (flowing_button(player.ui, player.listed_drafts[at].name, "draft " + std::to_string(at + 1), at == 0))
+      player.after_frame([draft = player.listed_drafts[at]](Player& each) { each.open_draft(draft); });
+  }
   heading(player.ui, "Templates");
   for (const EmbeddedFile& file : design_files()) {
     const ParsedDocument parsed = parse_document(file.text);

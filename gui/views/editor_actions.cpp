@@ -1,29 +1,15 @@
 // The editor's actions that more than one button or key can start.
 #include "gui/logic/board_edit.hpp"
-#include "gui/views/editor_view.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/player.hpp"
 #include "io/document/node_edit.hpp"
 
 namespace ackboard {
 
-void toggle_editor(Player& player) {
-  if (player.levels.level() != nullptr) return;
-  if (player.is_editing() && !player.session.problems().empty())
-    return player.tell("This board cannot run yet.", true);
-  player.editor.is_open = !player.is_editing();
-  player.session.cursor().clock().pause();
-  player.notice.reset();
-  if (player.drawer != Drawer::search || player.is_upright()) player.drawer = Drawer::none;
-}
-
 void start_editing(Player& player, std::string_view text) {
   Node document = parse_document(text).root.value_or(Node{});
   set_member(document, "$schema", {});  // its relative path is valid only in the repository
-  player.leave_for([&player, copy = document_text(document)] {
-    player.open_text(copy, {});
-    player.editor.is_open = true;
-    player.drawer = Drawer::none;
-  });
+  player.leave_for([&player, copy = document_text(document)] { player.open_text(copy, {}); });
 }
 
 void add_link(Player& player, const LinkOffer& offer) {
@@ -34,9 +20,9 @@ void add_link(Player& player, const LinkOffer& offer) {
 }
 
 void remove_part(Player& player, const std::string& part) {
-  if (player.kind_of(part) == nullptr) return;
+  if (player.kind_of(part) == nullptr || player.levels.level() != nullptr) return;
   player.editor.open_link.reset();
-  player.editor.page = EditorPage::board;
+  player.drawer = Drawer::none;
   player.session.change_variant(without_part(player.session.scenario(), part), say("without {1}", {part}));
   player.tell(say("Removed {1}, with its links and faults. Undo restores it.", {part}));
 }

@@ -1,9 +1,8 @@
 // The editor's page of goals: each with its bound, which can be typed, and its value in the current run.
 #include "gui/logic/variant_edit.hpp"
-#include "gui/views/editor_view.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
-#include "gui/views/side_view.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/values/goal_text.hpp"
@@ -66,9 +65,10 @@ void draw_goal_field(Player& player, const Member& goal) {
   const std::string shown = goal.value.kind != Node::Kind::boolean ? goal.value.text
                             : goal.value.boolean                   ? "true"
                                                                    : "false";
-  const std::optional<std::string> typed =
-      text_field(ui, "goal " + goal.name, shown, width_beside_remove_button(ui));
-  if (typed && measure != nullptr) set_goal(player, *measure, *typed);
+  text_field(ui, "goal " + goal.name, shown, width_beside_remove_button(ui),
+             [&player, measure](const std::string& typed) {
+               if (measure != nullptr) set_goal(player, *measure, typed);
+             });
   Session& session = player.session;
   if (remove_button(ui, "remove goal " + goal.name))
     session.change(with_goal(session.edits().document(), session.variant(), goal.name, {}),
@@ -88,8 +88,8 @@ void draw_goal_choices(Player& player, const Node& goals) {
     if (goals.find(measure->name) != nullptr) continue;
     std::string label = label_text(*measure);
     std::erase(label, '`');
-    if (ImGui::Selectable(label.c_str())) set_goal(player, *measure, first_bound(player.session, *measure));
-    player.ui.note(std::string("add goal ").append(measure->name));
+    if (menu_item(player.ui, label, std::string("add goal ").append(measure->name)))
+      set_goal(player, *measure, first_bound(player.session, *measure));
     if (ImGui::IsItemHovered()) tooltip(player.ui, measure->meaning);
   }
   scroll_by_dragging();
@@ -101,25 +101,29 @@ void draw_goal_choices(Player& player, const Node& goals) {
 void draw_editor_goals(Player& player) {
   Ui& ui = player.ui;
   const Node goals = node_at(player.session.seen(), "goals");
-  wrapped(ui.theme.faint, ui.fonts.small,
-          "A goal is a limit that every run must keep, such as `none`, `< 2 s` or `<= 20 USD`.");
-  if (begin_params()) {
-    for (const Member& goal : goals.members) draw_goal_field(player, goal);
-    ImGui::EndTable();
+  const bool is_fixed = player.levels.level() != nullptr;
+  if (!is_fixed) {
+    wrapped(ui.theme.faint, ui.fonts.small,
+            "A goal is a limit that every run must keep, such as `none`, `< 2 s` or `<= 20 USD`.");
+    if (begin_params()) {
+      for (const Member& goal : goals.members) draw_goal_field(player, goal);
+      ImGui::EndTable();
+    }
+    draw_goal_choices(player, goals);
   }
-  draw_goal_choices(player, goals);
-  for (const std::string& problem : player.editor.sketch(player.session).problems)
+  for (const std::string& problem : player.sketch(0).problems)
     wrapped(ui.theme.warning, ui.fonts.small, problem);
   const RunReport* report = current_report(player.session);
   if (report == nullptr) return;
   for (const GoalResult& result : report->goals) {
-    if (!result.goal.is_implied || result.met) continue;
+    if (!result.is_shown() || (!result.goal.is_implied && !is_fixed)) continue;
     wrapped(ui.theme.text, ui.fonts.body,
-            say("Default goal: {1}, {2}", {label_text(*result.goal.measure), goal_phrase(result.goal)}));
+            say(result.goal.is_implied ? later("Default goal: {1}, {2}") : later("{1}: {2}"),
+                {label_text(*result.goal.measure), goal_phrase(result.goal)}));
     draw_goal_result(ui, result);
   }
   const JudgedRun& run = player.session.board(0).judged;
-  if (conclusion_of(run) == Conclusion::inconclusive) draw_inconclusive(player, "", run.doubts);
+  if (conclusion_of(run) == Conclusion::inconclusive) draw_inconclusive(player, run.doubts);
 }
 
 }  // namespace ackboard

@@ -1,12 +1,14 @@
 // The editor's page for the selected part: its name, problems, settings, links and handler.
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/step_words.hpp"
-#include "gui/views/editor_view.hpp"
+#include "gui/views/board_view.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
+#include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
-#include "gui/views/side_view.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/scenario/board_reader.hpp"
+#include "io/text/unit_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -14,7 +16,7 @@ namespace {
 void rename_part(Player& player, const std::string& part, const std::string& name) {
   const Node& document = player.session.edits().document();
   if (const std::string why = why_not_part_name(document, name); !why.empty()) return player.tell(why, true);
-  player.selection.part = name;
+  if (player.selection.part == part || player.selection.part.empty()) player.selection.part = name;
   player.session.change(with_part_renamed(document, part, name), say("rename {1} to {2}", {part, name}));
 }
 
@@ -31,10 +33,10 @@ void draw_link_settings(Player& player, const Node& link, std::size_t at) {
     if (spec.type == ParamType::part) continue;
     const ParamField field{spec, std::string("link ").append(spec.name), node_at(link, spec.name),
                            spec.get(defaults)};
-    if (std::optional<Node> value = draw_param(player, field))
-      player.session.change_variant(
-          with_link_value(player.session.scenario(), at, spec.name, std::move(*value)),
-          with_words(spec.name));
+    draw_param(player, field, [&player, at, name = spec.name](Node value) {
+      player.session.change_variant(with_link_value(player.session.scenario(), at, name, std::move(value)),
+                                    with_words(name));
+    });
   }
   ImGui::EndTable();
 }
@@ -45,7 +47,7 @@ void draw_part_link(Player& player, const Node& link, std::size_t at) {
   const bool is_open = player.editor.open_link == at;
   const float width = width_beside_remove_button(ui);
   const std::string label =
-      shortened(ui.fonts.body, from + " → " + to + " · " + text_at(link, "protocol"), width - ui.px(16));
+      in_lines(ui.fonts.bold, from + " → " + to + " · " + text_at(link, "protocol"), width - ui.px(24));
   ImGui::PushID(name.c_str());
   if (button(ui, label.c_str(), is_open ? ButtonLook::accent : ButtonLook::plain, nullptr, "link " + name,
              {width, 0}))
@@ -89,54 +91,76 @@ void draw_part_handler(Player& player, const std::string& part) {
   for (const Switch which : kSwitches) {
     const SwitchState state = switch_state(player.session.seen(), which, part);
     if (state == SwitchState::absent) continue;
-    bool on = is_on(state);
     const char* label =
         which == Switch::id_check ? later("Deduplicate in a transaction") : later("Send idempotency keys");
     const bool is_plain = state == SwitchState::on || state == SwitchState::off;
-    const std::string words = (is_plain ? say(label) : position_words(which, state)) + "###" + label;
-    if (ImGui::Checkbox(words.c_str(), &on)) player.session.flip(which, part);
-    player.ui.note(label);
+    if (switch_field(player.ui, is_plain ? say(label) : position_words(which, state), label, is_on(state)))
+      player.session.flip(which, part);
   }
   draw_handler(player);
   wrapped(player.ui.theme.faint, player.ui.fonts.small,
           "Select a step to set its key, destination and conditions.");
 }
 
-}  // namespace
-
-void draw_editor_part(Player& player) {
-  Ui& ui = player.ui;
-  const std::string part = player.part_in_hand();
-  const Sketch& sketch = player.editor.sketch(player.session);
-  const std::size_t at = sketch.index_of(part);
-  if (at == sketch.parts.size())
-    return wrapped(ui.theme.faint, ui.fonts.body, "Select a part on the board to rename, size or link it.");
-  const PartKind& kind = *sketch.parts[at].kind;
-  const float remove = ImGui::CalcTextSize(say("Remove").c_str()).x + 2 * ImGui::GetStyle().FramePadding.x;
-  ImGui::PushID(part.c_str());
-  const std::optional<std::string> name =
-      text_field(ui, "part name", part, -remove - ImGui::GetStyle().ItemSpacing.x);
-  ImGui::PopID();
-  ImGui::SameLine();
-  const bool removes = button(ui, "Remove", ButtonLook::plain, nullptr, "remove part");
-  wrapped(ui.theme.faint, ui.fonts.small, kind.meaning);
-  for (const std::string& problem : sketch.parts[at].problems)
-    wrapped(ui.theme.warning, ui.fonts.small, "! " + problem);
-  const bool has_handler = kind.role == Role::consumer && !is_called(player.session.seen(), part);
+void draw_part_tabs(Player& player, const std::string& part, bool has_handler) {
   const PartTab shown =
       player.editor.tab == PartTab::handler && !has_handler ? PartTab::settings : player.editor.tab;
   const auto tab = [&](PartTab which, const char* label, const char* widget) {
     if (which != PartTab::settings) ImGui::SameLine();
-    if (toggle(ui, label, shown == which, nullptr, widget)) player.editor.tab = which;
+    if (toggle(player.ui, label, shown == which, nullptr, widget)) player.editor.tab = which;
   };
   tab(PartTab::settings, later("Settings"), "tab settings");
   tab(PartTab::links, later("Links"), "tab links");
   if (has_handler) tab(PartTab::handler, later("Handler"), "tab handler");
-  (shown == PartTab::settings ? draw_part_settings
-   : shown == PartTab::links  ? draw_part_links
-                              : draw_part_handler)(player, part);
-  if (name) rename_part(player, part, *name);
-  if (removes) remove_part(player, player.part_in_hand());
+  if (shown != PartTab::settings)
+    return (shown == PartTab::links ? draw_part_links : draw_part_handler)(player, part);
+  ImGui::PushID(part.c_str());
+  if (begin_params()) {
+    ImGui::TableNextColumn();
+    ImGui::AlignTextToFramePadding();
+    text(player.ui.theme.text, player.ui.fonts.body, "name");
+    ImGui::TableNextColumn();
+    text_field(player.ui, "part name", part, -1,
+               [&player, part](const std::string& name) { rename_part(player, part, name); });
+    ImGui::EndTable();
+  }
+  ImGui::PopID();
+  draw_part_settings(player, part);
+}
+
+// Its kind, its price and its counts at this moment.
+std::string facts_of_part(Player& player, const SketchPart& part) {
+  std::string facts = term_words(part.kind->name);
+  if (part.micro_usd > 0)
+    facts += " · " + say("{1} a month", {rounded_text(Quantity::money, part.micro_usd)});
+  if (!player.can_run()) return facts;
+  for (const CountLine& line : count_lines(player, 0, part.name)) facts.append(" · ") += line.words;
+  return facts;
+}
+
+}  // namespace
+
+void draw_editor_part(Player& player) {
+  Ui& ui = player.ui;
+  const std::size_t at = player.sketch(0).index_of(player.part_in_hand());
+  if (at == player.sketch(0).parts.size())
+    return wrapped(ui.theme.faint, ui.fonts.body, "Select a part on the board to rename, size or link it.");
+  const SketchPart part = player.sketch(0).parts[at];  // a copy, because a change replaces the sketch
+  wrapped(ui.theme.faint, ui.fonts.small, facts_of_part(player, part));
+  if (ImGui::IsItemHovered()) tooltip(ui, part.kind->meaning);
+  for (const std::string& problem : part.problems) wrapped(ui.theme.warning, ui.fonts.small, "! " + problem);
+  const bool is_free = player.levels.level() == nullptr, crashes = part.kind->can_crash && player.can_run();
+  if (is_free) {
+    draw_part_tabs(player, part.name, part.role == Role::consumer);
+  } else {
+    draw_level_params(player);
+    draw_handler(player);
+  }
+  if (crashes && button(ui, "Crash it now", ButtonLook::link,
+                        later("The crash becomes a fault of the scenario (K)."), "crash " + part.name))
+    player.after_frame([name = part.name](Player& each) { crash_now(each, name); });
+  if (is_free && flowing_button(ui, say("Remove"), "remove part", !crashes, ButtonLook::link))
+    player.after_frame([name = part.name](Player& each) { remove_part(each, name); });
 }
 
 }  // namespace ackboard

@@ -5,6 +5,7 @@
 
 #include "gui/logic/step_words.hpp"
 #include "gui/views/player.hpp"
+#include "gui/views/signs.hpp"
 #include "io/document/patch.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_text.hpp"
@@ -23,10 +24,8 @@ std::string shown_value(const ParamField& field) {
 }
 
 Typed draw_boolean(Ui& ui, const ParamField& field, const std::string& shown) {
-  bool on = (shown.empty() ? field.spec.unset : std::string_view(shown)) == "true";
-  const bool changed = ImGui::Checkbox("##value", &on);
-  ui.note(field.name);
-  return changed ? Typed(on ? "true" : "false") : std::nullopt;
+  const bool on = (shown.empty() ? field.spec.unset : std::string_view(shown)) == "true";
+  return switch_field(ui, "", field.name, on) ? Typed(on ? "false" : "true") : std::nullopt;
 }
 
 Typed draw_choice(Ui& ui, const ParamField& field, const std::string& shown) {
@@ -43,8 +42,8 @@ Typed draw_choice(Ui& ui, const ParamField& field, const std::string& shown) {
   if (!field.spec.required && field.written.kind != Node::Kind::null) choices.emplace_back();
   Typed chosen;
   for (const std::string_view choice : choices) {
-    if (ImGui::Selectable(words(choice).c_str(), choice == shown)) chosen = choice;
-    ui.note(std::string(field.name).append(" ").append(choice.empty() ? "default" : choice));
+    const std::string name = std::string(field.name).append(" ").append(choice.empty() ? "default" : choice);
+    if (menu_item(ui, words(choice), name, choice == shown)) chosen = choice;
   }
   scroll_by_dragging();
   ImGui::EndCombo();
@@ -65,18 +64,30 @@ Typed draw_count_buttons(Ui& ui, const ParamField& field, const std::string& sho
   return typed;
 }
 
-Typed draw_typed(Ui& ui, const ParamField& field, const std::string& shown) {
+Typed draw_typed(Ui& ui, const ParamField& field, const std::string& shown, const TextSetter& apply) {
   const bool counts = field.spec.type == ParamType::count;
   const float width =
       ImGui::GetContentRegionAvail().x - (counts ? 2 * (ImGui::GetFrameHeight() + ui.px(4)) : 0);
   const std::string unset = say(field.spec.unset);
   const bool fits = ImGui::CalcTextSize(unset.c_str()).x <= width - 2 * ImGui::GetStyle().FramePadding.x;
-  Typed typed = text_field(ui, field.name, shown, width, fits ? unset : "");
-  if (counts) {
-    if (Typed stepped = draw_count_buttons(ui, field, shown)) typed = std::move(stepped);
-  }
+  text_field(ui, field.name, shown, width, apply, fits ? unset : "");
+  Typed typed = counts ? draw_count_buttons(ui, field, shown) : std::nullopt;
   if (shown.empty() && !fits) wrapped(ui.theme.faint, ui.fonts.small, say("Default: {1}", {unset}));
   return typed;
+}
+
+// Returns nothing, and tells why, if the parameter cannot have that value.
+std::optional<Node> typed_value(Player& player, const ParamSpec& spec, const std::string& typed) {
+  if (typed.empty()) return Node{};
+  Node value = value_from_text(typed);
+  if (spec.may_be_list && value.kind == Node::Kind::array) return value;
+  if (spec.type == ParamType::choice || spec.type == ParamType::part || spec.type == ParamType::name ||
+      (value.kind != Node::Kind::array && spec.type == ParamType::arrivals))
+    value = string_node(typed);
+  const Parsed<Value> read = read_value(spec, value);
+  if (read) return value;
+  player.tell(term_words(spec.name) + ": " + read.sentence, true);
+  return std::nullopt;
 }
 
 void draw_param_name(const Ui& ui, const ParamField& field) {
@@ -94,8 +105,8 @@ void draw_param_name(const Ui& ui, const ParamField& field) {
 
 }  // namespace
 
-std::optional<std::string> text_field(Ui& ui, const std::string& name, const std::string& shown, float width,
-                                      const std::string& hint) {
+void text_field(Ui& ui, const std::string& name, const std::string& shown, float width,
+                const TextSetter& apply, const std::string& hint) {
   constexpr std::size_t kRoomToType = 256;
   std::string buffer = shown;
   buffer.resize(shown.size() + kRoomToType);
@@ -107,25 +118,41 @@ std::optional<std::string> text_field(Ui& ui, const std::string& name, const std
   ImGui::PopID();
   ui.note(name);
   buffer.resize(buffer.find('\0'));
-  // ImGui does not return the text of a field that another widget took the focus from, so it is kept here.
   Ui::Typing& typing = ui.typing;
-  const bool was_typing = typing.field == ImGui::GetItemID() && typing.frame + 1 == ImGui::GetFrameCount();
-  if (ImGui::IsItemActive() && !entered) {
-    if (was_typing || buffer != shown) typing = {ImGui::GetItemID(), ImGui::GetFrameCount(), buffer};
-    return std::nullopt;
-  }
-  if (!entered) buffer = was_typing && !is_key_down(ImGuiKey_Escape) ? typing.text : shown;
-  return buffer != shown ? Typed(buffer) : std::nullopt;
+  if (ImGui::IsItemDeactivated() && is_key_down(ImGuiKey_Escape)) typing.apply = nullptr;
+  if (!ImGui::IsItemActive() && !entered) return;
+  if (typing.field != ImGui::GetItemID() && typing.apply) ui.deferred.push_back(std::move(typing.apply));
+  // The player applies this text after the first frame in which the field is not active.
+  typing = {ImGui::GetItemID(), entered ? 0 : ImGui::GetFrameCount(), nullptr};
+  if (buffer != shown) typing.apply = [apply, buffer] { apply(buffer); };
+}
+
+bool switch_field(Ui& ui, const std::string& label, const std::string& name, bool is_on, ImU32 colour,
+                  float width) {
+  Signs signs(ui);
+  const ImVec2 from = ImGui::GetCursorScreenPos();
+  const float indent = ui.px(54), room = (width > 0 ? width : ImGui::GetContentRegionAvail().x) - indent;
+  const float words = signs.height_of_lines(kBodyText, label, room, true);
+  const Box box{from,
+                {from.x + (label.empty() ? ui.px(44)
+                                         : indent + std::min(room, signs.size_of(kBodyText, label, true).x)),
+                 from.y + std::max(ImGui::GetFrameHeight(), words)}};
+  const bool pressed = touch(ui, name, box).pressed;
+  const float middle = box.middle().y;
+  signs.slider({{from.x, middle - ui.px(12)}, {from.x + ui.px(44), middle + ui.px(12)}},
+               eased(ui, name, is_on ? 1 : 0), colour != 0 ? colour : ui.theme.good);
+  signs.lines({from.x + indent, middle - words / 2 + ui.px(1)}, kBodyText, ui.theme.text, label, room, true);
+  return pressed;
 }
 
 bool begin_params() {
   if (!ImGui::BeginTable("parameters", 2)) return false;
   ImGui::TableSetupColumn("name", ImGuiTableColumnFlags_WidthStretch, 1.0F);
-  ImGui::TableSetupColumn("value", ImGuiTableColumnFlags_WidthStretch, 1.05F);
+  ImGui::TableSetupColumn("value", ImGuiTableColumnFlags_WidthStretch, 1.2F);
   return true;
 }
 
-std::optional<Node> draw_param(Player& player, const ParamField& field) {
+void draw_param(Player& player, const ParamField& field, const std::function<void(Node)>& set) {
   Ui& ui = player.ui;
   const ParamSpec& spec = field.spec;
   const std::string shown = shown_value(field);
@@ -134,29 +161,23 @@ std::optional<Node> draw_param(Player& player, const ParamField& field) {
   draw_param_name(ui, field);
   ImGui::TableNextColumn();
   const bool chooses = spec.type == ParamType::choice || spec.type == ParamType::part;
+  const TextSetter apply = [&player, spec, set](const std::string& typed) {
+    if (std::optional<Node> value = typed_value(player, spec, typed)) set(std::move(*value));
+  };
   ImGui::PushID(field.name.c_str());
-  const Typed typed = (spec.type == ParamType::boolean ? draw_boolean
-                       : chooses                       ? draw_choice
-                                                       : draw_typed)(ui, field, shown);
+  const Typed chosen = spec.type == ParamType::boolean ? draw_boolean(ui, field, shown)
+                       : chooses                       ? draw_choice(ui, field, shown)
+                                                       : draw_typed(ui, field, shown, apply);
   ImGui::PopID();
-  if (!typed) return std::nullopt;
-  if (typed->empty()) return Node{};
-  Node value = value_from_text(*typed);
-  if (spec.may_be_list && value.kind == Node::Kind::array) return value;
-  if (chooses || spec.type == ParamType::name ||
-      (value.kind != Node::Kind::array && spec.type == ParamType::arrivals))
-    value = string_node(*typed);
-  const Parsed<Value> read = read_value(spec, value);
-  if (read) return value;
-  player.tell(term_words(spec.name) + ": " + read.sentence, true);
-  return std::nullopt;
+  if (chosen) apply(*chosen);
 }
 
 bool flowing_button(Ui& ui, const std::string& label, const std::string& name, bool is_first, ButtonLook look,
                     const char* hint) {
   if (!is_first) {
     ImGui::SameLine();
-    const float width = ImGui::CalcTextSize(label.c_str()).x + 2 * ImGui::GetStyle().FramePadding.x;
+    const float width =
+        text_size(ui.fonts.bold, font_size(ui.fonts.bold), label).x + 2 * ImGui::GetStyle().FramePadding.x;
     if (width > ImGui::GetContentRegionAvail().x) ImGui::NewLine();
   }
   ImGui::PushID(name.c_str());

@@ -13,9 +13,15 @@ namespace ackboard {
 
 class Player;
 
-// Returns the new text when the user presses Enter or leaves the field. Escape discards it.
-std::optional<std::string> text_field(Ui& ui, const std::string& name, const std::string& shown, float width,
-                                      const std::string& hint = {});
+// Calls `apply` with a changed text when the user presses Enter, or leaves the field in any way but by
+// Escape. That may be in a later frame, so `apply` must not refer to local variables.
+using TextSetter = std::function<void(const std::string&)>;
+void text_field(Ui& ui, const std::string& name, const std::string& shown, float width,
+                const TextSetter& apply, const std::string& hint = {});
+
+// A switch with its translated label beside it. Returns whether it was pressed.
+bool switch_field(Ui& ui, const std::string& label, const std::string& name, bool is_on, ImU32 colour = 0,
+                  float width = 0);
 
 struct ParamField {
   const ParamSpec& spec;
@@ -27,8 +33,8 @@ struct ParamField {
 
 // Begins the table that draw_param() fills. If it returns true, end it with ImGui::EndTable().
 bool begin_params();
-// Draws one row. Returns a new, valid value; a null node restores the default.
-std::optional<Node> draw_param(Player& player, const ParamField& field);
+// Draws one row. `set` gets a new, valid value, as in text_field(); a null node restores the default.
+void draw_param(Player& player, const ParamField& field, const std::function<void(Node)>& set);
 
 // Draws a button beside the previous one if it fits there, and on a new line otherwise. `label` is
 // translated.

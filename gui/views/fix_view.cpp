@@ -12,7 +12,7 @@ bool draw_fix(Player& player, const SuggestedFix& fix) {
   for (const std::string& change : fix.changes) wrapped(ui.theme.text, ui.fonts.small, "• " + change);
   for (const std::string& change : fix.assumptions) wrapped(ui.theme.warning, ui.fonts.small, "• " + change);
   const bool applies = button(ui, "Apply it and search again", ButtonLook::accent, nullptr, "apply fix");
-  for (const std::string& code : fix.code) wrapped(ui.theme.text, ui.fonts.small, code);
+  for (const std::string& code : fix.code) wrapped(ui.theme.text, ui.fonts.code, code);
   if (!applies) return false;
   player.session.change_variant(fix.scenario, say("Suggested fix"));
   return true;
@@ -25,7 +25,8 @@ bool draw_fix_offer(Player& player, bool for_own_faults) {
   Editor::Advice& advice = player.editor.advice;
   if (player.levels.level() != nullptr || !player.session.problems().empty()) return false;
   if (advice.revision != player.session.revision()) {
-    if (button(ui, "Suggest a fix", ButtonLook::accent)) advice = {player.session.revision(), 2, {}};
+    if (button(ui, "Suggest a fix", ButtonLook::accent) || std::exchange(player.editor.wants_fix, false))
+      advice = {player.session.revision(), 2, {}};
   } else if (advice.frames_to_wait > 0) {
     wrapped(ui.theme.text, ui.fonts.body, "Looking for a fix…");
     if (--advice.frames_to_wait == 0)

@@ -9,6 +9,13 @@
 
 namespace ackboard {
 
+// The player's text sizes, in CSS pixels before the scale.
+inline constexpr float kSmallText = 13, kBodyText = 15, kLargeText = 18, kTitleText = 24, kHeroText = 34;
+
+// ImGui measures a font by its line's height. This returns that height in pixels for the nearest of the sizes
+// above, so no caller can introduce another size.
+float line_height(float size, float scale);
+
 struct Fonts {
   ImFont* body = nullptr;
   ImFont* small = nullptr;
@@ -24,7 +31,7 @@ struct Fonts {
   std::vector<ImFont*> regulars, bolds;  // by size
 };
 
-// Loads DejaVu Sans into ImGui's atlas, anew for each scale; ImGui's own font where it is not installed.
+// Loads Inter into ImGui's atlas, anew for each scale; ImGui's own font where it is not installed.
 // Whoever draws has to make the texture of the atlas afterwards.
 Fonts load_fonts(float scale);
 

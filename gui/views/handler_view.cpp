@@ -7,9 +7,9 @@
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
-#include "gui/views/side_view.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/values/value_parts.hpp"
 #include "sim/step_kind.hpp"
@@ -55,11 +55,11 @@ void draw_options(Player& player, const EditedSteps& list, const Node& handler, 
     if (spec.name == "key") continue;
     const ParamField field{spec, std::string("option ").append(spec.name), node_at(step, spec.name),
                            spec.standard, linked};
-    if (const std::optional<Node> value = draw_param(player, field))
+    draw_param(player, field, [&player, list, handler, at, name = spec.name, &kind](const Node& value) {
       change(player, list,
-             with_step_member(handler, at, spec.name,
-                              value->kind == Node::Kind::null ? "" : document_text(*value)),
-             (step_name(step) + ": ").append(with_words(spec.name)));
+             with_step_member(handler, at, name, value.kind == Node::Kind::null ? "" : document_text(value)),
+             std::string(kind.name).append(": ").append(with_words(name)));
+    });
   }
   ImGui::EndTable();
 }
@@ -76,9 +76,8 @@ void draw_keys(Player& player, const EditedSteps& list, const Node& handler, con
   if (!now.empty()) heading(player.ui, calls ? later("Idempotency key") : later("Deduplication key"));
   for (const std::string_view key : key_names().first(now.empty() ? 0 : key_names().size())) {
     if (key == "none" && !calls) continue;  // a record without one would remember nothing
-    if (ImGui::Selectable(std::string(key).c_str(), key == now))
+    if (menu_item(player.ui, std::string(key), "key " + std::string(key), key == now))
       change(player, list, with_step_key(handler, at, key), say("{1} with key {2}", {step_name(step), key}));
-    player.ui.note("key " + std::string(key));
   }
   draw_options(player, list, handler, step, at);
   if (button(player.ui, "Done")) ImGui::CloseCurrentPopup();
@@ -112,11 +111,9 @@ void draw_step(Player& player, const EditedSteps& list, const Node& handler, con
   const float width = ImGui::GetContentRegionAvail().x - 3 * (side + ui.px(4));
   ImGui::PushID(static_cast<int>(at));
   ImGui::PushStyleVar(ImGuiStyleVar_ButtonTextAlign, ImVec2(0.0F, 0.5F));
-  const std::string label =
-      shortened(ui.fonts.body, place + "   " + step_words(steps[at]), width - ui.px(12));
+  const std::string label = in_lines(ui.fonts.body, place + "  " + step_words(steps[at]), width - ui.px(24));
   std::string meaning = say(kind != nullptr ? kind->meaning : "");
   const bool has_options = player.levels.level() == nullptr && kind != nullptr;
-  if (!label.ends_with(step_words(steps[at]))) meaning = step_words(steps[at]) + "\n" + meaning;
   if (has_options) meaning += "\n" + say("Click it to set its options.");
   const bool clicked = button(ui, label.c_str(), ButtonLook::plain, meaning.c_str(),
                               list.widget("step " + place + " " + name), {width, 0});
@@ -158,21 +155,19 @@ void draw_addition(Player& player, const EditedSteps& list, const Node& handler,
       if (!player.may_use_step(list.part, kind->name) ||
           (list.compensates && kind->role == StepRole::acknowledges))
         continue;
-      if (ImGui::Selectable(std::string(kind->name).c_str())) {
+      if (menu_item(ui, std::string(kind->name), "add " + std::string(kind->name))) {
         change(player, list, with_step(handler, end, string_node(kind->name)), say("with {1}", {kind->name}));
         ui.focus_wanted = list.widget("step " + std::to_string(end + 1));
       }
-      ui.note("add " + std::string(kind->name));
       if (ImGui::IsItemHovered()) tooltip(ui, kind->meaning);
     }
     ImGui::EndPopup();
   }
   if (!ImGui::BeginPopup("presets")) return;
   for (const HandlerPreset& preset : handler_presets()) {
-    if (ImGui::Selectable(std::string(preset.name).c_str())) {
+    if (menu_item(ui, std::string(preset.name), "preset " + std::string(preset.name))) {
       change(player, list, string_node(preset.name), say("handler {1}", {preset.name}));
     }
-    ui.note("preset " + std::string(preset.name));
     if (ImGui::IsItemHovered()) tooltip(ui, preset.meaning);
   }
   ImGui::EndPopup();

@@ -53,7 +53,7 @@ void draw_command_to_copy(Player& player, const std::string& purpose, const std:
                           const char* name, ButtonLook look) {
   Ui& ui = player.ui;
   wrapped(ui.theme.text, ui.fonts.body, purpose);
-  wrapped(ui.theme.accent, ui.fonts.bold, command);
+  wrapped(ui.theme.text, ui.fonts.code, command);
   if (button(ui, (say("Copy the command") + "##" + name).c_str(), look, nullptr, name)) {
     ImGui::SetClipboardText(command.c_str());
     player.tell(say("The command is copied. Run it in a terminal."));
@@ -92,21 +92,18 @@ void draw_ending(Player& player) {
   Ui& ui = player.ui;
   draw_command_to_copy(
       player, say("Install Ackboard, and fix a small Python or Node webhook with a bug that you know:"),
-      "ackboard levels exercise " + std::to_string(first_level_with_exercise() + 1), "copy exercise",
+      "ackboard levels exercise " + player.levels.levels()[first_level_with_exercise()].name, "copy exercise",
       ButtonLook::accent);
   draw_command_to_copy(player, say("Then inject the same faults into your own consumer:"),
                        "ackboard try --webhook /webhook -- python3 app.py", "copy try", ButtonLook::plain);
   thin_separator();
   wrapped(ui.theme.faint, ui.fonts.body, say("{1} of {2} stars.", {won, all}));
-  if (button(player.ui, say("Levels").c_str(), ButtonLook::plain, nullptr, "ending levels"))
+  if (button(player.ui, say("Map").c_str(), ButtonLook::plain, nullptr, "ending levels"))
     player.overlay = Overlay::levels;
-  ImGui::SameLine();
-  if (button(player.ui, say("A board of your own").c_str(), ButtonLook::plain, nullptr, "free play"))
-    player.overlay = Overlay::designs;
-  const bool copies = button(ui, say("Copy my result").c_str(), ButtonLook::plain, nullptr, "copy result");
+  if (flowing_button(ui, say("A board of your own"), "free play", false)) player.overlay = Overlay::designs;
+  const bool copies = flowing_button(ui, say("Copy my result"), "copy result", false);
   std::string result = say("Ackboard: {1} of {2} stars", {won, all});
   thin_separator();
-  begin_flat_child("terms");
   for (const Level& level : player.levels.levels()) {
     const std::optional<Concept>& taught = level.lesson.at_work;
     if (!taught) continue;
@@ -114,11 +111,11 @@ void draw_ending(Player& player) {
     result.append("\n") += line;
     // The arrow keys scroll from one term to the next.
     ImGui::PushStyleColor(ImGuiCol_Text, ui.theme.warning);
-    if (ImGui::Selectable(line.c_str())) player.open(level.name);
+    if (menu_item(ui, line, "term of " + level.name)) player.open(level.name);
     ImGui::PopStyleColor();
     wrapped(ui.theme.text, ui.fonts.body, say(taught->meaning));
   }
-  ImGui::EndChild();
+  scroll_by_dragging();
   if (!copies) return;
   ImGui::SetClipboardText(result.c_str());
   player.tell(say("Your stars and the terms are copied."));

@@ -71,13 +71,14 @@ std::string flight_words(const Player& player, const PickedFlight& picked) {
 void pick(Player& player, const PickedFlight& picked) {
   player.session.cursor().clock().pause();
   player.picked = picked;
+  player.bring_to_front(picked.board);
   player.menu_wanted = true;
 }
 
 bool pick_next(Player& player) {
   std::vector<PickedFlight> on_their_way;
   const Time now = player.session.cursor().now();
-  for (std::size_t board = 0; board < player.session.boards(); ++board) {
+  for (const std::size_t board : player.session.shown()) {
     const BoardRun& run = player.session.board(board);
     const std::size_t entries = run.playback.entries_at(player.session.cursor().position(board));
     for (std::size_t at = 0; at < run.flights.lanes().size(); ++at) {
@@ -138,7 +139,7 @@ void lose(Player& player, const PickedFlight& picked) {
 }
 
 void crash_now(Player& player, const std::string& part) {
-  if (player.session.boards() == 0) return;
+  if (!player.can_run()) return;
   const Playback& playback = player.session.board(0).playback;
   const auto id = playback.board().find_part(part);
   if (!id || !playback.board().parts[index(*id)].kind->can_crash) {

@@ -12,7 +12,7 @@ class Player;
 
 void draw_overlay(Player& player, ImVec2 room);
 
-void draw_levels(Player& player);
+void draw_lesson(Player& player);  // of a won level
 void draw_settings(Player& player);
 void draw_key_help(Player& player);
 void draw_open_file(Player& player);

@@ -6,10 +6,10 @@
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
-#include "gui/views/side_view.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/values/value_text.hpp"
@@ -51,27 +51,6 @@ bool is_common(const ParamSpec& spec, bool is_called) {
   return spec.makes_bigger || spec.is_traffic || is_one_of(kCommon, spec.name);
 }
 
-void draw_part(Player& player, const std::string& part) {
-  if (player.kind_of(part) == nullptr) return;
-  ImGui::Dummy({0, player.ui.px(4)});
-  // The heading appears only together with its first row.
-  const bool is_cut =
-      ImGui::GetCursorScreenPos().y + player.ui.px(28) > ImGui::GetWindowPos().y + ImGui::GetWindowHeight();
-  wrapped(is_cut ? 0 : player.ui.theme.text, player.ui.fonts.bold, say("Parameters of {1}", {part}));
-  draw_param_table(player, part, ParamsShown::all);
-}
-
-// A level shows what it lets a person change, of all parts, and nothing else.
-void draw_changeable(Player& player) {
-  std::vector<std::string> parts;
-  for (const ChangeRule& rule : player.levels.level()->lesson.may_change) {
-    const bool is_new = parts.empty() || std::find(parts.begin(), parts.end(), rule.part) == parts.end();
-    if (rule.spec->type != ParamType::handler && rule.spec->type != ParamType::steps && is_new)
-      parts.push_back(rule.part);
-  }
-  for (const std::string& part : parts) draw_part(player, part);
-}
-
 }  // namespace
 
 void draw_param_table(Player& player, const std::string& part, ParamsShown shown) {
@@ -99,28 +78,24 @@ void draw_param_table(Player& player, const std::string& part, ParamsShown shown
       for (const Member& other : spec.type == ParamType::part ? board.members : SharedList<Member>()) {
         if (other.name != part) field.parts.push_back(other.name);
       }
-      if (std::optional<Node> value = draw_param(player, field)) set(player, part, spec, std::move(*value));
+      draw_param(player, field,
+                 [&player, part, spec](Node value) { set(player, part, spec, std::move(value)); });
     }
     ImGui::EndTable();
   }
   ImGui::PopID();
 }
 
-void draw_params(Player& player) {
-  const std::string part = player.part_in_hand();
-  if (player.levels.level() != nullptr) {
-    draw_changeable(player);
-  } else {
-    draw_part(player, part);
+void draw_level_params(Player& player) {
+  std::vector<std::string> parts;
+  for (const ChangeRule& rule : player.levels.level()->lesson.may_change) {
+    const bool is_new = std::find(parts.begin(), parts.end(), rule.part) == parts.end();
+    if (rule.spec->type != ParamType::handler && rule.spec->type != ParamType::steps && is_new)
+      parts.push_back(rule.part);
   }
-  const PartKind* kind = player.kind_of(part);
-  if (kind == nullptr || !kind->can_crash) return;
-  ImGui::Dummy({0, player.ui.px(2)});
-  const std::string label = say("✗ Crash {1} now", {part});
-  if (button(player.ui, label.c_str(), ButtonLook::plain,
-             later("It becomes a fault of the scenario (K). Click a card to choose the part."),
-             "crash " + part)) {
-    crash_now(player, player.part_in_hand());
+  for (const std::string& part : parts) {
+    heading(player.ui, say("Parameters of {1}", {part}));
+    draw_param_table(player, part, ParamsShown::all);
   }
 }
 

@@ -8,7 +8,7 @@
 #include "explain/story/story.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/commands.hpp"
-#include "gui/views/main_view.hpp"
+#include "gui/views/screens.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_layout.hpp"
 #include "io/counterexample/counterexample.hpp"
@@ -22,9 +22,9 @@ namespace ackboard {
 namespace {
 
 constexpr double kNotice_s = 6;
-constexpr double kKeepBoard_s = 0.5;       // after it changed
-const ImVec2 kLeastRoom{740, 460};         // that everything needs at scale 1
-const ImVec2 kLeastUprightRoom{360, 560};  // the same where one thing is shown at a time
+constexpr double kKeepBoard_s = 0.5;                       // after it changed
+const ImVec2 kDesignedRoom{1280, 720};                     // a larger window enlarges everything
+constexpr float kLeastWidth = 320, kLeastWideWidth = 900;  // before the scale
 
 ThemeName theme_named(const std::string& name) {
   if (name == "light") return ThemeName::light;
@@ -40,35 +40,27 @@ bool is_menu_open() {
 
 Player::Player() { apply_settings(); }
 
-bool Player::is_upright() const { return room_.x / monitor_scale < kLeastRoom.x && room_.y > room_.x * 1.3F; }
-
 void Player::fit_into(ImVec2 room) {
-  if (room.x == room_.x && room.y == room_.y && scaled_for_stage_ == is_on_stage()) return;
+  if (room.x == room_.x && room.y == room_.y) return;
   room_ = room;
   apply_scale();
 }
 
-float Player::workbench_scale() const {
-  const float wanted =
-      settings.scale > 0 ? static_cast<float>(settings.scale) : std::max(1.0F, monitor_scale);
-  const ImVec2 least = is_upright() ? kLeastUprightRoom : kLeastRoom;
-  const float most = std::min(room_.x / least.x, room_.y / least.y);
-  return std::min(wanted, std::max(most, static_cast<float>(kLeastScale)));
-}
-
 void Player::apply_scale() {
-  scaled_for_stage_ = is_on_stage();
-  const float scale = scaled_for_stage_
-                          ? stage_scale(room_, static_cast<float>(settings.scale), monitor_scale)
-                          : workbench_scale();
+  const float fitting =
+      std::max({1.0F, monitor_scale, std::min(room_.x / kDesignedRoom.x, room_.y / kDesignedRoom.y)});
+  const float wanted = settings.scale > 0 ? static_cast<float>(settings.scale) : fitting;
+  const float scale = std::max(static_cast<float>(kLeastScale), std::min(wanted, room_.x / kLeastWidth));
   fonts_are_old = fonts_are_old || scale != ui.scale;
   ui.scale = scale;
-  if (ImGui::GetCurrentContext() != nullptr) apply_theme(ui.theme, ui.scale);
+  ui.is_narrow = room_.x / scale < kLeastWideWidth;
+  if (ImGui::GetCurrentContext() != nullptr) apply_theme(ui.theme, ui.scale, ui.is_narrow);
 }
 
 void Player::apply_settings() {
   ui.theme = theme_of(theme_named(settings.theme));
-  ui.reduced_motion = settings.reduced_motion;
+  ui.reduced_motion = settings.reduced_motion || system_reduces_motion;
+  sketches_ = {};  // they have translated texts
   use_language(settings.language == "system" ? system_language : settings.language);
   apply_scale();
 }
@@ -77,8 +69,8 @@ void Player::tell(std::string words, bool is_bad) {
   notice = Notice{std::move(words), is_bad, ui.seconds + kNotice_s};
 }
 
-void Player::greet(std::string words) {
-  notice = Notice{std::move(words), false, ui.seconds + kNotice_s, true};
+void Player::after_frame(std::function<void(Player&)> action) {
+  ui.deferred.emplace_back([this, action = std::move(action)] { action(*this); });
 }
 
 void Player::warn(const std::string& words) {
@@ -101,6 +93,7 @@ void Player::load(const std::filesystem::path& settings_folder, const std::files
   if (!faults.empty()) warn(faults + ".");
   progress = ProgressFile(data_folder.empty() ? data_folder : data_folder / "progress.json");
   if (const std::string told = progress.load(only_reads); !told.empty()) warn(told);
+  if (!only_reads && !data_folder.empty()) drafts = DraftFile(data_folder / "drafts.json");
   if (only_reads) settings_file_.clear();
 }
 
@@ -123,7 +116,7 @@ void Player::keep_settings() {
 }
 
 void Player::show(std::string_view view) {
-  if (view == "compare") compare(true);
+  if (view == "compare") session.set_compares(true);
   if (view == "board") drawer = Drawer::none;
   if (view == "log") drawer = Drawer::log;
   if (view == "story") drawer = Drawer::story;
@@ -133,16 +126,20 @@ void Player::show(std::string_view view) {
   if (view == "levels") overlay = Overlay::levels;
   if (view == "settings") overlay = Overlay::settings;
   if (view == "keys") overlay = Overlay::keys;
-  if (view == "editor" && levels.level() == nullptr) editor.is_open = true;
+  if (view == "editor" && screen == Screen::board) drawer = Drawer::part;
   if (view == "search") try_every_fault();
+  if (view == "counterexample") try_every_fault(2);
+  loads_counterexample_ = view == "counterexample";
 }
 
 void Player::try_every_fault(std::uint32_t most_faults) {
   const std::optional<Variant> variant = session.variant_now();
   if (!variant) return tell("This board cannot run yet.", true);
   drawer = Drawer::search;
+  loads_counterexample_ = false;
   found.reset();
   editor.advice = {};
+  editor.wants_fix = false;
   SearchPolicy policy{.most_faults = most_faults};
   if (const Level* level = levels.level()) {
     policy.kinds = level->lesson.fault_kinds;
@@ -171,20 +168,22 @@ void Player::load_counterexample(std::size_t which) {
   go_to_break();
 }
 
-void Player::compare(bool both, std::optional<Switch> both_ways) {
-  session.set_compares(both, both_ways);
-  boards_wanted = both;
-}
-
 void Player::flip(Switch which) {
+  if (screen == Screen::first_stop) {
+    // The two variants of the mini board are the two positions of its switch.
+    session.take_in_hand(std::size_t{is_id_check_on() ? 0U : 1U});
+    stage.play(session.shared_run());
+    if (ui.reduced_motion) stage.end();
+    return;
+  }
   if (is_on_stage() || !levels.has_switch(session.consumer()))
-    return tell(say("A level has no switch. “ID check on and off” is the first stop on the map (M)."));
+    return tell(say("A level has no switch. “The ID check” is the first stop on the map (M)."));
   if (session.state_of(which) == SwitchState::absent) return tell(no_switch_words(session.seen(), which));
   session.flip(which);
 }
 
 bool Player::go_to_break() {
-  on_stage = editor.is_open = false;
+  screen = Screen::board;
   const std::optional<Goal> broken = session.go_to_break();
   tell(broken ? say("From here on this goal is violated: {1} (needs: {2}).",
                     {label_text(*broken->measure), goal_phrase(*broken)})
@@ -220,14 +219,14 @@ void Player::next_hint() {
 }
 
 void Player::focus_next_area() {
-  if (is_on_stage()) {
+  if (screen != Screen::board) {
     ui.area_wanted = "Stage";
     return;
   }
-  static constexpr std::array kAreas{"Side", "Time", "Board", "Top", "Drawer"};
-  const int areas = drawer == Drawer::none ? 4 : 5;
-  ui.area_wanted = kAreas[static_cast<std::size_t>(area_)];
-  area_ = (area_ + 1) % areas;
+  std::vector<const char*> areas{"Board", "Top"};
+  if (can_run()) areas.insert(areas.begin(), "Time");
+  if (drawer != Drawer::none) areas.insert(areas.begin(), "Drawer");
+  ui.area_wanted = areas[area_++ % areas.size()];
 }
 
 // While a field takes text, only keys with Ctrl and those that no text has are commands.
@@ -245,27 +244,22 @@ void Player::press(const KeyPress& key) {
     return command.act != nullptr &&
            (command.key == key || (command.other_key == key && key.key != Key::none));
   };
-  if (is_on_stage() && overlay == Overlay::none && !is_menu_open()) {
-    for (const KeyCommand& command : stage_commands()) {
-      if (is_of_key(command)) return command.act(*this);
-    }
-  }
-  if (is_editing() && overlay == Overlay::none && !is_menu_open()) {
-    for (const KeyCommand& command : editor_commands()) {
+  if (screen != Screen::board && overlay == Overlay::none && !is_menu_open()) {
+    for (const KeyCommand& command : is_on_stage() ? stage_commands() : first_stop_commands()) {
       if (is_of_key(command)) return command.act(*this);
     }
   }
   for (const KeyCommand& command : commands()) {
     if (!is_of_key(command)) continue;
-    if (is_editing() && (command.group == "Time" || command.group == "Boards" || command.group == "Why"))
-      return;
-    if (is_on_stage() && (command.group == "Time" || command.group == "Boards")) return;
+    ui.finish_typing();
+    if (command.group == "Time" && !can_run()) return;
+    if (screen != Screen::board && (command.group == "Time" || command.group == "Boards")) return;
     // What is shown is what ran: a board changes only where it is built.
     if (is_on_stage() && command.group == "Changes" && stage.act() != Act::build) {
       if (stage.act() != Act::verdict) return;
       stage.build();
     }
-    if (is_on_stage() && command.group == "Why") open_workbench(*this);
+    if (screen != Screen::board && command.group == "Why" && overlay == Overlay::none) open_workbench(*this);
     if (command.needs_board && !session.is_open()) return;
     if (is_menu_open() && !(message_menu_open && command.with_message)) return;
     if (overlay != Overlay::none && !command.over_dialogs) return;
@@ -292,21 +286,41 @@ void Player::keep_progress() {
 }
 
 bool Player::moves() const {
-  if (notice || search.is_running() || levels.is_searching() || levels.is_seeking_flaw()) return true;
-  if (is_on_stage()) return stage.is_playing() || (stage.to_lose() != nullptr && !ui.reduced_motion);
-  return session.is_open() && !is_editing() && session.cursor().clock().is_playing();
+  if (notice || ui.is_animating || search.is_running() || levels.is_searching() || levels.is_seeking_flaw())
+    return true;
+  if (screen != Screen::board)
+    return stage.is_playing() || (stage.to_lose() != nullptr && !ui.reduced_motion);
+  return can_run() && session.cursor().clock().is_playing();
+}
+
+// A notice is about the screen and the board that it first appeared with.
+void Player::notice_changes() {
+  is_new_act = std::exchange(shown_act_, {screen, stage.act()}) != std::pair(screen, stage.act());
+  if (is_new_act) act_since = ui.seconds;
+  const bool is_edited = std::exchange(shown_revision_, session.revision()) != session.revision();
+  if (is_edited) keep_draft();
+  if (notice && (notice->until < ui.seconds || (notice->is_shown && (is_new_act || is_edited))))
+    notice.reset();
+  if (notice) notice->is_shown = true;
+}
+
+void Player::finish_frame() {
+  if (ui.typing.frame != ImGui::GetFrameCount() || !ui.deferred.empty()) ui.finish_typing();
+  ui.is_animating = ui.is_animating || !ui.deferred.empty();
+  for (const std::function<void()>& action : std::exchange(ui.deferred, {})) action();
 }
 
 void Player::frame(Duration passed) {
   ui.widgets.clear();
+  ui.is_animating = false;
   leave_once_saved();
   reserve_space_key();
   if (overlay == Overlay::none && !is_menu_open()) keep_focus_from_commands();
   message_menu_open = false;
   ui.seconds += static_cast<double>(passed.count()) / 1e9;
-  if (is_on_stage()) {
+  if (screen != Screen::board) {
     if (overlay == Overlay::none && stage.pass(passed)) end_run();
-  } else if (session.is_open() && !is_editing()) {
+  } else if (can_run()) {
     session.pass(passed);
   }
   const bool won = levels.watch(session, progress.progress);
@@ -314,12 +328,13 @@ void Player::frame(Duration passed) {
   if (levels.take_board_changed() && !keeps_board_at_) keeps_board_at_ = ui.seconds + kKeepBoard_s;
   if (won || (keeps_board_at_ && ui.seconds >= *keeps_board_at_)) keep_progress();
   take_search_result();
-  if (notice && notice->until < ui.seconds) notice.reset();
+  notice_changes();
   if (session.take_removed_faults() > 0)
     tell(say("Removed the faults that no longer fit this board. Undo restores them."));
   if (!warning_.empty()) tell(std::exchange(warning_, {}), true);
   if (!ui.area_wanted.empty()) focus_area(std::exchange(ui.area_wanted, {}));
   draw_main(*this);
+  finish_frame();
 }
 
 }  // namespace ackboard

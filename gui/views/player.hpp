@@ -13,27 +13,31 @@
 #include "explain/story/story.hpp"
 #include "gui/logic/background_search.hpp"
 #include "gui/logic/command_line.hpp"
+#include "gui/logic/drafts.hpp"
 #include "gui/logic/editor.hpp"
+#include "gui/logic/failure_marks.hpp"
 #include "gui/logic/level_play.hpp"
 #include "gui/logic/part_counts.hpp"
 #include "gui/logic/progress.hpp"
+#include "gui/logic/queue_length.hpp"
 #include "gui/logic/selection.hpp"
 #include "gui/logic/session.hpp"
 #include "gui/logic/settings.hpp"
 #include "gui/logic/stage.hpp"
-#include "gui/views/board_layout.hpp"
+#include "gui/views/board_canvas.hpp"
 #include "gui/views/keys.hpp"
 #include "gui/views/ui.hpp"
 
 namespace ackboard {
 
-// What lies beside the boards, one at a time.
-enum class Drawer : std::uint8_t { none, log, story, faults, search };
-// In a window for the hand there is room for one thing at a time: the boards, what changes them, or the
-// goals.
-enum class Page : std::uint8_t { boards, changes, goals };
-// How two boards share the window.
-enum class BoardsShown : std::uint8_t { side_by_side, stacked, one_at_a_time };
+enum class Screen : std::uint8_t { first_stop, stage, board };
+
+// The name that opens the first stop, in the place of a level's name.
+inline constexpr std::string_view kFirstStop = "start";
+
+// What lies beside the board, one at a time.
+enum class Drawer : std::uint8_t { none, part, goals, variants, log, story, faults, search };
+
 // What lies over everything, one at a time.
 enum class Overlay : std::uint8_t {
   none,
@@ -44,6 +48,7 @@ enum class Overlay : std::uint8_t {
   save_file,
   unsaved,
   hint,
+  lesson,
   ending,
   designs
 };
@@ -77,12 +82,13 @@ class Player {
   void keep_settings();
   // As the command line asks, or the address of a page. Returns what cannot be done; empty if all can.
   std::string start(const CommandLine& line);
-  // A file, a board's code, or a level by its name or place; the first level if it is empty.
+  // A file, a board's code, or a level by its name or place; the first stop or the map if it is empty.
   // Where that would drop edits of a file that were not saved, a person is asked first.
   void open(const std::string& what);
   void open_level(std::size_t place);
-  // Opens the mini board, with its ID check off and on.
-  void open_mini_board();
+  // Opens the mini board with its one switch, and plays it.
+  void open_first_stop();
+  void open_draft(const Draft& draft);
   void open_file(const std::filesystem::path& file);
   // Opens a link or a bare code: a whole scenario, a solution to a level, or a level.
   void open_code(std::string_view text);
@@ -96,6 +102,8 @@ class Player {
   // A view by its name on the command line.
   void show(std::string_view view);
   void show(Drawer which) { drawer = drawer == which ? Drawer::none : which; }
+  void open_drawer(Drawer which) { drawer = which; }
+  void select_part(const std::string& part);
   void show(Overlay which) { overlay = overlay == which ? Overlay::none : which; }
   void save();
   // Does it, or asks first if that would drop edits of free play that were not saved.
@@ -104,6 +112,8 @@ class Player {
   void save_and_leave();
   void leave_unsaved();
   [[nodiscard]] bool has_unsaved_edits() const;
+  // Stores the draft or the level's board now, with a value that is still being typed.
+  void keep_work();
   void quit();
   void undo();
   void redo();
@@ -119,24 +129,21 @@ class Player {
   void load_counterexample(std::size_t which);
   void open_text(std::string_view text, const std::filesystem::path& file);
   void play_or_pause();
-  // `both_ways`: the same board with this switch on and off, instead of two variants.
-  void compare(bool both, std::optional<Switch> both_ways = std::nullopt);
   // Flips the switch, or says why it does not apply.
   void flip(Switch which);
   // Pauses at the event that breaks the first goal. False, and says so, if none does.
   bool go_to_break();
-  // Says it for a few seconds, at the bottom.
+  // Says it for a few seconds, or until the screen or the board changes.
   void tell(std::string words, bool is_bad = false);
-  // Tells where a board came from. On the stage this covers the title, and leaves the goal visible.
-  void greet(std::string words);
   // Says what befell a person's files there too, once all is opened, and on standard error, where it stays.
   void warn(const std::string& words);
-  // Before the fonts are loaded and before each frame: in a small window everything is drawn smaller than the
-  // settings ask for, so that nothing lies over anything else.
+  // Runs the action once the frame is drawn, so that no view draws from a board that it has replaced.
+  void after_frame(std::function<void(Player&)> action);
+
+  // Before the fonts are loaded and before each frame. A large window enlarges everything, and a narrow one
+  // changes the layout.
   void fit_into(ImVec2 room);
   void apply_settings();  // to colours and pace; the fonts when `fonts_are_old`
-  // Too narrow for the boards and what changes them beside one another, but high enough for both.
-  [[nodiscard]] bool is_upright() const;
 
   Session session;
   Settings settings;
@@ -144,28 +151,26 @@ class Player {
   float monitor_scale = 1;      // of the monitor's own
   std::string system_language;  // as the system calls it: id_ID.UTF-8
   std::string player_url;       // the address of play.html for shared links; may be empty
-  bool fonts_are_old = true;    // the scale changed: whoever draws loads them anew before the next frame
+  bool system_reduces_motion = false;
+  bool fonts_are_old = true;  // the scale changed: whoever draws loads them anew before the next frame
   bool wants_to_quit = false;
 
   Selection selection;
   Drawer drawer = Drawer::none;
-  Page page = Page::boards;
   Overlay overlay = Overlay::none;
   Overlay shown_overlay = Overlay::none;  // in the last frame
-  std::array<Camera, 2> cameras;
+  Camera camera;
   std::optional<PickedFlight> picked;
-  bool scrubs = false;                                   // the timeline is dragged
-  std::size_t front_board = 0;                           // of two that have no room beside one another
-  BoardsShown boards_shown = BoardsShown::side_by_side;  // as they were drawn last
-  bool boards_wanted = false;  // in the next frame, also where the drawer has taken their place
-  bool menu_wanted = false;    // for the picked message, in the next frame
+  bool scrubs = false;       // the timeline is dragged
+  bool menu_wanted = false;  // for the picked message, in the next frame
   bool message_menu_open = false;
 
-  // A level is played on the stage; the workbench, one step away, has all instruments and free play.
-  Stage stage;
-  bool on_stage = false;
-  Act shown_act = Act::build;                // in the last frame
-  std::optional<std::size_t> selected_step;  // of the worker on the stage
+  Screen screen = Screen::board;
+  Stage stage;                                // of a level, or of the first stop
+  bool is_new_act = false;                    // the screen or the stage's act changed before this frame
+  double act_since = 0;                       // in Ui::seconds
+  std::array<double, kStars> stars_won_at{};  // the same
+  std::optional<std::size_t> selected_step;   // of the worker on the stage
   ImVec2 beside_handler{};  // the top left corner of the area that a hint may cover on the stage
   // A step that is dragged on the stage: one of the worker's, by its place, or a new one.
   struct DraggedStep {
@@ -174,17 +179,21 @@ class Player {
   };
   std::optional<DraggedStep> dragged_step;
   [[nodiscard]] bool is_on_stage() const {
-    return on_stage && session.is_open() && levels.level() != nullptr;
+    return screen == Screen::stage && session.is_open() && levels.level() != nullptr;
   }
   void end_run();    // of the level: it was seen to its end
   void copy_code();  // of the board, to the clipboard
 
   Editor editor;
-  // A board that has never run can be shown only in the editor.
-  [[nodiscard]] bool is_editing() const {
-    return session.is_open() && (editor.is_open || session.boards() == 0);
-  }
+  // Otherwise the board screen shows only a sketch of the document.
+  [[nodiscard]] bool can_run() const { return session.boards() > 0 && session.problems().empty(); }
+  [[nodiscard]] bool is_id_check_on() const { return is_on(session.state_of(Switch::id_check)); }
+  // The board that is drawn where two have no room. After each change it is the one in hand again.
+  [[nodiscard]] std::size_t front_board() const;
+  void bring_to_front(std::size_t board);
 
+  DraftFile drafts;
+  std::vector<Draft> listed_drafts;  // when the sandbox was opened
   LevelPlay levels;
   ProgressFile progress;
   BackgroundSearch search;
@@ -202,12 +211,12 @@ class Player {
   std::filesystem::path path_to_replace;                    // another file, which was asked about
   std::size_t log_followed = static_cast<std::size_t>(-1);  // the line that the log scrolled to
 
-  // What is said at the bottom for a while.
+  // What is said for a while.
   struct Notice {
     std::string words;
     bool is_bad = false;
     double until = 0;
-    bool is_greeting = false;
+    bool is_shown = false;
   };
   std::optional<Notice> notice;
 
@@ -230,6 +239,11 @@ class Player {
   const Sequence& diagram(std::size_t board, JobId job);
   // A diagram for each distinct cause of a violated goal.
   const std::vector<Sequence>& failures(std::size_t board);
+  const std::vector<QueueSample>& queue_samples(std::size_t board);
+  // The sketch of board 0 follows the document, even while it cannot run.
+  const Sketch& sketch(std::size_t board);
+  // Of the run on the stage.
+  const FailureMarks& failure_marks();
 
  private:
   void opened();
@@ -239,6 +253,7 @@ class Player {
   void open_solution_code(const std::string& code);
   std::function<void()> left_for_;  // what waits for the answer
   bool only_reads_ = false;
+  bool loads_counterexample_ = false;  // the first one that the running search finds
   bool asked_about_comments_ = false;
   bool leaves_once_saved_ = false;  // the answer was to save, and the file needs a name first
   bool leaves_unsaved_ = false;     // the answer was to go on without saving
@@ -246,10 +261,18 @@ class Player {
   std::optional<double> keeps_board_at_;  // in the player's seconds
   std::string warning_;                   // for the next frame
   ImVec2 room_{1280, 720};
-  bool scaled_for_stage_ = false;
   void apply_scale();
-  [[nodiscard]] float workbench_scale() const;
-  int area_ = 0;  // that F6 went to last
+  void notice_changes();
+  void finish_frame();
+  void keep_draft();
+  std::string kept_draft_;            // the text of this board in the drafts; empty if it has none
+  std::uint64_t shown_revision_ = 0;  // of the session, in the last frame
+  std::pair<Screen, Act> shown_act_{};
+  std::pair<std::uint64_t, std::size_t> front_{};  // a generation of the session, and its board
+  std::pair<Stage::Run, FailureMarks> failure_marks_;
+  static constexpr std::size_t kMostBoards = 3;
+  std::array<std::pair<std::uint64_t, Sketch>, kMostBoards> sketches_;  // with the revision and generation
+  std::size_t area_ = 0;                                                // that F6 went to last
 
   std::filesystem::path settings_file_;
   bool settings_damaged_ = false;  // it is set aside before it is written anew
@@ -260,16 +283,17 @@ class Player {
     std::size_t position = static_cast<std::size_t>(-1);
     std::vector<PartCounts> counts;
   };
-  std::array<KeptCounts, 2> kept_;
+  std::array<KeptCounts, kMostBoards> kept_;
   struct KeptTales {
     std::uint64_t generation = 0;
     std::optional<Chronicle> chronicle;
     JobId job = kNoJob;
     Sequence of_job;
     std::optional<std::vector<Sequence>> failures;
+    std::vector<QueueSample> queue_samples;
   };
   KeptTales& tales(std::size_t board);
-  std::array<KeptTales, 2> tales_;
+  std::array<KeptTales, kMostBoards> tales_;
 };
 
 }  // namespace ackboard

@@ -49,6 +49,7 @@ Player::KeptTales& Player::tales(std::size_t board) {
   kept.generation = session.generation();
   kept.job = kNoJob;
   kept.failures.reset();
+  kept.queue_samples.clear();
   const Playback& playback = session.board(board).playback;
   kept.chronicle.emplace(playback.board(), playback.trace());
   return kept;
@@ -79,6 +80,42 @@ const std::vector<Sequence>& Player::failures(std::size_t board) {
   return *kept;
 }
 
+const std::vector<QueueSample>& Player::queue_samples(std::size_t board) {
+  std::vector<QueueSample>& kept = tales(board).queue_samples;
+  if (kept.empty()) kept = queue_lengths(session.board(board).playback);
+  return kept;
+}
+
+const Sketch& Player::sketch(std::size_t board) {
+  auto& [version, kept] = sketches_[board];
+  const std::uint64_t now = session.revision() + session.generation();  // both only grow
+  if (std::exchange(version, now) != now)
+    kept = board == 0 ? sketch_of(session) : sketch_of(session.board(board).playback.variant());
+  return kept;
+}
+
+const FailureMarks& Player::failure_marks() {
+  if (failure_marks_.first != stage.shared_run())
+    failure_marks_ = {stage.shared_run(), find_failure_marks(*levels.level(), stage.run(), stage.why())};
+  return failure_marks_.second;
+}
+
+std::size_t Player::front_board() const {
+  if (!can_run()) return 0;
+  if (front_.first == session.generation()) return front_.second;
+  return session.place_of(0) < session.shown().size() ? 0 : session.shown().front();
+}
+
+void Player::bring_to_front(std::size_t board) {
+  if (screen == Screen::first_stop && board != 0) return flip(Switch::id_check);
+  front_ = {session.generation(), board};
+}
+
+void Player::select_part(const std::string& part) {
+  selection.part = part;
+  drawer = Drawer::part;
+}
+
 void Player::take_search_result() {
   std::optional<FinishedSearch> finished = search.take();
   if (!finished) return;
@@ -91,6 +128,7 @@ void Player::take_search_result() {
     const MeasureKind* measure = goal < variant.goals.size() ? variant.goals[goal].measure : nullptr;
     found_diagrams.push_back(failure_sequence(variant, found->options.seed, measure, broken.faults));
   }
+  if (std::exchange(loads_counterexample_, false) && is_search_current()) load_counterexample(0);
 }
 
 }  // namespace ackboard

@@ -17,6 +17,7 @@ void Player::open_code(std::string_view text) {
   const LinkParts parts = link_parts(text);
   if (looks_like_scenario_code(parts.code)) return open_scenario_code(parts.code);
   if (!parts.code.empty() || parts.level.empty()) return open_solution_code(parts.code);
+  if (parts.level == kFirstStop) return open_first_stop();
   const std::optional<std::size_t> place = levels.find(parts.level);
   if (!place) return tell(say("There is no level named {1}.", {in_quotes(parts.level)}), true);
   open_level(*place);
@@ -39,8 +40,9 @@ void Player::open_solution_code(const std::string& code) {
   if (place && levels.place() != place) open_level(*place);
   if (std::optional<Node> document = levels.document_of(code)) {
     session.change(std::move(*document), say("the board of a code"));
+    levels.borrow(session);
     stage.build();
-    greet(say("This is a shared board."));
+    tell(say("This is a shared board."));
   }
 }
 
@@ -57,9 +59,11 @@ void Player::copy_code() {
 }
 
 std::optional<std::string> Player::link() const {
-  // The code of a solution has no room for faults that the player added.
-  if (levels.level() != nullptr && !levels.code().empty() && !levels.has_own_faults())
-    return "?level=" + levels.level()->name + "#" + levels.code();
+  if (screen == Screen::first_stop && !player_url.empty())
+    return "?level=" + std::string(kFirstStop) + "&variant=" + session.variant();
+  // A level's link has the solution, without the faults that the player added.
+  if (levels.level() != nullptr)
+    return "?level=" + levels.level()->name + (levels.code().empty() ? "" : "#" + levels.code());
   const std::optional<std::string> code =
       scenario_code({session.variant(), document_text(session.edits().document())});
   if (!code) return std::nullopt;
@@ -68,6 +72,7 @@ std::optional<std::string> Player::link() const {
 
 void Player::share() {
   if (!session.is_open()) return;
+  ui.finish_typing();
   if (levels.level() != nullptr && !session.problems().empty())
     return tell(say("This board cannot run yet."), true);
   const std::optional<std::string> rest = link();

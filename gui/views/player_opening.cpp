@@ -7,7 +7,7 @@
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/board_link.hpp"
 #include "gui/logic/texts.hpp"
-#include "gui/views/editor_view.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "io/files/embedded.hpp"
@@ -45,6 +45,10 @@ std::string Player::start(const CommandLine& line) {
                          : say("There is no variant named {1}; there are {2}.", {line.variant, names});
   }
   if (session.boards() == 0) return {};
+  if (screen == Screen::first_stop) {
+    stage.play(session.shared_run());  // of the variant that was asked for
+    if (only_reads_ || ui.reduced_motion) stage.end();
+  }
   if (line.at) session.cursor().go_to(*line.at);
   if (line.at_break && !go_to_break()) session.cursor().go_to(session.cursor().end());
   show(line.view);
@@ -56,6 +60,8 @@ bool Player::has_unsaved_edits() const {
 }
 
 void Player::leave_for(std::function<void()> what) {
+  ui.finish_typing();
+  keep_draft();
   if (!has_unsaved_edits()) return what();
   left_for_ = std::move(what);
   overlay = Overlay::unsaved;
@@ -80,18 +86,30 @@ void Player::leave_once_saved() {
   if (!has_unsaved_edits()) leave_unsaved();
 }
 
+void Player::keep_work() {
+  ui.finish_typing();
+  keep_draft();
+  if (levels.watch(session, progress.progress) || levels.take_board_changed() || keeps_board_at_)
+    keep_progress();
+}
+
 void Player::quit() {
   leave_for([this] {
-    if (keeps_board_at_) keep_progress();
+    keep_work();
     wants_to_quit = true;
   });
 }
 
 void Player::open(const std::string& what) {
-  const std::optional<std::size_t> level = levels.find(what.empty() ? "1" : what);
+  if (what.empty() || (what == kFirstStop && !is_there(what))) {
+    open_first_stop();
+    if (what.empty() && !progress.progress.levels.empty()) overlay = Overlay::levels;
+    return;
+  }
+  const std::optional<std::size_t> level = levels.find(what);
   if (level && !is_there(what)) return open_level(*level);
   if (looks_like_link(what) && !is_there(what)) return open_code(what);
-  if (!what.empty()) open_file(what);
+  open_file(what);
   if (session.is_open() || is_there(what)) return;
   const std::string near = nearest_level(what);
   tell(near.empty() ? say("There is no file and no level named {1}.", {what})
@@ -102,6 +120,9 @@ void Player::open(const std::string& what) {
 void Player::open_level(std::size_t place) {
   if (place >= levels.all_levels().size()) return;
   if (has_unsaved_edits()) return leave_for([this, place] { open_level(place); });
+  if (keeps_board_at_) keep_progress();
+  if (const std::string told = progress.load(); !told.empty())
+    warn(told);  // another player may have written it
   levels.open(place, session);
   session.set_has_switch(levels.has_switch(session.consumer()));
   opened();
@@ -110,12 +131,14 @@ void Player::open_level(std::size_t place) {
   begin_level(*this);
   // A picture is one of the level.
   if (only_reads_) return;
-  if (std::optional<Node> left = levels.left_board(progress.progress)) {
-    session.change(std::move(*left), say("the board as you left it"));
-    // Who has built something needs neither the arrival nor a guess.
-    stage.open(false);
-    greet(say("This is the board as you left it. You can restart it in the menu."));
-  }
+  std::optional<Node> left = levels.left_board(progress.progress),
+                      best = levels.best_board(progress.progress);
+  if (!left && !best) return;
+  session.change(left ? *left : *best, left ? say("the board as you left it") : say("your best solution"));
+  levels.borrow(session);
+  stage.open(false);  // a player who has built something needs neither the arrival nor a guess
+  tell(left ? say("This is the board as you left it. You can restart it in the menu.")
+            : say("This is your best solution. You can restart it in the menu."));
 }
 
 void Player::open_text(std::string_view text, const std::filesystem::path& file) {
@@ -136,27 +159,50 @@ void Player::open_text(std::string_view text, const std::filesystem::path& file)
   levels.close();
   session.set_has_switch(true);
   opened();
-  on_stage = false;
+  screen = Screen::board;
+  drawer = Drawer::none;
   overlay = Overlay::none;
 }
 
-void Player::open_mini_board() {
+void Player::open_first_stop() {
   leave_for([this] {
     open_text(mini_board_files().front().text, {});
-    drawer = Drawer::none;
-    page = Page::boards;
-    compare(true, Switch::id_check);
-    play_or_pause();
+    session.set_compares(true);
+    screen = Screen::first_stop;
+    stage.open(false);
+    stage.tempo = Tempo::fast;
+    stage.play(session.shared_run());
   });
 }
 
+void Player::open_draft(const Draft& draft) {
+  leave_for([this, draft] {
+    open_text(draft.text, {});
+    session.take_in_hand(draft.variant);
+  });
+}
+
+// A board that is as it was opened keeps the draft that it may have come from.
+void Player::keep_draft() {
+  if (!session.is_open() || levels.level() != nullptr) return;
+  const std::string text = document_text(session.edits().document());
+  const bool is_in_file = !session.file().empty() && session.edits().is_saved();
+  if (!is_in_file && (text == kept_draft_ || session.edits().is_saved())) return;
+  if (is_in_file && !session.edits().can_undo() && !session.edits().can_redo()) return;
+  const std::string fault = drafts.replace(std::exchange(kept_draft_, text),
+                                           {session.name(), session.variant(), is_in_file ? "" : text});
+  if (!fault.empty()) warn(fault);
+}
+
 void Player::opened() {
+  kept_draft_ = document_text(session.edits().document());
+  ui.typing = {};
   selection = {};
   editor = {};
   notice.reset();  // it was about the board before
   asked_about_comments_ = false;
   picked.reset();
-  cameras = {};
+  camera = {};
   search.cancel();
   found.reset();
   session.cursor().clock().set_speed(settings.speed);
@@ -186,6 +232,7 @@ void Player::show_solution() {
 }
 
 void Player::save() {
+  ui.finish_typing();
   if (session.file().empty()) return show(Overlay::save_file);
   if (session.has_comments() && !asked_about_comments_) {
     asked_about_comments_ = true;
@@ -195,6 +242,7 @@ void Player::save() {
         true);
   }
   const std::string fault = session.save(session.file());
+  keep_draft();
   tell(fault.empty() ? say("Saved {1}.", {session.file().string()}) : fault, !fault.empty());
 }
 

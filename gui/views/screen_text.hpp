@@ -9,6 +9,14 @@
 
 namespace ackboard {
 
+struct ScreenLine {
+  std::string text;
+  ImVec2 from, to;               // the box of the line, whose height tells the size of its text
+  const char* window = nullptr;  // the name of ImGui's window
+};
+std::vector<ScreenLine> placed_lines_on_screen(ImVec2 from = {-FLT_MAX, -FLT_MAX},
+                                               ImVec2 to = {FLT_MAX, FLT_MAX});
+
 // Returns the lines in the order of drawing, as UTF-8. A line is a run of adjacent words at one height.
 std::vector<std::string> lines_on_screen();
 

@@ -9,7 +9,6 @@
 #include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/sequence_view.hpp"
-#include "gui/views/side_view.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
@@ -63,10 +62,7 @@ void draw_break(Player& player, const FinishedSearch& found, std::size_t which) 
              later("Replaces the scenario's faults with it, and goes to the violation."),
              "load break " + std::to_string(which + 1))) {
     player.load_counterexample(which);
-    // Where the drawer would hide the board, it gives way.
-    player.boards_wanted = true;
-    player.page = Page::boards;
-    if (player.is_upright()) player.drawer = Drawer::none;
+    if (player.ui.is_narrow) player.drawer = Drawer::none;  // it would hide the board
   }
   const Sequence& diagram = player.found_diagrams[which];
   if (which == 0 || diagram.cause != player.found_diagrams[which - 1].cause) {
@@ -146,7 +142,7 @@ void draw_found(Player& player, const FinishedSearch& found) {
     wrapped(player.ui.theme.warning, player.ui.fonts.body,
             "The board was changed since. This is what was found before:");
   const Conclusion conclusion = conclusion_of(found);
-  if (conclusion == Conclusion::error) return draw_inconclusive(player, "", {found.result.fault});
+  if (conclusion == Conclusion::error) return draw_inconclusive(player, {found.result.fault});
   if (conclusion == Conclusion::pass) return draw_pass(player, found);
   if (found.scope.arrival) {
     wrapped(
@@ -169,7 +165,7 @@ void draw_found(Player& player, const FinishedSearch& found) {
                 {found.in_scope->board.jobs}));
     player.ui.note("needs more jobs");
   }
-  if (conclusion == Conclusion::inconclusive) draw_inconclusive(player, "", found.doubts);
+  if (conclusion == Conclusion::inconclusive) draw_inconclusive(player, found.doubts);
   if (found.result.breaks.empty())
     return wrapped(player.ui.theme.faint, player.ui.fonts.body,
                    say("No goal was violated by the {1} single faults that were tried.",
@@ -195,7 +191,7 @@ void draw_search(Player& player) {
     if (!player.found) return ImGui::EndChild();  // a fix was applied
     const std::uint32_t most_faults = player.found->options.most_faults;
     if (button(player.ui, "Try again")) player.try_every_fault(most_faults);
-  } else if (button(player.ui, "Try single faults", ButtonLook::accent)) {
+  } else if (button(player.ui, "Try every fault", ButtonLook::accent, nullptr, "start search")) {
     player.try_every_fault();
   }
   scroll_by_dragging();

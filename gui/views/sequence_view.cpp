@@ -12,15 +12,17 @@ namespace {
 
 ImU32 colour_of_tone(const Theme& theme, Tone tone) {
   // These are in the order of Tone.
-  const ImU32 colours[] = {theme.text,   theme.faint,   theme.border, theme.panel,
+  const ImU32 colours[] = {theme.text,   theme.faint,   theme.border, ImGui::GetColorU32(ImGuiCol_WindowBg),
                            theme.accent, theme.warning, theme.bad};
   return colours[static_cast<std::size_t>(tone)];
 }
 
+// A figure is laid out for text of 12 px.
+constexpr float kFigureZoom = kSmallText / 12;
+
 void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float scale, ImU32 colour) {
-  constexpr float kSize = 14;  // ImGui's sizes are line heights
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  Signs signs(ui, list);
+  Signs signs(ui, list, scale / ui.scale / kFigureZoom);
   const auto place = [&](FigurePoint point) {
     return ImVec2(origin.x + scale * static_cast<float>(point.x),
                   origin.y + scale * static_cast<float>(point.y));
@@ -33,21 +35,20 @@ void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float sc
     case FigureShape::Kind::dashed_line:
       return signs.dashed(first, last, colour);
     case FigureShape::Kind::box:
-      list.AddRectFilled(first, last, ui.theme.panel);
+      list.AddRectFilled(first, last, ImGui::GetColorU32(ImGuiCol_WindowBg));
       return signs.panel(first, last, faded(colour, 0.14F), colour, 5);
     case FigureShape::Kind::solid:
       return list.AddRectFilled(first, last, colour);
     case FigureShape::Kind::left_text:
-      return signs.beside(first, kSize * scale / ui.scale, colour, shape.text);
+      return signs.beside(first, kSmallText, colour, shape.text);
     default:
-      signs.centred(first, kSize * scale / ui.scale, colour, shape.text,
-                    shape.kind == FigureShape::Kind::bold_text);
+      signs.centred(first, kSmallText, colour, shape.text, shape.kind == FigureShape::Kind::bold_text);
   }
 }
 
-void draw_time_chart(Ui& ui, const TimeChart& chart, float width, float zoom) {
+void draw_time_chart(Ui& ui, const TimeChart& chart, float width) {
   if (chart.bars.empty() || width < 1) return;
-  const Figure figure = time_figure(chart, static_cast<int>(width / ui.scale / zoom));
+  const Figure figure = time_figure(chart, static_cast<int>(width / ui.px(kFigureZoom)));
   const float scale = width / static_cast<float>(figure.width);
   for (const FigureShape& shape : figure.shapes)
     paint_shape(ui, shape, ImGui::GetCursorScreenPos(), scale, colour_of_tone(ui.theme, shape.tone));
@@ -62,13 +63,19 @@ void draw_explanation(Ui& ui, const Sequence& sequence) {
   for (const std::string& step : numbered_steps(sequence)) wrapped(ui.theme.text, ui.fonts.body, step);
 }
 
-EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable, float zoom) {
-  const float width = ImGui::GetContentRegionAvail().x;
-  draw_time_chart(ui, sequence.chart, width, zoom);
+bool sequence_fits(const Ui& ui, const Sequence& sequence, float width) {
+  const int room = static_cast<int>(width / ui.px(kFigureZoom));
+  return sequence.rows.empty() || sequence_figure(sequence, room).width <= room;
+}
+
+EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable, float width) {
+  if (width == 0) width = ImGui::GetContentRegionAvail().x;
+  const float left = ImGui::GetCursorScreenPos().x;
+  draw_time_chart(ui, sequence.chart, width);
   if (sequence.rows.empty() || width < 1) return kNoEntry;
-  const Figure figure = sequence_figure(sequence, static_cast<int>(width / ui.scale / zoom));
-  const float scale = std::min(ui.scale * zoom, width / static_cast<float>(figure.width));
-  const ImVec2 origin = ImGui::GetCursorScreenPos();
+  const Figure figure = sequence_figure(sequence, static_cast<int>(width / ui.px(kFigureZoom)));
+  const float scale = std::min(ui.px(kFigureZoom), width / static_cast<float>(figure.width));
+  const ImVec2 origin(left, ImGui::GetCursorScreenPos().y);
   for (const FigureShape& shape : figure.shapes)
     paint_shape(ui, shape, origin, scale, colour_of_tone(ui.theme, shape.tone));
   EntryId clicked = kNoEntry;
@@ -99,16 +106,6 @@ void draw_part_icon(const Ui& ui, std::string_view kind, ImVec2 center, float si
   Figure icon;
   icon.add_icon(kind, Tone::icon, {});
   for (const FigureShape& shape : icon.shapes) paint_shape(ui, shape, center, side / kIconSide, colour);
-}
-
-void draw_damage_mark(Ui& ui, std::string_view part, ImVec2 from, ImVec2 to) {
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  Signs signs(ui, list);
-  signs.panel(from, to, faded(ui.theme.bad, 0.12F), ui.theme.bad, 8, 2);
-  const ImVec2 corner(to.x - ui.px(8), from.y - ui.px(2));
-  list.AddCircleFilled(corner, ui.px(9), ui.theme.bad, 24);
-  signs.cross(corner, ui.px(3.5F), ui.theme.background, 2);
-  ui.note(std::string("damage at ").append(part), from, to);
 }
 
 bool is_bad(What what) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "gui/logic/texts.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 
@@ -50,11 +51,11 @@ bool choose(Player& player, const char* name, const Choices& choices, double& va
   player.ui.note(name);
   if (!open) return false;
   for (const Choice& choice : choices) {
-    if (ImGui::Selectable(say(choice.label).c_str(), choice.value == value)) {
+    if (menu_item(player.ui, say(choice.label), std::string(name).append(" ") + choice.label,
+                  choice.value == value)) {
       value = choice.value;
       changed = true;
     }
-    player.ui.note(std::string(name) + " " + choice.label);
   }
   ImGui::EndCombo();
   return changed;
@@ -68,11 +69,10 @@ bool choose_name(Player& player, const std::string& setting, const std::vector<s
   if (!open) return false;
   bool changed = false;
   for (const std::string_view name : names) {
-    if (ImGui::Selectable(label_of(name).c_str(), value == name)) {
+    if (menu_item(player.ui, label_of(name), (setting + " ").append(name), value == name)) {
       value = name;
       changed = true;
     }
-    player.ui.note(setting + " " + std::string(name));
   }
   ImGui::EndCombo();
   return changed;
@@ -105,9 +105,11 @@ void draw_settings(Player& player) {
   std::vector<std::string_view> codes = languages();
   codes.insert(codes.begin(), "system");
   changed |= choose_name(player, "language", codes, name_of_language, settings.language);
-  row(player, later("Reduced motion"), later("No streaks of what was too fast to be seen."));
-  if (ImGui::Checkbox("##motion", &settings.reduced_motion)) changed = true;
-  player.ui.note("reduced motion");
+  row(player, later("Reduced motion"), later("Stars, switches and steps change without animation."));
+  if (switch_field(player.ui, "", "reduced motion", settings.reduced_motion)) {
+    settings.reduced_motion = !settings.reduced_motion;
+    changed = true;
+  }
   row(player, later("Speed at the start"),
       later("Of each board that is opened. Boards with many jobs start at 1x."));
   double speed = settings.speed.value_or(0);

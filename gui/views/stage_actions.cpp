@@ -4,8 +4,11 @@
 #include <array>
 #include <utility>
 
+#include "gui/logic/customer_names.hpp"
 #include "gui/logic/document_edit.hpp"
 #include "gui/logic/fault_by_hand.hpp"
+#include "gui/logic/handler_edit.hpp"
+#include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/player.hpp"
 #include "io/counterexample/counterexample.hpp"
@@ -72,7 +75,7 @@ void begin_challenge(Player& player, Variant calm) {
 
 void run_level(Player& player) {
   if (!player.session.problems().empty())
-    return player.tell(say("This cannot run yet: {1}", {player.session.problems().front().message}), true);
+    return player.tell(say("This cannot run yet: {1}", {why_it_cannot_run(player)}), true);
   player.selected_step.reset();
   player.dragged_step.reset();
   player.stage.play(player.session.shared_run());
@@ -80,12 +83,24 @@ void run_level(Player& player) {
 
 }  // namespace
 
+std::string why_it_cannot_run(const Player& player) {
+  const Session& session = player.session;
+  const bool is_empty = handler_steps(handler_in(session.seen(), session.consumer())).empty();
+  return is_empty ? say("The worker has no steps. Add one from the list.")
+                  : session.problems().front().message;
+}
+
+const QueueKind* queue_on_stage(const Player& player) {
+  const Board& board = player.levels.level()->untouched.board;
+  return board.parts[index(broker_of(board))].queue_kind;
+}
+
 bool is_harmless_mishap(const Stage& stage) {
   return (stage.is_disturbed() || stage.is_challenge()) && stage.run().playback.report().met;
 }
 
 void begin_level(Player& player) {
-  player.on_stage = true;
+  player.screen = Screen::stage;
   player.selected_step.reset();
   const Level& level = *player.levels.level();
   if (begins_with_sabotage(player, level) && begin_arrival(player, level)) return;
@@ -199,7 +214,10 @@ void play_break(Player& player, std::size_t which) {
   ReadResult read = read_scenario(document_text(file), {});
   if (!read.scenario) return;
   player.stage.play(run_of(player, std::move(read.scenario->variants.front())));
-  player.stage.set_disturbed();
+  std::string added;
+  for (const Injection& fault : faults)
+    added.append(added.empty() ? "" : "; ") += fault_words(variant.board, fault);
+  player.stage.set_disturbed(with_customer_names(added, variant.board));
 }
 
 void open_workbench(Player& player) {
@@ -212,7 +230,8 @@ void open_workbench(Player& player) {
                             "your faults");
   }
   stage.set_playing(false);
-  player.on_stage = false;
+  player.screen = Screen::board;
+  if (player.levels.level() != nullptr) player.drawer = Drawer::part;
   if (!has_run) return;
   const std::size_t over = stage.film().entries_at(stage.now());
   const EntryId entry{static_cast<std::uint32_t>(std::max<std::size_t>(over, 1))};
@@ -221,7 +240,7 @@ void open_workbench(Player& player) {
 
 void back_to_stage(Player& player) {
   if (player.levels.level() == nullptr) return;
-  player.on_stage = true;
+  player.screen = Screen::stage;
   player.drawer = Drawer::none;
   player.session.cursor().clock().pause();
   // A board is judged under the level's own faults alone.

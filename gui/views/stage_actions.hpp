@@ -22,6 +22,12 @@ bool lacks_a_star(const Player& player);
 // The fault that costs a board with one star its second, such as "crash"; empty if none was found. The blue
 // button then plays it.
 std::string costly_fault(const Player& player);
+// Precondition: the session has a problem.
+std::string why_it_cannot_run(const Player& player);
+
+// The kind of the level's queue, which decides what an acknowledgment is called.
+const QueueKind* queue_on_stage(const Player& player);
+
 // To the next level, or to the ending.
 void go_onward(Player& player);
 // The person made mishaps of their own, and the board met its goals all the same.

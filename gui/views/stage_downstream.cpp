@@ -20,14 +20,11 @@ struct Station {
 void draw_station(const StageDrawing& drawing, const Station& station, Box box, bool is_down) {
   const Theme& theme = drawing.theme;
   Signs signs = drawing.signs;
-  const bool is_small = drawing.layout.is_stacked;
-  signs.panel(box.from, box.to, theme.panel, is_down ? theme.bad : theme.border);
-  const float left = box.from.x + drawing.px(is_small ? 4 : 10), room = box.to.x - left - drawing.px(2);
-  signs.beside({left, box.from.y + drawing.px(is_small ? 11 : 14)}, is_small ? 13 : 15, theme.text,
-               station.term, true, room);
-  signs.beside({left, box.from.y + drawing.px(is_small ? 25 : 31)}, 13, theme.faint, station.gloss, false,
-               room);
-  const float radius = drawing.px(is_small ? 11 : 14);
+  signs.panel(box.from, box.to, theme.panel, is_down ? theme.bad : theme.outline);
+  const float left = box.from.x + drawing.px(12), room = box.to.x - left - drawing.px(4),
+              radius = drawing.px(12);
+  signs.words({left, box.from.y + drawing.px(8)}, kBodyText, theme.text, station.term, true, room);
+  signs.lines({left, box.from.y + drawing.px(28)}, kSmallText, theme.faint, station.gloss, room);
   ImVec2 at(left + radius, box.to.y - radius - drawing.px(6));
   for (const JobId job : station.jobs) {
     if (at.x + radius < box.to.x) signs.payment(at, radius, job_number(job));
@@ -40,19 +37,20 @@ void draw_station(const StageDrawing& drawing, const Station& station, Box box, 
 
 void draw_stations(const StageDrawing& drawing, std::span<const Station> stations, const Scene* scene) {
   const Box& row = drawing.layout.downstream;
-  const auto count = static_cast<float>(stations.size());
+  const std::size_t columns = drawing.layout.is_stacked ? 2 : stations.size();
   Signs signs = drawing.signs;
-  const float gap = drawing.px(drawing.layout.is_stacked ? 14 : 44),
-              width = (row.width() - (count - 1) * gap) / count;
-  float x = row.from.x;
-  for (const Station& station : stations) {
+  const float gap = drawing.px(drawing.layout.is_stacked ? 18 : 44), height = drawing.px(84);
+  const float width = (row.width() + gap) / static_cast<float>(columns) - gap;
+  for (std::size_t at = 0; at < stations.size(); ++at) {
+    const Station& station = stations[at];
+    const float x = row.from.x + (width + gap) * static_cast<float>(at % columns),
+                y = at < columns ? row.from.y : row.to.y - height;
     const bool is_down =
         scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
                                         [&](const Broken& each) { return each.part == station.part; });
-    draw_station(drawing, station, {{x, row.from.y}, {x + width, row.to.y}}, is_down);
-    if (x > row.from.x)
-      signs.arrow({x - gap * 0.9F, row.middle().y}, {x - gap * 0.1F, row.middle().y}, drawing.theme.faint);
-    x += width + gap;
+    draw_station(drawing, station, {{x, y}, {x + width, y + height}}, is_down);
+    if (at % columns > 0)
+      signs.arrow({x - gap * 0.9F, y + height / 2}, {x - gap * 0.1F, y + height / 2}, drawing.theme.faint);
   }
 }
 

@@ -12,7 +12,7 @@ namespace ackboard {
 void RunPainter::draw_queue() {
   Box box = d_.layout.queue;
   const bool is_stacked = d_.layout.is_stacked;
-  signs_.panel(box.from, box.to, theme_.panel, theme_.border);
+  signs_.panel(box.from, box.to, theme_.panel, theme_.outline);
   const std::string title = queue_.is_sender       ? say("Webhook sender")
                             : queue_.has_positions ? say("Topic")
                                                    : say("Queue");
@@ -35,7 +35,7 @@ void RunPainter::draw_queue() {
   if (queue_.has_positions) return draw_topic(box);
   if (board_.params<BrokerParams>(broker_).dead_letter_queue) {
     const ImVec2 corner =
-        is_stacked ? ImVec2(box.to.x - d_.px(118), box.from.y) : ImVec2(box.from.x, box.to.y - d_.px(58));
+        is_stacked ? ImVec2(box.to.x - d_.px(136), box.from.y) : ImVec2(box.from.x, box.to.y - d_.px(58));
     draw_dead_letters({corner, box.to});
     is_stacked ? box.to.x = corner.x : box.to.y = corner.y;
   }

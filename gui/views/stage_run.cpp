@@ -24,7 +24,7 @@ RunPainter::RunPainter(const StageDrawing& drawing)
       queue_(*board_.parts[index(broker_)].queue_kind),
       steps_(lines()),
       rows_(rows_of(
-          drawing, steps_.size(), notes_height(),
+          drawing, steps_, {drawing.px(10), notes_height()},
           lanes_of_replica() * static_cast<std::size_t>(board_.params<ConsumerParams>(worker_).replicas))),
       attempts_(attempts()) {}
 
@@ -42,8 +42,10 @@ void RunPainter::draw() {
 void RunPainter::light_up(const Travel& wanted) {
   const ImVec2 room = ImGui::GetIO().DisplaySize;
   d_.list.AddRectFilled({0, d_.layout.is_stacked ? d_.layout.queue.from.y : d_.layout.titles},
-                        {room.x, d_.layout.bottom.from.y}, faded(theme_.background, 0.55F));
+                        {room.x, d_.layout.is_stacked ? d_.layout.worker.to.y : d_.layout.body.to.y},
+                        faded(theme_.background, 0.55F));
   draw_travel(wanted);
+  if (d_.layout.is_stacked) return;
   draw_customers(d_, d_.layout.customers, scene_, Customers::now,
                  run_.flights.lanes()[wanted.lane].flights[wanted.flight].job);
 }
@@ -57,7 +59,13 @@ float RunPainter::share_of(const StageDrawing& drawing) {
 }
 
 std::vector<StepLine> RunPainter::lines() const {
-  return stage_lines(run_.playback.variant().document, board_.parts[index(worker_)].drafted, &queue_);
+  std::vector<StepLine> lines =
+      stage_lines(run_.playback.variant().document, board_.parts[index(worker_)].drafted, &queue_);
+  // A narrow screen needs the room for the customers.
+  for (StepLine& line : lines) {
+    if (d_.layout.is_stacked) line.term = line.does = "";
+  }
+  return lines;
 }
 
 // ---- the ways between queue and worker ----
@@ -156,15 +164,15 @@ void RunPainter::offer_loss(const Travel& travel, const Flight& flight, ImVec2 a
   const std::string name =
       std::string(is_answer ? "lose answer " : "lose payment ") + std::to_string(job_number(flight.job));
   const std::string hint = is_wanted ? std::string() : say("This gets lost");
-  const Touched touched = touch(d_, name, {{at.x - wide, at.y - wide}, {at.x + wide, at.y + wide}},
+  const Touched touched = touch(d_.ui, name, {{at.x - wide, at.y - wide}, {at.x + wide, at.y + wide}},
                                 is_wanted ? nullptr : hint.c_str());
   const auto beat = static_cast<float>(0.5 + 0.5 * std::sin(d_.ui.seconds * 4));
   const float pulse = d_.ui.reduced_motion ? 0 : d_.px(6) * beat;
   d_.list.AddCircle(at, radius * 1.6F, touched.hovered ? theme_.text : theme_.faint, 40, d_.px(2));
   if (is_wanted) {
     d_.list.AddCircle(at, radius * 1.9F + pulse, faded(theme_.text, 0.6F), 40, d_.px(1.5F));
-    signs_.centred({at.x, at.y + radius * 1.9F + d_.px(d_.layout.is_stacked ? 14 : 30)}, 16, theme_.good,
-                   say("“{1} is done”", {job_number(flight.job)}), true);
+    signs_.centred({at.x, at.y + radius * 1.9F + d_.px(d_.layout.is_stacked ? 18 : 30)}, kBodyText,
+                   theme_.good, say("“{1} is done”", {job_number(flight.job)}), true);
   }
   if (touched.pressed) lost = travel;
 }

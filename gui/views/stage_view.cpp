@@ -1,5 +1,3 @@
-#include "gui/views/stage_view.hpp"
-
 #include <imgui_internal.h>
 
 #include <algorithm>
@@ -8,6 +6,8 @@
 
 #include "gui/logic/texts.hpp"
 #include "gui/logic/verdict_words.hpp"
+#include "gui/views/screen_frame.hpp"
+#include "gui/views/screens.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_drawing.hpp"
 #include "io/text/unit_text.hpp"
@@ -17,35 +17,9 @@
 
 namespace ackboard {
 
-Touched touch(const StageDrawing& drawing, const std::string& name, Box box, const char* hint) {
-  ImGui::SetCursorScreenPos(box.from);
-  Touched touched;
-  touched.pressed =
-      invisible_button(name.c_str(), {std::max(1.0F, box.width()), std::max(1.0F, box.height())});
-  touched.hovered = ImGui::IsItemHovered();
-  touched.held = ImGui::IsItemActive();
-  drawing.ui.note(name);
-  if (ImGui::IsItemFocused() && ImGui::GetIO().NavVisible) {
-    const float beside = drawing.px(3);
-    drawing.list.AddRect({box.from.x - beside, box.from.y - beside}, {box.to.x + beside, box.to.y + beside},
-                         drawing.theme.accent, drawing.px(8), 0, drawing.px(2));
-  }
-  // Who has pressed something wants to see what came of it.
-  const ImGuiIO& io = ImGui::GetIO();
-  ImVec2& pressed = drawing.ui.pressed_last;
-  if (ImGui::IsMouseDown(ImGuiMouseButton_Left) || ImGui::IsMouseReleased(ImGuiMouseButton_Left))
-    pressed = io.MousePos;
-  const bool has_moved =
-      std::abs(io.MousePos.x - pressed.x) + std::abs(io.MousePos.y - pressed.y) > drawing.px(6);
-  if (hint != nullptr && touched.hovered && has_moved) tooltip(drawing.ui, hint);
-  return touched;
-}
-
 void draw_title(const StageDrawing& drawing, const Box& column, const std::string& words) {
-  Signs signs = drawing.signs;
-  const bool is_small = drawing.layout.is_stacked || column.from.y > drawing.layout.titles + drawing.px(40);
-  signs.beside({column.from.x, column.from.y - drawing.px(is_small ? 14 : 22)}, is_small ? 14 : 16,
-               drawing.theme.text, words, true, column.width());
+  Signs(drawing.signs)
+      .beside({column.from.x, column.from.y - drawing.px(16)}, kBodyText, drawing.theme.faint, words, true);
 }
 
 std::string worker_title(const Board& board) {
@@ -56,43 +30,55 @@ std::string worker_title(const Board& board) {
                               : say("Worker: {1} replicas of {2} threads", {worker.replicas, worker.workers});
 }
 
-void draw_step_words(const StageDrawing& drawing, const StepLine& line, Box area, ImU32 colour, ImU32 faint) {
-  Signs signs = drawing.signs;
-  const float width = area.width(), left = area.from.x;
-  const bool is_roomy = area.height() >= drawing.px(40) && width >= drawing.px(240);
-  const float size = is_roomy ? 16 : 14, small = is_roomy ? 14 : 12;
-  const float title = signs.size_of(size, line.title, true).x + drawing.px(8), row = drawing.px(size);
-  const bool is_beside = title + signs.size_of(12, line.term).x <= width || area.height() < 2 * row;
-  const float head = is_beside ? row : row + drawing.px(13);
-  const bool is_one_line = signs.size_of(12, line.does).x <= width;
-  const float wrapped_gloss = signs.height_of_lines(12, line.does, width);
-  const bool wraps = !is_one_line && head + wrapped_gloss <= area.height();
-  const float gloss = wraps                                    ? wrapped_gloss
-                      : head + drawing.px(12) <= area.height() ? drawing.px(small + 2)
-                                                               : 0;
-  const float top = area.middle().y - (head + gloss) / 2;
-  signs.beside({left, top + row / 2}, size, colour, line.title, true, width);
-  signs.beside(is_beside ? ImVec2(left + title, top + row / 2) : ImVec2(left, top + row + drawing.px(6.5F)),
-               small, colour, line.term, false, std::max(1.0F, is_beside ? width - title : width));
-  if (wraps) {
-    signs.lines({left, top + head + drawing.px(2)}, 12, faint, line.does, width);
-  } else if (gloss > 0) {
-    signs.beside({left, top + head + gloss / 2 + drawing.px(1)}, small, faint, line.does, false, width);
-  }
+namespace {
+
+bool has_term_beside(const StageDrawing& drawing, const StepLine& line, float width) {
+  return drawing.signs.size_of(kBodyText, line.title, true).x + drawing.px(8) +
+             drawing.signs.size_of(kSmallText, line.term).x <=
+         width;
 }
 
-Rows rows_of(const StageDrawing& drawing, std::size_t steps, float reserved_below, std::size_t lanes) {
+}  // namespace
+
+float height_of_step_words(const StageDrawing& drawing, const StepLine& line, float width) {
+  const Signs& signs = drawing.signs;
+  return signs.height_of_lines(kBodyText, line.title, width, true) +
+         signs.height_of_lines(kSmallText, line.does, width) +
+         (has_term_beside(drawing, line, width) ? 0 : signs.height_of_lines(kSmallText, line.term, width));
+}
+
+void draw_step_words(const StageDrawing& drawing, const StepLine& line, Box area, ImU32 colour, ImU32 faint) {
+  Signs signs = drawing.signs;
+  ImVec2 at(area.from.x,
+            area.middle().y - height_of_step_words(drawing, line, area.width()) / 2 + drawing.px(1));
+  const ImVec2 beside(at.x + signs.size_of(kBodyText, line.title, true).x + drawing.px(8),
+                      at.y + drawing.px(2));
+  at.y += signs.lines(at, kBodyText, colour, line.title, area.width(), true);
+  if (has_term_beside(drawing, line, area.width())) {
+    signs.words(beside, kSmallText, colour, line.term);
+  } else {
+    at.y += signs.lines(at, kSmallText, colour, line.term, area.width());
+  }
+  signs.lines(at, kSmallText, faint, line.does, area.width());
+}
+
+Rows rows_of(const StageDrawing& drawing, const std::vector<StepLine>& steps, ImVec2 reserved,
+             std::size_t lanes) {
   const Box& box = drawing.layout.worker;
-  const bool is_stacked = drawing.layout.is_stacked;
-  const float most = drawing.px(is_stacked ? 52 : 66), above = drawing.px(lanes > 1 ? 22 : 8);
-  const float room = box.height() - reserved_below - above - drawing.px(4);
   Rows rows;
-  rows.between = std::min(most, room / static_cast<float>(std::max<std::size_t>(steps, 1)));
-  rows.first = box.from.y + above + rows.between / 2;
-  rows.dot = box.from.x + drawing.px(is_stacked || lanes > 1 ? 44 : 52);
+  rows.dot = box.from.x + drawing.px(drawing.layout.is_stacked || lanes > 1 ? 44 : 52);
   rows.lanes = lanes;
   rows.lane = drawing.px(std::min(42.0F, 150 / static_cast<float>(lanes)));
   rows.name = rows.x(lanes - 1) + std::min(drawing.px(28), rows.lane * 0.7F);
+  float least = drawing.px(48);
+  for (const StepLine& step : steps)
+    least = std::max(least,
+                     height_of_step_words(drawing, step, box.to.x - reserved.x - rows.name) + drawing.px(8));
+  const float above = drawing.px(lanes > 1 ? 24 : 8),
+              count = static_cast<float>(std::max<std::size_t>(steps.size(), 1));
+  drawing.layout.give_worker(above + least * count + reserved.y);
+  rows.between = std::max(least, std::min(drawing.px(66), (box.height() - above - reserved.y) / count));
+  rows.first = box.from.y + above + rows.between / 2;
   return rows;
 }
 
@@ -126,8 +112,7 @@ namespace {
 // ---- the voice: all that the game says ----
 
 Saying build_saying(const Player& player, const Level& level) {
-  if (!player.session.problems().empty())
-    return {say("This cannot run yet."), player.session.problems().front().message};
+  if (!player.session.problems().empty()) return {say("This cannot run yet."), why_it_cannot_run(player)};
   return {say(level.lesson.task), say(level.lesson.story)};
 }
 
@@ -185,58 +170,59 @@ Saying saying_now(const StageDrawing& drawing) {
   return verdict_saying(drawing);
 }
 
-// Returns how high it is.
-float draw_voice(const StageDrawing& drawing) {
+bool is_won(const StageDrawing& drawing) {
+  return drawing.stage.act() == Act::verdict && drawing.player.levels.stars()[Star::goals] &&
+         !drawing.stage.is_disturbed();
+}
+
+// Returns its height. The text of a run changes all the time, so it always gets the same room.
+float draw_voice(const StageDrawing& drawing, Box box) {
   const Saying saying = saying_now(drawing);
+  const bool is_narrow = drawing.ui.is_narrow, is_centered = is_won(drawing) && !is_narrow;
+  const Act act = drawing.stage.act();
   Signs signs = drawing.signs;
-  const float width = ImGui::GetIO().DisplaySize.x - 2 * drawing.layout.margin;
-  const float size = drawing.layout.is_stacked ? 21 : 26;
-  float height =
-      signs.lines(drawing.layout.headline, size, drawing.theme.text, saying.headline, width, true) +
-      drawing.px(2);
-  const auto add = [&](float size_of_it, const std::string& words) {
-    if (!words.empty())
-      height += signs.lines({drawing.layout.headline.x, drawing.layout.headline.y + height}, size_of_it,
-                            drawing.theme.faint, words, width);
+  float height = 0;
+  const auto add = [&](float size, ImU32 colour, const std::string& words, bool bold = false) {
+    height += is_centered
+                  ? signs.centred_lines({box.middle().x, box.from.y + height}, size, colour, words,
+                                        box.width(), bold)
+                  : signs.lines({box.from.x, box.from.y + height}, size, colour, words, box.width(), bold);
   };
-  add(drawing.layout.is_stacked ? 14 : 16, saying.sentence);
-  if (drawing.stage.act() == Act::build && drawing.player.levels.place() == std::size_t{0})
-    height += signs.lines(
-        {drawing.layout.headline.x, drawing.layout.headline.y + height}, 14, drawing.theme.accent,
-        drawing.layout.is_stacked ? say("Tap a step to add it, and drag it into place.")
-                                  : say("Click a step to add it to the worker, and drag it into place."),
-        width);
+  const bool is_hero =
+      act == Act::verdict && signs.size_of(kHeroText, saying.headline, true).x <= box.width();
+  add(is_narrow ? (act == Act::verdict ? kTitleText : kLargeText)
+      : is_hero ? kHeroText
+                : kTitleText,
+      drawing.theme.text, saying.headline, true);
+  add(is_hero && !is_narrow ? kLargeText : kBodyText, drawing.theme.faint, saying.sentence);
+  if (act == Act::build && drawing.player.levels.place() == std::size_t{0})
+    add(kBodyText, drawing.theme.accent,
+        is_narrow ? say("Tap a step to add it, and drag it into place.")
+                  : say("Click a step to add it to the worker, and drag it into place."));
   // Elsewhere it stands beside "Run".
-  if (drawing.layout.is_stacked && drawing.stage.act() == Act::build)
-    add(13, say("{1}: {2}", {say("The third star needs"), par_words(*drawing.player.levels.level())}));
-  return height;
+  if (is_narrow && act == Act::build)
+    add(kSmallText, drawing.theme.faint,
+        say("{1}: {2}", {say("The third star needs"), par_words(*drawing.player.levels.level())}));
+  const float least = act == Act::run || act == Act::arrival ? (is_narrow ? 92.0F : 56.0F) : 0;
+  return std::max(height, drawing.px(least)) + drawing.px(act == Act::verdict ? 20 : 10);
 }
 
 // Dan speaks, over empty ground.
 void draw_speech(const StageDrawing& drawing) {
-  if (!drawing.stage.has_seen_harm()) return;
+  if (!drawing.stage.has_seen_harm() || drawing.layout.is_stacked) return;
   const Box& customers = drawing.layout.customers;
-  const Theme& theme = drawing.theme;
   Signs signs = drawing.signs;
   const std::string words = say("“Hey! Twenty dollars, twice?”");
-  const ImVec2 room = signs.size_of(15, words, true);
-  const ImVec2 half(room.x / 2 + drawing.px(18), drawing.px(24));
-  ImVec2 tip(customers.from.x - drawing.px(4), customers.from.y + drawing.px(46) * 3.45F);
-  ImVec2 middle(customers.from.x - half.x - drawing.px(20), tip.y + drawing.px(70));
-  if (drawing.layout.is_stacked) {
-    middle = {customers.to.x - half.x, customers.from.y - drawing.px(56)};
-    tip = {customers.from.x + customers.width() * 0.7F, customers.from.y - drawing.px(6)};
-  }
-  drawing.list.AddRectFilled({middle.x - half.x, middle.y - half.y}, {middle.x + half.x, middle.y + half.y},
-                             theme.text, drawing.px(8));
-  if (drawing.layout.is_stacked) {
-    drawing.list.AddTriangleFilled(tip, {tip.x - drawing.px(12), middle.y + half.y - 1},
-                                   {tip.x + drawing.px(12), middle.y + half.y - 1}, theme.text);
-  } else {
-    drawing.list.AddTriangleFilled(tip, {middle.x + half.x - drawing.px(44), middle.y - half.y + 1},
-                                   {middle.x + half.x - drawing.px(20), middle.y - half.y + 1}, theme.text);
-  }
-  signs.centred(middle, 15, theme.background, words, true);
+  const ImVec2 half(signs.size_of(kBodyText, words, true).x / 2 + drawing.px(18), drawing.px(24));
+  const ImVec2 tip(customers.from.x - drawing.px(4),
+                   customers.from.y + std::min(customers.height() / 10, drawing.px(51)) * 3.45F);
+  const ImVec2 middle(customers.from.x - half.x - drawing.px(20), tip.y + drawing.px(70));
+  signs.panel({middle.x - half.x, middle.y - half.y}, {middle.x + half.x, middle.y + half.y},
+              drawing.theme.text, 0);
+  drawing.list.AddTriangleFilled(tip, {middle.x + half.x - drawing.px(20), middle.y - half.y + 1},
+                                 {middle.x + half.x - drawing.px(44), middle.y - half.y + 1},
+                                 drawing.theme.text);
+  signs.centred(middle, kBodyText, drawing.theme.background, words, true);
 }
 
 // The headline answers the level's question. The guess and the reason follow.
@@ -286,48 +272,34 @@ Saying verdict_saying(const StageDrawing& drawing) {
 
 }  // namespace
 
-void draw_stage(Player& player, ImVec2 room) {
+void draw_stage(Player& player) {
   Ui& ui = player.ui;
-  ImGui::PushStyleColor(ImGuiCol_WindowBg, ui.theme.background);
-  ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, ImVec2(0, 0));
-  begin_pane("Stage", {0, 0}, room,
-             kBackPaneFlags | ImGuiWindowFlags_NoScrollbar | ImGuiWindowFlags_NoScrollWithMouse);
-  ImGui::PopStyleVar();
-  ImGui::PopStyleColor();
-  // So that the arrows find their way at once, also after a dialog and where what had the focus is gone.
-  const bool is_new_act = player.shown_act != player.stage.act();
-  const bool has_focus = ImGui::GetCurrentContext()->NavWindow != nullptr;
-  if (player.overlay == Overlay::none && (is_new_act || !has_focus)) {
-    ImGui::FocusWindow(ImGui::GetCurrentWindow());
-    ImGui::NavInitWindow(ImGui::GetCurrentWindow(), true);
-    player.shown_act = player.stage.act();
-  }
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  StageLayout layout = lay_out_stage(ui, room, player.stage.act(), 0, 0, false);
-  const StageDrawing drawing{player, ui, ui.theme, player.stage, layout, list, Signs(ui, list)};
+  begin_screen(player, "Stage");
+  draw_level_top_bar(player);
+  Box body = begin_body(ui, body_box(ui));
+  if (player.is_new_act) ImGui::SetScrollY(0);
+  StageLayout layout;
+  layout.is_stacked = ui.is_narrow;
+  const StageDrawing drawing{player,   ui, ui.theme, player.stage, layout, *ImGui::GetWindowDrawList(),
+                             Signs(ui)};
   const Board& board = player.levels.level()->untouched.board;
-  layout = lay_out_stage(ui, room, player.stage.act(), draw_voice(drawing),
-                         palette_height(player, layout.palette.width()),
-                         relay_of(board) != kNoPart || !board.schedulers.empty());
-  player.beside_handler =
-      layout.is_stacked ? ImVec2(0, layout.worker.to.y) : ImVec2(layout.worker.to.x, layout.titles);
-  switch (player.stage.act()) {
-    case Act::arrival:
-    case Act::run:
-      draw_run(drawing);
-      break;
-    case Act::guess:
-    case Act::build:
-      draw_build(drawing);
-      break;
-    case Act::verdict:
-      draw_verdict(drawing);
-      break;
+  const Act act = player.stage.act();
+  body.from.y += draw_voice(drawing, body);
+  layout = lay_out_stage(ui, body, act,
+                         act != Act::verdict && (relay_of(board) != kNoPart || !board.schedulers.empty()));
+  if (act == Act::verdict) {
+    layout.body = body;
+    is_won(drawing) ? draw_win(drawing) : draw_failure(drawing);
+  } else {
+    act == Act::build || act == Act::guess ? draw_build(drawing) : draw_run(drawing);
   }
   draw_speech(drawing);
-  draw_top_bar(drawing);
-  draw_menu(drawing);
-  draw_bottom_bar(drawing);
+  if (layout.is_stacked && player.overlay == Overlay::hint)  // the hint covers the lower part of the screen
+    ImGui::SetScrollY(ImGui::GetScrollY() + layout.worker.from.y - ImGui::GetWindowPos().y - ui.px(4));
+  player.beside_handler =
+      layout.is_stacked ? ImVec2(0, layout.worker.to.y) : ImVec2(layout.worker.to.x, layout.titles);
+  end_body(ui, layout.body.to.y, !player.dragged_step);
+  draw_bottom_bar({player, ui, ui.theme, player.stage, layout, *ImGui::GetWindowDrawList(), Signs(ui)});
   ImGui::End();
 }
 

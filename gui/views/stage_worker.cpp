@@ -57,7 +57,7 @@ void RunPainter::draw_worker() {
     box.to.y = std::min(box.to.y, rows_.y(static_cast<int>(steps_.size()) - 1) + rows_.between * 0.8F);
   const Broken* dead = dead_worker();
   draw_title(d_, box, worker_title(board_));
-  signs_.panel(box.from, box.to, theme_.panel, dead != nullptr ? theme_.bad : theme_.border, 8,
+  signs_.panel(box.from, box.to, theme_.panel, dead != nullptr ? theme_.bad : theme_.outline, 12,
                dead != nullptr ? 2 : 1);
   // Where others go on, one that is down is marked above its lane once its crash was seen.
   const bool others_work = dead != nullptr && entry_.what != What::crashed &&
@@ -311,9 +311,8 @@ void RunPainter::draw_gaps() {
   for (int step = held != nullptr ? std::max(0, held->done + 1) : 1 << 20;
        step < static_cast<int>(steps_.size()); ++step) {
     const float y = rows_.y(step) + rows_.between / 2;
-    const float radius = std::min(d_.px(13), rows_.between * 0.42F),
-                wide = std::min(d_.px(22), rows_.between / 2);
-    const Touched touched = touch(d_, "crash after " + std::to_string(step + 1),
+    const float radius = std::min(d_.px(13), rows_.between * 0.42F), wide = d_.px(22);
+    const Touched touched = touch(d_.ui, "crash after " + std::to_string(step + 1),
                                   {{x - wide, y - wide}, {x + wide, y + wide}}, hint.c_str());
     signs_.dashed({rows_.dot + d_.px(12), y}, {x - radius - d_.px(4), y},
                   faded(theme_.bad, touched.hovered ? 1.0F : 0.45F));

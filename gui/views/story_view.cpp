@@ -99,7 +99,7 @@ void draw_stories_of(Player& player, std::size_t board) {
 
 void draw_list(Player& player) {
   bool any = false, told = false;
-  for (std::size_t board = 0; board < player.session.boards(); ++board) {
+  for (const std::size_t board : player.session.shown()) {
     const BoardRun& run = player.session.board(board);
     any = any || !run.stories.empty();
     if (run.stories.empty() && run.missed.empty()) continue;

@@ -12,38 +12,40 @@ constexpr ImU32 rgb(ImU32 hexadecimal, ImU32 alpha = 0xFF) {
          (alpha << IM_COL32_A_SHIFT);
 }
 
-constexpr Theme kDark{.background = rgb(0x15181D),
-                      .panel = rgb(0x1C2027),
-                      .card = rgb(0x262C35),
-                      .card_hovered = rgb(0x313946),
-                      .border = rgb(0x3A4352),
-                      .ink = rgb(0x3A4352),
-                      .text = rgb(0xE8EBF0),
-                      .faint = rgb(0x9AA4B2),
-                      .accent = rgb(0x62AEE8),
-                      .on_accent = rgb(0x0C1116),
-                      .good = rgb(0x74C493),
-                      .bad = rgb(0xEC8078),
-                      .warning = rgb(0xE2BA6B),
-                      .pencil = rgb(0xB8A1F2),
-                      .shade = rgb(0x0A0C0F, 0xA0),
+constexpr Theme kDark{.background = rgb(0x0F1420),
+                      .panel = rgb(0x161D2D),
+                      .card = rgb(0x1E2739),
+                      .card_hovered = rgb(0x29344C),
+                      .border = rgb(0x34405A),
+                      .ink = rgb(0x34405A),
+                      .text = rgb(0xEEF2FA),
+                      .faint = rgb(0x9AA7C0),
+                      .accent = rgb(0x5AB0FF),
+                      .on_accent = rgb(0x0F1420),
+                      .good = rgb(0x4FD6A0),
+                      .bad = rgb(0xFF7A7A),
+                      .warning = rgb(0xFFC857),
+                      .pencil = rgb(0xB79BFF),
+                      .shade = rgb(0x070A12, 0xB0),
+                      .outline = 0,
                       .border_width = 1.0F};
 
-constexpr Theme kLight{.background = rgb(0xEEF0F3),
-                       .panel = rgb(0xFAFBFC),
+constexpr Theme kLight{.background = rgb(0xEDF0F6),
+                       .panel = rgb(0xF9FAFD),
                        .card = rgb(0xFFFFFF),
-                       .card_hovered = rgb(0xE6EEF6),
-                       .border = rgb(0xC9D0D9),
-                       .ink = rgb(0xC9D0D9),
-                       .text = rgb(0x1D232B),
-                       .faint = rgb(0x5B6675),
-                       .accent = rgb(0x1F6FB2),
+                       .card_hovered = rgb(0xE2EAF7),
+                       .border = rgb(0xBFC8D9),
+                       .ink = rgb(0xCDD5E3),
+                       .text = rgb(0x161D2D),
+                       .faint = rgb(0x566380),
+                       .accent = rgb(0x1668C4),
                        .on_accent = rgb(0xFFFFFF),
-                       .good = rgb(0x23784A),
-                       .bad = rgb(0xB93A32),
-                       .warning = rgb(0x8A6100),
+                       .good = rgb(0x137A52),
+                       .bad = rgb(0xC23535),
+                       .warning = rgb(0x946200),
                        .pencil = rgb(0x6B48B5),
                        .shade = rgb(0x30363F, 0x70),
+                       .outline = rgb(0xD5DBE8),
                        .border_width = 1.0F};
 
 constexpr Theme kHighContrast{.background = rgb(0x000000),
@@ -54,13 +56,14 @@ constexpr Theme kHighContrast{.background = rgb(0x000000),
                               .ink = rgb(0x4A4A4A),
                               .text = rgb(0xFFFFFF),
                               .faint = rgb(0xD8D8D8),
-                              .accent = rgb(0xFFD500),
+                              .accent = rgb(0x6CC4FF),
                               .on_accent = rgb(0x000000),
                               .good = rgb(0x6CFF9A),
                               .bad = rgb(0xFF8A80),
                               .warning = rgb(0xFFD500),
                               .pencil = rgb(0xCDB8FF),
                               .shade = rgb(0x000000, 0xC0),
+                              .outline = rgb(0xFFFFFF),
                               .border_width = 2.0F};
 
 ImVec4 vec(ImU32 colour) { return ImGui::ColorConvertU32ToFloat4(colour); }
@@ -69,7 +72,7 @@ void set_colours(const Theme& theme, ImGuiStyle& style) {
   const auto set = [&style](ImGuiCol which, ImU32 colour) { style.Colors[which] = vec(colour); };
   set(ImGuiCol_Text, theme.text);
   set(ImGuiCol_TextDisabled, theme.faint);
-  set(ImGuiCol_WindowBg, theme.panel);
+  set(ImGuiCol_WindowBg, theme.background);
   set(ImGuiCol_ChildBg, 0);
   set(ImGuiCol_PopupBg, theme.panel);
   set(ImGuiCol_Border, theme.border);
@@ -113,19 +116,19 @@ Theme theme_of(ThemeName name) {
   return kHighContrast;
 }
 
-void apply_theme(const Theme& theme, float scale) {
+void apply_theme(const Theme& theme, float scale, bool is_for_fingers) {
   ImGuiStyle style;
   set_colours(theme, style);
-  style.WindowPadding = {14, 12};
-  style.FramePadding = {9, 5};
-  style.ItemSpacing = {8, 7};
-  style.ItemInnerSpacing = {7, 5};
-  style.CellPadding = {6, 4};
+  style.WindowPadding = {16, 14};
+  style.FramePadding = {12, is_for_fingers ? 13.0F : 7.0F};
+  style.ItemSpacing = {8, 8};
+  style.ItemInnerSpacing = {8, 5};
+  style.CellPadding = {4, 3};
   style.WindowRounding = 0;
-  style.ChildRounding = 6;
-  style.FrameRounding = 5;
-  style.PopupRounding = 6;
-  style.GrabRounding = 5;
+  style.FrameRounding = 8;
+  style.PopupRounding = 12;
+  style.GrabRounding = 6;
+  style.SelectableTextAlign = {0, 0.5F};
   style.ScrollbarSize = 11;
   style.WindowBorderSize = 0;
   style.ChildBorderSize = 0;
@@ -133,7 +136,7 @@ void apply_theme(const Theme& theme, float scale) {
   set_scrollbar_padding(style);
   // Borders are not scaled. ImGui 1.92.7 and later would round a thin one down to nothing.
   style.PopupBorderSize = theme.border_width;
-  style.FrameBorderSize = theme.border_width;
+  style.FrameBorderSize = theme.outline == 0 ? 0 : theme.border_width;
   ImGui::GetStyle() = style;
 }
 

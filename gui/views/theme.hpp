@@ -19,19 +19,20 @@ struct Theme {
   ImU32 ink;  // under text: what is written down for good
   ImU32 text;
   ImU32 faint;   // of second rank
-  ImU32 accent;  // what can be acted on, and messages on their way
+  ImU32 accent;  // a message, and the one main action
   ImU32 on_accent;
-  ImU32 good;
-  ImU32 bad;
-  ImU32 warning;
-  ImU32 pencil;  // what can still be erased
-  ImU32 shade;   // over what is behind a dialogue
+  ImU32 good;     // a right result
+  ImU32 bad;      // damage
+  ImU32 warning;  // a redelivery, a fault or a star
+  ImU32 pencil;   // stored or uncommitted data, and a side trip
+  ImU32 shade;    // over what is behind a dialogue
+  ImU32 outline;  // around a panel or card; transparent where its fill sets it off
   float border_width;
 };
 
 Theme theme_of(ThemeName name);
 // The colours and sizes of ImGui's own widgets; `scale` of the whole interface.
-void apply_theme(const Theme& theme, float scale);
+void apply_theme(const Theme& theme, float scale, bool is_for_fingers);
 ImU32 faded(ImU32 colour, float alpha);
 
 }  // namespace ackboard

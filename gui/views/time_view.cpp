@@ -6,7 +6,10 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
+#include "gui/views/screen_frame.hpp"
+#include "gui/views/signs.hpp"
 #include "io/text/decimal_text.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -15,8 +18,9 @@ namespace {
 constexpr float kMarkRow = 10;  // before the scale: marks that are stacked
 
 std::string clock_text(Time time) {
+  const double seconds = static_cast<double>((time - kStart).count()) / 1e9;
   char digits[48];
-  std::snprintf(digits, sizeof(digits), "%.4f s", static_cast<double>((time - kStart).count()) / 1e9);
+  std::snprintf(digits, sizeof(digits), "%.*f s", seconds < 100 ? 4 : seconds < 10'000 ? 2 : 0, seconds);
   return digits;
 }
 
@@ -29,64 +33,37 @@ std::string speed_text(const Player& player) {
   return digits;
 }
 
-void draw_buttons(Player& player) {
+// From the right end of the row.
+void draw_time_buttons(Player& player, Box& row) {
+  Ui& ui = player.ui;
   Cursor& cursor = player.session.cursor();
-  if (button(player.ui, "⇤", ButtonLook::plain, later("From the start (R)"), "restart")) cursor.restart();
-  ImGui::SameLine();
-  if (button(player.ui, "◀", ButtonLook::plain, later("One event back (,)"), "step back"))
-    cursor.step_backwards();
-  ImGui::SameLine();
-  const bool playing = cursor.clock().is_playing();
-  const ImVec2 size(player.ui.px(92), 0);
-  if (button(player.ui, playing ? later("Pause") : later("Play"), ButtonLook::accent,
-             later("Play or pause (Space)"), "play", size))
-    player.play_or_pause();
-  ImGui::SameLine();
-  if (button(player.ui, "▶", ButtonLook::plain, later("One event on (.)"), "step")) cursor.step_forwards();
-  ImGui::SameLine(0, player.ui.px(18));
-}
-
-void draw_speed(Player& player) {
-  Clock& clock = player.session.cursor().clock();
-  if (button(player.ui, "−", ButtonLook::plain,
-             later("Slower (-). Slower than 0.1x time waits for each message."), "slower"))
-    clock.slower();
-  ImGui::SameLine(0, player.ui.px(4));
-  const std::string speed = speed_text(player);
-  const float room = player.ui.px(58);
-  const float width = text_size(player.ui.fonts.body, font_size(player.ui.fonts.body), speed).x;
-  const float left = ImGui::GetCursorPosX();
-  ImGui::SetCursorPosX(left + std::max(0.0F, (room - width) / 2));
-  ImGui::AlignTextToFramePadding();
-  text(player.ui.theme.text, player.ui.fonts.body, speed);
-  ImGui::SameLine();
-  ImGui::SetCursorPosX(left + room + player.ui.px(4));
-  if (button(player.ui, "+", ButtonLook::plain, later("Faster (=)"), "faster")) clock.faster();
-}
-
-void draw_readout(Player& player) {
-  const Cursor& cursor = player.session.cursor();
-  const Playback& playback = player.session.board(0).playback;
-  const std::string time = clock_text(cursor.now());
-  const auto count = [](std::size_t number) {
-    return rounded_text(Quantity::count, static_cast<std::int64_t>(number));
+  const auto add = [&](const std::string& label, const char* name, const char* hint) {
+    return bar_button(ui, row, BarEnd::right, label, name, ButtonLook::quiet, ui.is_narrow ? 44 : 32, hint);
   };
-  const std::string end = " " + say("of {1}", {clock_text(cursor.end())});
-  const std::string events =
-      "   " + say("event {1} of {2}", {count(cursor.position(0)), count(playback.size())});
-  if (!player.is_upright()) {  // else it has a line of its own
-    ImGui::SameLine(0, player.ui.px(18));
-    ImGui::AlignTextToFramePadding();
+  if (add("+", "faster", later("Faster (=)"))) cursor.clock().faster();
+  row.to.x -= ui.px(46);
+  Signs(ui).centred({row.to.x + ui.px(23), row.middle().y}, kSmallText, ui.theme.text, speed_text(player));
+  if (add("−", "slower", later("Slower (-). Slower than 0.1x time waits for each message.")))
+    cursor.clock().slower();
+  if (add("▶", "step", later("One event on (.)"))) cursor.step_forwards();
+  if (add("◀", "step back", later("One event back (,)"))) cursor.step_backwards();
+  if (add("⇤", "restart", later("From the start (R)"))) cursor.restart();
+}
+
+void draw_play_button(Player& player, ImVec2 center) {
+  Ui& ui = player.ui;
+  Signs signs(ui);
+  const Touched touched =
+      touch(ui, "play", Box{center, center}.grown(ui.px(24)), later("Play or pause (Space)"));
+  ImGui::GetWindowDrawList()->AddCircleFilled(center, ui.px(24),
+                                              faded(ui.theme.accent, touched.hovered ? 0.85F : 1), 48);
+  if (player.session.cursor().clock().is_playing()) {
+    for (const float x : {center.x - ui.px(5), center.x + ui.px(5)})
+      signs.line({x, center.y - ui.px(9)}, {x, center.y + ui.px(9)}, ui.theme.on_accent, 5);
+  } else {
+    signs.play_sign({center.x + ui.px(1), center.y}, ui.px(10), ui.theme.on_accent);
   }
-  text(player.ui.theme.text, player.ui.fonts.bold, time);
-  ImGui::SameLine(0, 0);
-  // In a narrow window as much of it as there is room for.
-  ImFont* font = player.ui.fonts.body;
-  const float room = ImGui::GetContentRegionAvail().x;
-  for (const std::string& rest : {end + events, end}) {
-    if (text_size(font, font_size(font), rest).x <= room) return text(player.ui.theme.faint, font, rest);
-  }
-  ImGui::NewLine();
+  if (touched.pressed) player.play_or_pause();
 }
 
 ImU32 colour_of(MarkKind kind, const Theme& theme) {
@@ -157,50 +134,52 @@ void tell_of(Player& player, std::size_t board, const Mark& mark) {
   if (mark.job != kNoJob) show_story(player, board, mark.job, mark.entry);
 }
 
-void draw_bar(Player& player, const Bar& bar) {
+// The queue's length as an area, over a tint where a part is down. Returns the largest length.
+std::uint32_t draw_queue_chart(Player& player, const Bar& bar) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const Theme& theme = player.ui.theme;
-  const float y = bar.to.y - player.ui.px(10);
-  const float thick = player.ui.px(4);
-  const float now = bar.x_of(player.session.cursor().now());
-  list.AddRectFilled({bar.from.x, y - thick / 2}, {bar.to.x, y + thick / 2}, theme.border, thick / 2);
-  list.AddRectFilled({bar.from.x, y - thick / 2}, {now, y + thick / 2}, theme.accent, thick / 2);
-  list.AddCircleFilled({now, y}, player.ui.px(7), theme.accent, 20);
+  const std::vector<QueueSample>& samples = player.queue_samples(player.front_board());
+  std::uint32_t most = 0;
+  for (const QueueSample& sample : samples) most = std::max(most, sample.messages);
+  const float unit = (bar.to.y - bar.from.y) / static_cast<float>(std::max(most, 2U));
+  for (std::size_t at = 0; at < samples.size(); ++at) {
+    const ImVec2 point(std::round(bar.x_of(samples[at].at)),
+                       bar.to.y - unit * static_cast<float>(samples[at].messages));
+    const float next = at + 1 < samples.size() ? std::round(bar.x_of(samples[at + 1].at)) : point.x;
+    if (samples[at].has_outage)
+      list.AddRectFilled({point.x, bar.from.y}, {next, bar.to.y}, faded(theme.warning, 0.16F));
+    list.AddRectFilled(point, {next, bar.to.y}, faded(theme.accent, 0.2F));
+    // Only the corners make a line, which saves vertices.
+    if (at > 0 && samples[at].messages != samples[at - 1].messages)
+      list.PathLineTo({point.x - 1, bar.to.y - unit * static_cast<float>(samples[at - 1].messages)});
+    if (at == 0 || at + 1 == samples.size() || samples[at].messages != samples[at - 1].messages)
+      list.PathLineTo(point);
+  }
+  list.PathStroke(theme.accent, 0, player.ui.px(1.5F));
+  return most;
 }
 
-void draw_timeline(Player& player) {
-  const ImVec2 from = ImGui::GetCursorScreenPos();
-  const ImVec2 room = ImGui::GetContentRegionAvail();
-  const float margin = player.ui.px(8);
-  const Bar bar{{from.x + margin, from.y},
-                {from.x + room.x - margin, from.y + room.y},
-                player.session.cursor().end() - kStart};
-  invisible_button("timeline", {room.x, std::max(room.y, player.ui.px(20))});
-  player.ui.note("timeline", {bar.from.x, bar.to.y - player.ui.px(20)}, bar.to);
-  const bool over_bar = ImGui::GetIO().MousePos.y >= bar.to.y - player.ui.px(20);
-  const bool active = ImGui::IsItemActive();
-  const bool hovered = ImGui::IsItemHovered();
-  if (ImGui::IsItemFocused() && ImGui::GetIO().NavVisible) {
-    ImGui::GetWindowDrawList()->AddRect(from, {from.x + room.x, from.y + room.y}, player.ui.theme.accent,
-                                        player.ui.px(4));
+// The chart, with the marks below it. A drag on the chart moves the clock.
+std::uint32_t draw_timeline(Player& player, Box box) {
+  Ui& ui = player.ui;
+  Cursor& cursor = player.session.cursor();
+  const Bar bar{box.from, {box.to.x, box.to.y - ui.px(22)}, cursor.end() - kStart};
+  const Touched touched = touch(ui, "timeline", box);
+  const bool is_on_chart = ImGui::GetIO().MousePos.y <= bar.to.y;
+  if (ImGui::IsItemActivated()) player.scrubs = is_on_chart && ImGui::IsMouseDown(ImGuiMouseButton_Left);
+  if (touched.held && player.scrubs) {
+    cursor.clock().pause();
+    cursor.go_to(bar.time_at(ImGui::GetIO().MousePos.x));
   }
-  if (ImGui::IsItemActivated()) player.scrubs = over_bar;
-  if (active && player.scrubs) {
-    player.session.cursor().clock().pause();
-    player.session.cursor().go_to(bar.time_at(ImGui::GetIO().MousePos.x));
-  }
-  float y = bar.to.y - player.ui.px(25);
-  for (std::size_t board = player.session.boards(); board-- > 0;) {
-    const std::vector<Mark>& all = player.session.board(board).marks;
-    const std::vector<PlacedMark> marks = place_marks(
-        all, [&bar](Time time) { return bar.x_of(time); }, player.ui.px(2), player.ui.px(9));
-    const Mark* mark = draw_marks(player, marks, y);
-    if (mark != nullptr && hovered && !over_bar) tell_of(player, board, *mark);
-    std::size_t highest = 0;
-    for (const PlacedMark& placed : marks) highest = std::max(highest, placed.row);
-    y -= player.ui.px(13) + static_cast<float>(highest) * player.ui.px(kMarkRow);
-  }
-  draw_bar(player, bar);
+  const std::uint32_t most = draw_queue_chart(player, bar);
+  const std::vector<PlacedMark> marks = place_marks(
+      player.session.board(player.front_board()).marks, [&bar](Time time) { return bar.x_of(time); },
+      ui.px(2), ui.px(9));
+  const Mark* mark = draw_marks(player, marks, box.to.y - ui.px(7));
+  if (mark != nullptr && touched.hovered) tell_of(player, player.front_board(), *mark);
+  const float now = bar.x_of(cursor.now());
+  Signs(ui).line({now, bar.from.y - ui.px(3)}, {now, bar.to.y + ui.px(3)}, ui.theme.text, 2);
+  return most;
 }
 
 }  // namespace
@@ -217,12 +196,48 @@ bool go_to_mark(Player& player, bool forwards) {
   return to.has_value();
 }
 
-void draw_time(Player& player, ImVec2 from, ImVec2 to) {
-  begin_pane("Time", from, to, kBackPaneFlags | ImGuiWindowFlags_NoScrollbar);
-  draw_buttons(player);
-  draw_speed(player);
-  draw_readout(player);
-  draw_timeline(player);
+void draw_search_buttons(Player& player, Box box) {
+  Ui& ui = player.ui;
+  const bool can_fix = player.levels.level() == nullptr;
+  const ImVec2 size(box.width(), ui.px(44));
+  ImGui::SetCursorScreenPos({box.from.x, can_fix ? box.from.y : box.middle().y - size.y / 2});
+  if (button(ui, "Try every fault", ButtonLook::accent, later("One after the other, in the background (F)"),
+             {}, size))
+    player.after_frame([](Player& each) { each.try_every_fault(); });
+  ImGui::SetCursorScreenPos({box.from.x, box.to.y - size.y});
+  if (can_fix && button(ui, "Suggest a fix", ButtonLook::outlined, nullptr, "search and fix", size))
+    player.after_frame([](Player& each) {
+      each.is_search_current() ? each.open_drawer(Drawer::search) : each.try_every_fault();
+      each.editor.wants_fix = true;
+    });
+}
+
+void draw_time(Player& player, Box box) {
+  Ui& ui = player.ui;
+  begin_fixed_pane("Time", box);
+  Signs signs(ui);
+  signs.panel(box.from, box.to, ui.theme.panel, ui.theme.outline, ui.is_narrow ? 0 : 12);
+  const float inset = ui.px(16), right = box.to.x - (ui.is_narrow ? inset : ui.px(216));
+  const ImVec2 play(box.from.x + ui.px(ui.is_narrow ? 40 : 52), box.from.y + ui.px(ui.is_narrow ? 30 : 50));
+  draw_play_button(player, play);
+  const float left = box.from.x + ui.px(ui.is_narrow ? 88 : 104);
+  Box row{{left, box.from.y + ui.px(6)}, {right + ui.px(8), box.from.y + ui.px(ui.is_narrow ? 50 : 36)}};
+  draw_time_buttons(player, row);
+  const std::uint32_t most =
+      draw_timeline(player, {{left, row.to.y + ui.px(4)}, {right, box.to.y - ui.px(6)}});
+  const Cursor& cursor = player.session.cursor();
+  const ImVec2 clock(play.x, play.y + ui.px(44));
+  signs.centred(clock, kSmallText, ui.theme.text, clock_text(cursor.now()), true);
+  if (ImGui::IsWindowHovered() && Box{clock, clock}.grown(ui.px(20)).contains(ImGui::GetIO().MousePos))
+    tooltip(ui, say("event {1} of {2}",
+                    {number_text(cursor.position(0)), number_text(player.session.board(0).playback.size())}));
+  if (!ui.is_narrow) {
+    const std::string title = say("Queue length, up to {1}", {number_text(most)});
+    if (signs.size_of(kSmallText, title).x < row.width())
+      signs.beside({left, row.middle().y}, kSmallText, ui.theme.faint, title);
+    draw_search_buttons(player,
+                        {{right + ui.px(24), box.from.y + inset}, {box.to.x - inset, box.to.y - inset}});
+  }
   ImGui::End();
 }
 

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <utility>
 
 #include "explain/diagram/prose.hpp"
 #include "gui/logic/texts.hpp"
@@ -14,13 +16,25 @@ void Ui::note(std::string_view name) { note(name, ImGui::GetItemRectMin(), ImGui
 
 void Ui::note(std::string_view name, ImVec2 from, ImVec2 to) {
   if (!records) return;
-  widgets.push_back({std::string(name), from, to, ImGui::IsItemFocused()});
+  widgets.push_back({std::string(name), from, to, ImGui::IsItemFocused(), ImGui::GetCurrentWindowRead()->ID});
+}
+
+void Ui::finish_typing() {
+  if (const std::function<void()> apply = std::exchange(typing.apply, nullptr)) {
+    if (ImGui::GetActiveID() == typing.field) ImGui::ClearActiveID();
+    apply();
+  }
 }
 
 void begin_pane(const char* name, ImVec2 from, ImVec2 to, ImGuiWindowFlags flags) {
   ImGui::SetNextWindowPos(from);
-  ImGui::SetNextWindowSize({to.x - from.x, to.y - from.y});
-  ImGui::Begin(name, nullptr, flags);
+  ImGui::SetNextWindowSize({std::max(1.0F, to.x - from.x), std::max(1.0F, to.y - from.y)});
+  // A pane that appears after an edit must not close the menu or leave the field where the edit was made.
+  const bool is_busy = ImGui::IsAnyItemActive() || !ImGui::GetCurrentContext()->OpenPopupStack.empty();
+  ImGui::Begin(
+      name, nullptr,
+      flags |
+          (is_busy && (flags & kBackPaneFlags) == kBackPaneFlags ? ImGuiWindowFlags_NoFocusOnAppearing : 0));
 }
 
 void focus_item() {
@@ -47,6 +61,46 @@ void keep_focus_from_commands() {
   if (moves && !io.WantTextInput) ImGui::NavMoveRequestCancel();
 }
 
+Touched touch(Ui& ui, const std::string& name, Box box, const char* hint) {
+  ImGui::SetCursorScreenPos(box.from);
+  ImGui::PushStyleColor(ImGuiCol_NavHighlight, 0U);
+  Touched touched;
+  touched.pressed =
+      invisible_button(name.c_str(), {std::max(1.0F, box.width()), std::max(1.0F, box.height())});
+  ImGui::PopStyleColor();
+  touched.hovered = ImGui::IsItemHovered();
+  touched.held = ImGui::IsItemActive();
+  ui.note(name);
+  const ImGuiIO& io = ImGui::GetIO();
+  if (ImGui::IsItemFocused() && io.NavVisible) {
+    const Box ring = box.grown(ui.px(3));
+    ImGui::GetWindowDrawList()->AddRect(ring.from, ring.to, ui.theme.accent, ui.px(12), 0, ui.px(2));
+  }
+  // A hint stays away after a press, so that it does not cover the result.
+  if (ImGui::IsMouseDown(ImGuiMouseButton_Left) || ImGui::IsMouseReleased(ImGuiMouseButton_Left))
+    ui.pressed_last = io.MousePos;
+  const bool has_moved =
+      std::abs(io.MousePos.x - ui.pressed_last.x) + std::abs(io.MousePos.y - ui.pressed_last.y) > ui.px(6);
+  if (hint != nullptr && touched.hovered && has_moved) tooltip(ui, hint);
+  return touched;
+}
+
+float eased(Ui& ui, const std::string& name, float target) {
+  constexpr float kPerSecond = 16, kNearEnough = 0.01F;
+  float& value = *ImGui::GetStateStorage()->GetFloatRef(ImGui::GetID(("eased " + name).c_str()), target);
+  value += (target - value) * std::min(1.0F, kPerSecond * ImGui::GetIO().DeltaTime);
+  if (ui.reduced_motion || std::abs(target - value) < kNearEnough) return value = target;
+  ui.is_animating = true;
+  return value;
+}
+
+bool menu_item(Ui& ui, const std::string& label, std::string_view name, bool is_selected) {
+  const float height = ImGui::GetFrameHeight() - ImGui::GetStyle().ItemSpacing.y;
+  const bool pressed = ImGui::Selectable(label.c_str(), is_selected, 0, {0, height});
+  ui.note(name);
+  return pressed;
+}
+
 bool button(Ui& ui, const char* label, ButtonLook look, const char* hint, std::string_view name,
             ImVec2 size) {
   int colours = 0;
@@ -60,11 +114,24 @@ bool button(Ui& ui, const char* label, ButtonLook look, const char* hint, std::s
     push(ImGuiCol_ButtonActive, faded(ui.theme.accent, 0.7F));
     push(ImGuiCol_Text, ui.theme.on_accent);
   }
-  if (look == ButtonLook::quiet) {
+  if (look >= ButtonLook::quiet) {
     push(ImGuiCol_Button, 0);
-    push(ImGuiCol_Border, 0);
+    push(ImGuiCol_Border, look == ButtonLook::outlined ? ui.theme.border : 0);
+    push(ImGuiCol_Text, look == ButtonLook::quiet  ? ui.theme.faint
+                        : look == ButtonLook::link ? ui.theme.accent
+                                                   : ui.theme.text);
   }
+  const bool is_bold = look != ButtonLook::plain && look != ButtonLook::quiet;
+  ImGui::PushFont(is_bold ? ui.fonts.bold : ui.fonts.body);
+  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize,
+                      look == ButtonLook::outlined ? ui.px(1.5F) : ImGui::GetStyle().FrameBorderSize);
+  // The padding would push the label of a square button off its center.
+  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
+                      {size.x > 0 && size.x < ui.px(60) ? 0 : ImGui::GetStyle().FramePadding.x,
+                       ImGui::GetStyle().FramePadding.y});
   const bool pressed = ImGui::Button(say(label).c_str(), size);
+  ImGui::PopStyleVar(2);
+  ImGui::PopFont();
   ImGui::PopStyleColor(colours);
   ui.note(name.empty() ? std::string_view(label) : name);
   if (hint != nullptr && ImGui::IsItemHovered()) tooltip(ui, hint);

@@ -6,6 +6,7 @@
 
 #include <imgui.h>
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,31 +16,51 @@
 
 namespace ackboard {
 
+struct Box {
+  ImVec2 from{}, to{};
+
+  [[nodiscard]] float width() const { return to.x - from.x; }
+  [[nodiscard]] float height() const { return to.y - from.y; }
+  [[nodiscard]] ImVec2 middle() const { return {(from.x + to.x) / 2, (from.y + to.y) / 2}; }
+  [[nodiscard]] Box grown(float by) const { return {{from.x - by, from.y - by}, {to.x + by, to.y + by}}; }
+  [[nodiscard]] bool contains(ImVec2 at) const {
+    return at.x >= from.x && at.x < to.x && at.y >= from.y && at.y < to.y;
+  }
+};
+
 struct Widget {
   std::string name;
   ImVec2 from, to;  // corners, in pixels
   bool focused = false;
+  ImGuiID window = 0;
 };
 
 struct Ui {
   Theme theme = theme_of(ThemeName::dark);
   Fonts fonts;
   float scale = 1;
+  bool is_narrow = false;  // the screens stack their parts, and have targets for a finger
   bool reduced_motion = false;
-  double seconds = 0;  // that passed for the person
+  bool is_animating = false;  // the next frame will differ from this one
+  double seconds = 0;         // that passed for the person
   bool records = false;
   std::vector<Widget> widgets;  // of this frame, if it records
   ImVec2 pressed_last{-1, -1};  // where the pointer was pressed or let go last
   std::string focus_wanted;     // the step of this place, or the link of this name, gets the keyboard's focus
   std::string area_wanted;      // the window of this name gets it
-  // The text in the field that is being edited, as of that frame.
+  // The field that is being edited, as of that frame. See text_field().
   struct Typing {
     ImGuiID field = 0;
     int frame = 0;
-    std::string text;
+    std::function<void()> apply;
   };
   Typing typing;
+  std::vector<std::function<void()>> deferred;  // actions that wait until the frame is drawn
 
+  // Applies a text that was typed but not yet confirmed.
+  void finish_typing();
+
+  [[nodiscard]] float margin() const { return px(is_narrow ? 16 : 32); }  // at both sides of a screen
   [[nodiscard]] float px(float size) const { return size * scale; }
   // The item just drawn has this name.
   void note(std::string_view name);
@@ -70,7 +91,19 @@ void focus_area(const std::string& window);
 // commands.
 void keep_focus_from_commands();
 
-enum class ButtonLook { plain, accent, quiet };
+// An area that can be pressed by pointer, finger or keyboard. It shows when it has the focus.
+struct Touched {
+  bool pressed = false, hovered = false, held = false;
+};
+Touched touch(Ui& ui, const std::string& name, Box box, const char* hint = nullptr);
+
+// Returns a value that glides towards `target` from frame to frame, or `target` itself under reduced motion.
+float eased(Ui& ui, const std::string& name, float target);
+
+// A row of a menu or list. `label` is translated already.
+bool menu_item(Ui& ui, const std::string& label, std::string_view name, bool is_selected = false);
+
+enum class ButtonLook { plain, accent, quiet, outlined, link };
 
 // The name is what the label says unless one is given. `hint` is shown while the pointer is over it.
 bool button(Ui& ui, const char* label, ButtonLook look = ButtonLook::plain, const char* hint = nullptr,

@@ -59,8 +59,8 @@ std::string untried_words(std::span<const FaultKind* const> tried) {
 }
 
 std::string limit_words(const AnswerLimit& limit) {
-  return say("Even the best answer has a limit. {1} Level {2} deals with that.",
-             {say(limit.why), find_level(limit.see).value_or(0) + 1});
+  return say("Even the best answer has a limit. {1} The level “{2}” deals with that.",
+             {say(limit.why), say(built_in_level(find_level(limit.see).value_or(0)).lesson.title)});
 }
 
 }  // namespace ackboard

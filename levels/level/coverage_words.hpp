@@ -19,7 +19,7 @@ std::vector<const FaultKind*> untried_kinds(std::span<const FaultKind* const> tr
 // beginner knows.
 std::string untried_words(std::span<const FaultKind* const> tried);
 
-// "Even the best answer has a limit. ... Level 2 deals with that."
+// "Even the best answer has a limit. ... The level “Charged once” deals with that."
 std::string limit_words(const AnswerLimit& limit);
 
 }  // namespace ackboard

@@ -69,7 +69,7 @@ TEST_CASE("the blue button follows the path, which ends at an exercise", "[playe
   win(23);
   CHECK(driver.player.overlay == Overlay::ending);
   driver.click("copy exercise");
-  CHECK(std::string(ImGui::GetClipboardText()) == "ackboard levels exercise 2");
+  CHECK(std::string(ImGui::GetClipboardText()) == "ackboard levels exercise charged-once");
 }
 
 }  // namespace ackboard::challenge_test

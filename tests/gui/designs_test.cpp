@@ -5,7 +5,7 @@
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/part_counts.hpp"
 #include "gui/logic/step_words.hpp"
-#include "gui/views/board_layout.hpp"
+#include "gui/views/board_canvas.hpp"
 #include "io/document/patch.hpp"
 #include "tests/gui/driver.hpp"
 #include "tests/support/catch.hpp"
@@ -59,6 +59,8 @@ TEST_CASE("the options of a claim can be set in the handler view", "[player][des
   open_incident(driver, "marker-released-on-error", "kept");
   CHECK_FALSE(driver.sees("ID check"));
   CHECK_FALSE(driver.player.session.board(0).playback.report().met);
+  driver.click("part endpoint");
+  driver.click("tab handler");
   driver.click("step 1 claim");
   driver.type_into("option ttl", "30 s");
   driver.frames(2);
@@ -117,15 +119,12 @@ TEST_CASE("the player judges outcomes, and keeps them through an edit", "[player
   CHECK(report.outcomes.at(1).jobs == 1);
 }
 
-TEST_CASE("the sender of a provider's events stands next to the provider", "[player][designs]") {
+TEST_CASE("a provider's events flow on to their sender", "[player][designs]") {
   Driver driver;
   open_incident(driver, "webhook-before-the-order", "answers-200");
-  const Board& board = driver.player.session.board(0).playback.board();
-  const BoardLayout layout = lay_out(board, {0, 0}, {1600, 700}, {}, 1);
-  const auto centre = [&](const char* name) { return layout.centres[index(board.find_part(name).value())]; };
-  CHECK(centre("hooks").x == centre("bank").x);
-  CHECK(centre("bank").y < centre("hooks").y);
-  CHECK(centre("db").y == centre("endpoint").y);
+  CHECK(driver.widget("part bank").to.x < driver.widget("part hooks").from.x);
+  CHECK(driver.widget("part endpoint").to.x < driver.widget("part db").from.x);
+  CHECK(driver.shows("events"));
 }
 
 }  // namespace ackboard::designs_test

@@ -37,14 +37,12 @@ TEST_CASE("every kind of part has an icon", "[diagram]") {
   for (const PartKind* kind : part_kinds()) CHECK(corners(kind->name) > corners("unknown"));
 }
 
-TEST_CASE("the workbench and the editor mark the damaged part until it is fixed", "[player][diagram]") {
+TEST_CASE("the board marks the damaged part until it is fixed", "[player][diagram]") {
   Driver driver;
   driver.open_bench();
   driver.frames(3);
   CHECK_FALSE(driver.sees("damage at payments"));
   driver.letter('B');
-  CHECK(driver.sees("damage at payments"));
-  driver.click("Edit");
   CHECK(driver.sees("damage at payments"));
   CHECK_FALSE(driver.sees("damage at broker"));
   driver.player.session.flip(Switch::id_check);
@@ -62,17 +60,17 @@ TEST_CASE("a failed level names its lesson, and its diagram leads into the run",
   driver.open_to_build("the-older-event-wins");
   driver.run_to_verdict();
   CHECK(stage.outcome().headline == "The plan has a stale value.");
-  if (is_phone) driver.click("diagram 1");
   driver.click("diagram row 2");
   CHECK(stage.is_watching());
 }
 
-TEST_CASE("the editor is one click from the level list, and opens a pasted scenario", "[player]") {
+TEST_CASE("the sandbox is one click from the map, and opens a pasted scenario", "[player]") {
   Driver driver;
   driver.player.open("2");
   driver.letter('M');
-  driver.click("Board editor");
-  CHECK(driver.player.is_editing());
+  driver.click("Sandbox");
+  driver.click("Empty board");
+  CHECK(driver.sees("add part"));
   driver.player.open_code(design_files().front().text);
   CHECK(driver.player.session.name() == design_files().front().name);
 }

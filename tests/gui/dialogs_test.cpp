@@ -27,7 +27,7 @@ TEST_CASE("with a dialog open no key changes the board behind it", "[player][dia
   driver.key(Key::page_up);
   driver.letter('I');
   CHECK(driver.player.session.cursor().now() == kStart);
-  CHECK(driver.player.cameras[0].zoom == 1);
+  CHECK(driver.player.camera.zoom == 1);
   CHECK_FALSE(driver.player.session.edits().can_undo());
   driver.letter('M');
   CHECK(driver.player.overlay == Overlay::none);
@@ -40,13 +40,15 @@ TEST_CASE("with a menu open no key changes the board behind it, and Escape close
   Driver driver;
   driver.open_bench();
   driver.frames(3);
+  driver.click("part payments");
+  driver.click("tab handler");
   driver.click("+ Add a step");
   REQUIRE(driver.sees("add commit"));
   driver.key(Key::end);
   CHECK(driver.player.session.cursor().now() == kStart);
   driver.key(Key::escape);
   CHECK_FALSE(driver.sees("add commit"));
-  CHECK(driver.player.drawer == Drawer::none);
+  CHECK(driver.player.drawer == Drawer::part);
 }
 
 TEST_CASE("edits of a file that were not saved are asked about before they would go", "[player][dialogs]") {
@@ -262,6 +264,8 @@ TEST_CASE("a step that was added by the mouse has the focus, so that Ctrl+Up mov
   Driver driver;
   driver.open_bench();
   driver.frames(3);
+  driver.click("part payments");
+  driver.click("tab handler");
   driver.click("+ Add a step");
   driver.click("add begin");
   CHECK(driver.sees("step 3 begin"));

@@ -14,6 +14,7 @@
 #include "gui/logic/knobs.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/views/imgui_compat.hpp"
+#include "gui/views/screen_text.hpp"
 #include "io/document/patch.hpp"
 #include "io/values/value_parts.hpp"
 #include "levels/level/changes.hpp"
@@ -87,7 +88,47 @@ const Widget& Driver::widget(std::string_view name) {
   throw std::logic_error("not reached");
 }
 
+void Driver::scroll_to(std::string_view name) {
+  const Widget found = widget(name);
+  ImGuiWindow* window = ImGui::FindWindowByID(found.window);
+  const float middle = (found.from.y + found.to.y) / 2;
+  if (middle > window->InnerRect.Min.y + 8 && middle < window->InnerRect.Max.y - 8) return;
+  ImGui::SetScrollY(window, window->Scroll.y + middle - window->InnerRect.GetCenter().y);
+  frames(2);
+}
+
+void Driver::choose(std::string_view name) {
+  if (!sees(name)) click("Menu");
+  click(name);
+}
+
+std::string Driver::text() {
+  const auto page = [] {
+    std::string all;
+    for (const std::string& line : lines_on_screen()) all.append(line) += ' ';
+    return all;
+  };
+  std::string all = page();
+  for (int at = 0; at < ImGui::GetCurrentContext()->Windows.Size; ++at) {
+    ImGuiWindow* window = ImGui::GetCurrentContext()->Windows[at];
+    if (!window->Active || window->ScrollMax.y <= 0 ||
+        (window->Flags & ImGuiWindowFlags_NoScrollWithMouse) != 0)
+      continue;
+    const float before = window->Scroll.y, step = window->Size.y / 2;
+    for (int pages = 0; step * static_cast<float>(pages - 1) < window->ScrollMax.y && pages < 20; ++pages) {
+      ImGui::SetScrollY(window, step * static_cast<float>(pages));
+      frame(0ms);
+      all += page();
+    }
+    ImGui::SetScrollY(window, before);
+    frame(0ms);
+  }
+  return all;
+}
+
 void Driver::click(std::string_view name) {
+  scroll_to(name);
+  ImGui::GetIO().MouseClickedTime[0] = -FLT_MAX;  // two clicks of a test are no double click
   const Widget& found = widget(name);
   click_at({(found.from.x + found.to.x) / 2, (found.from.y + found.to.y) / 2});
 }
@@ -213,7 +254,10 @@ void turn_to(Driver& driver, const Level& level, const Change& change) {
     REQUIRE(wanted != knob->values.end());
     const auto to = static_cast<std::size_t>(wanted - knob->values.begin());
     if (to == knob->now) return;
-    const std::string button = tiles_of(rule) > 1 ? std::to_string(to + 1) : to > knob->now ? "more" : "less";
+    const std::string button = rule.spec->type == ParamType::boolean ? "switch"
+                               : tiles_of(rule) > 1                  ? std::to_string(to + 1)
+                               : to > knob->now                      ? "more"
+                                                                     : "less";
     driver.click(rule.part + " " + std::string(rule.spec->name) + " " + button);
   }
   FAIL("the setting does not turn: " << rule.path);
@@ -225,7 +269,6 @@ void Driver::build_solution() {
   const Level& level = *player.levels.level();
   for (const Change& change : changes_between(level, level.solution.board)) {
     const ChangeRule& rule = level.lesson.may_change[change.rule];
-    if (sees("page steps")) click(rule.steps.empty() ? "page settings" : "page steps");
     if (rule.steps.empty()) {
       turn_to(*this, level, change);
     } else {

@@ -35,8 +35,14 @@ class Driver {
   void frames(int count);
 
   [[nodiscard]] bool sees(std::string_view name);
-  // Fails the test if there is no such widget.
+  // Scrolls to the widget first. Fails the test if there is no such widget.
   void click(std::string_view name);
+  // Clicks an action of the top bar, or of its menu.
+  void choose(std::string_view name);
+  void scroll_to(std::string_view name);
+  // All text of the screen, from the top of each list to its end, with a space after each line.
+  [[nodiscard]] std::string text();
+  [[nodiscard]] bool shows(std::string_view words) { return text().find(words) != std::string::npos; }
   // Presses on one widget, moves to the other and lets go.
   void drag(std::string_view from, std::string_view to);
   void click_at(ImVec2 point);

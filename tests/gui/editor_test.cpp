@@ -5,7 +5,7 @@
 #include "gui/app/picture.hpp"
 #include "gui/logic/board_edit.hpp"
 #include "gui/views/commands.hpp"
-#include "gui/views/editor_view.hpp"
+#include "gui/views/drawers.hpp"
 #include "gui/views/screen_text.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/files/embedded.hpp"
@@ -26,16 +26,26 @@ class User {
   }
 
   void start(const std::string& template_button) {
-    if (player.is_on_stage()) press("Menu");
-    if (!driver.sees("Free play")) press("More");
-    press("Free play");
+    choose("Sandbox");
     press(template_button);
   }
 
+  void choose(const std::string& name) {
+    if (!driver.sees(name)) press("Menu");
+    press(name);
+  }
+
+  void add(const std::string& kind) {
+    show_board();
+    press("add part");
+    press("add part " + kind);
+  }
+
   void press(const std::string& name) {
+    driver.scroll_to(name);
     const Widget widget = driver.widget(name);
     INFO(name);
-    REQUIRE((widget.from.x >= 0 && widget.to.x <= size_.x && widget.from.y >= 0 && widget.to.y <= size_.y));
+    REQUIRE(Box{{}, size_}.contains(Box{widget.from, widget.to}.middle()));
     driver.click(name);
     driver.frames(2);
     ++actions;
@@ -47,30 +57,39 @@ class User {
   }
 
   void show_board() {
-    if (driver.sees("close drawer")) press("close drawer");
-    if (!driver.sees("add part users")) press("page board");
+    if (!driver.sees("add part")) press("close drawer");
   }
 
   void select(const std::string& part, const std::string& tab) {
     show_board();
+    if (player.ui.is_narrow) {  // as a drag to the side does
+      player.camera.moved.x += size_.x / 2 - driver.widget("part " + part).from.x;
+      driver.frames(2);
+    }
     press("part " + part);
     press("tab " + tab);
   }
 
   void link(const std::string& from, const std::string& to) {
-    show_board();
+    if (player.ui.is_narrow) {  // there a drag scrolls
+      select(from, "links");
+      const std::string forwards = "add link " + from + "->" + to;
+      return press(driver.sees(forwards) ? forwards : "add link " + to + "->" + from);
+    }
     driver.drag("part " + from, "part " + to);
+    driver.frames(2);
     ++actions;
   }
 
   void add_small_board() {
-    for (const char* kind : {"users", "broker", "worker"}) press(std::string("add part ") + kind);
+    for (const char* kind : {"users", "broker", "worker"}) add(kind);
     link("users", "broker");
     link("broker", "worker");
   }
 
   void search() {
-    press("Try single faults");
+    show_board();
+    press("Try every fault");
     driver.wait_for_search();
   }
 
@@ -96,15 +115,9 @@ class User {
   ImVec2 size_;
 };
 
-bool is_on_screen(const std::string& words) {
-  std::string all;
-  for (const std::string& line : lines_on_screen()) all.append(line).append(" ");
-  return all.find(words) != std::string::npos;
-}
-
 void build_shop(User& user) {
   for (const char* kind : {"users", "broker", "worker", "database", "payment_provider", "service"})
-    user.press(std::string("add part ") + kind);
+    user.add(kind);
   user.photograph("2-parts");
   user.select("service", "settings");
   user.type("part name", "mail");
@@ -143,26 +156,25 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   user.photograph("1-empty");
   build_shop(user);
   REQUIRE(session.problems().empty());
-  CHECK(is_on_screen("Monthly cost: 16 USD"));  // a broker, two workers and a database
+  user.show_board();
+  CHECK(user.driver.shows("16 USD"));  // a broker, two workers and a database
   CHECK(conclusion_of(session.board(0).judged) == Conclusion::pass);
 
   user.search();
-  CHECK(is_on_screen("but a fault violates them"));
+  CHECK(user.driver.shows("single faults violate"));
   user.photograph("5-search");
   user.press("load break 1");
   CHECK(conclusion_of(session.board(0).judged) == Conclusion::fail);
-  CHECK_FALSE(user.player.is_editing());
   user.photograph("6-replay");
 
-  user.press("Edit");
   fix_shop(user);
   user.search();
   CHECK(user.driver.sees("holds"));
   user.photograph("8-holds");
-  CHECK(user.actions <= 50);  // six seconds for each are five minutes
+  CHECK(user.actions <= (user.player.ui.is_narrow ? 75 : 50));  // six seconds for each are five minutes
 
   const TemporaryFolder folder;
-  user.press("save board");
+  user.choose("save board");
   user.type("path", (folder.path() / "shop.json").string());
   const ReadResult saved = read_scenario(read_whole_file(folder.path() / "shop.json").value(), {});
   REQUIRE(saved.scenario);
@@ -173,7 +185,7 @@ TEST_CASE("a newcomer builds a shop from the empty board, breaks it, fixes it an
   CHECK(report.fingerprint == session.board(0).playback.report().fingerprint);
 
   user.player.player_url = "https://example.org/play.html";
-  user.press("share board");
+  user.choose("share board");
   const std::string link = ImGui::GetClipboardText(), board = user.text();
   CHECK(link.starts_with("https://example.org/play.html#"));
   user.player.open("1");
@@ -190,12 +202,12 @@ TEST_CASE("one suggested fix repairs the shop, and is one step of undo", "[playe
   user.search();
   user.press("Suggest a fix");
   user.photograph("fix");
-  CHECK(is_on_screen("Check that the real system can do that"));  // the mail service must accept keys
-  CHECK_FALSE(is_on_screen("Still violated"));
+  CHECK(user.driver.shows("Check that the real system can do that"));  // the mail service must accept keys
+  CHECK_FALSE(user.driver.shows("Still violated"));
   user.press("apply fix");
   user.driver.wait_for_search();
   CHECK(user.driver.sees("holds"));
-  CHECK(is_on_screen("Not covered: pairs of faults."));
+  CHECK(user.driver.shows("Not covered: pairs of faults."));
 
   user.select("mail", "links");
   user.press("remove link worker->mail");
@@ -211,14 +223,13 @@ TEST_CASE("a problem appears on its part, and an unfinished board can be saved a
           "[player][editor]") {
   User user(1280, 720);
   user.start("Empty board");
-  user.press("add part broker");
-  user.press("add part database");
-  const Sketch& sketch = user.player.editor.sketch(user.player.session);
+  user.add("broker");
+  user.add("database");
+  const Sketch& sketch = user.player.sketch(0);
   CHECK(sketch.parts[0].problems.size() == 2);
   CHECK(sketch.parts[1].problems == std::vector<std::string>{"is not used: add a link from a worker to it"});
-  CHECK(is_on_screen("has no publisher"));
-  user.press("watch");
-  CHECK(user.player.is_editing());
+  CHECK(user.driver.shows("has no publisher"));
+  CHECK_FALSE(user.driver.sees("play"));
   for (const KeyCommand& command : commands()) {  // no key needs a run
     if (command.group == "Levels" || command.group == "Changes" || command.key.key == Key::remove) continue;
     user.driver.key(command.key.key, command.key.control, command.key.shift);
@@ -234,11 +245,11 @@ TEST_CASE("a refused link says why and changes nothing", "[player][editor]") {
   User user(1280, 720);
   user.start("Empty board");
   user.add_small_board();
-  user.press("add part database");
+  user.add("database");
   const std::string before = user.text();
   user.link("users", "database");
   CHECK(user.text() == before);
-  CHECK(is_on_screen("The link cannot join “users” to “database”"));
+  CHECK_THAT(user.driver.text(), Catch::Contains("The link cannot join “users” to “database”"));
   user.select("database", "links");
   CHECK(user.driver.sees("add link worker->database"));
   CHECK_FALSE(user.driver.sees("add link users->database"));
@@ -271,17 +282,17 @@ TEST_CASE("undo and redo cover every kind of edit", "[player][editor]") {
   user.press("option only_if newer"), changed();
   user.photograph("step");
   user.press("Done");
-  user.press("page goals");
+  user.choose("Goals");
   user.press("+ Add a goal");
   user.press("add goal monthly_cost"), changed();
   CHECK(text_at(node_at(user.player.session.seen(), "goals"), "monthly_cost") == "<= 14 USD");
   user.type("goal monthly_cost", "< 10 USD"), changed();
-  CHECK(is_on_screen("This run violates a goal"));
+  CHECK(user.driver.shows("violates a goal"));
   user.photograph("goals");
   user.type("goal monthly_cost", "cheap");
   CHECK(user.text() == texts.back());
   user.press("remove goal duplicates"), changed();
-  user.press("page variants");
+  user.choose("Variants");
   user.press("+ Add a variant"), changed();
   user.type("variant name", "small"), changed();
   user.press("Expected to fail"), changed();
@@ -305,6 +316,7 @@ TEST_CASE("a field keeps its text when the user clicks elsewhere, but not after 
   User user(1280, 720);
   user.start("Empty board");
   user.add_small_board();
+  user.select("worker", "settings");
   user.press("part name");
   user.driver.type("billing");
   user.driver.key(Key::escape);
@@ -319,7 +331,7 @@ TEST_CASE("a field keeps its text when the user clicks elsewhere, but not after 
 TEST_CASE("another template does not replace an unsaved board without asking", "[player][editor]") {
   User user(1280, 720);
   user.start("Empty board");
-  user.press("add part users");
+  user.add("users");
   const std::string board = user.text(), design = "design " + std::string(design_files().front().name);
   user.start(design);
   user.press("Stay");
@@ -339,29 +351,33 @@ TEST_CASE("another template does not replace an unsaved board without asking", "
   user.type("path", (folder.path() / "mine.json").string());
   CHECK(read_whole_file(folder.path() / "mine.json") == board);
   CHECK(design_files().front().name.starts_with(user.player.session.name()));
-  CHECK(user.player.is_editing());
+  CHECK(user.driver.sees("add part"));
 }
 
 TEST_CASE("a board can be built with the keyboard alone", "[player][editor]") {
   User user(1280, 720);
   Driver& driver = user.driver;
   user.start("Empty board");
+  driver.key(Key::left);  // shows the focus
   const auto press_in = [&](const std::string& area_has, const std::string& name) {
     for (int tries = 0; tries < 5 && !driver.focused().starts_with(area_has); ++tries)
       driver.key(function_key(6));
     driver.press_by_keyboard(name);
   };
-  for (const char* kind : {"users", "broker", "worker", "cache"})
-    press_in("add part", std::string("add part ") + kind);
+  for (const char* kind : {"users", "broker", "worker", "cache"}) {
+    press_in("add part", "add part");
+    driver.press_by_keyboard(std::string("add part ") + kind);
+  }
+  driver.letter('E');
   driver.key(Key::remove);
   CHECK_FALSE(driver.sees("part cache"));
-  driver.press_by_keyboard("part broker");
-  press_in("page", "tab links");
+  for (int part = 0; part < 2; ++part) driver.letter('P');
+  REQUIRE(user.player.selection.part == "broker");
+  press_in("close drawer", "tab links");
   driver.press_by_keyboard("add link users->broker");
   driver.press_by_keyboard("add link broker->worker");
   CHECK(user.player.session.problems().empty());
-  driver.letter('E');
-  CHECK(driver.sees("card worker"));
+  CHECK(driver.sees("play"));
 }
 
 TEST_CASE("whatever is clicked in the editor, the board can be opened again", "[player][editor][large]") {
@@ -374,8 +390,9 @@ TEST_CASE("whatever is clicked in the editor, the board can be opened again", "[
     for (int click = 0; click < 250; ++click) {
       std::vector<std::string> names, parts;
       for (const Widget& widget : user.player.ui.widgets) {
-        const bool leaves = widget.to.y < 48 || widget.name == "watch" || widget.name == "Try single faults";
-        if (!leaves)
+        const bool leaves =
+            widget.to.y < 48 || widget.name == "Try every fault" || widget.name == "search and fix";
+        if (!leaves && widget.from.x < 1200)
           (widget.name.starts_with("part ") && widget.name != "part name" ? parts : names)
               .push_back(widget.name);
       }
@@ -403,7 +420,7 @@ TEST_CASE("one finger scrolls a list without pressing what it started on", "[pla
   user.press("All settings");
   const std::string before = user.text();
   const float top = user.driver.widget("worker replicas").from.y;
-  user.driver.drag("worker batch more", "worker replicas more");
+  user.driver.drag("worker prefetch more", "worker replicas more");
   CHECK(user.driver.widget("worker replicas").from.y < top - 50);
   CHECK(user.text() == before);
 }
@@ -414,7 +431,7 @@ TEST_CASE("a scheduler, a compensation and a balance are built in the editor", "
   user.add_small_board();
   const Session& session = user.player.session;
   const auto board = [&]() -> const Board& { return session.board(0).playback.board(); };
-  user.press("add part scheduler");
+  user.add("scheduler");
   user.link("broker", "scheduler");
   user.select("scheduler", "settings");
   user.type("scheduler unless", "effect");
@@ -460,7 +477,7 @@ TEST_CASE("a scheduler, a compensation and a balance are built in the editor", "
   user.press("compensation remove 1");
   CHECK(user.text().find("on_giving_up") == std::string::npos);
 
-  user.press("page goals");
+  user.choose("Goals");
   user.press("+ Add a goal");
   user.press("add goal wrong_totals");
   CHECK(text_at(node_at(session.seen(), "goals"), "wrong_totals") == "none");

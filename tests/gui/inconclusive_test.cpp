@@ -58,18 +58,14 @@ TEST_CASE("the player reports a run as inconclusive when its fault was never tri
 }
 
 TEST_CASE("the title of a board says whether a run or a search passed it", "[player]") {
-  const auto shows = [](const char* words) {
-    const std::vector<std::string> lines = lines_on_screen();
-    return std::count(lines.begin(), lines.end(), words) > 0;
-  };
   Driver driver;
   searched(driver, R"("goals": {"duplicates": "none"})");
-  CHECK(shows("✗ fails under a fault"));
+  CHECK(driver.shows("✗ fails under a fault"));
   searched(driver, R"("goals": {"duplicates": "any", "lost_writes": "none"})");
-  CHECK(shows("✓ passes the faults tried"));
+  CHECK(driver.shows("✓ passes the faults tried"));
   driver.player.open_text(board_with(R"("goals": {"duplicates": "none"})"), "doubt.json");
   driver.frames(2);
-  CHECK(shows("✓ passes this one run"));
+  CHECK(driver.shows("✓ passes this one run"));
 }
 
 }  // namespace ackboard::testing::inconclusive_test

@@ -88,7 +88,7 @@ class Names {
     add_words(words_, "English Bahasa Indonesia");
     add_words(words_, "run check");                              // of the command
     add_words(words_, "at once every for ever unlimited none");  // values, as one types them
-    add_words(words_, "SET NX HTTP GET SELECT UPDATE WHERE");
+    add_words(words_, "SET NX HTTP GET SELECT UPDATE WHERE AMQP SQL SQS RESP");
     for (const HandlerPreset& preset : handler_presets()) add_words(words_, preset.name);
     for (const std::string_view key : key_names()) add_words(words_, key);
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);
@@ -107,9 +107,7 @@ class Names {
   void add(const Player& player) {
     if (player.session.boards() == 0) return;
     for (const Member& part : player.session.seen().find("board")->members) add_words(words_, part.name);
-    for (const std::string& variant :
-         player.is_editing() ? player.session.variants() : std::vector<std::string>())
-      add_words(words_, variant);
+    for (const std::string& variant : player.session.variants()) add_words(words_, variant);
     for (const Part& part : player.session.board(0).playback.board().parts) {
       add_words(words_, part.name);
       for (const Effect& effect : part.effects) add_words(words_, effect.name);
@@ -117,6 +115,9 @@ class Names {
     for (const AllowedOutcome& each : player.session.board(0).playback.board().outcomes)
       add_words(words_, each.name);
     add_words(words_, player.session.name());
+    if (const auto& fix = player.editor.advice.fix) {
+      for (const std::string& code : fix->code) add_words(words_, code);
+    }
     if (const Level* level = player.levels.level(); level != nullptr && level->lesson.at_work) {
       add_words(words_, level->lesson.at_work->snippet_for);
       add_words(words_, level->lesson.at_work->example);
@@ -128,6 +129,10 @@ class Names {
   [[nodiscard]] bool has_start(const std::string& start) const {
     const auto next = words_.lower_bound(start);
     return next != words_.end() && next->starts_with(start);
+  }
+  [[nodiscard]] bool has_end(const std::string& end) const {
+    return std::any_of(words_.begin(), words_.end(),
+                       [&end](const std::string& word) { return word.ends_with(end); });
   }
 
  private:
@@ -158,7 +163,9 @@ class Reader {
       std::set<std::string> words;
       add_words(words, without_letters_of_nobody(line));
       for (const std::string& word : words) {
-        const bool is_cut_name = line.find(word + "…") != std::string::npos && names_.has_start(word);
+        // The window's edge can cut a card of a wide board.
+        const bool is_cut_name = (line.find(word + "…") != std::string::npos && names_.has_start(word)) ||
+                                 (line == word && names_.has_end(word));
         if (word.size() > 1 && !names_.has(word) && !is_cut_name) unsaid_.emplace(readable(line), word);
       }
     }
@@ -243,7 +250,7 @@ TEST_CASE("no text of the workbench is drawn without being said", "[player][lang
     driver.frames(2);
     reader.look();
     for (const Part& part : driver.player.session.board(0).playback.board().parts) {
-      driver.player.selection.part = part.name;
+      driver.player.select_part(part.drafted);
       driver.frames(2);
       reader.look_at_each();
     }
@@ -313,10 +320,10 @@ TEST_CASE("no text of the editor is drawn without being said", "[player][languag
   Reader reader(driver);
   driver.open_bench();
   driver.frames(2);
-  for (const char* name :
-       {"Edit", "tab links", "link broker->payments", "tab handler", "step 1 effect", "Done", "page goals",
-        "page variants", "+ Add a variant", "add part worker", "add part database"}) {
-    driver.click(name);
+  for (const char* name : {"both ways ID check", "part payments", "tab links", "link broker->payments",
+                           "tab handler", "step 1 effect", "Done", "Goals", "Variants", "+ Add a variant",
+                           "add part", "add part worker", "add part", "add part database"}) {
+    driver.choose(name);
     driver.frames(2);
     reader.look();
   }
@@ -327,11 +334,17 @@ TEST_CASE("no text of a dialog is drawn without being said", "[player][language]
   Driver driver(1280, 720);
   driver.frame();
   Reader reader(driver);
+  driver.player.open_first_stop();
+  for (int half_seconds = 0; half_seconds < 60; ++half_seconds) {
+    if (half_seconds == 30) driver.letter('I');
+    driver.frame(500ms);
+    reader.look();
+  }
   driver.player.open("3");
   const TemporaryFolder folder;
   for (const Overlay overlay :
        {Overlay::levels, Overlay::settings, Overlay::keys, Overlay::open_file, Overlay::save_file,
-        Overlay::unsaved, Overlay::hint, Overlay::ending, Overlay::designs}) {
+        Overlay::unsaved, Overlay::hint, Overlay::lesson, Overlay::ending, Overlay::designs}) {
     driver.player.overlay = overlay;
     std::strcpy(driver.player.path.data(), folder.path().c_str());  // whose files have no names
     driver.frames(3);

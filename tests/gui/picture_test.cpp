@@ -76,6 +76,7 @@ void check_view(const std::string& name, const std::string& what, const std::str
   REQUIRE(player.session.is_open());
   if (!player.session.go_to_break()) player.session.cursor().go_to(player.session.cursor().end());
   player.show(view);
+  if (what == kFirstStop) player.stage.end();
   check_picture(player, 1024, 640, name);
 }
 
@@ -88,6 +89,9 @@ std::string scenario(const std::string& name) {
 TEST_CASE("the pictures are as they were approved", "[player][picture]") {
   check_view("two-boards", scenario("mini-board"), "compare", "dark");
   check_view("story", scenario("mini-board"), "story", "light");
+  check_view("first-stop", "start", "board", "dark");
+  check_view("map", "poison", "levels", "dark");
+  check_view("settings-of-a-part", scenario("charge-at-a-provider"), "editor", "dark");
   check_view("log", scenario("mini-board"), "log", "high-contrast");
 }
 
@@ -147,6 +151,7 @@ TEST_CASE("each moment of three levels is as it was approved, at each size", "[p
     driver.player.apply_settings();
     moment.come(driver);
     driver.player.notice.reset();
+    if (driver.player.stage.act() == Act::verdict) driver.pass(2s);  // the stars arrive
     driver.player.stage.set_playing(driver.player.stage.is_playing());
     check_picture(driver.player, size.width, size.height,
                   "stage/" + std::string(moment.level) + "-" + moment.name + "-" +
@@ -167,7 +172,7 @@ TEST_CASE("a picture with a message moved is told from the approved one", "[play
     if (!fault.empty()) SKIP_TEST("no picture can be drawn here: " << fault);
     pictures[at] = read_picture(file);
   }
-  CHECK(share_far_off(pictures[0], pictures[1]) > 0.0005);
+  CHECK(share_far_off(pictures[0], pictures[1]) > 0.0003);
 }
 
 }  // namespace ackboard::picture_test

@@ -99,6 +99,13 @@ TEST_CASE("nothing of a file, an argument or the settings steers the terminal", 
   }
 }
 
+TEST_CASE("without a display the player says so in one line", "[player][process]") {
+  const Said said = said_in(TemporaryFolder(), "unset XDG_RUNTIME_DIR; \"$PLAYER\"");
+  CHECK(said.status == 2);
+  CHECK(said.words.starts_with("ackboard-player: There is no display, because neither DISPLAY nor"));
+  CHECK(said.words.find('\n') + 1 == said.words.size());
+}
+
 TEST_CASE("progress that was set aside is told on standard error", "[player][process]") {
   const TemporaryFolder folder;
   put(folder.path() / "ackboard/progress.json", "{");

@@ -183,6 +183,8 @@ TEST_CASE("the ID check takes out and puts in what it is about, and leaves the c
 TEST_CASE("a click on a call offers its key", "[player][provider]") {
   Driver driver;
   open_in_player(driver, "dies-no-key");
+  driver.click("part worker");
+  driver.click("tab handler");
   driver.click("step 3 call");
   driver.click("key business_id");
   CHECK(steps_in_hand(driver)[2] == "call · business_id");
@@ -198,13 +200,13 @@ TEST_CASE("a click on a call offers its key", "[player][provider]") {
 TEST_CASE("in a small upright window one of two large boards is shown at a time", "[player][provider]") {
   Driver driver(390, 844);
   open_in_player(driver, "dies-no-key");
-  REQUIRE(driver.player.session.boards() == 2);
-  CHECK(driver.sees("card bank"));
-  CHECK_FALSE(driver.sees("card bank 2"));
+  driver.click("both ways Idempotency key");
+  CHECK(driver.sees("part bank"));
+  CHECK_FALSE(driver.sees("part bank 2"));
   driver.click("show board 2");
   driver.frames(2);
-  CHECK(driver.sees("card bank 2"));
-  CHECK_FALSE(driver.sees("card bank"));
+  CHECK(driver.sees("part bank 2"));
+  CHECK_FALSE(driver.sees("part bank"));
 }
 
 }  // namespace ackboard::provider_test

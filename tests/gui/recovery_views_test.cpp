@@ -17,12 +17,6 @@
 namespace ackboard::recovery_views_test {
 namespace {
 
-bool shows(const std::string& words) {
-  std::string all;
-  for (const std::string& line : lines_on_screen()) all.append(line).append(" ");
-  return all.find(words) != std::string::npos;
-}
-
 // With ACKBOARD_PICTURES=FOLDER, the tests leave pictures there.
 void photograph(Driver& driver, const std::string& name) {
   const char* folder = std::getenv("ACKBOARD_PICTURES");
@@ -70,10 +64,10 @@ TEST_CASE("the stage and the film show a balance and its lost update", "[player]
   const bool is_phone = GENERATE(false, true);
   Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
   play_untouched(driver, "the-lost-update");
-  CHECK(shows("A lost update left the balance wrong."));
+  CHECK(driver.shows("A lost update left the balance wrong."));
   watch_first(driver, What::update_lost);
-  CHECK(shows("Balance: $60"));
-  CHECK(shows("$80"));
+  CHECK(driver.shows("Balance: $60"));
+  CHECK(driver.shows("$80"));
   const Level& level = *driver.player.levels.level();
   const BoardFilm film = film_of(level.untouched, 1);
   CHECK(film.followed == JobId{2});
@@ -89,10 +83,10 @@ TEST_CASE("a refunded job is shown as neither applied nor lost", "[player][recov
   const bool is_phone = GENERATE(false, true);
   Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
   play_untouched(driver, "the-wrong-refund");
-  CHECK(shows("Ben was refunded for a payment that succeeded."));
+  CHECK(driver.shows("Ben was refunded for a payment that succeeded."));
   CHECK(driver.player.stage.scene().customers[3].times(0) == 0);
   watch_first(driver, What::undone);
-  CHECK(shows("Ben gets $20 back."));
+  CHECK(driver.shows("Ben gets $20 back."));
   const Level& level = *driver.player.levels.level();
   const BoardFilm film = film_of(level.solution, 1, FilmFocus{JobId{0}, JobId{3}});
   CHECK(film.done == "charged once, refunded once");
@@ -109,15 +103,16 @@ TEST_CASE("each compensation is spelled out, and the stars say what they leave o
   driver.open_to_build("the-wrong-refund");
   driver.build_solution();
   photograph(driver, "choices");
-  CHECK(shows("no compensation"));
-  CHECK(shows("if the charge exists"));
+  CHECK(driver.shows("no compensation"));
+  CHECK(driver.shows("if the charge exists"));
   driver.run_to_verdict();
   photograph(driver, "stars");
   CHECK(driver.player.levels.stars().count() == kStars);
-  CHECK(shows("Survives any one lost message or crash"));
-  if (is_phone) driver.click("more");
-  CHECK(shows("The worker never retries"));
-  CHECK(shows("Level 30 deals with that."));
+  CHECK(driver.shows("Survives any one lost message or crash"));
+  driver.click("lesson");
+  CHECK(driver.shows("The worker never retries"));
+  CHECK(driver.shows("The level “The eager sweeper” deals with that."));
+  driver.key(Key::escape);
 
   // This refund does not look for the charge.
   driver.player.stage.build();
@@ -129,46 +124,45 @@ TEST_CASE("each compensation is spelled out, and the stars say what they leave o
   driver.run_to_verdict();
   driver.frames(2);
   photograph(driver, "flaw");
+  CHECK(driver.shows("what your board misses"));
+  driver.click("lesson");
   CHECK(driver.player.levels.stars().count() == kStars);
-  CHECK(shows("Ana’s payment was refunded although it was never charged"));
-  CHECK_FALSE(shows("best answer"));
+  CHECK(driver.shows("Ana’s payment was refunded although it was never charged"));
+  CHECK_FALSE(driver.shows("best answer"));
 }
 
-TEST_CASE("a debrief starts with its headline and steps, and calls a webhook's failure no dead letter",
+TEST_CASE("a debrief starts with its headline and diagram, and calls a webhook's failure no dead letter",
           "[player][recovery]") {
   const bool is_phone = GENERATE(false, true);
   Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
   for (const char* level : {"24", "25", "26", "27"}) {
     play_untouched(driver, level);
     const Sequence& first = driver.player.stage.why().at(0).diagram;
-    CHECK(shows(with_curly_quotes(first.headline)));
-    // A wide screen leaves the steps to the diagram, and so does level 26, which violates five goals.
-    if (std::string(level) != "26")
-      CHECK(shows("1. " + with_curly_quotes(first.steps.at(0).text)) == is_phone);
+    CHECK(driver.shows(with_curly_quotes(first.headline)));
+    CHECK(driver.sees("diagram row 1"));
   }
-  CHECK_FALSE(shows("dead-letter"));
-  // A phone has no room here for the goals that were met.
-  if (!is_phone) CHECK(shows("unpaid and not logged as failed: 0"));
+  CHECK_FALSE(driver.shows("dead-letter"));
+  CHECK(driver.shows("unpaid and not logged as failed: 0"));
 }
 
 TEST_CASE("the stage and the film show a scan", "[player][recovery]") {
   const bool is_phone = GENERATE(false, true);
   Driver driver(is_phone ? 390 : 1280, is_phone ? 844 : 720);
   play_untouched(driver, "the-eager-sweeper");
-  CHECK(shows("A sweeper sees only committed rows"));
+  CHECK(driver.shows("A sweeper sees only committed rows"));
   watch_first(driver, What::selected);
-  CHECK(shows("The sweeper publishes payment 2 again."));
-  CHECK(shows("Sweeper: scans every 10 s"));
+  CHECK(driver.shows("The sweeper publishes payment 2 again."));
+  CHECK(driver.shows("Sweeper: scans every 10 s"));
   CHECK(lasting(film_of(driver.player.levels.level()->untouched, 1), Stand::selected) == 1);
 }
 
 TEST_CASE("the stage shows the deadline that races a payment", "[player][recovery]") {
   Driver driver;
   play_untouched(driver, "paid-or-canceled");
-  CHECK(shows("checked before"));
+  CHECK(driver.shows("checked before"));
   watch_first(driver, What::selected);
-  CHECK(shows("A scan finds payment 2 overdue."));
-  for (const char* words : {"Deadline", "after 1 min", "canceler"}) CHECK(shows(words));
+  CHECK(driver.shows("A scan finds payment 2 overdue."));
+  for (const char* words : {"Deadline", "after 1 min", "canceler"}) CHECK(driver.shows(words));
 }
 
 TEST_CASE("a crash by hand follows the chosen step, and not its condition", "[player][recovery]") {

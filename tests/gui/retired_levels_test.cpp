@@ -83,9 +83,10 @@ TEST_CASE("the list has retired levels only for a player who has used one", "[pl
   driver.player.show(Overlay::levels);
   driver.frames(3);
   CHECK(driver.sees("level 1"));
-  CHECK_FALSE(driver.sees(first_retired));
+  CHECK_FALSE(driver.sees("retired levels"));
   load(driver, folder, fixture("403294a/in/old-progress.json"));
   driver.frames(3);
+  driver.click("retired levels");
   CHECK(driver.sees(first_retired));
 }
 
@@ -112,7 +113,7 @@ TEST_CASE("a retired level opens by name and is solved by clicks", "[player][lev
     INFO(name);
     Driver driver;
     driver.open_to_build(name);
-    CHECK(driver.player.levels.number_words() == "Retired");
+    CHECK(driver.shows("Retired: "));
     driver.build_solution();
     driver.run_to_verdict();
     CHECK(driver.player.progress.progress.levels.at(name).stars.count() == kStars);

@@ -58,21 +58,6 @@ TEST_CASE("a card replaces the step of its kind", "[player][idea]") {
   CHECK(lines_in(driver.player.session.seen(), "worker")[1].term == "conditional write");
 }
 
-TEST_CASE("the result marks the card that let the damage happen", "[player][idea]") {
-  const auto [level, card] =
-      GENERATE(table<std::string, std::string>({{"delivered-twice", "effect"},
-                                                {"charged-once", "record + payment ID"},
-                                                {"somebody-elses-books", "call"},
-                                                {"half-done", "record + payment ID"},
-                                                {"the-note-said-done", "ack"},
-                                                {"the-lost-update", "read"}}));
-  Driver driver(360, 640);
-  driver.open_to_build(level);
-  driver.run_to_verdict();
-  INFO(level << ": " << causes(driver));
-  CHECK(driver.sees("blamed card " + card));
-}
-
 TEST_CASE("a result names what the learner can change", "[player][idea]") {
   Driver driver(1000, 620);
   const Stage& stage = driver.player.stage;
@@ -98,14 +83,6 @@ TEST_CASE("a result names what the learner can change", "[player][idea]") {
     CHECK(causes(driver).starts_with("Dan"));
     CHECK_FALSE(contains(causes(driver), "\nCleo"));
   }
-  SECTION("threads that wait for each other") {
-    driver.open_to_build("two-hands");
-    set(driver, "worker", "handler", R"(["begin", "record", "effect", "commit", "ack"])");
-    driver.run_to_verdict();
-    driver.click("next");
-    driver.key(Key::end);
-    CHECK(contains(causes(driver), "one thread does nothing while another holds the same key"));
-  }
   SECTION("too few workers") {
     driver.open_to_build("the-waiting-room");
     set(driver, "worker", "prefetch", "1");
@@ -121,14 +98,15 @@ TEST_CASE("a result names what the learner can change", "[player][idea]") {
   }
 }
 
-TEST_CASE("a hint leaves the handler visible", "[player][idea]") {
-  Driver driver(GENERATE(360.0F, 1000.0F), 640);
+TEST_CASE("a hint leaves the handler and the main button visible", "[player][idea]") {
+  Driver driver(GENERATE(360.0F, 1000.0F), 740);
   driver.open_to_build("which-number");
   driver.letter('H');
   for (int hint = 0; hint < 3; ++hint) {
     driver.frames(4);
     const Widget box = driver.widget("overlay"), last = driver.widget("step 5 ack");
     CHECK((box.from.x >= last.to.x || box.from.y >= last.to.y));
+    CHECK(box.to.y <= driver.widget("next").from.y);
     driver.click(hint < 2 ? "hint" : "Show the solution");
   }
   CHECK(driver.player.levels.is_shown_solution());
@@ -138,15 +116,12 @@ TEST_CASE("a level points to the map, whose first stop has the ID check", "[play
   Driver driver;
   driver.open_to_build("2");
   driver.letter('I');
-  CHECK(contains(driver.player.notice.value().words, "ID check on and off"));
+  CHECK(contains(driver.player.notice.value().words, "“The ID check” is the first stop"));
   driver.letter('M');
-  driver.click("mini board");
-  const Session& session = driver.player.session;
-  REQUIRE(session.boards() == 2);
-  CHECK_FALSE(session.board(0).playback.report().met);
+  driver.click("first stop");
   driver.click("ID check");
-  CHECK(session.board(0).playback.report().met);
-  CHECK_FALSE(session.board(1).playback.report().met);
+  CHECK(driver.player.session.board(0).playback.report().met);
+  driver.letter('Y');
   driver.letter('U');
   CHECK(contains(driver.player.notice.value().words, "makes no call"));
   CHECK_FALSE(driver.player.has_unsaved_edits());

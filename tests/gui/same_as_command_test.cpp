@@ -164,12 +164,6 @@ std::string suggested_board(Driver& driver) {
   return document_text(node_at(driver.player.editor.advice.fix.value().scenario, "board"));
 }
 
-bool is_on_screen(const std::string& words) {
-  std::string all;
-  for (const std::string& line : lines_on_screen()) all.append(line).append(" ");
-  return testing::contains(all, words);
-}
-
 }  // namespace
 
 TEST_CASE("the start of every level has the counts and causes of ackboard explain", "[player][stage][slow]") {
@@ -209,7 +203,7 @@ TEST_CASE("the search of a shared board leaves out its loaded fault, as ackboard
   driver.player.open_code(shop_code(is_fixed));
   check_search(driver);
   CHECK(
-      is_on_screen(is_fixed ? "No violation in all 290 single faults" : "124 of 200 single faults violate"));
+      driver.shows(is_fixed ? "No violation in all 290 single faults" : "124 of 200 single faults violate"));
   CHECK(driver.sees("holds") == is_fixed);
 }
 
@@ -218,11 +212,11 @@ TEST_CASE("a pass of single faults says that it tried no pairs, and offers them"
   const Level level = built_in_level(find_level("half-done").value());
   driver.player.open_text(document_text(variant_file(level.solution, "pairs", "", level.seed)), "pairs.json");
   CHECK(conclusion_of(search_in(driver)) == Conclusion::pass);
-  CHECK(is_on_screen("Not covered: pairs of faults."));
+  CHECK(driver.shows("Not covered: pairs of faults."));
   driver.click("Try pairs too");
   driver.wait_for_search();
   CHECK(conclusion_of(driver.player.found.value()) == Conclusion::fail);
-  CHECK(is_on_screen("A pair of faults violates a goal."));
+  CHECK(driver.shows("A pair of faults violates a goal."));
 }
 
 TEST_CASE("the search of a scenario file is that of ackboard search", "[player][slow]") {
@@ -250,7 +244,7 @@ TEST_CASE("a loaded counterexample changes neither the search nor the suggested 
     driver.frames(2);
     CHECK(session.board(0).playback.board().faults.size() == 1);
     CHECK_FALSE(session.board(0).playback.report().met);
-    CHECK_FALSE(is_on_screen("The board was changed since"));
+    CHECK_FALSE(driver.shows("The board was changed since"));
     CHECK(suggested_board(driver) == fixed);
   }
   CHECK(failure_summary(search_in(driver).result) == summary);

@@ -15,6 +15,7 @@ namespace ackboard::session_test {
 TEST_CASE("a change of the variant in hand leaves the others alone", "[player][session]") {
   Session session;
   open(session, "mini-board");
+  session.set_compares(true);
   REQUIRE(session.boards() == 2);
   const std::uint64_t other = session.board(1).playback.report().fingerprint;
   const std::uint64_t before = session.board(0).playback.report().fingerprint;
@@ -41,6 +42,7 @@ TEST_CASE("a fault by hand is met by both boards, and by one alone where the oth
           "[player][session]") {
   Session session;
   open(session, "mini-board");
+  session.set_compares(true);
   const auto crash = [&](const char* part) {
     Node fault = value_from_text(R"({"kind": "crash", "at": "300 ms"})");
     fault.members.push_back({"part", {}, string_node(part)});

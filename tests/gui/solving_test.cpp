@@ -21,6 +21,7 @@ TEST_CASE("every level is won by the mouse alone, and nothing is won before its 
     INFO(level_files()[place].name);
     driver.open_to_build(std::to_string(place + 1));
     driver.build_solution();
+    INFO(document_text(handler_in(driver.player.session.seen(), driver.player.session.consumer())));
     CHECK(driver.player.session.board(0).playback.report().met);
     CHECK(driver.player.levels.stars().count() == 0);
     CHECK_FALSE(driver.player.levels.solved());

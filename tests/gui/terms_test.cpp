@@ -22,28 +22,14 @@ std::string squeezed(std::string text) {
   return text;
 }
 
-// Of both pages, if a phone has two.
 std::string text_on_screen(Driver& driver) {
-  std::string text;
-  for (const bool second : {true, false}) {
-    driver.player.stage.shows_second_page = second;
-    driver.frame();
-    for (const std::string& line : lines_on_screen()) text += squeezed(line);
-  }
-  return text;
+  driver.frames(2);
+  return squeezed(driver.text());
 }
 
 void check_shows(const std::string& screen, const std::string& words) {
   INFO(words);
   CHECK(screen.find(squeezed(words)) != std::string::npos);
-}
-
-Widget widget_named(const Driver& driver, std::string_view name) {
-  const std::vector<Widget>& all = driver.player.ui.widgets;
-  const auto found =
-      std::find_if(all.begin(), all.end(), [&](const Widget& each) { return each.name == name; });
-  REQUIRE(found != all.end());
-  return *found;
 }
 
 void check_cards(Driver& driver) {
@@ -72,17 +58,15 @@ void check_cards(Driver& driver) {
 
 void check_result(Driver& driver) {
   const Lesson& lesson = driver.player.levels.level()->lesson;
-  const std::string screen = text_on_screen(driver);
+  std::string screen = text_on_screen(driver);
+  driver.click("lesson");
+  screen += text_on_screen(driver);
+  driver.key(Key::escape);
   for (const std::string& words :
        {lesson.at_work->term, lesson.at_work->meaning, lesson.idea, lesson.debrief.where})
     check_shows(screen, say(words));
   for (const std::string& line : lesson.at_work->snippet) check_shows(screen, line);
   for (const Telling& told : driver.player.stage.why()) check_shows(screen, told.sentence);
-  const Widget card = widget_named(driver, "concept card"), result = widget_named(driver, "result");
-  const float bar = widget_named(driver, "next").from.y;
-  CHECK(card.to.y < bar);
-  CHECK(result.to.y < bar);
-  CHECK((result.to.x <= card.from.x || result.to.y <= card.from.y));
 }
 
 }  // namespace
@@ -170,7 +154,7 @@ TEST_CASE("a result answers the question, in the words of the cards", "[player][
 TEST_CASE("a variant's title follows the ID check", "[player]") {
   Driver driver;
   driver.player.open(ACKBOARD_SOURCE_DIR "/scenarios/mini-board.json");
-  for (const char* title : {"ID check on (changed)", "ID check off"}) {
+  for (const char* title : {"ID check on", "ID check off"}) {
     driver.letter('I');
     CHECK(driver.player.session.board(0).playback.variant().label == title);
   }

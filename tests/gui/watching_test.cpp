@@ -94,7 +94,7 @@ TEST_CASE("keys of time and zoom leave the keyboard's focus where it is", "[play
 TEST_CASE("restart, steps, scrubbing and playing move one clock", "[player][slow]") {
   Driver driver;
   driver.player.open_file(scenario("mini-board"));
-  driver.frames(3);
+  driver.letter('C');
   driver.click("step");
   driver.click("step");
   CHECK(driver.player.session.cursor().position(0) + driver.player.session.cursor().position(1) == 2);
@@ -170,6 +170,7 @@ TEST_CASE("a parameter is typed with its unit, and one out of bounds is refused 
   Driver driver(1280, 1000);
   driver.player.open_file(scenario("mini-board"));
   driver.frames(3);
+  driver.click("part payments");
   driver.type_into("payments workers", "4");
   CHECK(value(driver, "completion_time") < 1'000'000'000);
   driver.type_into("payments workers", "0");
@@ -263,14 +264,14 @@ TEST_CASE("Space plays and does not press the focused button, and Enter presses 
   driver.frames(3);
   driver.player.ui.area_wanted = "Top";
   driver.frames(3);
-  for (int tries = 0; tries < 20 && driver.focused() != "Why"; ++tries) driver.key(Key::right);
-  REQUIRE(driver.focused() == "Why");
+  for (int tries = 0; tries < 20 && driver.focused() != "Map"; ++tries) driver.key(Key::left);
+  REQUIRE(driver.focused() == "Map");
   const bool played = driver.player.session.cursor().clock().is_playing();
   driver.key(Key::space);
   CHECK(driver.player.session.cursor().clock().is_playing() != played);
-  CHECK(driver.player.drawer == Drawer::none);
+  CHECK(driver.player.overlay == Overlay::none);
   driver.key(Key::enter);
-  CHECK(driver.player.drawer == Drawer::story);
+  CHECK(driver.player.overlay == Overlay::levels);
 }
 
 }  // namespace ackboard::watching_test

@@ -48,10 +48,10 @@ xdotool windowfocus --sync "$window" 2>/dev/null || true
 file=$folder/data/ackboard/progress.json
 press equal # fast
 while ((SECONDS < limit_seconds)) && kill -0 "$running" 2>/dev/null; do
-  at 300 283   # the green triangle, as soon as the clock waits there
+  at 323 263   # the green triangle, as soon as the clock waits there
   at 1172 684  # "Fix it", once Dan has paid twice
   press ctrl+BackSpace  # whatever clicks of too early have left
-  at 200 284   # record, which lands before the ack
+  at 200 254   # record, which lands before the ack
   press ctrl+Up
   press space
   press End

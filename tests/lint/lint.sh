@@ -62,7 +62,7 @@ tidy() {
       --header-filter="(^|/)($(IFS='|' && echo "$*"))\$" {} -- \
       -std=c++20 -I. -Iapi/include -isystem /usr/include/imgui -isystem /usr/include/stb \
       -isystem /usr/include/libbson-1.0 -Xclang -fno-cxx-modules -DBOOST_ASIO_HAS_{CO_AWAIT,STD_COROUTINE} \
-      -Wreserved-identifier -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND,PYTHON,FONT_DIR}='""' 2>&1 |
+      -Wreserved-identifier -DACKBOARD_{VERSION,SOURCE_DIR,BINARY_DIR,COMMAND,PYTHON,FONT_DIR,CODE_FONT_DIR}='""' 2>&1 |
     { grep -v ' warnings\? generated' || true; }
 }
 

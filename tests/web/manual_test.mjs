@@ -82,7 +82,7 @@ test('each link out of the manual leads to a page of the site, and each scenario
   const scenarios = found(/href="\.\.\/playground\.html#scenario=([^"]*)"/g);
   assert.ok(scenarios.size > 20);
   for (const scenario of scenarios) execFileSync(program, ['check', '-'], {input: decodeURIComponent(scenario), stdio: 'pipe'});
-  for (const name of found(/href="\.\.\/([^"#]*)/g)) assert.ok(existsSync(join(site, name)), name);
+  for (const name of found(/href="\.\.\/([^"#?]*)/g)) assert.ok(existsSync(join(site, name)), name);
 });
 
 test('the link check of the manual finds missing files, missing anchors and other hosts', () => {

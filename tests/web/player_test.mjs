@@ -42,7 +42,7 @@ class Play {
       return {x: +x, y: +y, width: +width, height: +height, focused: focused === '1', name: name.join(' ')};
     });
   }
-  // Waits until it can be clicked; the middle of it, on the page.
+  // Waits until it can be clicked; returns its middle on the page.
   async place(name) {
     const latest = Date.now() + kPatience;
     while (Date.now() < latest) {
@@ -159,12 +159,19 @@ function winWith(level, worker, look) {
 
 test('a guarded status wins its level', () => winWith('paid-or-canceled', {
   handler: ['begin', {step: 'status', from: 'new', becomes: 'paid'}, {step: 'effect', name: 'charge'}, 'commit', 'ack'],
-}, player => player.reads('UPDATE orders')));
+}, async player => {
+  await player.click('lesson');
+  await player.reads('UPDATE orders');
+}));
 
 test('the debrief names the flaw of a board with three stars', () => winWith('the-wrong-refund', {
   handler: [{step: 'call', key: 'business_id'}, 'begin', 'record', {step: 'effect', name: 'order', requires: 'charge'}, 'commit', 'ack'],
   on_giving_up: [{step: 'call', undoes: 'charge', key: 'business_id', unless: 'order'}],
-}, player => player.reads('Your board fails under one error')));
+}, async player => {
+  await player.reads('what your board misses');
+  await player.click('lesson');
+  await player.reads('Your board fails under one error');
+}));
 
 test('a level is solved by the keyboard', () => play('?level=2', {}, player => solve(player, 'press')));
 
@@ -174,11 +181,45 @@ test('a level is solved by the mouse, and its stars are there after a reload', (
   await page.evaluate(key => localStorage.setItem(key, localStorage.getItem(key).replace('charged-once', 'poison')), kKeyOfProgress);
   await page.reload();
   await player.ready();
-  await player.click('Levels');
+  await player.click('Map');
   await player.place('level 1');
   await page.keyboard.press('Escape');
   await solve(player, 'click');
   assert.equal(await player.stars('poison'), 3);
+}));
+
+test('a first visit opens the first stop, and a reload keeps its switch', () => play('', {}, async (player, page) => {
+  await page.keyboard.press('End');
+  await player.reads('1 charged twice');
+  await player.click('ID check');
+  await page.waitForURL(/level=start&variant=id-check/);
+  await page.reload();
+  await player.ready();
+  await page.keyboard.press('End');
+  await player.reads('0 charged twice');
+}));
+
+test('the link "Levels" opens the map', () => visit(browser, `${server.address}/site/`, {}, async page => {
+  await page.getByRole('link', {name: 'Levels', exact: true}).click();
+  await (await new Play(page).ready()).place('first stop');
+}));
+
+test('a board of the sandbox survives a reload and a level, with a value that was being typed', () => play('?level=1', {}, async (player, page) => {
+  for (const name of ['Menu', 'Sandbox', 'Empty board', 'add part', 'add part worker', 'part worker', 'part name']) await player.click(name);
+  await player.widgets();
+  await page.keyboard.press('Control+a');
+  await page.keyboard.type('billing');
+  await player.reads('billing');
+  await page.goto(`${server.address}/site/play.html?level=2`);
+  await player.ready();
+  for (const name of ['Menu', 'Sandbox', 'draft 1']) await player.click(name);
+  await player.place('part billing');
+}));
+
+test('a code that the browser refuses to copy is shown instead', () => play('?level=2', {}, async (player, page) => {
+  await page.evaluate(() => { navigator.clipboard.writeText = () => Promise.reject(new Error('refused')); });
+  for (const name of ['Menu', 'copy code']) await player.click(name);
+  await player.tells(/did not allow copying: AB1_/);
 }));
 
 test('a damaged store is told of, and set aside', () => play('?level=2', {}, async (player, page, context, said) => {
@@ -251,17 +292,18 @@ test('a shop is built from the empty board, broken and fixed, and its link opens
   };
   await play('?level=1', {permissions: ['clipboard-read', 'clipboard-write']}, async (player, page) => {
     const click = async (...names) => { for (const name of names) await player.click(name); };
-    await click('Menu', 'Free play', 'Empty board');
-    for (const kind of ['users', 'broker', 'worker', 'database', 'payment_provider', 'service']) await click('add part ' + kind);
+    await click('Menu', 'Sandbox', 'Empty board');
+    for (const kind of ['users', 'broker', 'worker', 'database', 'payment_provider', 'service']) await click('add part', 'add part ' + kind);
     await click('part service');
     await player.type('part name', 'mail');
+    await click('close drawer');
     for (const part of ['database', 'payment_provider', 'mail']) await player.drag('part worker', 'part ' + part);
     await player.drag('part users', 'part broker');
     await player.drag('part broker', 'part worker');
-    await click('Try single faults', 'load break 1', 'Edit', 'part worker', 'tab settings');
+    await click('Try every fault', 'load break 1', 'part worker', 'tab settings');
     await player.type('worker requeue_after', '2 s');
     await click('tab handler', 'Deduplicate in a transaction', 'Send idempotency keys');
-    await click('part mail', 'tab settings', 'mail idempotency_keys', 'Try single faults');
+    await click('part mail', 'tab settings', 'mail idempotency_keys', 'Try every fault');
     await player.place('holds');
     await click('share board');
     await player.tells(/link to this board is copied/);
@@ -282,12 +324,12 @@ test('a shop is built from the empty board, broken and fixed, and its link opens
 
 test('a part is renamed with the keyboard of a phone', () =>
   play('?level=1', {viewport: {width: 360, height: 740}, hasTouch: true, isMobile: true}, async (player, page) => {
-    for (const name of ['Menu', 'Free play', 'Empty board', 'add part worker', 'part worker', 'part name']) await player.tap(name);
+    for (const name of ['Menu', 'Sandbox', 'Empty board', 'add part', 'add part worker', 'part worker', 'part name']) await player.tap(name);
     await page.locator('#typing:focus').waitFor({state: 'attached'});
     await page.keyboard.press('Control+a');
     await page.keyboard.insertText('billing');  // such a keyboard sends text, and no keys
     await page.keyboard.press('Enter');
-    await player.tap('page board');
+    await player.tap('close drawer');
     await player.place('part billing');
   }));
 
