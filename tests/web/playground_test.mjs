@@ -78,6 +78,8 @@ for (const width of [360, 1280]) {
     playground(fragment(design()), {viewport: {width, height: 800}}, async page => {
       await outcome(page);
       await page.getByLabel('Template').selectOption('stripe-webhook-postgres');
+      await page.locator('#variant option:checked', {hasText: 'expected to fail'}).waitFor({state: 'attached'});
+      await page.locator('#variant').selectOption({index: await page.locator('#variant option').evaluateAll(all => all.findIndex(({text}) => !text.includes('expected to fail')))});
       await page.locator('#search').getByText('Outages of up to').first().waitFor();
       await page.locator('#editor').getByText('"record"', {exact: true}).first().click({position: {x: 1, y: 5}});
       for (let left = '"record", '.length; left > 0; --left) await page.keyboard.press('Delete');
@@ -303,6 +305,69 @@ test('the menu keeps the drafts that templates and links replace', () => playgro
     assert.equal(await downloaded(page), text);
   }
 }));
+
+test('two tabs keep both of their texts', () => playground('', {}, async (page, context) => {
+  await outcome(page);
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await outcome(other);
+  await replaceText(page, '// first\n' + design());
+  await outcome(page);
+  await replaceText(other, '// second\n' + design());
+  await outcome(other);
+  const third = await context.newPage();
+  await third.goto(page.url());
+  await outcome(third);
+  assert.equal(await downloaded(third), '// second\n' + design());
+  await third.getByLabel('Template').selectOption({label: 'Draft 1: mine'});
+  assert.equal(await downloaded(third), '// first\n' + design());
+}));
+
+test('the draft shows while the simulator cannot be loaded, and the load can be repeated', () => playground(fragment('{'), {}, async page => {
+  await outcome(page);
+  await replaceText(page, design());
+  await page.route('**/playground-engine.wasm', route => route.fulfill({body: 'cut off'}));
+  await reloadDraft(page);
+  assert.equal(await outcome(page), 'error');
+  assert.equal(await downloaded(page), design());
+  await page.unroute('**/playground-engine.wasm');
+  await press(page, 'Run again');
+  await page.locator('#status[data-state=fail]').waitFor();
+  await page.getByLabel('Template').selectOption('renewal');
+}));
+
+test('a variant that was repaired by hand loses its "expect"', () =>
+  playground(fragment('// kept\n' + design(kSafe, {variants: {today: {expect: 'fail'}, next: {}}})) + '&variant=today', {}, async page => {
+    await press(page, 'Remove “expect”');
+    await page.locator('#status[data-state=pass]').waitFor();
+    const text = await downloaded(page);
+    assert.ok(text.startsWith('// kept') && !text.includes('expect'), text);
+  }));
+
+test('a compromise starts with its reason, and its button says that it weakens a goal', () => {
+  const scenario = JSON.parse(design({handler: ['call', 'ack']}, {goals: {duplicates: 'none', lost_writes: 'none'}}));
+  scenario.board.mail = {kind: 'service', idempotency_keys: false};
+  scenario.links.push({from: 'worker', to: 'mail', protocol: 'http1'});
+  return playground(fragment(JSON.stringify(scenario)), {viewport: {width: 1280, height: 500}}, async page => {
+    await press(page, 'Fix');
+    await page.getByRole('button', {name: 'Weaken the goal, and accept duplicates'}).waitFor();
+    assert.equal(await page.locator('#repair button:focus').count(), 0);
+    assert.ok(await isWithin(page, '#repair > *', '#results'));
+  });
+});
+
+test('the player shows the counterexample of a failed search, and the text survives the way back', () => {
+  const text = '// my comment\n' + design().replace('"users"', '"producer"');
+  return playground(fragment(text), {}, async page => {
+    assert.equal(await outcome(page), 'fail');
+    await press(page, 'Open in player');
+    await page.locator('#screen').getByText('✗').first().waitFor({state: 'attached'});
+    await page.waitForURL(address => !address.search);  // the address follows the loaded counterexample
+    await press(page, 'Playground');
+    await outcome(page);
+    assert.match(await downloaded(page), /^\/\/ my comment\n[^]*"producer"[^]*"faults"/);
+  });
+});
 
 test('an explanation that fits the pane scrolls into view with its damage', () =>
   playground(fragment(design()), {viewport: {width: 1280, height: 680}}, async page => {

@@ -8,15 +8,22 @@ import {Cancelled, Simulator} from './simulator.js';
 const kTypingPauseMs = 300;
 const kMostFaults = 2;  // the default of `ackboard search` and `ackboard fix`
 
+/** @param {import('./simulator.js').Progress} progress */
+function showCount({stage, done}) {
+  byId('count').textContent = `${stage && stage + ': '}${done.toLocaleString('en')}`;
+}
+
 export class Checker {
   #simulator = new Simulator();
   #timer = 0;
   #onRun;
-  /** What a fix must repair. @type {{draft: Draft, verdict: string} | undefined} */
+  /** What a fix must repair. @type {{draft: Draft, verdict: string, isOfSearch?: boolean} | undefined} */
   #failure;
 
   /** @param {(run: any) => void} onRun gets each run's result, or its errors */
   constructor(onRun) { this.#onRun = onRun; }
+
+  get failsOnlyInSearch() { return this.#failure?.isOfSearch === true; }
 
   /** Abandons the work on any earlier draft. @param {Draft} draft */
   check(draft) {
@@ -46,7 +53,7 @@ export class Checker {
     const {draft, verdict} = this.#failure;
     this.#stop();
     showStatus('busy', 'Looking for a fix…', 'cancel');
-    this.#simulator.call('fix', draft, kMostFaults).then(fix => {
+    this.#simulator.call('fix', draft, kMostFaults, showCount).then(fix => {
       showStatus('fail', verdict);
       showFix(fix, apply);
     }, error => this.#report(error));
@@ -78,11 +85,12 @@ export class Checker {
     const search = await this.#search(draft, '');
     showSearch(search);
     if (search.outcome === 'fail' && !this.#failure) {
-      this.#failure = {draft, verdict: `This design ${search.verdict}.`};
+      this.#failure = {draft, verdict: `This design ${search.verdict}.`, isOfSearch: true};
       scrollToDamage('search');
     }
     if (this.#failure) return showStatus('fail', this.#failure.verdict, 'fix');
     if (run.outcome !== 'pass' || search.outcome !== 'pass') return showStatus('inconclusive', 'Inconclusive. The reasons are below.');
+    if (run.expects_failure) return showStatus('inconclusive', 'This design passes now, but the file still expects it to fail.', 'unexpect');
     const objection = await this.#objectionToFile(draft, run.variants);
     if (objection) showStatus(objection.state, `The selected variant passes the search, but variant “${objection.name}” ${objection.text}.`);
     else if (run.search_error) showStatus('inconclusive', run.search_error);
@@ -126,8 +134,6 @@ export class Checker {
   /** @param {'preview' | 'search'} call @param {Draft} draft @param {number} faults @param {string} status */
   #searchWithCount(call, draft, faults, status) {
     showStatus('busy', status, 'cancel');
-    return this.#simulator.call(call, draft, faults, ({stage, done}) => {
-      byId('count').textContent = `${stage && stage + ': '}${done.toLocaleString('en')}`;
-    });
+    return this.#simulator.call(call, draft, faults, showCount);
   }
 }

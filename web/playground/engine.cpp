@@ -23,6 +23,7 @@
 #include "report/text/fix_text.hpp"
 #include "verdict/run/run_words.hpp"
 #include "verdict/search/search_words.hpp"
+#include "io/edit/repaired_file.hpp"
 
 namespace ackboard {
 namespace {
@@ -40,6 +41,8 @@ std::size_t chosen_variant(const Scenario& scenario, const std::string& name) {
         std::find_if(all.begin(), all.end(), [](const Variant& each) { return !each.search_expects_miss; });
   return found == all.end() ? 0 : static_cast<std::size_t>(found - all.begin());
 }
+
+bool expects_failure(const Variant& variant) { return variant.expect_miss || variant.search_expects_miss; }
 
 Json steps_json(const Board& board) {
   Json steps = Json::object();
@@ -60,6 +63,7 @@ Json variants_json(const Scenario& scenario, const ScenarioResult& result, const
                         {"objection", attention_text(run)},
                         {"outcome", outcome_name(conclusion_of(run))},
                         {"can_search", !has_open_values(scenario.variants[at])},
+                        {"expects_failure", expects_failure(scenario.variants[at])},
                         {"must_pass", std::any_of(plan.variants.begin(), plan.variants.end(), is_this)}});
   }
   return variants;
@@ -95,6 +99,7 @@ Json run_result(const ScenarioFile& file, const std::string& name) {
           {"variants", variants_json(scenario, result, plan)},
           {"search_error", plan.problems.empty() ? "" : plan.problems.front().message},
           {"can_search", !has_open_values(variant)},
+          {"expects_failure", expects_failure(variant)},
           {"notes", notes_json(run_notes(scenario, result))},
           {"overridden", places_json(overridden_members(file.text, variant))},
           {"steps", steps_json(variant.board)},
@@ -144,7 +149,7 @@ Json search_result(const Scenario& scenario, const SearchPolicy& policy) {
 
 // Offers the first repair. If there is none, it offers each compromise that `ackboard fix --accept` takes.
 Json fix_result(const ScenarioFile& file, const SearchPolicy& policy) {
-  const ScenarioFix fix = fix_scenario(file, policy, false, {});
+  const ScenarioFix fix = fix_scenario(file, policy, false, {.on_progress = progress_printer()});
   const RepairReport& report = fix.variants.front().report;
   Json offers = Json::array();
   const auto offer = [&](const char* kind, const Repair& repair) {
@@ -170,9 +175,14 @@ Json fix_result(const ScenarioFile& file, const SearchPolicy& policy) {
   return {{"offers", offers}, {"obstacles", report.obstacles}, {"report", fix_text(fix, {.columns = 76})}};
 }
 
+// A template opens on its first variant that fails.
 Json templates_result() {
   Json templates = Json::object();
-  for (const EmbeddedFile& file : design_files()) templates[std::string(file.name)] = file.text;
+  for (const EmbeddedFile& file : design_files()) {
+    const std::vector<Variant> all = read_scenario(file.text, {}).scenario.value().variants;
+    const auto failing = std::find_if(all.begin(), all.end(), expects_failure);
+    templates[std::string(file.name)] = {{"text", file.text}, {"variant", failing == all.end() ? "" : failing->name}};
+  }
   return templates;
 }
 
@@ -194,6 +204,8 @@ Json result_of_call(std::string_view call, const std::string& text, const std::s
   const ScenarioFile file = scenario_of_text("scenario.json", text, read);
   if (!file.scenario) return problems_json(file.file, file.problems);
   if (call == "run") return run_result(file, variant);
+  if (call == "unexpect")
+    return {{"text", repaired_file(text, file.scenario->variants.front(), file.scenario->seed, true, true)}};
   const SearchPolicy policy{
       .most_faults = faults, .takes_all_variants = true, .always_counts_work = call == "preview"};
   return call == "fix" ? fix_result(file, policy) : search_result(*file.scenario, policy);

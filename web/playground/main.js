@@ -3,9 +3,9 @@ import {Checker} from './checker.js';
 import {Editor} from './editor.js';
 import {kFirstName} from './first.js';
 import {Menu} from './menu.js';
-import {byId, element, showProblems, showStatus, watchSteps} from './results.js';
+import {byId, element, showProblems, watchSteps} from './results.js';
 import {Simulator} from './simulator.js';
-import {storeDraft, storedDraft} from './storage.js';
+import {draftOfOtherTab, storeDraft, storedDraft} from './storage.js';
 
 const kScenarioFragment = 'scenario=';
 
@@ -33,6 +33,8 @@ const report = (/** @type {Error} */ error) => notify(error.message);
 
 // The first edit replaces the link in the address with a stored draft.
 function edited(notice = '') {
+  const other = draftOfOtherTab();
+  if (other && other.text !== editor.text) menu.keep(other);
   notify(storeDraft(draft()) ? notice : 'This browser cannot store your edits. Share or download them before you leave.');
   if (document.activeElement !== byId('template')) byId('template').value = '';
   if (location.hash) history.replaceState(null, '', location.pathname);
@@ -97,27 +99,45 @@ async function openAddress() {
   }
 }
 
-async function start() {
-  menu.addTemplates(await codec.call('templates'));
-  // The stored draft opens before a link does, so that the menu keeps it.
-  const first = storedDraft() ?? menu.templates.get(kFirstName);
+async function loadSimulator() {
+  try {
+    const templates = await codec.call('templates');
+    if (menu.templates.size > 0) return;  // an earlier attempt has finished meanwhile
+    menu.addTemplates(templates);
+  } catch (error) {
+    return checker.abort(/** @type {Error} */ (error));
+  }
+  const first = menu.templates.get(kFirstName);
   if (first && !editor.text) open(first);
   window.addEventListener('hashchange', openAddress);
   await openAddress();
+}
+
+function runAgain() {
+  if (editor.text) checker.check(draft());
+  if (menu.templates.size === 0) loadSimulator();
+}
+
+/** @param {string} text */
+function apply(text) {
+  byId('results').focus({preventScroll: true});
+  editor.applyFix(text);
 }
 
 byId('variant').onchange = () => {
   variant = byId('variant').value;
   edited();
 };
-byId('fix').onclick = () => checker.fix(text => {
-  byId('results').focus({preventScroll: true});
-  editor.applyFix(text);
-});
+byId('fix').onclick = () => checker.fix(apply);
+byId('unexpect').onclick = () => codec.call('unexpect', draft()).then(({text}) => apply(text), report);
 watchSteps((line, isChosen) => editor.highlight(line, isChosen));
 byId('cancel').onclick = () => checker.cancel();
-byId('again').onclick = () => checker.check(draft());
+byId('again').onclick = runAgain;
 byId('share').onclick = () => share().catch(report);
-byId('player').onclick = () => linkTo('play.html').then(link => location.assign(link), report);
+byId('player').onclick = () => linkTo(checker.failsOnlyInSearch ? 'play.html?view=counterexample' : 'play.html').then(link => location.assign(link), report);
 byId('download').onclick = download;
-start().catch(error => showStatus('error', error.message));
+
+// The stored draft opens before anything loads, so that neither typing nor a link can replace it unseen.
+const stored = storedDraft();
+if (stored) open(stored);
+loadSimulator();

@@ -50,13 +50,13 @@ export class Menu {
     };
   }
 
-  /** @param {Record<string, string>} designs the templates of the command */
+  /** @param {Record<string, Draft>} designs the templates of the command */
   addTemplates(designs) {
-    /** @type {Record<string, string>} */
-    const texts = {...designs, [kFirstName]: kFirstText};
+    /** @type {Record<string, Draft>} */
+    const texts = {...designs, [kFirstName]: {text: kFirstText, variant: ''}};
     for (const name of new Set([...kTitles.keys(), ...Object.keys(texts)])) {
       if (!(name in texts)) continue;
-      this.templates.set(name, {text: withShortLines(forEditor(texts[name])), variant: ''});
+      this.templates.set(name, {...texts[name], text: withShortLines(forEditor(texts[name].text))});
       byId('template').append(new Option(kTitles.get(name) ?? name, name));
     }
   }

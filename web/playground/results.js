@@ -2,14 +2,15 @@
 import {problemText} from './editor.js';
 
 /** @typedef {import('./editor.js').Problem} Problem */
-/** @typedef {{kind: keyof typeof kOfferTitles, reasons: string[], diff: string, text: string}} Offer */
+/** @typedef {{kind: keyof typeof kOffers, reasons: string[], diff: string, text: string}} Offer */
 
 const kScrollMargin = 8;
-const kOfferTitles = {
-  'repair': 'This change passes the search',
-  'at-least-once': 'No full repair: accept duplicates',
-  'at-most-once': 'No full repair: accept losses',
-  'closest': 'No full repair: the closest design',
+// The heading and the button of each kind of offer.
+const kOffers = {
+  'repair': ['This change passes the search', 'Apply'],
+  'at-least-once': ['No full repair: accept duplicates', 'Weaken the goal, and accept duplicates'],
+  'at-most-once': ['No full repair: accept losses', 'Weaken the goal, and accept losses'],
+  'closest': ['No full repair: the closest design', 'Apply, although it still fails'],
 };
 
 let passingVariant = '';  // the label of another variant that should pass a search
@@ -91,9 +92,10 @@ export function showProblems(problems, goTo) {
     problem.line ? element('button', {onclick: () => goTo(problem)}, `Line ${problem.line}`) : '', ' ', problemText(problem))));
 }
 
-/** @param {Record<string, any> & {variants: {name: string, label: string, must_pass: boolean}[]}} run */
+/** @param {Record<string, any> & {variants: {name: string, label: string, must_pass: boolean, expects_failure: boolean}[]}} run */
 export function showRun(run) {
-  byId('variant').replaceChildren(...run.variants.map(({name, label}) => new Option(label === name ? name : `${label} (${name})`, name)));
+  byId('variant').replaceChildren(...run.variants.map(({name, label, expects_failure}) =>
+    new Option((label === name ? name : `${label} (${name})`) + (expects_failure ? ': expected to fail' : ''), name)));
   byId('variant').value = run.variant;
   passingVariant = run.variants.find(each => each.must_pass && each.name !== run.variant)?.label ?? '';
   byId('variants').hidden = run.variants.length < 2;
@@ -137,11 +139,12 @@ export function showFix({offers, obstacles, report}, apply) {
   panel.replaceChildren(
     offers.length ? '' : element('h2', {}, 'No fix was found'),
     ...paragraphs(obstacles),
-    ...offers.flatMap(offer => [element('h2', {}, kOfferTitles[offer.kind]), ...paragraphs(offer.reasons), diffElement(offer.diff),
-                                element('button', {className: 'primary', onclick: () => apply(offer.text)}, 'Apply')]),
+    ...offers.flatMap(offer => [element('h2', {}, kOffers[offer.kind][0]), ...paragraphs(offer.reasons), diffElement(offer.diff),
+                                element('button', {className: offer.kind === 'repair' ? 'primary' : '', onclick: () => apply(offer.text)}, kOffers[offer.kind][1])]),
     offers.length || !passingVariant ? '' : element('p', {}, `Compare it with the variant “${passingVariant}”, which this file expects to pass.`),
     element('details', {}, element('summary', {}, 'Full report, with code and cost'), element('pre', {}, report)));
   panel.hidden = false;
-  if (document.activeElement === byId('results')) panel.querySelector('button')?.focus({preventScroll: true});
-  panel.scrollIntoView({block: 'nearest'});
+  if (document.activeElement === byId('results')) /** @type {HTMLElement | null} */ (panel.querySelector('.primary'))?.focus({preventScroll: true});
+  byId('results').scrollTop = 0;
+  panel.firstElementChild?.scrollIntoView({block: 'nearest'});
 }

@@ -28,7 +28,7 @@ export class Simulator {
 
   /**
    * Resolves to the JSON that engine.cpp returns.
-   * @param {'templates' | 'encode' | 'decode' | 'run' | 'preview' | 'search' | 'fix'} name
+   * @param {'templates' | 'encode' | 'decode' | 'run' | 'preview' | 'search' | 'fix' | 'unexpect'} name
    * @param {Partial<Draft>} draft
    * @param {(progress: Progress) => void} onProgress
    * @returns {Promise<any>}

@@ -5,18 +5,34 @@
 const kKey = 'ackboard:playground', kReplacedKey = kKey + ':replaced';
 const kMostReplaced = 20, kMostReplacedCharacters = 1_500_000;  // leaves room for the draft in a quota of 5 MB
 
-/** @returns {Draft | undefined} */
-export function storedDraft() {
+/** The text that this tab last read or stored. @type {string | undefined} */
+let ownText;
+
+/** @param {() => string | null} read @returns {Draft | undefined} */
+function draftFrom(read) {
   try {
-    const {text, variant} = JSON.parse(sessionStorage.getItem(kKey) ?? localStorage.getItem(kKey) ?? '{}');
+    const {text, variant} = JSON.parse(read() ?? '{}');
     return typeof text === 'string' && typeof variant === 'string' ? {text, variant} : undefined;
   } catch {
     return undefined;
   }
 }
 
+export function storedDraft() {
+  const draft = draftFrom(() => sessionStorage.getItem(kKey) ?? localStorage.getItem(kKey));
+  ownText = draft?.text;
+  return draft;
+}
+
+/** Returns the draft that storeDraft() would replace, if another tab wrote it. */
+export function draftOfOtherTab() {
+  const draft = draftFrom(() => localStorage.getItem(kKey));
+  return draft?.text === ownText ? undefined : draft;
+}
+
 /** Returns false if the browser's storage is disabled or full. @param {Draft} draft */
 export function storeDraft(draft) {
+  ownText = draft.text;
   try {
     for (const storage of [sessionStorage, localStorage]) storage.setItem(kKey, JSON.stringify(draft));
     return true;
