@@ -160,8 +160,7 @@ def mkdocs_settings(manual: Path, pages: list[Path]) -> dict[str, object]:
             "name": "material",
             "custom_dir": str(ROOT / "docs/site/theme"),
             "font": False,  # the theme would load fonts from another host
-            "palette": [{"media": f"(prefers-color-scheme: {light})", "scheme": scheme}
-                        for light, scheme in [("light", "default"), ("dark", "slate")]],
+            "palette": {"scheme": "default"},  # main.html follows the system; the theme would store its first choice
             "features": ["navigation.sections", "toc.integrate", "search.highlight"],
         },
         "extra": {"site_header": header, "homepage": "index.html", "generator": False},

@@ -64,6 +64,23 @@ test('code in the manual has syntax colours', () => visit(browser, `${server.add
   assert.ok(new Set(colours).size >= 3);
 }));
 
+test('the manual follows the colour scheme of the system, also after a first visit', () =>
+  visit(browser, `${server.address}/site/manual/`, {colorScheme: 'light', viewport: {width: 360, height: 740}, isMobile: true}, async page => {
+    await page.emulateMedia({colorScheme: 'dark'});
+    await page.waitForSelector('body[data-md-color-scheme=slate]');
+    await page.reload();
+    assert.equal(await page.locator('body').evaluate(body => getComputedStyle(body).backgroundColor), 'rgb(17, 20, 24)');
+  }));
+
+test('no name in a table of the manual breaks in the middle of a word', () =>
+  visit(browser, `${server.address}/site/manual/`, {}, async page => {
+    await page.getByRole('link', {name: 'All settings'}).first().click();
+    await page.locator('td code').first().waitFor();
+    const broken = await page.locator('td code').evaluateAll(names =>
+      names.filter(name => /^\w+$/.test(name.textContent) && name.getClientRects().length > 1).map(name => name.textContent));
+    assert.deepEqual(broken, []);
+  }));
+
 test('the page, the playground and the manual have the same header', async () => {
   const headers = [];
   for (const name of ['index.html', 'playground.html', 'manual/try.html']) {
