@@ -248,10 +248,13 @@ class ReviewTrials {
   trial::TrialAnswer run(trial::Share* share, trial::History& history) {
     trial::TrialOptions options = options_;
     options.share = share;
-    // A migration may fail if it runs twice, and only a temporary server is new in each trial.
-    const bool has_new_server = trial::is_temporary_database(options.setting("database")) ||
-                                (options.setting("database").empty() && trial::has_temporary_server(options));
-    if (std::exchange(has_migrated_, true) && !has_new_server) options.settings.erase("migrate");
+    // A migration may fail if it runs twice. Files and temporary servers are new in each trial.
+    const std::string database = options.setting("database");
+    const bool has_same_store =
+        database.empty() ? !options.setting("emulator").empty() || (!options.setting("unprotected").empty() &&
+                                                                    !trial::has_temporary_server(options))
+                         : !trial::is_temporary_database(database);
+    if (std::exchange(has_migrated_, true) && has_same_store) options.settings.erase("migrate");
     return with_trial_progress(options, console_, [&](const trial::TrialOptions& shown) {
       const InterruptWatch watch(kTrialStopTime);
       return trial::run_trial(shown, &history);

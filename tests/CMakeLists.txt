@@ -44,9 +44,16 @@ set_tests_properties("every level is a good one" PROPERTIES LABELS $<IF:$<BOOL:$
                      TIMEOUT 7200 ${ackboard_computes} COST 50)
 
 if(ackboard_has_try AND EXISTS /usr/bin/python3)
-  foreach(part Files Servers)
+  foreach(part Files Outside Dependencies OtherOwners RandomChanges)
     ackboard_script_test("a user's workspace: ${part}" extended-try try/workspace.py $<TARGET_FILE:ackboard> ${part})
+    ackboard_script_test("a user's workspace without namespaces: ${part}" extended-try try/without_namespaces.py
+                         "${CMAKE_CURRENT_SOURCE_DIR}/try/workspace.py" $<TARGET_FILE:ackboard> ${part})
   endforeach()
+  foreach(part Local Servers Remote)
+    ackboard_script_test("a user's servers: ${part}" extended-try try/connections.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
+  ackboard_script_test("a user's servers without namespaces: Local" extended-try try/without_namespaces.py
+                       "${CMAKE_CURRENT_SOURCE_DIR}/try/connections.py" $<TARGET_FILE:ackboard> Local)
 endif()
 
 # A sanitizer replaces operator new, changes the instruction count and cannot be installed.
@@ -60,7 +67,9 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Kafka KafkaGroups Lambda Options Namespace)
     ackboard_script_test("the command try: ${part}" extended-try try/sources.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
-  ackboard_script_test("a user's workspace: Crashes" extended-try try/workspace.py $<TARGET_FILE:ackboard> Crashes)
+  foreach(part Crashes Unprotected)
+    ackboard_script_test("a user's workspace: ${part}" extended-try try/workspace.py $<TARGET_FILE:ackboard> ${part})
+  endforeach()
   ackboard_script_test("a user's workspace: LongFiles" long try/workspace.py $<TARGET_FILE:ackboard> LongFiles)
   foreach(part Inherited StoredSecrets Secrets SqlSecrets Settings Limits)
     ackboard_script_test("the command try: ${part}" extended-try try/safety.py $<TARGET_FILE:ackboard> ${part})

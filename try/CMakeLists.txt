@@ -1,5 +1,5 @@
 # g++ 12 miscompiles some coroutines, so the packages keep the optimization level that the tests run with.
-ackboard_library(try EXCEPT process/clock/preload/*.cpp
+ackboard_library(try EXCEPT process/clock/preload/*.cpp protection/preload/*.cpp
                  LINK ackboard_io OpenSSL::SSL OpenSSL::Crypto Boost::headers ${SQLite3_LIBRARIES}
                  OPTIMIZE $<$<CONFIG:Release>:-Og>)
 target_include_directories(ackboard_try SYSTEM PUBLIC ${SQLite3_INCLUDE_DIRS})  # CMake 4.3 renamed the imported target
@@ -20,25 +20,30 @@ ackboard_embed(ackboard_try api_files services/mock/apis/*.jsonc)
 ackboard_embed(ackboard_try queue_files core/known_queues.jsonc)
 ackboard_embed(ackboard_try telemetry_files services/telemetry.jsonc)
 ackboard_embed(ackboard_try preload_files process/sitecustomize.py)
+ackboard_embed(ackboard_try view_files process/view/sitecustomize.py)
 ackboard_embed(ackboard_try client_files services/mock/clients/*_clients.*)
 
-# The program carries this library, and writes it to a temporary file for LD_PRELOAD.
+# The program carries these libraries, and writes them to temporary files for LD_PRELOAD.
+function(ackboard_preload name folder)
+  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+  add_library(ackboard_${name} MODULE ${sources})
+  ackboard_target(ackboard_${name})
+  target_compile_options(ackboard_${name} PRIVATE -O2 -fvisibility=hidden -fno-exceptions -fno-rtti -fno-threadsafe-statics
+                                                  -fno-stack-protector -fno-sanitize=all -U_FORTIFY_SOURCE -U_GLIBCXX_ASSERTIONS)
+  target_link_options(ackboard_${name} PRIVATE -nostdlib -fno-sanitize=all -s)
+  target_link_libraries(ackboard_${name} PRIVATE -Wl,--no-as-needed -l:libdl.so.2)  # has dlsym() before glibc 2.34
+  ackboard_generate(ackboard_try ${name}_preload_files embed_files.cmake $<TARGET_FILE:ackboard_${name}>)
+endfunction()
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|aarch64)$")
-  file(GLOB preload_sources CONFIGURE_DEPENDS process/clock/preload/*.cpp)
-  add_library(ackboard_clock MODULE ${preload_sources})
-  ackboard_target(ackboard_clock)
-  target_compile_options(ackboard_clock PRIVATE -O2 -fvisibility=hidden -fno-exceptions -fno-rtti -fno-threadsafe-statics
-                                                -fno-stack-protector -fno-sanitize=all -U_FORTIFY_SOURCE -U_GLIBCXX_ASSERTIONS)
-  target_link_options(ackboard_clock PRIVATE -nostdlib -fno-sanitize=all -s)
-  target_link_libraries(ackboard_clock PRIVATE -Wl,--no-as-needed -l:libdl.so.2)  # has dlsym() before glibc 2.34
-  ackboard_generate(ackboard_try clock_preload_files embed_files.cmake $<TARGET_FILE:ackboard_clock>)
-  target_compile_definitions(ackboard_try PRIVATE ACKBOARD_HAS_CLOCK_PRELOAD)
+  ackboard_preload(clock process/clock/preload)
+  ackboard_preload(lookups protection/preload)
+  target_compile_definitions(ackboard_try PRIVATE ACKBOARD_HAS_PRELOADS)
 endif()
 
 # Each unit is a set of folders, so that a new file rebuilds only its own unit. A unit costs several seconds before its first
 # line, so small folders share one. The first matching pattern decides, and other files form the last unit.
 ackboard_unity_groups(ackboard_try
-  "core/(compare|guess)" "core/(judge|plan)|diagnosis" division|secrets|model|locations drive|live process
+  "core/(compare|guess)" "core/(judge|plan)|diagnosis" division|secrets|model|locations drive|live process protection
   "services/(aws|mongodb|mock|smtp)" "services/(mysql|postgres|sql)" services "sources/(kafka|rabbitmq|sqs)" sources)
 target_precompile_headers(ackboard_try PRIVATE <utility> <boost/asio.hpp> <boost/algorithm/string.hpp>
                           <cmake/precompiled.hpp>)

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "try/process/external_options.hpp"
+#include "try/protection/options.hpp"
 #include "try/services/aws/aws.hpp"
 #include "try/services/provider/provider.hpp"
 #include "try/services/proxy/tcp_proxy.hpp"
@@ -131,6 +132,7 @@ inline std::vector<OptionSpec> text_options(std::span<const OptionSpec> common =
   Sources::add_options(options);
   Services::add_options(options);
   options.insert(options.end(), kExternalOptions.begin(), kExternalOptions.end());
+  options.insert(options.end(), kProtectionOptions.begin(), kProtectionOptions.end());
   options.insert(options.end(), common.begin(), common.end());
   return options;
 }

@@ -19,7 +19,6 @@
 #include "try/core/before_trial.hpp"
 #include "try/core/code_place.hpp"
 #include "try/core/contract.hpp"
-#include "try/core/file_outcome.hpp"
 #include "try/core/job_ids.hpp"
 #include "try/core/kind.hpp"
 #include "try/core/known_failures.hpp"
@@ -30,12 +29,12 @@
 
 namespace ackboard::trial {
 
-class OldFiles;  // see try/process/files/old_files.hpp
-class Share;     // see try/drive/share.hpp
+class Protection;  // see try/process/protection.hpp
+class Share;       // see try/drive/share.hpp
 
 // What belongs to one copy of the consumer alone, while --parallel runs others beside it.
 struct CopyBounds {
-  std::string folder;            // the consumer may write files only here
+  std::string folder;            // outside its view, the consumer may write files only here
   std::string database;          // the name by which the consumer knows its copy of the database
   bool has_own_servers = false;  // it starts the temporary servers itself, and needs no other name
 };
@@ -48,7 +47,7 @@ struct TrialOptions {
   std::map<std::string, std::string> settings;  // the text options in try/kinds.hpp, by name
   std::map<Form, std::map<std::string, std::string>>
       sequence;                            // the settings that each listed message replaces
-  std::vector<std::string> allowed_hosts;  // remote hosts that a broker or a database may be on
+  std::vector<std::string> allowed_hosts;  // --allow-host: HOST, HOST:PORT or the path of a socket
   std::vector<std::pair<std::string, std::string>> environment;  // --env, with placeholders such as {port}
   ProviderRules provider;                                        // of the mock
   std::string part;  // of a scenario's board, that the guest stands for; empty: it has only one
@@ -66,7 +65,7 @@ struct TrialOptions {
   bool reviews = false;                // the trial goes on past differences that the user may still accept
   std::uint32_t copies = 1;            // --parallel; run_trial() itself runs only one
   Share* share = nullptr;              // selects the schedules, if the trial is divided
-  OldFiles* old_files = nullptr;       // set by run_trial(), if the trial protects the files from before it
+  Protection* protection = nullptr;    // set by run_trial()
   // The servers that Ackboard has started, whose settings now have their addresses: "--database", "--broker",
   // or the name of a --proxy.
   std::set<std::string> started_servers;
@@ -311,7 +310,6 @@ struct Ending {
   std::string nearest;                       // of a name that there is not
   std::string output;                        // the last lines that the guest wrote, where they may help
   std::vector<TranscriptLine> transcript{};  // of --probe, or the part that explains a failed first run
-  std::vector<FileOutcome> files{};
 };
 
 // Something that one message does without faults.

@@ -41,8 +41,9 @@ void set_try_help(CLI::App& app) {
        {"Start your consumer",
         "--ready --startup --worker --replicas --listen --isolate --start --signal --kill --address"},
        {"Connect stores and APIs",
-        "--setup --database-setting --proxy --disposable --emulator --mock --smtp --objects --key "
-        "--stateless --allow-host"},
+        "--setup --database-setting --proxy --emulator --mock --smtp --objects --key"},
+       {"Say what the trial may touch",
+        "--allow-host --stateless --disposable --view --keep-files --unprotected"},
        {"Say what is right",
         "--contract --compare --effects --effect --state --may-refuse --strict --exercise"},
        {"Choose faults",
@@ -128,8 +129,8 @@ CommandAction declare_try(CLI::App& app) {
   add("SCENARIO", arguments->scenario, "", "Optional settings file, or scenario to compare with");
   add("COMMAND", options->command, "", "The command that starts your consumer, after --");
   for (const trial::OptionSpec& spec : trial::text_options({})) add_text(spec);
-  add("--allow-host", options->allowed_hosts, "NAME",
-      "Allow a broker, database or proxied service on this remote host (repeatable)")
+  add("--allow-host", options->allowed_hosts, "SERVER",
+      "Allow connections to this HOST, HOST:PORT or Unix socket (repeatable)")
       ->allow_extra_args(false);
   for (const trial::OptionSpec& spec : trial::kCommonOptions) add_text(spec);
   app.get_option("--payload")->check(not_empty(trial::kEmptyPayload));

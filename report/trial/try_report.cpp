@@ -325,14 +325,6 @@ std::string json_of_trial(const TrialReport& report) {
   for (const auto& [place, text] : answer.wrong_effects)
     json["wrong_effects"].push_back({{"place", place}, {"text", text}});
   if (!answer.transcript.empty()) json["transcript"] = transcript_json(answer.transcript);
-  // A baseline should have no temporary path. The trial's note still names it.
-  const bool may_be_committed = answer.keeps_going || answer.comparison;
-  for (const trial::FileOutcome& file : answer.files)
-    json["older_files"].push_back(
-        {{"path", valid_utf8(file.path)},
-         {"put_back", file.obstacle.empty()},
-         {"other_version",
-          may_be_committed && file.obstacle.empty() ? Json() : text_or_null(valid_utf8(file.copy))}});
   json["questions"] = questions_json(answer);
   json["compared"] = answer.compared;
   json["ignored"] = answer.ignored;

@@ -38,7 +38,7 @@ prints_only() {
 unit_of() {
   case $1 in
     cli/try_* | cli/commands/try_* | report/trial/*) echo trials ;;
-    try/process/clock/preload/*) echo preload ;; # it replaces functions of the C library
+    try/*/preload/*) echo preload ;; # it replaces functions of the C library
     tests/package/* | tests/fuzz/wire/*_fuzzer.cpp) tr / - <<<"$1" ;; # each has an entry point
     tests/*) cut -d / -f 1,2 <<<"$1" | tr / - ;;
     *) echo "${1%%/*}" ;;

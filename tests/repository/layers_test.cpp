@@ -79,11 +79,11 @@ TEST_CASE("the comparison and the judge read no word list") {
 }
 
 TEST_CASE("the folders of try depend in one direction") {
-  const std::vector<std::string> order{"core",       "process/env", "secrets",    "core/net",  "core/compare",
-                                       "core/guess", "core/judge",  "core/plan",  "diagnosis", "verdict",
-                                       "causes",     "problems",    "advice",     "process",   "sql_or_shell",
-                                       "live",       "services",    "sources",    "kinds",     "locations",
-                                       "drive",      "division",    "shorthands", "model"};
+  const std::vector<std::string> order{
+      "core",         "process/env", "secrets",    "core/net",   "core/compare", "core/guess", "core/judge",
+      "core/plan",    "diagnosis",   "verdict",    "causes",     "problems",     "advice",     "process",
+      "sql_or_shell", "live",        "services",   "protection", "sources",      "kinds",      "locations",
+      "drive",        "division",    "shorthands", "model"};
   const std::regex layer_name(R"(^(core/\w+(?=/)|process/env|\w+))");
   const auto rank_of = [&](const std::string& path) {
     std::smatch name;

@@ -144,7 +144,8 @@ class Bystanders(Trials):
                                     WAIT="test -e due"), r"the job ran again \d+ min later")
 
     def test_an_orphan_stays_below_ackboard(self):
-        self.check(HELPER="(sh -c 'sleep 0.2; cat /proc/$(cut -d\" \" -f4 /proc/$$/stat)/comm > parent' &)")
+        self.check("--unprotected",
+                   HELPER="(sh -c 'sleep 0.2; cat /proc/$(cut -d\" \" -f4 /proc/$$/stat)/comm > parent' &)")
         self.assertEqual((self.folder / "parent").read_text(), "ackboard\n")
 
     def test_a_local_server_needs_its_port(self):
@@ -153,13 +154,12 @@ class Bystanders(Trials):
     def test_a_collector_of_traces(self):
         address = self.collector()
         self.check(OTEL_EXPORTER_OTLP_ENDPOINT=f"http://{address}",
-                   HELPER=f"exec {sys.executable} -c 'import socket; socket.create_connection((\"127.0.0.1\", "
+                   HELPER=f"exec {sys.executable} -c 'import socket; socket.socket().connect_ex((\"127.0.0.1\", "
                           f"{address.split(':')[1]}))'")
-        self.assertIn(f"took {address} for a collector", self.notes)
 
     def test_the_advice_for_another_server_restores_the_clock(self):
         address = self.collector()
-        self.trial(3, "", LEASE="5 min", COLLECTOR=f"http://{address}")
+        self.trial(3, "", "--allow-host", address, LEASE="5 min", COLLECTOR=f"http://{address}")
         self.assertIn(f"connects to {address} without a proxy", self.output)
         self.assertIn("--wait 6min", self.output)
         self.check(*re.search(r"--stateless \S+", self.output)[0].split(), COLLECTOR=f"http://{address}")
@@ -180,7 +180,7 @@ class Copies(Trials):
         self.assertRegex(output, r"Time, summed over the copies: - [\d.]+ s for \d+ starts")
 
     def test_a_command_cannot_write_a_shared_file(self):
-        self.assertIn("runs serially, because the --enqueue command writes to", self.parallel("touch shared; false"))
+        self.assertIn("runs serially, because the --enqueue command writes to", self.parallel("touch shared; false", "--unprotected"))
 
 
 class RealTime(Trials):

@@ -75,7 +75,7 @@ class Migrations(Trials):
                                   f"mysql://127.0.0.1:{closed}/shop_test?socket=s": "would bypass Ackboard's proxy",
                                   "temprary": "Did you mean --database temporary?",
                                   "temporary:msql": "Did you mean --database temporary:mysql?"}.items():
-            report = self.trial(2, "", "--database", database, "--migrate", "touch ran", "--", "true")
+            report = self.trial(2, "", "--database", database, "--migrate", "touch ran", "--unprotected", "--", "true")
             self.assertIn(message, report["answer"])
         self.assertFalse((self.folder / "ran").exists())
 
@@ -96,9 +96,10 @@ class Temporary(Trials):
     def test_it_is_migrated_once_and_removed_and_a_failure_names_its_lines(self):
         migrate = f"psql -p $SHOP_PORT -c '{TABLES}' && psql -At $DATABASE_URL -c 'show data_directory' >>data"
         places = self.check_lines("psycopg2", "kill after the commit", "--database", "temporary", "--migrate", migrate,
+                                  "--keep-files", "kept",
                                   "--env", "SHOP_PORT={database_port}", "--setup", "psql $DATABASE_URL -c 'table seen'")
         self.assertEqual(places[1]["request"], "the commit of insert into seen")
-        [data] = (self.folder / "data").read_text().splitlines()
+        [data] = (self.folder / "kept/data").read_text().splitlines()
         self.assertFalse(Path(data).exists())
 
     def test_it_inherits_no_settings_and_its_exit_is_reported_with_its_output(self):
@@ -220,8 +221,8 @@ class NoDamage(Trials):
         self.prepare("--database", url, "--migrate", "own.sql")
         self.assertEqual(rows_of(url, "table ran"), ["\\c", "c"])
         (self.folder / "two.sql").write_text("create database catalog;\n\\c catalog\ncreate table plans ();")
-        self.prepare("--database", "temporary", "--migrate", "two.sql", "--setup", "touch ran")
-        self.assertTrue((self.folder / "ran").exists())
+        self.prepare("--database", "temporary", "--migrate", "two.sql", "--setup", "touch ran", "--keep-files", "kept")
+        self.assertTrue((self.folder / "kept/ran").exists())
         for target in url, f"catalog postgres 127.0.0.1 {self.closed_port()}":
             (self.folder / "two.sql").write_text(f"\\c {target}\ndrop table ran;")
             report = self.trial(2, "", "--database", "temporary", "--migrate", "two.sql", "--", "true")
@@ -327,7 +328,7 @@ class OwnFiles(Trials):
         server = self.site.database().split("@")[1]
         for url in f"jdbc:postgresql://{server}?user=postgres", f"postgis://postgres@{server}":
             self.trial(2, "", "--database", url, "--migrate", "select 1", "--env", "MINE={database}",
-                       "--", "sh", "-c", "echo $MINE >seen")
+                       "--unprotected", "--", "sh", "-c", "echo $MINE >seen")
             self.assertEqual((self.folder / "seen").read_text().split("//")[0], url.split("//")[0])
         for url, cause in {"sqlite:///test.db": "SQLite needs no", "host=localhost dbname=test": "not keywords",
                            "mongodb+srv://localhost/test": "neither TLS",
@@ -340,7 +341,7 @@ class TemporaryRules(Trials):
     def test_it_does_not_outlive_a_killed_trial(self):
         migrate = "cp \"$(psql -Atc 'show data_directory')/postmaster.pid\" state; kill -KILL $PPID"
         trial = subprocess.run([ACKBOARD, "try", "--webhook", "/", "--database", "temporary", "--migrate", migrate,
-                                "--", "true"], cwd=self.folder, **servers.QUIET)
+                                "--unprotected", "--", "true"], cwd=self.folder, **servers.QUIET)
         self.assertEqual(trial.returncode, -9)
         _, data, _, port, _, _, memory, *_ = (self.folder / "state").read_text().splitlines()
         deadline = time.monotonic() + 30
@@ -485,8 +486,8 @@ class Places(Trials):
         script = f'case $ACKBOARD_PYTHON_PRELOADS in *locate*) touch broke; exit 1;; esac; exec {sys.executable} "$0"'
         report = self.trial(1, "kill after the charge", "--payload",
                             '{"data": {"object": {"metadata": {"order_id": "{id}"}}}}',
-                            "--", "/bin/sh", "-c", script, ROOT / "examples/webhook_naive.py")
-        self.assertTrue((self.folder / "broke").exists())
+                            "--keep-files", "kept", "--", "/bin/sh", "-c", script, ROOT / "examples/webhook_naive.py")
+        self.assertTrue((self.folder / "kept/broke").exists())
         self.assertEqual(report["faults"][0]["found"], "payment 1 charged twice")
         self.assertEqual(report["faults"][0]["places"], [{"role": "fault", "request": "/v1/charges"}])
 
@@ -513,8 +514,8 @@ class TemporaryMysql(Trials):
         (self.folder / "schema.sql").write_text(TABLES)
         setup = """mariadb -BN -uroot -e 'select @@max_connections, @@datadir' >server"""
         self.check_lines("pymysql", "kill after the commit", "--database", "temporary:mysql", "--migrate", "schema.sql",
-                         "--database-setting", "max_connections=77", "--setup", setup)
-        connections, data = (self.folder / "server").read_text().split()
+                         "--database-setting", "max_connections=77", "--setup", setup, "--keep-files", "kept")
+        connections, data = (self.folder / "kept/server").read_text().split()
         self.assertEqual(connections, "77")
         self.assertFalse(Path(data).exists())
 

@@ -6,6 +6,7 @@ import json
 import os
 import re
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -109,7 +110,8 @@ def obstacles(site):
     """Each consumer exits after its one action, which ends the serial trial at once."""
     port = reserve_port(site)
     program("psql")
-    (site.folder / "spool").touch()
+    outside = site.enter_context(tempfile.TemporaryDirectory())
+    shared = site.enter_context(socket.create_server(f"{outside}/cache", family=socket.AF_UNIX)).getsockname()
     (site.folder / "seed.sql").write_text("\\connect other")
 
     def python(code):
@@ -119,18 +121,19 @@ def obstacles(site):
             (("--effects", "cat rows", "--", "true"), "--effects is a shell command"),
             (("--listen", "provider=" + port, "--", "true"), "--listen fixes a port"),
             (("--proxy", "mongo=127.0.0.1:" + port, "--", "true"), "cannot copy the server of --proxy mongo"),
-            (("--", "sh", "-c", "echo $TMPDIR >> state"), f"writes to {site.folder}/state"),
-            (("--", "sh", "-c", "touch $TMPDIR/own; mv spool $TMPDIR/"), f"writes to {site.folder}/spool"),
+            (("--", "sh", "-c", f"echo $TMPDIR >> {outside}/state"), f"writes to {outside}/state"),
+            (("--unprotected", "--", "sh", "-c", "touch $TMPDIR/own spool"), f"writes to {site.folder}/spool"),
             (("--database", f"postgres://127.0.0.1:{port}/test", "--setup", "seed.sql", "--", "true"), "for psql"),
-            (("--", "mkdir", "lock"), f"writes to {site.folder}/lock"),
-            (python(f"socket().connect_ex(('127.0.0.1', {port}))"), f"connects to 127.0.0.1:{port}"),
+            (("--", "mkdir", f"{outside}/lock"), f"writes to {outside}/lock"),
+            (("--allow-host", "localhost", *python(f"socket().connect_ex(('127.0.0.1', {port}))")),
+             f"connects to 127.0.0.1:{port}"),
             (python(f"socket().bind(('127.0.0.1', {port}))"), "listens on the fixed port " + port),
-            (python("socket(AF_UNIX).connect_ex('cache')"), f"Unix socket {site.folder}/cache")):
+            (("--allow-host", shared, *python(f"socket(AF_UNIX).connect_ex('{shared}')")), f"Unix socket {shared}")):
         errors = run(site, 2, "try", "--parallel", "2", "--webhook", "/webhook", *words)[1]
-        if "cannot watch" in errors:
+        if "cannot protect" in errors:
             raise NotInstalled("a kernel with seccomp notifications")
         assert SERIALLY in errors and reason in errors, errors
-    assert set((site.folder / "state").read_text().split()) == {str(site.folder / "tmp")}, "a copy wrote to the file"
+    assert len(set(Path(outside, "state").read_text().split())) == 1, "a copy wrote to the file"
 
 
 def sqlite(site):

@@ -33,11 +33,12 @@ class Trials(unittest.TestCase):
         """Returns the output, and keeps the report and the number of starts."""
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copy(CONSUMER, self.folder / "app.py")
-        result = subprocess.run([ACKBOARD, "try", "--watch", "0s", "--report", "json=r.json", *words], cwd=self.folder,
+        result = subprocess.run([ACKBOARD, "try", "--watch", "0s", "--report", "json=r.json", "--keep-files", "kept",
+                                 *words], cwd=self.folder,
                                 text=True, timeout=900, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self.assertEqual(result.returncode, status, result.stdout)
         self.report = json.loads((self.folder / "r.json").read_text())
-        self.starts = (self.folder / "starts").stat().st_size
+        self.starts = (self.folder / "kept/starts").stat().st_size
         return " ".join(result.stdout.split())
 
     def trial(self, status, handler, *options):

@@ -4,8 +4,8 @@
 #include "tests/support/cli_session.hpp"
 #include "tests/support/dice.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "try/protection/allowed_servers.hpp"
 #include "try/services/inherited/redirection.hpp"
-#include "try/services/inherited/replaced_servers.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/script_variables.hpp"
 
@@ -38,12 +38,8 @@ class Shell {
   }
 
   [[nodiscard]] bool denies(std::uint16_t port, const char* address = "127.0.0.1") const {
-    ReplacedServers servers(options);
-    servers.compare_with(given());
-    return !servers
-                .error_for(
-                    {.kind = SystemCall::Kind::connect, .server = {asio::ip::make_address(address), port}})
-                .empty();
+    HostNames names(folder_.path());
+    return !AllowedServers(options, names).has({unmapped_address(asio::ip::make_address(address)), port}, {});
   }
 
   TrialOptions options;
@@ -83,8 +79,8 @@ TEST_CASE("each inherited address of the application's Redis leads to the trial'
   for (const char* const address : {"127.0.0.1", "::1", "::ffff:127.0.0.1"})
     CHECK(shell.denies(7001, address));
   CHECK(shell.denies(6379, "10.0.0.1"));
-  for (const std::uint16_t port : std::array<std::uint16_t, 4>{7000, 7002, 5672, 6379})
-    CHECK_FALSE(shell.denies(port));
+  CHECK(shell.denies(7002));
+  CHECK_FALSE(shell.denies(7000));
 }
 
 TEST_CASE("a trial on one database of the developer's Redis stays in that database") {
@@ -137,22 +133,22 @@ TEST_CASE("the parts of a broker's address include its login") {
   CHECK_FALSE(given.contains("RABBITMQ_MANAGEMENT_HOST"));
 }
 
-TEST_CASE("a replaced database server is denied unless something still names it") {
+TEST_CASE("a server is denied unless an option names it") {
   Shell shell;
-  shell.options.settings["database"] = "temporary";
+  shell.options.settings["database"] = "postgres://127.0.0.1/shop_test";
+  shell.options.settings["payload"] = R"({"callback": "http://127.0.0.1:5432"})";
   Shell::set("DATABASE_URL", "postgres://localhost/shop");
-  Shell::set("CELERY_RESULT_BACKEND", "db+postgresql://localhost/shop");
-  Shell::set("FORWARD_DB_PORT", "5432");
+  Shell::set("AUDIT_URL", "postgres://127.0.0.1:5432/audit");
   REQUIRE(shell.denies(5432));
-  SECTION("a kept variable") { Shell::set("AUDIT_URL", "postgres://127.0.0.1:5432/audit"); }
   SECTION("a URL in --env") { shell.options.environment = {{"AUDIT", "jdbc:postgresql://localhost/audit"}}; }
   SECTION("parts in --env") {
     shell.options.environment = {{"AUDIT_HOST", "localhost"}, {"AUDIT_PORT", "5432"}};
   }
-  SECTION("--database") { shell.options.settings["database"] = "postgres://127.0.0.1/shop_test"; }
   SECTION("--proxy") { shell.options.add_pair("proxy", "audit=localhost:5432"); }
-  SECTION("another product") { shell.options.settings["database"] = "mysql://127.0.0.1/shop_test"; }
+  SECTION("--allow-host") { shell.options.allowed_hosts = {"[::1]:5432"}; }
   CHECK_FALSE(shell.denies(5432));
+  CHECK(shell.denies(5433));
+  CHECK(shell.denies(5432, "192.0.2.10"));
 }
 
 std::string any_of(Dice& dice, std::initializer_list<const char*> texts) {
@@ -219,7 +215,6 @@ TEST_CASE("no environment breaks the checks before a trial, and none of it keeps
     Shell::set("JOBS", "redis://127.0.0.1:7003/1", any_of(dice, {"", ".env"}));
     CHECK(shell.given()["JOBS"] == "redis://127.0.0.1:1/1");
     CHECK(shell.denies(7003));
-    CHECK_FALSE(shell.denies(7004));
   }
 }
 

@@ -103,7 +103,7 @@ TEST_CASE("telemetry and the servers of --stateless hold no state", "[state]") {
                          {"DD_TRACE_AGENT_URL", "unix:///agent/apm.socket"}};
   StatelessServers servers(options);
   const auto basis = [&](std::uint16_t port) {
-    return servers.basis_of({asio::ip::address_v4::loopback(), port});
+    return servers.basis_of("", port, [](const std::string& host) { return host == "localhost"; });
   };
   CHECK(basis(9001) == Basis::option);
   CHECK(basis(9002) == Basis::telemetry);
@@ -114,8 +114,8 @@ TEST_CASE("telemetry and the servers of --stateless hold no state", "[state]") {
   CHECK_FALSE(servers.has_host("gateway.test"));
   CHECK(servers.has_request("logs.test", {"POST", "/", "", {{"Host", "logs.test:9005"}}}));
   CHECK_FALSE(servers.has_request("logs.test", {"POST", "/", "", {{"Host", "logs.test"}}}));
-  CHECK(servers.has_socket("/agent/apm.socket"));
-  CHECK_FALSE(servers.has_socket("/agent/other.socket"));
+  CHECK(servers.basis_of_socket("/agent/apm.socket") != Basis::none);
+  CHECK(servers.basis_of_socket("/agent/other.socket") == Basis::none);
   CHECK_FALSE(servers.has_host("errors.test"));
   CHECK(servers.has_host("flags.test"));
   CHECK(servers.has_host("o1.ingest.de.sentry.io"));

@@ -77,7 +77,7 @@ class Endpoints(Messages):
 
 class WithWorker(Messages):
     def words(self, worker):
-        return "--env", f"JOBS={self.folder}/jobs.db", "--worker", worker, *endpoint("enqueues")
+        return "--env", "JOBS=jobs.db", "--worker", worker, *endpoint("enqueues")
 
 
 class Worker(WithWorker):
@@ -206,7 +206,7 @@ class Containers(Messages):
     def test_a_container_is_paused_and_not_sent_sigstop(self):
         recipe = json.loads((EXAMPLES / "compose/trial.json").read_text())["try"]
         self.check((2, "docker pause ackboard-try"), "", "--lambda", "a.b", "--signal", recipe["signal"],
-                   "--kill", "true", "--start", "cat $ACKBOARD_TRIAL/{name}.STOP; false")
+                   "--unprotected", "--kill", "true", "--start", "cat $ACKBOARD_TRIAL/{name}.STOP; false")
 
     @needs("docker-compose version")
     def test_compose_keeps_the_values_of_the_environment_file(self):

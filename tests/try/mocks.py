@@ -66,8 +66,7 @@ class Trials(unittest.TestCase):
 class Effects(Trials):
     def test_a_repeated_comment_fails_and_is_no_charge(self):
         output = self.trial(FAIL, KILL, *MOCK, *caller("plain"),
-                            says=["a duplicate API call", f"sent to {COMMENTS} twice", "once unless interrupted",
-                                  "not isolated"])
+                            says=["a duplicate API call", f"sent to {COMMENTS} twice", "once unless interrupted"])
         self.assertNotRegex(output, "(?i)charge|card")
 
     def test_a_key_counts_unless_the_api_has_none(self):
@@ -155,10 +154,9 @@ class Files(Trials):
 class FirstRun(Trials):
     def test_a_host_that_is_not_mocked_is_named(self):
         for network in (), ["--isolate"]:
-            self.trial(ERROR, "", "--mock", "b.test", *network, *caller("swallows_errors"),
-                       says=[f"add --mock {HOST}", "Its response was: handled by swallows_errors"])
-            self.trial(INCONCLUSIVE, KILL, *MOCK, *network, *caller("also_reports"),
-                       says=["telemetry.example.test, which is not mocked"])
+            self.trial(ERROR, "", "--mock", "b.test", *network, *caller("swallows_errors"), says=[f"add --mock {HOST}"])
+            self.trial(ERROR, KILL, *MOCK, *network, *caller("also_reports"), says=["--stateless telemetry.example.test"])
+            self.trial(PASS, KILL, *MOCK, *network, "--stateless", "telemetry.example.test", *caller("also_reports"))
 
     def test_a_rejected_certificate_is_named(self):
         self.trial(ERROR, "", *MOCK, *caller("pins_certificate"), says=[f"rejected Ackboard's certificate for {HOST}"])
@@ -183,8 +181,7 @@ class Isolation(Trials):
         consumer = "--env", f"SERVER_PORT={port}", *caller("uses_own_server")
         self.trial(PASS, KILL, *MOCK, *consumer)
         self.trial(ERROR, KILL, *MOCK, "--isolate", *consumer, says=["ConnectionRefusedError", "--proxy"])
-        output = self.trial(PASS, KILL, *MOCK, "--isolate", "--proxy", f"echo=127.0.0.1:{port}", *consumer)
-        self.assertNotIn("not isolated", output)
+        self.trial(PASS, KILL, *MOCK, "--isolate", "--proxy", f"echo=127.0.0.1:{port}", *consumer)
 
     def test_it_needs_no_privileges(self):
         as_user = "unshare", "--map-user=1000", "--map-group=1000"
@@ -195,12 +192,12 @@ class Isolation(Trials):
         forbid = "unshare", "-r", "sh", "-c", 'echo 0 >/proc/sys/user/max_user_namespaces && exec "$@"', "sh"
         if subprocess.run([*forbid, "true"], capture_output=True).returncode:
             self.skipTest("cannot set the limit of a namespace")
-        self.trial(ERROR, "", "--isolate", "--", "touch", "started", before=forbid,
+        self.trial(ERROR, "", "--isolate", "--unprotected", "--", "touch", "started", before=forbid,
                    says=["--isolate cannot work here", "user.max_user_namespaces"])
         self.assertFalse((self.folder / "started").exists())
 
     def test_a_container_cannot_be_isolated(self):
-        self.trial(ERROR, "", "--isolate", "--start", "true {name}", "--signal", "true {name} {signal}",
+        self.trial(ERROR, "", "--isolate", "--unprotected", "--start", "true {name}", "--signal", "true {name} {signal}",
                    says=["--isolate cannot confine"])
 
 

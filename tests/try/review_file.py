@@ -202,7 +202,7 @@ class Questions(InProject):
     def test_wrong_effects_end_the_review_before_any_fault(self):
         self.consumer("ledger (id)", first=["insert into ledger values (:order)"],
                       again=["insert into ledger values ('redelivered')"])
-        self.assertIn("one message does not do what you expect", self.review(1, "n"))
+        self.assertIn("one message does not do what you expect", self.review(1, "n", options=("--unprotected", *REDELIVERY)))
         self.assertNotIn(b"redelivered", (self.folder / "shop.db").read_bytes())
 
     def test_a_rerun_takes_only_the_faults_that_failed_and_is_no_pass(self):
@@ -278,7 +278,7 @@ class Entries(InProject):
                       first=["insert into notes values (:order, 'first')"],
                       again=["insert into notes values (:order, 'seen & n=two')", "insert into alerts values (:order)",
                              "update counters set value = value + 1 where name in ('retries', 'copies')"])
-        self.trial(1, "trial.json", "--contract", "{}")  # This creates the counters.
+        self.trial(1, "trial.json", "--contract", "{}", "--unprotected")  # This creates the counters.
 
     def accept(self, *entries):
         self.settings(contract={"accept": {each: ["extra"] for each in entries}})

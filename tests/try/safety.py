@@ -158,6 +158,9 @@ class Inherited(InFolder):
 
     KEY = "sk_live" + "_madeUp"
 
+    def trial(self, status, *words, **variables):
+        return super().trial(status, "--unprotected", *words, **variables)
+
     def start(self, *words, **variables):
         (self.folder / "consumer").unlink(missing_ok=True)
         output = self.trial(2, *words, *HOOK, "--", "sh", "-c", "env >consumer", **variables)
@@ -451,7 +454,8 @@ class Limits(InFolder):
     def test_a_signal_ends_a_command_that_is_blocked(self):
         os.mkfifo(self.folder / "pipe")
         for number, words in [(signal.SIGTERM, ("run", ROOT / "scenarios/mini-board.json", "pipe")),
-                              (signal.SIGINT, ("try", *HOOK, "--setup", "cat pipe", *CONSUMER, "nothing"))]:
+                              (signal.SIGINT, ("try", *HOOK, "--unprotected", "--setup", "cat pipe",
+                                               *CONSUMER, "nothing"))]:
             process = subprocess.Popen([ACKBOARD, *words], cwd=self.folder, stderr=subprocess.DEVNULL,
                                        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
             self.addCleanup(process.kill)

@@ -155,7 +155,7 @@ class KafkaClients(Trials):
 @needs("ls /usr/lib/rabbitmq/bin/rabbitmq-server")
 class OwnBroker(Trials):
     def error(self, status, script="touch started", **variables):
-        trial = subprocess.run([ACKBOARD, "try", "--queue", "payments", "--", "sh", "-c", script],
+        trial = subprocess.run([ACKBOARD, "try", "--queue", "payments", "--unprotected", "--", "sh", "-c", script],
                                cwd=self.folder, env={**os.environ, **variables}, capture_output=True, text=True)
         self.assertEqual(trial.returncode, status, trial.stderr)
         return trial.stderr
@@ -298,7 +298,7 @@ class Sql(Trials):
         self.check(TWICE, "twin before the charge", *self.words[:2], "--enqueue", f"{worker} add {self.words[1]}",
                    "--start", f"setsid --fork --wait sh -c 'echo $$ >{pid}; exec {worker} naive'",
                    "--signal", f"echo {{signal}} >>{log}; kill -s {{signal}} $(cat {pid})",
-                   "--kill", f"kill -9 $(cat {pid})")
+                   "--kill", f"kill -9 $(cat {pid})", "--unprotected")
         self.assertEqual(set(log.read_text().split()), {"STOP", "CONT"})
 
     def test_a_celery_task_is_sent_by_name(self):
@@ -323,7 +323,7 @@ class Namespace(Trials):
 
     def words(self, program):
         pid = f"{self.folder}/{{name}}"
-        return ("--address", self.host, "--signal", f"kill -s {{signal}} $(cat {pid})", "--start",
+        return ("--unprotected", "--address", self.host, "--signal", f"kill -s {{signal}} $(cat {pid})", "--start",
                 f"setsid --fork --wait ip netns exec {self.name} env -i $(cat {{env_file}}) "
                 f"sh -c 'echo $$ >{pid}; exec {program}'")
 

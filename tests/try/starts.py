@@ -21,12 +21,12 @@ class Trials(unittest.TestCase):
         """Returns the verdict or the error, and keeps the report and the number of starts."""
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         command = [ACKBOARD, "try", "--webhook", "/", "--jobs", "1", "--watch", "0s", "--report", "json=r.json",
-                   *options, "--", sys.executable, "-S", CONSUMER, *habits.split()]
+                   "--keep-files", "kept", *options, "--", sys.executable, "-S", CONSUMER, *habits.split()]
         result = subprocess.run(command, cwd=folder, text=True, timeout=900, env={**os.environ, **variables},
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self.assertEqual(result.returncode, status, result.stdout)
         self.report = json.loads((folder / "r.json").read_text())
-        self.starts = (folder / "starts").stat().st_size if (folder / "starts").exists() else 0
+        self.starts = sum(each.stat().st_size for each in folder.glob("kept/starts"))
         return self.report["answer"]
 
     def steps(self, start):

@@ -122,7 +122,7 @@ class Values(Stored):
         for members in [{"webhook": "/w"} | each for each in of_webhook] + others:
             with self.subTest(members):
                 self.check(2, command=["touch", "started"], **members)
-                self.run_try(2, self.file)
+                self.run_try(2, self.file, "--unprotected")
                 self.assertFalse((self.folder / "started").exists())
 
     def test_errors_come_together_with_their_members(self):

@@ -21,7 +21,7 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 // The endpoints of tests/try/guests/stores.py, with an SQLite database.
 struct Shop {
   Shop() {
-    options.settings = {{"webhook", "/webhook"}, {"payload", "{id}"}};
+    options.settings = {{"webhook", "/webhook"}, {"payload", "{id}"}, {"view", folder.path()}};
     options.environment = {{"SHOP_DB", folder.file("shop.db")}};
     options.jobs = 1;
     options.tries_many_at_once = false;
@@ -152,6 +152,7 @@ TEST_CASE_METHOD(Shop, "a balance and a final status are effects", "[real]") {
         {"environment", {{"SHOP_DB", folder.file("shop.db")}}},
         {"setup", sqlite("insert into orders values ('{id}', 'new')")},
         {"state", {{"status", sqlite("select id, status from orders")}}},
+        {"view", folder.path()},
         {"budget", "2 min"}};
     Json scenario = Json::parse(std::ifstream(ACKBOARD_SOURCE_DIR "/tests/try/boards/orders-of-a-row.json"),
                                 nullptr, true, true);
@@ -259,6 +260,7 @@ TEST_CASE_METHOD(Shop, "a proxied HTTP service can fail, and can have a fixed po
                            guest_program("stores.py") + " sqlite_credit");
   const std::string fixed = std::to_string(free_port()), error = "fail at the HTTP request of job 1";
   options.settings["effects"] = sqlite("select id from credits");
+  options.settings["unprotected"] = "true";  // the command reads what a server outside the trial writes
   options.add_pair("proxy", "ledger=127.0.0.1:" + ledger.port);
   options.add_pair("listen", "ledger=" + fixed);
   options.environment.emplace_back("LEDGER_URL", "http://127.0.0.1:" + fixed);
@@ -290,6 +292,7 @@ TEST_CASE_METHOD(Shop, "a set-user-ID program such as sudo works, and SQLite is 
   NEEDS("cp $(command -v id) " + id + " && chown nobody " + id + " && chmod u+s " + id + " && " + check);
   options.settings["effects"] = sqlite("select id from credits");
   options.settings["skip"] = "kill, cut at";
+  options.settings["unprotected"] = "true";
   options.command = {
       "sh", "-c",
       check + " && exec " + python_with_pika() + " " + guest_program("stores.py") + " sqlite_two_commits"};

@@ -139,7 +139,7 @@ TEST_CASE("a wrong option of the provider or the sender is refused before the co
 }
 
 TEST_CASE("a live key stops the trial before the consumer starts") {
-  const TemporaryFolder folder;
+  const TemporaryFolder folder, project;
   const std::string key = std::string("sk_live") + "_MadeUp";
   TrialOptions options = killed_after_charge({"touch", ""});
   options.command.back() = folder.file("started");
@@ -163,9 +163,9 @@ TEST_CASE("a live key stops the trial before the consumer starts") {
   CHECK(starts());
   unsetenv("MADE_UP_KEY");
 
-  std::ofstream(folder.file(".env")) << "# OLD=" << key << "\nexport MADE_UP_KEY = \"" << key << "\"\n";
+  std::ofstream(project.file(".env")) << "# OLD=" << key << "\nexport MADE_UP_KEY = \"" << key << "\"\n";
   const std::filesystem::path before = std::filesystem::current_path();
-  std::filesystem::current_path(folder.file(""));
+  std::filesystem::current_path(project.path());
   CHECK(starts());
   options.environment = {};
   CHECK(is_refused("the variable MADE_UP_KEY in .env"));

@@ -1,309 +1,372 @@
 #!/usr/bin/python3 -B
-"""workspace.py ACKBOARD [CLASS...]: a trial leaves a developer's files and servers as they were."""
+"""workspace.py ACKBOARD [CLASS...]: a trial leaves a developer's files as they were.
+
+Trials get an overlay if the system allows one. Under without_namespaces.py, they get a copy.
+"""
 import contextlib
 import json
 import os
-import re
-import select
+import random
 import shutil
 import signal
-import socket
 import sqlite3
 import subprocess
 import time
 import unittest
 from pathlib import Path
 
-import servers
 import suite
-from folder_trials import ACKBOARD, GUESTS
-from lived_in import AGE_SECONDS, LivedIn
+import without_namespaces
+from folder_trials import GUESTS
+from workspace_case import DATABASE, JOB, PROBED, REDIS, RUN, SKIPS, Workspace, contents_of, renewals
 
-JOB = ("--cron", "--jobs", "1", "--setup", "python3 tidy_job.py {id}")
-SKIPS = ("--fault", "kill before the charge of job 1")
-RUN = ("--", "python3", "tidy_job.py")
-REDIS = ("--proxy", "redis=temporary")
-DATABASE = ("--database", "temporary")
-PROBED = 3  # the status of a probe that ran to its end
+HAS_OVERLAY = subprocess.run(["unshare", "--user", "--map-root-user", "--mount", "true"],
+                             capture_output=True).returncode == 0
+CLEANUP = "shutil.rmtree('uploads'); Path('README.md').write_text('future')"
 
 
-class Workspace(unittest.TestCase):
-    def setUp(self):
-        self.move_in()
-
-    def move_in(self, *urls):
-        self.place = self.enterContext(LivedIn(ACKBOARD, *urls))
-        self.folder = self.place.folder
-        self.place.environment.update(STARTED=str(time.time()), TMPDIR=str(self.place.home / "tmp"))
-        for name in ("tidy_job.py", "dotenv_tasks.py"):
-            shutil.copy(GUESTS / name, self.folder)
-
-    def start(self, *arguments, **variables):
-        options = self.place.process_options()
-        options["env"] = {**options["env"], **variables}
-        self.trial = self.enterContext(subprocess.Popen(
-            [self.place.ackboard, "try", "--report", "json=report.json", *arguments], text=True,
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, **options,
-            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL)))
-        self.addCleanup(self.trial.kill)
-
-    def finish(self, status):
-        output = self.trial.communicate(timeout=900)[0]
-        self.assertEqual(self.trial.returncode, status, output)
-        return " ".join(output.split())
-
-    def run_try(self, status, *arguments, **variables):
-        self.start(*arguments, **variables)
-        return self.finish(status)
-
-    def until(self, condition):
-        deadline = time.monotonic() + 300
-        while not condition():
-            self.assertLess(time.monotonic(), deadline)
-            time.sleep(0.02)
-
-    def until_paused(self):
-        self.until(lambda: (self.folder / "paused").exists() or self.trial.poll() is not None)
-        self.assertTrue((self.folder / "paused").exists())
-
-    def resume(self):
-        (self.folder / "resumed").touch()
-
-    def older_files(self):
-        report = json.loads((self.folder / "report.json").read_text())
-        return {each["path"]: each for each in report.get("older_files", [])}
-
-    def copies(self):
-        return list(self.place.home.glob(".local/state/ackboard-*"))
-
-    def add_billing(self, journal_mode):
-        """With a write-ahead log, the developer's row is only in that log."""
-        source = self.place.home / "source.db"
-        with contextlib.closing(sqlite3.connect(source, isolation_level=None)) as database:
-            database.execute("pragma journal_mode = " + journal_mode)
-            database.execute("create table renewals (id primary key, due, paid default 0, locked_until default 0)")
-            database.execute("insert into renewals (id, due) values ('mine', ?)", [time.time() + 300 * 86400])
-            for part in self.place.home.glob("source.db*"):
-                self.place.add_old_file(part.name.replace("source", "billing"), part.read_bytes())
-
-
-def renewals(path):
-    with contextlib.closing(sqlite3.connect(path)) as database:
-        return dict(database.execute("select id, paid from renewals"))
+def add_billing(place, journal_mode):
+    """With a write-ahead log, the developer's row is only in that log."""
+    with contextlib.closing(sqlite3.connect(place.home / "source.db", isolation_level=None)) as database:
+        database.execute("pragma journal_mode = " + journal_mode)
+        database.execute("create table renewals (id primary key, due, paid default 0, locked_until default 0)")
+        database.execute("insert into renewals (id, due) values ('mine', ?)", [time.time() + 300 * 86400])
+        for part in place.home.glob("source.db*"):
+            place.add_old_file(part.name.replace("source", "billing"), part.read_bytes())
 
 
 class Files(Workspace):
-    def test_what_a_skip_deletes_or_overwrites_comes_back(self):
-        for name in ("rates.json", "last-run", "index", "cut", "moved/a/b", "moved/ackboard-try-demo", "linked"):
+    def test_a_cleanup_changes_only_the_view_whose_files_can_be_kept(self):
+        for name in ("rates.json", "index", "cut", "moved/a/b", "linked"):
             self.place.add_old_file(name, b"before")
-        for name in ("current", "through"):
-            (self.folder / name).symlink_to("linked")
-        (self.folder / "uploads/empty").mkdir(0o750)
-        output = self.run_try(0, *JOB, *SKIPS, *RUN, ALWAYS="Path('last-run').write_text('now')", LATER="""
-shutil.rmtree('uploads'); os.system('find exports -type f -delete'); os.remove('current')
-os.rename('moved', 'trash'); shutil.rmtree('trash')
+        (self.folder / "through").symlink_to(self.folder / "linked")
+        os.link(self.folder / "rates.json", self.folder / "other name")
+        self.run_try(0, *JOB, *SKIPS, "--keep-files", self.kept, *RUN, LATER="""
+shutil.rmtree('uploads'); os.system('find exports -type f -delete'); os.chmod('README.md', 0o400)
+os.rename('moved', 'trash'); assert not os.path.exists('moved')
 Path('rates.json').write_text('future'); Path('through').write_text('future'); os.truncate('cut', 1)
 Path('index.new').write_text('future'); os.replace('index.new', 'index')
 with open('log/development.log', 'a') as log: log.write('Tidied')
-Path('new').touch(); Path('scratch').touch(); os.remove('scratch')""")
-        self.assertEqual(self.place.damage(), [f"The old file {name} has changed."
-                                               for name in ("log/development.log", "last-run")], output)
-        self.assertEqual((self.folder / "log/development.log").read_text(), "Listening\nTidied")
-        self.assertEqual([(self.folder / name).exists() for name in ("new", "scratch", "trash")], [True, False, False])
-        self.assertEqual(os.readlink(self.folder / "current"), "linked")
-        self.assertEqual((self.folder / "uploads/empty").stat().st_mode & 0o777, 0o750)
-        self.assertLess((self.folder / "exports/orders.csv").stat().st_mtime, time.time() - AGE_SECONDS)
-        self.assertEqual(Path(self.older_files()["rates.json"]["other_version"]).read_text(), "future")
-        self.assertEqual(output.count("put back"), 1)
-        self.assertIn(1, renewals(self.folder / "billing.db").values())
-        self.assertEqual(self.copies(), [])
+os.mkdir('uploads'); assert os.listdir('uploads') == []""")
+        files = {str(each.relative_to(self.kept)): each.read_bytes() for each in self.kept.rglob("*") if each.is_file()}
+        self.assertEqual(set(renewals(self.kept / "billing.db").values()), {1})
+        del files["billing.db"]
+        self.assertEqual(files, {"rates.json": b"future", "linked": b"future", "index": b"future", "cut": b"b",
+                                 "trash/a/b": b"before", "log/development.log": b"Listening\nTidied", "tidied": b""})
+        self.assertIn("new or empty folder", self.probe(2, "", "--keep-files", "."))
 
-    def test_a_database_comes_back_with_its_journals_and_without_the_rows_of_setup(self):
+    def test_an_older_database_is_read_and_stays_as_it_was_also_while_it_is_open(self):
         for mode in ("delete", "wal"):
             with self.subTest(mode):
                 self.move_in()
-                self.add_billing(mode)
-                output = self.run_try(0, *JOB, *SKIPS, *RUN)
-                self.assertEqual(self.place.damage(), [], output)
-                self.assertEqual(renewals(self.folder / "billing.db"), {"mine": 0})
-                version = self.older_files()["billing.db"]["other_version"]
-                self.assertIn(version, output)
-                self.assertIn(1, renewals(version).values())
+                add_billing(self.place, mode)
+                with open(self.folder / "billing.db"):
+                    self.run_try(0, *JOB, *SKIPS, "--keep-files", self.kept, *RUN)
+                paid = renewals(self.kept / "billing.db")
+                self.assertEqual((paid.pop("mine"), set(paid.values())), (0, {1}))
 
-    def test_without_a_skip_only_deleted_files_come_back(self):
-        self.add_billing("wal")
-        self.run_try(PROBED, *JOB, *REDIS, "--real-time", "--probe", *RUN, ALWAYS="shutil.rmtree('uploads', True)")
-        self.assertEqual(list(self.older_files()), ["uploads/avatar 1.png"])
-        self.assertTrue((self.folder / "uploads/avatar 1.png").exists())
-        self.assertEqual(sorted(renewals(self.folder / "billing.db").values()), [0, 1])
+    def test_each_trial_starts_from_the_same_files_and_shares_them_with_its_commands(self):
+        migrate = 'mkdir made "$TMPDIR/made" && rm README.md'
+        check = "assert os.path.isdir('made') and not os.path.exists('README.md')"
+        for _ in range(2):
+            self.probe(PROBED, check, "--migrate", migrate)
+        self.assertEqual(list((self.home / "tmp").iterdir()), [])
 
-    def test_the_changes_of_another_process_stay(self):
-        self.add_billing("wal")
-        names = ("written", "replaced", "recreated", "read")
-        for name in names:
-            self.place.add_old_file(name, b"before")
-        self.start(*JOB, *SKIPS, *RUN, LATER=f"for name in {names}: Path(name).write_text('future')\n"
-                   "os.remove('recreated'); pause()")
+    def test_the_project_is_the_git_work_tree_and_reports_go_to_the_real_folder(self):
+        (self.folder / "service").mkdir()
+        self.prepare = lambda: {"cwd": self.folder / "service"}
+        self.start("--cron", "--probe", "--setup", "python3 ../tidy_job.py {id}", "--report", "json=report.json",
+                   "--", "python3", "../tidy_job.py", ALWAYS="shutil.rmtree('../uploads', True)")
+        self.finish(PROBED)
+        self.assertEqual(self.place.damage(), [])
+        self.assertEqual(os.listdir(self.folder / "service"), ["report.json"])
+
+    def test_the_developer_keeps_working_during_a_trial(self):
+        self.start(*JOB, *SKIPS, *RUN, LATER="open('README.md', 'r+').close(); pause(); " + CLEANUP)
         self.until_paused()
-        for name in ("written", "recreated", "saved"):
+        (self.folder / "uploads").rename(self.folder / "uploads.old")
+        (self.folder / "uploads").mkdir()
+        for name in ("README.md", "uploads/new.png"):
             (self.folder / name).write_text("mine")
-        (self.folder / "saved").replace(self.folder / "replaced")
-        self.assertEqual((self.folder / "read").read_text(), "future")
-        with contextlib.closing(sqlite3.connect(self.folder / "billing.db", isolation_level=None)) as database:
-            database.execute("create table notes (text)")
+        self.before = contents_of(self.folder)
         self.resume()
-        output = self.finish(0)
-        self.assertEqual([(self.folder / name).read_text() for name in names], ["mine", "mine", "mine", "before"])
-        files = self.older_files()
-        self.assertEqual([name for name in files if files[name]["put_back"]], ["read"])
-        self.assertEqual(Path(files["recreated"]["other_version"]).read_text(), "before")
-        self.assertEqual(renewals(files["billing.db"]["other_version"]), {"mine": 0})
-        self.assertIn(str(self.copies()[0]), output)
+        self.trial.communicate()
+        self.assert_untouched()
 
-    def test_what_another_process_saves_during_the_trial_survives_a_cleanup(self):
-        self.start(*JOB, *SKIPS, *RUN,
-                   LATER="open('README.md', 'r+').close(); pause(); os.remove('README.md'); shutil.rmtree('uploads')")
+    def test_a_renamed_project_and_a_new_folder_in_its_place_stay_as_they_are(self):
+        self.start(*JOB, *SKIPS, *RUN, LATER=f"pause(); Path('{self.folder}/README.md').write_text('future')")
         self.until_paused()
-        files = [self.folder / "README.md", self.folder / "uploads/new.png"]
-        for file in files:
-            file.write_text("mine")
+        moved = self.folder.rename(self.home / "moved")
+        subprocess.run(["cp", "-a", moved, self.folder], check=True)
         self.resume()
+        self.finish(2 if HAS_OVERLAY else 0)  # a copy gets its own path in the variable
+        self.assertEqual([contents_of(moved), contents_of(self.folder)], [self.before] * 2)
+
+    def test_a_second_trial_runs_beside_the_first(self):
+        self.start(*JOB, *SKIPS, *RUN, LATER=CLEANUP + "; pause()")
+        self.until_paused()
+        first = self.trial
+        self.run_try(0, *JOB, *SKIPS, *RUN, LATER=CLEANUP)
+        self.resume()
+        self.trial = first
         self.finish(0)
-        self.assertEqual([file.read_text() for file in files], ["mine", "mine"])
-        self.assertEqual(Path(self.older_files()["README.md"]["other_version"]).read_text(), "# Shop\n")
+        self.assert_untouched()
 
-    def test_an_open_database_is_not_replaced(self):
-        self.add_billing("delete")
-        with open(self.folder / "billing.db"):
-            self.assertIn("open in another process", self.run_try(0, *JOB, *SKIPS, *RUN))
-        self.assertIn(1, renewals(self.folder / "billing.db").values())
-        self.assertEqual(renewals(self.older_files()["billing.db"]["other_version"]), {"mine": 0})
+    def test_each_copy_of_parallel_has_its_own_view(self):
+        output = self.run_try(0, "--webhook", "/webhook", "--parallel", "2", "--quick", "--jobs", "1", "--migrate",
+                              "echo new > README.md", "--env", "SHOP_DB=shop.db", "--", "sh", "-c",
+                              "grep -q new README.md && exec python3 " + shutil.copy(
+                                  GUESTS.parents[2] / "examples/webhook_mended.py", self.folder))
+        self.assertNotIn("serially", output)
 
-    def test_ctrl_c_puts_files_back(self):
-        self.add_billing("wal")
-        self.start(*JOB, *SKIPS, *RUN, LATER="shutil.rmtree('uploads'); pause()")
+    def test_the_project_may_contain_the_temporary_folder(self):
+        (self.folder / "tmp").mkdir()
+        self.run_try(0, *JOB, *SKIPS, *RUN, LATER=CLEANUP, TMPDIR=str(self.folder / "tmp"))
+
+    def test_the_projects_path_leads_into_the_view_and_reports_have_the_real_one(self):
+        self.place.add_old_file("settings/.env", f"DATA={self.folder}/data.txt\n".encode())
+        code = """
+Path(os.environ['GITHUB_WORKSPACE'], 'README.md').write_text('new'); assert Path('README.md').read_text() == 'new'
+Path(Path('settings/.env').read_text().strip()[5:]).touch(); assert os.path.exists('data.txt')
+raise SystemExit('stopped in ' + os.path.abspath('here'))"""
+        output = self.run_try(2, *JOB, "--env", f"BILLING={self.folder}/billing.db", "--", "python3",
+                              self.folder / "tidy_job.py", ALWAYS=code)
+        self.assertIn(f"stopped in {self.folder}/here", output)
+
+    def test_a_path_in_the_code_never_reaches_the_real_project(self):
+        path = f"Path({str(self.folder)[:4]!r} + {str(self.folder)[4:]!r})"
+        self.place.add_old_file("__pycache__/a.pyc", b"before")
+        quiet = f"try: ({path} / '__pycache__/a.pyc').write_text('new')\nexcept PermissionError: pass"
+        self.probe(PROBED, quiet)
+        for change in ("/ 'README.md').unlink(True)", "/ 'new').touch()", "/ 'README.md').chmod(0o400)"):
+            output = self.probe(PROBED if HAS_OVERLAY else 2, f"({path} {change}")
+            self.assertEqual("which is your real file" in output, not HAS_OVERLAY)
+
+
+class Outside(Workspace):
+    def setUp(self):
+        super().setUp()
+        self.data = self.home / "data"
+        (self.data / "folder").mkdir(parents=True)
+        (self.data / "folder/old").write_text("mine")
+        (self.folder / "linked").symlink_to(self.data / "folder")
+
+    def test_no_change_reaches_an_older_file_and_the_error_names_a_remedy_that_works(self):
+        for change in ("open(old, 'a').write('new')", "old.unlink()", "old.rename('here')", "os.truncate(old, 0)",
+                       "old.chmod(0o400)", "Path('linked/old').write_text('new')",
+                       "new = old.with_name('new'); new.touch(); new.replace(old)"):
+            with self.subTest(change):
+                code = f"old = Path(os.environ['OLD'])\nif once(): {change}".replace("'here'", "old.with_name('here')")
+                (self.data / "folder/new").unlink(missing_ok=True)
+                output = self.probe(2, code, OLD=str(self.data / "folder/old"))
+                self.assertRegex(output, f"change to {self.data}/folder/old.* --view {self.data}/folder")
+                (self.data / "folder/new").unlink(missing_ok=True)
+                before = contents_of(self.data)
+                self.probe(PROBED, code, "--view", self.data / "folder", OLD=str(self.data / "folder/old"))
+                self.assertEqual(contents_of(self.data), before)
+                self.assertEqual((before["folder/old"][-1], before["folder/old"][0] & 0o200), (b"mine", 0o200))
+
+    def test_neither_a_folder_nor_a_second_name_gives_access(self):
+        self.assertIn("change to", self.probe(2, f"os.rename('{self.data}/folder', '{self.data}/gone')"))
+        link = f"os.link('{self.data}/folder/old', '{self.data}/second')"
+        self.assertIn("cross-device", self.run_try(2, *JOB, *RUN, ALWAYS=link))
+        self.assertEqual(os.listdir(self.data), ["folder"])
+
+    def test_a_file_that_the_developer_saves_during_the_trial_is_protected_too(self):
+        self.start(*JOB, "--probe", *RUN, ALWAYS=f"pause(); os.remove('{self.data}/fresh')")
         self.until_paused()
-        self.trial.send_signal(signal.SIGINT)
-        self.assertIn("put back", self.finish(130))
-        self.assertEqual(self.place.damage(), [])
+        (self.data / "fresh").write_text("mine")
+        self.resume()
+        self.assertIn("was not created by this trial", self.finish(2))
+        self.assertEqual((self.data / "fresh").read_text(), "mine")
 
-    def test_the_next_trial_names_the_copies_of_a_killed_one(self):
-        self.start(*JOB, *SKIPS, *RUN, ALWAYS="shutil.rmtree('uploads'); pause()")
-        self.until_paused()
-        self.trial.kill()
-        self.finish(-signal.SIGKILL)
-        self.assertIn(str(self.copies()[0]), self.run_try(PROBED, *JOB, "--probe", *RUN))
-        self.assertEqual((self.copies()[0] / "uploads/avatar 1.png").read_text(), "a picture")
+    def test_new_files_and_caches_may_change(self):
+        (self.home / ".cache").mkdir()
+        (self.home / ".cache/index").write_text("old")
+        self.probe(PROBED, "for name in ('.cache/index', 'data/new', 'data/new'): (Path.home() / name).write_text('new')")
+        self.assertEqual([(self.home / name).read_text() for name in (".cache/index", "data/new")], ["new", "new"])
 
-    def test_the_size_limit_stops_the_trial_before_the_change(self):
-        with open(self.folder / "video", "wb") as video:
-            video.truncate(2 ** 30 + 1)
-        output = self.run_try(2, *JOB, *SKIPS, *RUN, LATER="shutil.rmtree('uploads'); os.remove('video')")
-        self.assertRegex(output, "before it changed video.*1,024 MiB")
-        self.assertTrue((self.folder / "video").exists())
-        self.assertEqual(self.place.damage(), [])
+    def test_a_command_is_denied_too(self):
+        for option in ("--migrate", "--effects"):
+            output = self.probe(2, "", option, f"rm {self.data}/folder/old")
+            self.assertIn(f"denied your {option} command's change", output)
+        self.assertEqual((self.data / "folder/old").read_text(), "mine")
 
-    def test_a_privileged_program_runs_without_the_watch_and_with_a_warning(self):
+
+class Dependencies(Workspace):
+    """Large folders that Git ignores, with paths that lead back into the project."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.rmtree(self.folder / ".git")
+        self.run_as_user("git", "init", "--quiet")
+        (self.folder / ".gitignore").write_text("/.venv\nnode_modules\n/videos\n")
+        for package in ("by_path", "by_finder"):
+            self.place.add_old_file(f"src/{package}/{package}.py", b"open(__file__ + '.written', 'w').close()\n")
+
+    def enlarge(self, folder):
+        (folder / "large").mkdir(parents=True)
+        for number in range(2100):
+            (folder / "large" / str(number)).touch()
+
+    def add_environment(self, folder):
+        self.run_as_user("python3", "-m", "venv", "--without-pip", folder)
+        packages = next(folder.glob("lib/*/site-packages"))
+        self.enlarge(packages)
+        (packages / "by_path.pth").write_text(f"{self.folder}/src/by_path\nimport __editable___shop_finder\n")
+        (packages / "__editable___shop_finder.py").write_text(f"""import importlib.util, sys
+MAPPING = {{'by_finder': '{self.folder}/src/by_finder/by_finder.py'}}
+class Finder:
+    def find_spec(name, *_):
+        return importlib.util.spec_from_file_location(name, MAPPING[name]) if name in MAPPING else None
+sys.meta_path.append(Finder)""")
+        (folder / "bin/bill").write_text(f"#!{folder}/bin/python\nimport by_path, by_finder, runpy, sys\n"
+                                         "assert sys.prefix != sys.base_prefix\nrunpy.run_path('tidy_job.py')")
+        (folder / "bin/bill").chmod(0o755)
+
+    def test_editable_installs_and_script_headers_lead_into_the_view(self):
+        for environment in (self.folder / ".venv", self.home / "environment"):
+            with self.subTest(environment.name):
+                self.add_environment(environment)
+                shutil.rmtree(self.kept, ignore_errors=True)
+                self.run_try(PROBED, *JOB, "--probe", "--keep-files", self.kept, "--", "bill",
+                             PATH=f"{environment}/bin:{self.place.environment['PATH']}")
+                self.assertEqual(sorted(each.name for each in self.kept.rglob("*.written")),
+                                 ["by_finder.py.written", "by_path.py.written"])
+
+    @suite.needs("PATH=/usr/bin:/usr/local/bin command -v npm")
+    def test_npm_start_and_workspace_links_lead_into_the_view(self):
+        self.enlarge(self.folder / "node_modules")
+        (self.folder / "node_modules/@shop").mkdir()
+        for name, target in (("relative", "../../packages/relative"), ("absolute", self.folder / "packages/absolute")):
+            self.place.add_old_file(f"packages/{name}/index.js", b"require('fs').writeFileSync(__dirname + '/written', '')")
+            (self.folder / "node_modules/@shop" / name).symlink_to(target)
+        start = "node -r @shop/relative -r @shop/absolute -e 0 && python3 tidy_job.py"
+        (self.folder / "package.json").write_text(json.dumps({"scripts": {"start": start}}))
+        self.run_try(PROBED, *JOB, "--probe", "--keep-files", self.kept, "--", "npm", "start", CI="", GITHUB_ACTIONS="")
+        self.assertEqual(len(list(self.kept.glob("packages/*/written"))), 2)
+
+    def test_only_a_copy_has_a_size_limit_and_links_do_not_count(self):
+        self.enlarge(self.folder / "videos")
+        self.prepare = lambda: os.truncate(video, 2 ** 30 + 1)
+        for name, status in (("videos/a", PROBED), ("a", PROBED if HAS_OVERLAY else 2)):
+            (video := self.folder / name).touch()
+            self.start(*JOB, "--probe", *RUN, ALWAYS="assert os.path.getsize('videos/a') > 2 ** 30")
+            self.assertEqual("1,024 MiB" in self.finish(status), status == 2)
+
+    def test_a_change_in_a_linked_folder_names_a_remedy_that_works(self):
+        self.enlarge(self.folder / "videos")
+        change = "Path('videos/large/1').write_text('new')"
+        self.assertEqual("add --view videos" in self.probe(PROBED if HAS_OVERLAY else 2, change), not HAS_OVERLAY)
+        self.probe(PROBED, change, "--view", "videos")
+
+
+@unittest.skipUnless(os.geteuid() == 0, "needs root")
+class OtherOwners(Workspace):
+    CHANGES = """
+for folder in ('of_group', 'of_group/inner', 'of_user'):
+    open(folder + '/file', 'a').write('new'); Path(folder, 'new').touch()
+    assert Path(folder, 'file').read_text().startswith('oldnew')
+if once(): os.rename('closed', 'moved'); os.rename('of_group/inner', 'of_group/outer'); os.rename('of_group/outer', 'of_group/inner')
+assert not os.access('moved', os.W_OK) or os.geteuid() == 0"""
+
+    def give_away(self):
+        for folder, user, group, mode in (("of_group", -1, 4242, 0o775), ("of_user", 4241, 4242, 0o775)):
+            for path in (self.folder / folder, *(self.folder / folder).rglob("*")):
+                os.chown(path, user, group)
+                path.chmod(mode)
+        os.chown(self.folder / "closed", 0, 0)
+        return {"extra_groups": [4242]}
+
+    def setUp(self):
+        super().setUp()
+        for name in ("of_group/file", "of_group/inner/file", "of_user/file", "closed"):
+            self.place.add_old_file(name, b"old")
+
+    def test_files_of_another_user_and_group_change_as_they_would_outside(self):
+        self.prepare = self.give_away
+        self.probe(PROBED, self.CHANGES)
+
+    def test_root_needs_no_user_namespace(self):
+        self.prepare = lambda: {**self.give_away(), "user": 0, "group": 0}
+        self.probe(PROBED, self.CHANGES + """
+assert os.stat('of_user/file').st_uid == 4241 and Path('/proc/self/uid_map').read_text().split()[2] != '1'""")
+
+    @unittest.skipUnless(subprocess.run("d=$(mktemp -d); mount -t tmpfs t $d && umount $d; s=$?; rmdir $d; exit $s",
+                                        shell=True, capture_output=True).returncode == 0, suite.NO_NAMESPACES)
+    def test_a_mount_below_the_project_is_in_the_view(self):
+        subprocess.run(["mount", "-t", "tmpfs", "volume", self.folder / "uploads"], check=True)
+        self.addCleanup(subprocess.run, ["umount", self.folder / "uploads"], check=True)
+        (self.folder / "uploads/mounted").write_text("mine")
+        for account in ({}, {"user": 0, "group": 0}):
+            self.prepare = account.copy
+            self.probe(PROBED, "if once(): os.remove('uploads/mounted')")
+
+
+class Unprotected(Workspace):
+    def test_a_privileged_program_needs_the_option(self):
         check = "su --version && grep -q 'NoNewPrivs:.0' /proc/self/status && python3 tidy_job.py"
-        for changer, options in (("your consumer", (*JOB, "--", "sh", "-c", check)),
-                                 ("the --setup command", ("--cron", "--setup", check + " {id}", *RUN))):
-            self.assertRegex(self.run_try(PROBED, "--probe", *options),
-                             f"files are unprotected.*What {changer} deletes")
+        for caller, options in (("your consumer", (*JOB, "--", "sh", "-c", check)),
+                                ("your --setup command", ("--cron", "--setup", check + " {id}", *RUN)),
+                                ("your --migrate command", (*JOB, "--migrate", check + " old", *RUN))):
+            with self.subTest(caller):
+                self.move_in()
+                self.assertRegex(self.run_try(2, "--probe", *options), f"{caller} runs .*su.* add --unprotected")
+                self.start("--probe", "--unprotected", *options)
+                self.finish(PROBED)
+
+    def test_a_consumer_of_start_needs_the_option(self):
+        output = self.run_try(2, "--webhook", "/w", "--start", "touch {name}", "--signal", "kill -{signal} {name}")
+        self.assertRegex(output, "consumer of --start.* add --unprotected")
+
+    def test_a_system_without_a_watch_needs_the_option(self):
+        def refuse():
+            without_namespaces.refuse(without_namespaces.SECCOMP)
+
+        output = self.run_try(2, *JOB, "--probe", "--migrate", "rm README.md", *RUN, before_exec=refuse)
+        self.assertRegex(output, "refuses a seccomp listener.* add --unprotected")
+        self.start(*JOB, "--probe", "--unprotected", *RUN, before_exec=refuse)
+        self.finish(PROBED)
+
+    def test_the_option_lets_a_trial_change_a_disposable_checkout(self):
+        self.start(*JOB, *SKIPS, "--unprotected", *RUN, LATER=CLEANUP)
+        self.finish(0)
+        self.assertEqual(len(self.place.damage()), 2)
+
+
+class RandomChanges(Workspace):
+    """guests/random_changes.py changes files at random, and the trial ends in one of four ways."""
+    SEEDS = range(16)
+
+    def test_the_project_is_byte_for_byte_what_it_was(self):
+        changes = 0
+        for seed in self.SEEDS:
+            with self.subTest(seed=seed):
+                self.move_in()
+                chance = random.Random(seed)
+                for number in range(30):
+                    self.place.add_old_file(f"d{number % 3}/e{number % 5}/f{number}", chance.randbytes(number * 99))
+                (self.folder / "d0/absolute").symlink_to(self.folder / "d1")
+                (self.folder / "d2/relative").symlink_to("../README.md")
+                shutil.copy(GUESTS / "random_changes.py", self.home)
+                self.start(*JOB, "--probe", "--", "python3", self.home / "random_changes.py", str(seed),
+                           str(self.folder)[::-1])
+                self.until(lambda: (self.home / "changes").exists() or self.trial.poll() is not None)
+                if ending := (None, signal.SIGKILL, signal.SIGINT, signal.SIGTERM)[seed % 4]:
+                    time.sleep(chance.random() / 5)
+                    self.trial.send_signal(ending)
+                self.trial.communicate()
+                self.until(lambda: not list((self.home / "tmp").iterdir()))
+                self.assert_untouched()
+                changes += (self.home / "changes").stat().st_size
+        self.assertGreater(changes, 50 * len(self.SEEDS))
 
 
 class LongFiles(Workspace):
     def test_a_whole_trial_passes_twice_and_changes_nothing(self):
-        self.add_billing("wal")
+        add_billing(self.place, "wal")
         for _ in range(2):
-            output = self.run_try(0, *JOB, *RUN, ALWAYS="shutil.rmtree('exports', True)")
-            self.assertEqual(self.place.damage(), [], output)
-
-
-class Servers(Workspace):
-    def listener(self):
-        decoy = self.enterContext(socket.create_server(("127.0.0.1", 0)))
-        return decoy, decoy.getsockname()[1]
-
-    def probe(self, status, code, *options, **variables):
-        return self.run_try(status, *JOB, "--probe", *options, *RUN, ALWAYS="import socket\n" + code, **variables)
-
-    def test_a_worker_touches_neither_the_developers_redis_nor_their_database(self):
-        site = self.enterContext(servers.Site(self.enterContext(servers.Servers()), self.place.home / "site"))
-        schema = "create table ledger (payment text primary key)"
-        database, port = site.database(), site.redis()
-        self.move_in(database, "redis://127.0.0.1:" + port)
-
-        def connections():
-            sql = f"select sessions from pg_stat_database where datname = '{site.name}'"
-            sessions = subprocess.check_output([servers.program("psql"), "-XAtc", sql, database.rpartition("/")[0]])
-            statistics = subprocess.check_output(["redis-cli", "-p", port, "info", "stats"], text=True)
-            return int(sessions), int(re.search(r"total_connections_received:(\d+)", statistics)[1])
-
-        self.until(lambda: connections()[0] == 1)
-        sessions, clients = connections()
-        options = (*DATABASE, *REDIS, "--migrate", schema, "--jobs", "1", "--enqueue", "python3 dotenv_tasks.py {id}",
-                   "--fault", "kill after the commit of job 1",
-                   "--", "python3", "-m", "celery", "-A", "dotenv_tasks", "worker", "-c", "1", "--without-mingle")
-        self.run_try(0, *options)
-        for name in ("DATABASE_URL", "CELERY_BROKER_URL"):
-            self.assertRegex(self.run_try(2, *options, OVERRIDE=name), f"denied .*{name} in .env")
-        self.assertEqual(connections(), (sessions, clients + 1))  # redis-cli counts itself
-        self.assertEqual(self.place.damage(), [])
-
-    def test_a_later_run_is_denied_too(self):
-        decoy, port = self.listener()
-        output = self.run_try(2, *JOB, *REDIS, *SKIPS, *RUN, REDIS_HOST="localhost", REDIS_PORT=str(port),
-                              ALWAYS="import redis; redis.from_url(os.environ['REDIS_URL']).ping()",
-                              LATER=f"import socket; socket.create_connection(('127.0.0.1', {port}))")
-        self.assertRegex(output, "denied .*REDIS_HOST")
-        self.assertEqual(select.select([decoy], [], [], 0)[0], [])
-
-    def test_a_command_is_denied_too(self):
-        decoy, port = self.listener()
-        (self.folder / "seed.py").write_text(f"import socket; socket.create_connection(('127.0.0.1', {port}))")
-        output = self.run_try(2, "--cron", "--probe", *REDIS, "--setup", "python3 seed.py", "--", "true",
-                              REDIS_URL=f"redis://localhost:{port}")
-        self.assertRegex(output, "denied your --setup command's .*REDIS_URL")
-        self.assertEqual(select.select([decoy], [], [], 0)[0], [])
-
-    def test_a_kept_variable_that_leaves_a_replaced_server_open_is_named(self):
-        _, port = self.listener()
-        url = f"postgres://localhost:{port}/shop"
-        output = self.probe(PROBED, f"socket.create_connection(('127.0.0.1', {port}))", *DATABASE,
-                            DATABASE_URL=url, TEST_DATABASE_URL=url + "_test")
-        self.assertRegex(output, "may write there. .* because of TEST_DATABASE_URL")
-
-    def test_the_socket_of_a_replaced_database_is_denied(self):
-        output = self.probe(2, "socket.socket(socket.AF_UNIX).connect('.s.PGSQL.5432')", *DATABASE,
-                            DATABASE_URL="postgres:///shop")
-        self.assertRegex(output, "denied .*DATABASE_URL")
-
-    def test_named_kept_and_other_servers_stay_open(self):
-        for options, name, url in ((("--env", "CACHE=127.0.0.1:PORT"), "REDIS_URL", "redis://localhost:PORT"),
-                                   ((), "CACHE_URL", "redis://localhost:PORT"),
-                                   ((), "DATABASE_URL", "postgres://localhost:PORT/shop")):
-            with self.subTest(name):
-                decoy, port = self.listener()
-                output = self.probe(PROBED, f"socket.create_connection(('127.0.0.1', {port}))", *REDIS,
-                                    *(each.replace("PORT", str(port)) for each in options),
-                                    **{name: url.replace("PORT", str(port))})
-                self.assertEqual(select.select([decoy], [], [], 0)[0], [decoy])
-                self.assertEqual("names another Redis" in output, name == "CACHE_URL")
-
-    def test_a_command_gets_the_trials_broker(self):
-        decoy, port = self.listener()
-        ask = "import os, confluent_kafka as k; print(*k.Producer({'bootstrap.servers': os.environ['KAFKA_BROKER']})"
-        self.run_try(2, "--kafka", "pay", "--probe", "--setup", f'python3 -c "{ask}.list_topics(None, 60).topics)" >a',
-                     "--migrate", "echo $KAFKA_BROKER >b", "--", "true", KAFKA_BROKER=f"localhost:{port}")
-        self.assertEqual([(self.folder / name).read_text() for name in "ab"], ["pay\n", "127.0.0.1:1\n"])
-        self.assertEqual(select.select([decoy], [], [], 0)[0], [])
-
-    def test_temporary_servers_accept_any_login_and_tls(self):
-        logins = "".join(f"redis-cli -e -p $REDIS_PORT {login} && "
-                         for login in ("auth word", "auth shop word", "hello 3 auth shop word"))
-        self.run_try(PROBED, "--cron", "--probe", *DATABASE, *REDIS, "--setup", logins + "touch command",
-                     "--migrate", "PGSSLMODE=require psql -c 'select 1'", "--", "sh", "-c", logins + "touch consumer")
-        self.assertTrue((self.folder / "command").exists() and (self.folder / "consumer").exists())
+            self.run_try(0, *JOB, *RUN, ALWAYS="shutil.rmtree('exports', True)")
 
 
 class Crashes(Workspace):
@@ -311,7 +374,7 @@ class Crashes(Workspace):
         found = []
         for process in Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
-                if os.readlink(process / "cwd").startswith(str(self.place.home)):
+                if os.readlink(process / "cwd").startswith(str(self.home)):
                     found.append((process / "comm").read_text().strip())
         return found
 

@@ -19,7 +19,7 @@ inline constexpr Limit kJsonOption{1U << 20U, ""}, kHttpHeader{1U << 20U, ""}, k
     kMessage{16U << 20U, ""}, kCommandOutput{16U << 20U, ""}, kMemoryGrowth{112U << 20U, ""};
 inline constexpr Limit kNesting{64, "levels of nesting"}, kValues{100'000, "values"},
     kSqlTokens{500'000, "tokens"}, kKeyForms{50'000, "patterns"};
-inline constexpr Limit kCopiedBytes{1U << 30U, ""}, kCopiedFiles{50'000, "files"};
+inline constexpr Limit kCopiedBytes{1U << 30U, ""}, kCopiedFiles{100'000, "files"};
 }  // namespace limits
 
 // Any task of the event loop may throw this. It ends the trial with status 2.

@@ -102,7 +102,6 @@ std::string older_texts_path(const TrialOptions& copy) { return copy.copy->folde
 bool run_copy(TrialOptions options, const std::string& claims_folder, CopySignals& signals) {
   setenv("TMPDIR", options.copy->folder.c_str(), 1);
   options.locates = false;
-  options.old_files = nullptr;  // a copy may change only its own files
   options.interrupted = [&] { return signals.must_stop.load(); };
   options.on_failure = [&](const std::string& /*failure*/) {
     if (options.stops_early()) signals.needless_stages = kStages.size();
@@ -181,7 +180,6 @@ CopyResults run_copies(const TrialOptions& options) {
   for (int number = 0; TrialOptions & copy : copies) {
     copy.copy = {std::filesystem::canonical(guard.folder()) / std::to_string(++number), "", starts_servers};
     std::filesystem::create_directory(copy.copy->folder);
-    if (std::string obstacle = copy_sqlite(copy); !obstacle.empty()) return {{}, std::move(obstacle)};
   }
   if (starts_servers) return await_copies(options, copies, guard);
   for (const auto copy_store : {copy_postgres, copy_redis}) {

@@ -14,12 +14,13 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::array<std::pair<const char*, const char*>, 5> kSharedByOption{
+constexpr std::array<std::pair<const char*, const char*>, 6> kSharedByOption{
     {{"start", "Ackboard cannot see what a consumer of --start shares with its copies"},
      {"broker",
       "the copies would share the queues of --broker. Without that option, each gets its own broker"},
      {"sqs", "the copies would share the queues of the SQS emulator"},
      {"emulator", "the copies would share the tables of the emulator"},
+     {"keep-files", "each copy would have its own files for --keep-files"},
      {"cron", "the copies could share the lock of a scheduled job"}}};
 
 // A command of psql, such as \connect, can leave the copy's database. So may a file that is not found.

@@ -9,7 +9,7 @@
 #include "try/division/store_copies.hpp"
 #include "try/drive/given_texts.hpp"
 #include "try/drive/occupied_stores.hpp"
-#include "try/process/files/old_files.hpp"
+#include "try/protection/trial_protection.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/provider/live_keys.hpp"
 #include "try/services/sql/prepared_database.hpp"
@@ -240,16 +240,21 @@ TrialAnswer run_parallel_trial(const TrialOptions& options) {
   try {
     if (auto refusal = refusal_of_occupied_store(options)) return std::move(*refusal);
     allow_given_texts(options);
-    const auto run = [&](const TrialOptions& given) {
-      if (copies_start_servers(given)) return ParallelTrial(given).run();
-      const PreparedDatabase database(given);
-      if (database.ending().end != TrialEnd::tried) return database.failed_answer();
-      TrialOptions prepared = database.options();
-      prepared.settings["migrate"].clear();
-      const TrialAnswer answer = ParallelTrial(std::move(prepared)).run();
-      return database.has_lost_server() ? database.failed_answer() : answer;
-    };
-    return has_temporary_server(options) ? with_old_files(options, run) : run(options);
+    if (copies_start_servers(options)) {
+      const TemporaryFolderChoice outside{Project(options)};
+      return ParallelTrial(options).run();
+    }
+    // Each copy's view starts from this one, which has what --migrate wrote.
+    TrialProtection protection(options);
+    if (!protection.error().empty()) return run_trial(options);
+    TrialOptions given = options;
+    given.protection = &protection;
+    const PreparedDatabase database(given);
+    if (database.ending().end != TrialEnd::tried) return database.failed_answer();
+    TrialOptions prepared = database.options();
+    prepared.settings["migrate"].clear();
+    const TrialAnswer answer = ParallelTrial(std::move(prepared)).run();
+    return database.has_lost_server() ? database.failed_answer() : answer;
   } catch (const std::exception& error) {
     return answer_of(options, {},
                      {TrialEnd::harness_fault, std::string("internal error: ") + error.what(), "", ""});

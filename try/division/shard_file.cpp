@@ -9,6 +9,7 @@
 #include <filesystem>
 
 #include "io/files/whole_file.hpp"
+#include "try/core/copy_paths.hpp"
 #include "try/core/guess/expected_state.hpp"
 #include "try/core/guess/names.hpp"
 #include "try/core/url.hpp"
@@ -233,7 +234,7 @@ std::string portable_form(const std::string& name, const std::string& value) {
 }  // namespace
 
 std::string shard_file_text(ShardFile file, std::string_view version, const Secrets* secrets) {
-  Archive archive(secrets == nullptr ? Archive::Mask() : conceal(file, *secrets));
+  Archive archive(secrets == nullptr ? Archive::Mask(with_real_paths) : conceal(file, *secrets));
   archive.transfer(file);
   return std::string(kShardTitle).append(version) + "\n" + archive.written() + "\nend " +
          checksum_of(archive.written()) + "\n";

@@ -1,4 +1,4 @@
-// Gives each copy of --parallel its own PostgreSQL database, Redis servers and SQLite files. The originals
+// Gives each copy of --parallel its own PostgreSQL database and Redis servers. The originals
 // are only read. The guard removes the copies, also if Ackboard is killed.
 #pragma once
 
@@ -21,7 +21,6 @@ std::string obstacle_to_copies(const TrialOptions& options);
 // These change the options of each copy, whose folder must exist, so that they name its own stores.
 std::string copy_postgres(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
 std::string copy_redis(std::vector<TrialOptions>& copies, const ProcessGuard& guard);
-std::string copy_sqlite(TrialOptions& copy);
 
 // Whether a --proxy leads to Redis, by its name or its URL.
 bool is_redis_proxy(const std::string& name, const std::string& address);

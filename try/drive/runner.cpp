@@ -5,6 +5,7 @@
 #include "try/core/judge/message_effects.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/net/http.hpp"
+#include "try/core/plan/choices.hpp"
 #include "try/core/plan/usual_steps.hpp"
 #include "try/drive/driver.hpp"
 #include "try/drive/first_run_report.hpp"
@@ -18,13 +19,12 @@
 #include "try/live/option_values.hpp"
 #include "try/live/ready_sign.hpp"
 #include "try/locations/locator.hpp"
-#include "try/process/files/old_files.hpp"
 #include "try/process/memory_watch.hpp"
 #include "try/process/orphans.hpp"
 #include "try/process/shifted_clock.hpp"
+#include "try/protection/trial_protection.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/inherited/redirection.hpp"
-#include "try/services/inherited/replaced_servers.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/same_second.hpp"
 #include "try/services/sql/database_kind.hpp"
@@ -65,14 +65,12 @@ class Runner {
     history_.traits.optional_messages = optional_messages(options);
     history_.has_contract = !options.setting("contract").empty();
     history_.is_review = options.reviews;
-    deny_replaced_servers_to_commands();
     const auto control = script_environment(options, database_of(options), ScriptVariables::stores_only);
     supervisor_.scripts = {
         [this](const std::string& script) { return script_command(script, options_, guard_.folder()); },
         {control.begin(), control.end()},
         options.command_environment};
     supervisor_.redirect = std::bind_front(redirected_variables, std::cref(options));
-    supervisor_.command_watch.privileged = known_.privileged_commands;
     injector_.set_source(*source_);
     const Events events = events_of(options);
     const bool sends_events = source_has(options, SourceProperty::sends_events);
@@ -120,6 +118,9 @@ class Runner {
     add_untested(options_, judged, answer);
     static_cast<Ending&>(answer) = judged_ ? Ending{} : loop_.ending();
     if (has_early_verdict_) static_cast<Ending&>(answer) = {};
+    if (const Denial& denial = options_.protection->denial();
+        !denial.error.empty() && !options_.interrupted())
+      static_cast<Ending&>(answer) = {TrialEnd::bad_input, denial.error, "", ""};
     if (answer.end == TrialEnd::guest_failed && history_.finished.empty())
       first_run_.add_obstacles(answer.trouble);
     answer.faults = answer.rows.size() + answer.pairs.size() + stages_.unfinished();
@@ -136,7 +137,7 @@ class Runner {
   [[nodiscard]] Foreknowledge knowledge() const {
     Foreknowledge known = known_;
     known.privileged_program = history_.traits.privileged_program;
-    known.privileged_commands = supervisor_.command_watch.privileged;
+    known.privileged_commands = options_.protection->privileged_commands;
     known.left_work_wait = waiter_.left_work_wait;
     known.may_have_slow_relay = waiter_.may_have_slow_relay;
     known.may_lack_tables = supervisor_.may_lack_tables;
@@ -148,18 +149,26 @@ class Runner {
     return waiter_.skipper.must_restart() && !judged_ ? waiter_.skipper.obstacle() : "";
   }
 
- private:
-  void deny_replaced_servers_to_commands() {
-    const auto servers = std::make_shared<ReplacedServers>(options_);
-    if (servers->is_empty()) return;
-    supervisor_.command_watch.error_of_connection = [this, servers](const SystemCall& call,
-                                                                    const std::string& option) {
-      const auto& given = supervisor_.scripts.variables;
-      servers->compare_with(Variables(given.rbegin(), given.rend()));  // the last value of a name counts
-      return servers->error_for(call, "--" + option + " command");
-    };
+  // The options with which a trial repeats only the last run.
+  [[nodiscard]] TrialOptions options_for_last_run() const {
+    TrialOptions again = options_;
+    again.share = nullptr;
+    again.on_failure = TrialOptions().on_failure;
+    again.locates = false;
+    again.budget = Timeouts::kStart;
+    again.probes = history_.runs.empty() || history_.runs.back().faults.empty();
+    again.fault = again.probes ? "" : Choices(options_, history_).name_of(history_.runs.back());
+    return again;
   }
 
+  // Runs the trial only to learn where the consumer connects to that port.
+  std::optional<CodeLine> trace_connection(std::uint16_t port) {
+    locator_.trace_connections();
+    execute(nullptr);
+    return locator_.line_of_connection(port);
+  }
+
+ private:
   void attach(const ConsumerPointer& consumer) {
     source_->attach(consumer);
     for (const auto& service : services_) service->attach(consumer);
@@ -202,7 +211,6 @@ class Runner {
   Task<> watch_interrupts() {
     while (!options_.interrupted() && !is_over_limit_) {
       co_await loop_.sleep(Timeouts::kPoll);
-      if (options_.old_files != nullptr) options_.old_files->poll();
       if (supervisor_.current() && waiter_.is_over_budget(Timeouts::kBudgetGrace))
         abort(TrialEnd::budget_ended);
     }
@@ -482,6 +490,8 @@ class Runner {
     co_await set_up(run);
     if (!loop_.is_ok() || run.is_stuck) co_return;
     const RunEnd end = co_await driver_.execute(run);
+    if (const Denial& denial = options_.protection->denial(); !denial.error.empty())
+      loop_.refuse(denial.error);
     supervisor_.trace_output(run);
     const ConsumerPointer last = supervisor_.current();
     if (!last) co_return;
@@ -539,16 +549,28 @@ class Runner {
                  }};
 };
 
+// The connection is denied again. That run may also show the host's name.
+std::string error_with_line(const Denial& first, const TrialOptions& options, const Foreknowledge& known) {
+  const std::optional<CodeLine> line = Runner(options, known).trace_connection(first.port);
+  const Denial& again = options.protection->denial();
+  std::string error = again.port == first.port ? again.error : first.error;
+  if (line) error.insert(error.find(". "), ", at " + line->file + ":" + std::to_string(line->line));
+  return without_secrets(options, error);
+}
+
 // Returns nothing if the trial must begin again, and then sets TrialOptions::why_real_time.
-std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* record) {
+std::optional<TrialAnswer> run_with_servers(TrialOptions& options, TrialProtection& protection,
+                                            History* record) {
   std::optional<SharedClock> clock;
   if (options.setting("real-time").empty() && options.why_real_time.empty()) {
     options.why_real_time = obstacle_to_skipping(options);
     options.means_to_skip = options.why_real_time.empty();
     if (options.means_to_skip) options.why_real_time = clock.emplace().error();
   }
+  TrialOptions in_view = options;
+  in_view.protection = &protection;
   const Elapsed before_servers = time_sheet().mark();
-  const PreparedDatabase database(options);
+  const PreparedDatabase database(std::move(in_view));
   time_sheet().book(TimeSink::command, before_servers);
   if (database.ending().end != TrialEnd::tried) return database.failed_answer();
   const auto start = std::chrono::steady_clock::now();
@@ -557,24 +579,45 @@ std::optional<TrialAnswer> run_with_servers(TrialOptions& options, History* reco
     attempt.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
     attempt.separates_api_objects = known.separates_api_objects;
     if (known.rejects_usual_alone) make_first_message_usual(attempt);
-    Runner runner(attempt, known);
-    known = runner.knowledge();
-    TrialAnswer answer = runner.execute(record);
+    auto runner = std::make_unique<Runner>(attempt, known);
+    known = runner->knowledge();
+    TrialAnswer answer = runner->execute(record);
     if (database.has_lost_server()) return database.failed_answer();
-    if (const std::string reason = runner.need_for_real_time(); !reason.empty()) {
+    if (const Denial denial = protection.denial(); !denial.error.empty()) {
+      if (denial.port == 0 || options.copy || options.interrupted()) return answer;
+      const TrialOptions again = runner->options_for_last_run();
+      protection.forget_denial();
+      runner.reset();  // it may have fixed ports
+      answer.trouble = error_with_line(denial, again, known);
+      return answer;
+    }
+    if (const std::string reason = runner->need_for_real_time(); !reason.empty()) {
       options = with_time_left(options, start);
       options.why_real_time = reason;
       return std::nullopt;
     }
-    if (runner.knowledge() == known) return answer;
-    known = runner.knowledge();
+    if (runner->knowledge() == known) return answer;
+    known = runner->knowledge();
   }
+}
+
+TrialAnswer refused_answer(const TrialOptions& options, const std::string& error) {
+  TrialAnswer answer;
+  static_cast<Ending&>(answer) = {TrialEnd::bad_input, error, "", ""};
+  answer.source = &source_of(options);
+  return answer;
 }
 
 TrialAnswer run_attempts(TrialOptions options, History* record) {
   time_sheet() = {};
   std::optional<TrialAnswer> answer;
-  while (!answer) answer = run_with_servers(options, record);
+  while (!answer) {
+    TrialProtection protection(options);
+    if (!protection.error().empty()) return refused_answer(options, protection.error());
+    answer = run_with_servers(options, protection, record);
+    if (const std::string error = answer ? protection.keep_files() : ""; !error.empty())
+      static_cast<Ending&>(*answer) = {TrialEnd::harness_fault, error, "", ""};
+  }
   answer->time = time_sheet().spent();
   return std::move(*answer);
 }
@@ -585,10 +628,7 @@ TrialAnswer run_trial(const TrialOptions& given, History* record) {
   try {
     if (auto refusal = refusal_of_occupied_store(given)) return std::move(*refusal);
     allow_given_texts(given);
-    const auto run = [&](const TrialOptions& options) { return run_attempts(options, record); };
-    // A copy of --parallel may change only its own files.
-    return !given.copy && (may_skip_time(given) || has_temporary_server(given)) ? with_old_files(given, run)
-                                                                                : run(given);
+    return run_attempts(given, record);
   } catch (const std::exception& error) {
     TrialAnswer answer;
     answer.end = TrialEnd::harness_fault;

@@ -1,49 +1,62 @@
 #include "try/live/command_watch.hpp"
 
-#include "try/process/files/old_files.hpp"
+#include <unistd.h>
+
+#include "try/process/protection.hpp"
 #include "try/process/shared_access.hpp"
 
 namespace ackboard::trial {
+namespace {
 
-Launched CommandWatch::start(const std::string& option, Launch command, const ProcessGuard& guard) {
-  const bool is_in_copy = options.copy && options.copy->has_own_servers;
-  if ((options.old_files == nullptr && !is_in_copy) || privileged.contains(option))
-    return launch(command, guard);
-  const auto watch = std::make_shared<SystemCallWatch>(loop.io());
-  command.before_exec = watch->prepare(
-      {.connections = is_in_copy || error_of_connection != nullptr, .programs = true, .files = true});
-  command.environment.emplace_back(kNodeRingVariable, "0");
-  const Launched launched = launch(command, guard);
-  if (watch->start()) loop.spawn(serve(watch, option));
-  return launched;
+// The command gets a moment to print its own error, which often has the line of code.
+Task<> end_denied_command(Loop& loop, pid_t group) {
+  co_await loop.sleep(Timeouts::kExit);
+  kill_group(group);
 }
 
-Task<> CommandWatch::serve(std::shared_ptr<SystemCallWatch> watch, std::string option) {
+// A migration tool fills caches that the copies of --parallel may share.
+Task<> serve_command(std::shared_ptr<SystemCallWatch> watch, Caller caller, const TrialOptions* options,
+                     Loop* loop) {
+  co_await asio::post(loop->io(), kAwait);  // the process starts after watched_command()
+  if (!watch->start()) co_return;
+  Protection& protection = *options->protection;
+  const bool checks_sharing = options->copy && options->copy->has_own_servers && caller.option != "migrate";
   for (;;) {
     const std::optional<SystemCall> call = co_await watch->next();
     if (!call) co_return;
-    if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread) &&
-        loop.is_ok()) {
-      privileged.insert(option);
-      const std::string command = "the --" + option + " command";
-      if (options.copy) loop.refuse("Ackboard cannot watch " + command + ", which needs privileges");
-      if (!options.copy) options.old_files->warn_unprotected(command, call->program + " needs privileges");
-      loop.fail(TrialEnd::interrupted);
+    const pid_t group = getsid(call->thread);
+    const Ruling ruling = protection.enforce(*watch, *call, caller);
+    if (!ruling.denial.empty() && loop->is_ok()) {
+      loop->refuse(ruling.denial);
+      loop->spawn(end_denied_command(*loop, group));
     }
-    const std::string error = error_for(*call, option);
-    if (!error.empty()) loop.refuse(error);
-    if (!watch->resume(*call, error.empty() && !privileged.contains(option) ? 0 : EACCES) && !options.copy)
-      options.old_files->withdraw(*call);
+    if (ruling.action != Ruling::Action::allow) continue;
+    const std::string shared = checks_sharing ? shared_access_of(*call, *options, 0) : "";
+    if (!shared.empty()) loop->refuse("the --" + caller.option + " command " + shared);
+    if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread)) {
+      protection.privileged_commands.insert(caller.option);
+      if (options->copy)
+        loop->refuse("Ackboard cannot watch the --" + caller.option + " command, which needs privileges");
+      loop->fail(TrialEnd::interrupted);
+      kill_group(group);
+    }
+    watch->resume(*call, shared.empty() ? 0 : EACCES);
   }
 }
 
-std::string CommandWatch::error_for(const SystemCall& call, const std::string& option) {
-  const bool connects = call.kind == SystemCall::Kind::connect || call.kind == SystemCall::Kind::unix_socket;
-  std::string error = connects && error_of_connection ? error_of_connection(call, option) : "";
-  if (!error.empty() || (connects && !options.copy)) return error;
-  if (!options.copy) return options.old_files->before(call);
-  const std::string access = shared_access_of(call, options, 0);
-  return access.empty() ? "" : "the --" + option + " command " + access;
+}  // namespace
+
+Launch watched_command(const std::string& option, Launch command, const TrialOptions& options, Loop& loop) {
+  Protection& protection = *options.protection;
+  if (!protection.privileged_commands.contains(option) && watch_obstacle().empty()) {
+    Caller caller{option, command.environment};
+    caller.given.emplace_back("", options.setting(option));
+    const auto watch = std::make_shared<SystemCallWatch>(loop.io());
+    command.before_exec = watch->prepare({.files = protection.has_view() || options.copy});
+    loop.spawn(serve_command(watch, std::move(caller), &options, &loop));
+  }
+  protection.prepare(command);
+  return command;
 }
 
 }  // namespace ackboard::trial

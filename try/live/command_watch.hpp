@@ -1,30 +1,13 @@
-// Protects older files and replaced servers from the commands of options. They run the application's code on
-// the trial's clock, and may write to a database before the consumer opens it.
+// Gives the shell command of an option the same protection as the consumer.
 #pragma once
 
-#include "try/live/recorder.hpp"
+#include "try/core/net/loop.hpp"
 #include "try/process/processes.hpp"
 
 namespace ackboard::trial {
 
-struct SystemCall;
-class SystemCallWatch;
-
-class CommandWatch : private TrialContext {
- public:
-  explicit CommandWatch(const TrialContext& context) : TrialContext(context) {}
-
-  Launched start(const std::string& option, Launch command, const ProcessGuard& guard);
-
-  // The options whose command needs a program such as sudo, which cannot work under the watch. The trial
-  // begins again when it finds one.
-  std::set<std::string> privileged;
-  // Returns why the command of that option must not make the connection, or an empty string.
-  std::function<std::string(const SystemCall&, const std::string& option)> error_of_connection;
-
- private:
-  std::string error_for(const SystemCall& call, const std::string& option);
-  Task<> serve(std::shared_ptr<SystemCallWatch> watch, std::string option);
-};
+// Returns the command as it must be launched. `loop` serves its system calls, and fails at a denial. With
+// --unprotected, it also fails when the command turns out to need privileges; it must then run again.
+Launch watched_command(const std::string& option, Launch command, const TrialOptions& options, Loop& loop);
 
 }  // namespace ackboard::trial

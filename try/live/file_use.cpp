@@ -8,6 +8,8 @@
 #include <sys/inotify.h>
 #endif
 
+#include "try/process/view/view.hpp"
+
 namespace ackboard::trial {
 
 FileUse::FileUse([[maybe_unused]] const std::set<std::string>& paths) {
@@ -15,7 +17,8 @@ FileUse::FileUse([[maybe_unused]] const std::set<std::string>& paths) {
   watcher_ = inotify_init1(IN_NONBLOCK | IN_CLOEXEC);
   is_watching_ = watcher_ >= 0;
   for (const std::string& path : paths)
-    is_watching_ = is_watching_ && inotify_add_watch(watcher_, path.c_str(), IN_OPEN | IN_ACCESS) >= 0;
+    is_watching_ =
+        is_watching_ && inotify_add_watch(watcher_, path_in_view(path).c_str(), IN_OPEN | IN_ACCESS) >= 0;
 #endif
 }
 

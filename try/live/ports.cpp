@@ -8,6 +8,7 @@
 #include "try/live/option_values.hpp"
 #include "try/process/external.hpp"
 #include "try/process/processes.hpp"
+#include "try/process/protection.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -142,10 +143,12 @@ std::uint16_t Ports::listen(const std::string& name, const ConsumerPointer& cons
       loop.refuse("--listen " + name + " is ambiguous: give the --proxy another name");
     if (is_new) fixed.serve = std::move(serve);
     fixed.consumers.push_back(consumer);
+    options.protection->add_trial_port(fixed.number, network_.has_value());
     return fixed.number;
   }
   auto& acceptor = consumer->acceptors.emplace_back(acceptor_at({listen_address(options), 0}));
   loop.spawn(accept_all(acceptor, consumer, loop, std::move(serve)));
+  options.protection->add_trial_port(acceptor.local_endpoint().port(), network_.has_value());
   return acceptor.local_endpoint().port();
 }
 
@@ -155,18 +158,6 @@ void Ports::check_names() {
       loop.refuse("--listen names " + name + ", but this trial has only " +
                   listed({names_.begin(), names_.end()}));
   }
-}
-
-bool Ports::is_open_for(const Consumer& consumer, std::uint16_t port) const {
-  const auto has_port = [port](const tcp::acceptor& acceptor) {
-    ErrorCode closed;
-    return acceptor.local_endpoint(closed).port() == port;
-  };
-  const auto is_usual = [&](const auto& each) {
-    return std::ranges::any_of(each.second.acceptors, has_port);
-  };
-  return std::ranges::any_of(consumer.acceptors, has_port) || std::ranges::any_of(usual_, is_usual) ||
-         std::ranges::any_of(fixed_, [port](const auto& each) { return each.second.number == port; });
 }
 
 Task<> Ports::accept_shared(tcp::acceptor* acceptor, FixedPort* port) {

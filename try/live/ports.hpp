@@ -21,7 +21,6 @@ class Ports : private TrialContext {
   std::uint16_t listen(const std::string& name, const ConsumerPointer& consumer, Serve serve);
   // Fails the trial if --listen names no service. Call this when all services have attached a consumer.
   void check_names();
-  [[nodiscard]] bool is_open_for(const Consumer& consumer, std::uint16_t port) const;
 
   // Returns nullptr without --isolate.
   [[nodiscard]] const PrivateNetwork* network() const { return network_ ? &*network_ : nullptr; }

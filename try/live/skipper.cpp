@@ -6,7 +6,6 @@
 #include "try/core/known_queues.hpp"
 #include "try/live/option_values.hpp"
 #include "try/process/clock/sleepers.hpp"
-#include "try/process/files/old_files.hpp"
 #include "try/process/pending_responses.hpp"
 
 namespace ackboard::trial {
@@ -116,8 +115,6 @@ bool Skipper::is_on() {
     use_real_time("your consumer connects to " + traits.unix_server);
   } else if (traits.is_watch_refused || !traits.privileged_program.empty() || !options.watches_sqlite) {
     use_real_time("Ackboard cannot see which servers your consumer uses");
-  } else if (!options.copy && (options.old_files == nullptr || !options.old_files->watches_all())) {
-    use_real_time("Ackboard cannot protect your files");
   } else if (clock_->is_full()) {
     use_real_time("the trial has too many timers");
   }
@@ -197,7 +194,6 @@ void Skipper::advance(Run& run, Elapsed step) {
   if (is_held(run)) throw std::logic_error("time was skipped during a paused request or a restart");
   if (run.skipped > skipped_time) throw std::logic_error("a run has skipped more time than its trial");
   time_without_step_ = Elapsed(0);
-  if (options.old_files != nullptr) options.old_files->before_skip();
   clock_->advance(step);
   run.skipped += step;
   last_step_at_ = loop.now();

@@ -9,12 +9,14 @@
 
 #include "io/text/unit_text.hpp"
 #include "try/core/limits.hpp"
+#include "try/live/command_watch.hpp"
 #include "try/live/option_values.hpp"
 #include "try/process/command_line.hpp"
 #include "try/process/external.hpp"
 #include "try/process/free_port.hpp"
 #include "try/process/orphans.hpp"
 #include "try/process/preloads.hpp"
+#include "try/process/protection.hpp"
 #include "try/process/spring/spring_variables.hpp"
 
 namespace ackboard::trial {
@@ -59,6 +61,7 @@ ConsumerPointer Supervisor::start(Run& run) {
   auto consumer = std::make_shared<Consumer>();
   consumer->run = &run;
   consumer->port = free_port();
+  options.protection->add_trial_port(consumer->port, !options.setting("isolate").empty());
   attach_(consumer);
   if (!loop.is_ok()) {
     kill(*consumer);
@@ -89,6 +92,7 @@ ConsumerPointer Supervisor::start(Run& run) {
   command.environment.insert(command.environment.end(), variables.begin(), variables.end());
   command.before_exec = std::exchange(consumer->before_exec, {});
   prepare_external(*consumer, command, options, scripts.control_variables, guard_);
+  if (!consumer->is_external()) options.protection->prepare(command);
   const Launched launched = launch(command, guard_);
   if (launched.fault != 0) {
     loop.refuse("cannot start " + command.command.front() + ": " + std::strerror(launched.fault));
@@ -219,7 +223,8 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
   const FilePointer output = temporary_file(), errors = temporary_file();
   const Launch command{scripts.command(script), scripts.variables, fileno(output.get()),
                        fileno(errors.get())};
-  const Launched launched = command_watch.start(option, command, guard_);
+  const Launched launched =
+      launch(watched_command(option.empty() ? "unfinished" : option, command, options, loop), guard_);
   const Elapsed end = loop.now() + limit;
   int status = -1;
   const auto printed = [&] { return static_cast<std::uint64_t>(size_of(output) + size_of(errors)); };

@@ -5,7 +5,6 @@
 #pragma once
 
 #include "try/core/compare/effects.hpp"
-#include "try/live/command_watch.hpp"
 #include "try/live/recorder.hpp"
 #include "try/live/store_watch.hpp"
 #include "try/process/consumer.hpp"
@@ -83,7 +82,6 @@ class Supervisor : private TrialContext {
   // Takes the variables of a consumer's proxies, and returns new values for the inherited ones that mean
   // them.
   std::function<Variables(const Variables&)> redirect = [](const Variables&) { return Variables(); };
-  CommandWatch command_watch{*this};
   bool may_lack_tables = true;      // no start has followed a failed --setup yet
   bool may_have_old_work = true;    // no run has finished the work that was due before the trial
   StoreWatch stores{*this};         // read together with the effects and the totals

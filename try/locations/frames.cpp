@@ -9,12 +9,6 @@
 namespace ackboard::trial {
 namespace {
 
-bool is_library_frame(const CodeLine& frame) {
-  return std::ranges::any_of(
-      std::array{"/node_modules/", "/site-packages/", "/dist-packages/"},
-      [&](const char* folder) { return ("/" + frame.file).find(folder) != std::string::npos; });
-}
-
 // "shop" for "node_modules/shop/worker.js". It is empty outside of node_modules.
 std::string package_of(const std::string& path) {
   constexpr std::string_view kFolder = "node_modules/";
@@ -213,6 +207,12 @@ class FrameChooser {
 };
 
 }  // namespace
+
+bool is_library_frame(const CodeLine& frame) {
+  return std::ranges::any_of(
+      std::array{"/node_modules/", "/site-packages/", "/dist-packages/"},
+      [&](const char* folder) { return ("/" + frame.file).find(folder) != std::string::npos; });
+}
 
 void choose_frames(std::vector<LocatedRun>& runs, const SourceReader& source_at,
                    const std::vector<std::string>& command) {

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "io/text/spelling.hpp"
+#include "try/core/copy_paths.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -58,7 +59,7 @@ void LocationLog::add_line(std::string_view line) {
   Record record{json["text"].get<std::string>(), {}};
   for (const nlohmann::json& frame : json["stack"]) {
     if (!is_pair(frame) || !frame[0].is_string() || record.location.size() == kMostFrames) continue;
-    std::string file = frame[0].get<std::string>();
+    std::string file = with_real_paths(frame[0].get<std::string>());
     if (file.starts_with(working_folder_ + "/")) file.erase(0, working_folder_.size() + 1);
     record.location.push_back({std::move(file), frame[1].get<std::uint32_t>()});
   }

@@ -2,8 +2,8 @@
 // I/O.
 //
 // Each line is a JSON object. "ports" has the two ports of the socket to which the consumer is about to
-// write, its own first, or two zeros for SQLite. "text" is the start of the bytes, and "stack" has the
-// frames as [file, line], from the innermost one.
+// write, its own first, or two zeros for SQLite. A new connection has 0 and its server's port. "text" is the
+// start of the bytes, and "stack" has the frames as [file, line], from the innermost one.
 #pragma once
 
 #include <deque>
@@ -15,6 +15,7 @@
 namespace ackboard::trial {
 
 using SocketPorts = std::pair<std::uint16_t, std::uint16_t>;
+inline constexpr std::uint16_t kUnknownPort = 1;  // of a server that native code connects to
 
 class LocationLog {
  public:

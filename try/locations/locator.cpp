@@ -8,6 +8,7 @@
 #include "try/locations/frames.hpp"
 #include "try/locations/php_stack.hpp"
 #include "try/process/preloads.hpp"
+#include "try/process/view/view.hpp"
 #include "try/services/sql/sql_text.hpp"
 #include "try/services/sqlite/statement_log.hpp"
 #include "try/verdict.hpp"
@@ -21,15 +22,6 @@ std::span<const EmbeddedFile> ruby_location_files();
 
 namespace trial {
 namespace {
-
-bool takes_location_preload(pid_t process) {
-  std::error_code unknown;
-  const std::string program =
-      std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe", unknown).filename();
-  if (!std::filesystem::exists("/proc/self/exe", unknown)) return true;  // this system does not tell
-  return program.starts_with("node") || program.starts_with("python") || program.starts_with("uwsgi") ||
-         program.starts_with("ruby");
-}
 
 // A blocking read of a queue names no job, so only its response has a line in the trace.
 bool answers_untraced_request(const StoryLine& response, const Run& run) {
@@ -54,8 +46,8 @@ class SourceLines {
     constexpr std::uint32_t kNeighbors = 2;
     const auto [known, is_new] = texts_.try_emplace(frame);
     std::error_code missing;
-    if (!is_new || !std::filesystem::is_regular_file(frame.file, missing)) return known->second;
-    std::ifstream file(frame.file);
+    if (!is_new || !std::filesystem::is_regular_file(path_in_view(frame.file), missing)) return known->second;
+    std::ifstream file(path_in_view(frame.file));
     std::string line;
     for (std::uint32_t number = 1; number <= frame.line + kNeighbors && std::getline(file, line); ++number) {
       if (number == frame.line && line.size() > kLongestWritten) minified_.insert(frame);
@@ -116,10 +108,33 @@ std::vector<FaultSchedule> Locator::schedules(const History& judged) {
   return schedules;
 }
 
-void Locator::begin_run() {
+void Locator::open_log() {
   const std::string path = write_trial_file(folder + "/locations.log", "");
   file_ = std::ifstream(path, std::ios::binary | std::ios::ate);
   log_.emplace(std::filesystem::current_path());
+}
+
+// Go's own resolver would hide the host's name.
+void Locator::trace_connections() {
+  open_log();
+  supervisor.before_launch = [this](Consumer& consumer) {
+    add_preloads(consumer);
+    consumer.prefixes["GODEBUG"] += "netdns=cgo,";
+  };
+}
+
+std::optional<CodeLine> Locator::line_of_connection(std::uint16_t port) {
+  read_log();
+  for (const std::uint16_t each : {port, kUnknownPort}) {
+    const CodeLocation stack = log_->take({0, each}, "");
+    const auto own = std::ranges::find_if_not(stack, is_library_frame);
+    if (own != stack.end()) return *own;
+  }
+  return std::nullopt;
+}
+
+void Locator::begin_run() {
+  open_log();
   dumps_ = 0;
   if (!has_preload_ && runtime_ != Runtime::other)
     injector.while_held = std::bind_front(&Locator::locate_by_dump, this);
@@ -249,9 +264,9 @@ void Locator::locate(StoryLine& line, const Connection& connection) {
         process > 0 ? std::vector{process} : processes_of(connection.consumer->group);
     has_php_ =
         has_php_ || std::ranges::any_of(senders, [](pid_t each) { return PhpStack::of(each).has_value(); });
-    has_preload_ = takes_location_preload(process) ||
+    has_preload_ = runs_scripts(process) ||
                    (runtime_ == Runtime::other && !has_php_ &&
-                    std::ranges::any_of(main_processes(connection.consumer->group), takes_location_preload));
+                    std::ranges::any_of(main_processes(connection.consumer->group), runs_scripts));
   }
   if (!log_) return;
   read_log();

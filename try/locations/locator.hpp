@@ -24,11 +24,16 @@ class Locator : private SourceContext {
   void begin_run();
   void end_run();
 
+  // Makes each process log where it connects. Such a trial must not be judged.
+  void trace_connections();
+  std::optional<CodeLine> line_of_connection(std::uint16_t port);
+
   void add_places(TrialAnswer& answer) const { trial::add_places(answer, runs()); }
   // The repeated runs, with the chosen frame of each request.
   [[nodiscard]] std::vector<LocatedRun> runs() const;
 
  private:
+  void open_log();
   void add_preloads(Consumer& consumer) const;
   [[nodiscard]] std::string advice_on_missing_lines() const;
   void read_log();

@@ -4,6 +4,8 @@
 
 #include <fcntl.h>
 #include <unistd.h>
+
+#include "try/process/view/view.hpp"
 #ifdef __linux__
 #include <elf.h>
 #endif
@@ -130,7 +132,6 @@ CodeLocation PhpStack::read(bool is_sqlite) const {
   constexpr std::uint8_t kInternalFunction = 1;
   constexpr std::size_t kMostFrames = 300;
   const BinaryFile memory("/proc/" + std::to_string(process_) + "/mem");
-  const std::string here = std::filesystem::current_path() / "";
   CodeLocation lines;
   std::uint64_t frame = current_php_frame(memory, globals_);
   for (std::size_t depth = 0; frame != 0 && depth < kMostFrames;
@@ -140,8 +141,7 @@ CodeLocation PhpStack::read(bool is_sqlite) const {
     if (depth == 0 && (!is_internal || !can_send_request(memory, function, is_sqlite))) return {};
     if (function == 0 || is_internal) continue;
     const auto line = memory.at<std::uint32_t>(memory.at(frame) + kLineOfOpcode);
-    std::string file = file_of_php_function(memory, function, line);
-    if (file.starts_with(here)) file.erase(0, here.size());
+    std::string file = path_for_user(file_of_php_function(memory, function, line));
     const bool is_library = ("/" + file).find("/vendor/") != file.npos || file.starts_with("/usr/share/php/");
     if (!file.empty() && !is_library) lines.push_back({std::move(file), line});
   }

@@ -7,6 +7,7 @@
 
 #include "try/process/program_parts.hpp"
 #include "try/process/socket_waits.hpp"
+#include "try/process/view/view.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -88,10 +89,7 @@ CodeLocation StackReader::in_go(const std::string& dump, std::uint64_t poll_data
   const std::size_t at = parts_.find(kModule);
   const std::string rest = at == parts_.npos ? "" : parts_.substr(at + kModule.size());
   CodeLocation frames = sender_in_go_dump(dump, poll_data, rest.substr(0, rest.find('\t')));
-  const std::string here = std::filesystem::current_path() / "";
-  for (CodeLine& frame : frames) {
-    if (frame.file.starts_with(here)) frame.file.erase(0, here.size());
-  }
+  for (CodeLine& frame : frames) frame.file = path_for_user(frame.file);
   return frames;
 }
 

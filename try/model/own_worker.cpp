@@ -128,6 +128,7 @@ OwnWorker own_worker_of(const Board& board, const std::string& folder, const Tri
   own.options.settings["queue"] = "ackboard";
   own.options.tries_many_at_once = false;  // chance decides there, so no board could be compared
   own.options.watches_sqlite = own.options.adds_second_job = false;
+  own.options.settings["unprotected"] = "true";  // the worker is Ackboard's own
   own.options.settings["exhaustive"] = own.options.settings["fresh"] = "true";
   // No board has these faults.
   own.options.settings["skip"] =

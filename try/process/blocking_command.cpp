@@ -9,11 +9,12 @@
 #include <thread>
 
 #include "try/core/limits.hpp"
-#include "try/core/timeouts.hpp"
+#include "try/core/net/loop.hpp"
 
 namespace ackboard::trial {
 
-CommandResult run_to_end(Launch what, const ProcessGuard& guard, const std::function<bool()>& must_stop) {
+CommandResult run_to_end(Launch what, const ProcessGuard& guard, const std::function<bool()>& must_stop,
+                         Loop* loop) {
   const std::string log = guard.folder() + "/command.log";
   what.output = open(log.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   const Launched launched = launch(what, guard);
@@ -21,7 +22,13 @@ CommandResult run_to_end(Launch what, const ProcessGuard& guard, const std::func
   while (launched.fault == 0 && waitpid(launched.group, &status, WNOHANG) == 0) {
     if (must_stop() || lseek(what.output, 0, SEEK_END) > static_cast<off_t>(limits::kCommandOutput.most))
       kill_group(launched.group);
-    std::this_thread::sleep_for(Timeouts::kFastPoll);
+    if (loop == nullptr) {
+      std::this_thread::sleep_for(Timeouts::kFastPoll);
+    } else {
+      const auto keeps_waiting = asio::make_work_guard(loop->io());
+      loop->io().restart();
+      loop->io().run_for(Timeouts::kFastPoll);
+    }
   }
   close(what.output);
   if (launched.fault != 0) return {false, what.command.front() + ": " + std::strerror(launched.fault)};

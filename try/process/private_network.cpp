@@ -24,6 +24,7 @@
 
 #include "io/fork_lock.hpp"
 #include "try/process/orphans.hpp"
+#include "try/process/view/view.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -78,15 +79,20 @@ int ask_keeper(int channel, const KeeperRequest& request) {
   return send(channel, &request, sizeof request, MSG_NOSIGNAL) < 0 ? -1 : receive_keeper_reply(channel);
 }
 
+bool shares_user_namespace() { return View::current() != nullptr && View::current()->has_user_namespace(); }
+
 // Runs after a fork, so it is async-signal-safe. It ends when Ackboard does, because the channel closes.
 [[noreturn]] void keep_namespaces(int channel) {
   constexpr int kMostDescriptors = 4096;
   setsid();
+  const bool is_in_view = View::current() == nullptr || View::current()->join();
   for (int descriptor = 0; descriptor < kMostDescriptors; ++descriptor) {
     if (descriptor != channel) close(descriptor);
   }
-  const bool is_inside = unshare(CLONE_NEWUSER | CLONE_NEWNET | CLONE_NEWNS) == 0 &&
-                         mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) == 0;
+  const bool is_inside =
+      is_in_view &&
+      unshare((shares_user_namespace() ? 0 : CLONE_NEWUSER) | CLONE_NEWNET | CLONE_NEWNS) == 0 &&
+      mount(nullptr, "/", nullptr, MS_REC | MS_SLAVE, nullptr) == 0;
   send_keeper_reply(channel, is_inside ? 0 : errno);
   for (KeeperRequest request; is_inside;) {
     const ssize_t size = recv(channel, &request, sizeof request, 0);
@@ -116,6 +122,7 @@ int exit_status_of(pid_t child) {
 }  // namespace
 
 PrivateNetwork::PrivateNetwork() : working_folder_(std::filesystem::current_path()) {
+  if (View::current() != nullptr) working_folder_ = View::current()->inside(working_folder_);
   // Ubuntu may allow a namespace and deny what is done in it, so every step is tried now.
   for (const auto step : {&PrivateNetwork::start_keeper, &PrivateNetwork::map_ids,
                           &PrivateNetwork::start_loopback, &PrivateNetwork::try_entering}) {
@@ -154,6 +161,7 @@ void PrivateNetwork::start_keeper() {
 
 // The consumer keeps its user and group. Root keeps all of them, so that it can still switch to another.
 void PrivateNetwork::map_ids() {
+  if (shares_user_namespace()) return;
   const auto map = [this](const char* file, unsigned id) {
     const std::string own = std::to_string(id);
     return write_id_map(keeper_, file, "0 0 4294967295") ||
@@ -188,6 +196,7 @@ void PrivateNetwork::try_entering() {
   const pid_t child = fork_while_others_sleep();
   if (child == 0) {
     close(STDERR_FILENO);
+    if (View::current() != nullptr && !View::current()->join()) _exit(errno);
     enter();
     _exit(0);
   }
@@ -208,7 +217,8 @@ int PrivateNetwork::cover(const std::string& path, const std::string& replacemen
 
 void PrivateNetwork::enter() const {
   // Entering a mount namespace changes the working folder.
-  if (std::ranges::all_of(namespaces_, [](int each) { return setns(each, 0) == 0; }) &&
+  const auto missing = std::span(namespaces_).subspan(shares_user_namespace() ? 1 : 0);
+  if (std::ranges::all_of(missing, [](int each) { return setns(each, 0) == 0; }) &&
       chdir(working_folder_.c_str()) == 0)
     return;
   const int error = errno;

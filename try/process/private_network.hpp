@@ -26,7 +26,8 @@ class PrivateNetwork {
   [[nodiscard]] int new_socket(int family, int type) const;
   // Makes the consumer see another file or folder at `path`, if that exists. Returns an errno.
   [[nodiscard]] int cover(const std::string& path, const std::string& replacement) const;
-  // Call this between fork and exec. It ends the process if that cannot enter.
+  // Call this between fork and exec, after the process has entered the trial's view. It ends the process if
+  // that cannot enter.
   void enter() const;
 
  private:

@@ -26,6 +26,7 @@
 #include "try/process/clock/shared_clock.hpp"
 #include "try/process/orphans.hpp"
 #include "try/process/proc_file.hpp"
+#include "try/process/system_calls.hpp"
 #include "try/process/tcp_sockets.hpp"
 
 extern char** environ;
@@ -79,9 +80,10 @@ void kill_marked(const std::string& folder) {
   kill_marked(folder);
   constexpr useconds_t kDeath = 50'000;  // until the dead write no more
   if (count > 0) usleep(kDeath);
-  // Each consumer of --start that may still be running has left a script that kills it.
+  // Each consumer of --start that may still be running has left a script that kills it. A view can have
+  // folders that are closed to their owner.
   const char* const script =
-      R"(exec </dev/null >/dev/null 2>&1; for each in "$0"/*.cleanup; do /bin/sh "$each"; done; /bin/rm -rf "$0")";
+      R"(exec </dev/null >/dev/null 2>&1; for each in "$0"/*.cleanup; do /bin/sh "$each"; done; /bin/rm -rf "$0" || { chmod -R u+rwx "$0"; /bin/rm -rf "$0"; })";
   execl("/bin/sh", "sh", "-c", script, folder, static_cast<char*>(nullptr));
   _exit(0);
 }
@@ -185,15 +187,14 @@ void kill_group(pid_t group) {
 namespace {
 
 std::vector<std::string> merged_environment(const Launch& what) {
+  const std::map<std::string, std::string> given(what.environment.rbegin(),
+                                                 what.environment.rend());  // the last value counts
   std::vector<std::string> merged;
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string_view text = *entry;
-    const std::string_view name = text.substr(0, text.find('='));
-    const bool is_replaced = std::any_of(what.environment.begin(), what.environment.end(),
-                                         [&](const auto& pair) { return pair.first == name; });
-    if (!is_replaced) merged.emplace_back(text);
+    if (!given.contains(std::string(text.substr(0, text.find('='))))) merged.emplace_back(text);
   }
-  for (const auto& [name, value] : what.environment) merged.push_back(name + "=" + value);
+  for (const auto& [name, value] : given) merged.push_back(name + "=" + value);
   return merged;
 }
 
@@ -229,6 +230,29 @@ std::vector<char*> pointers_to(std::vector<std::string>& texts) {
 }
 
 }  // namespace
+
+std::string& variable_of(Launch& what, const std::string& name) {
+  const auto given = std::find_if(what.environment.rbegin(), what.environment.rend(),
+                                  [&](const auto& each) { return each.first == name; });
+  if (given != what.environment.rend()) return given->second;
+  const char* const inherited = std::getenv(name.c_str());
+  return what.environment.emplace_back(name, inherited == nullptr ? "" : inherited).second;
+}
+
+void add_library(Launch& what, const std::string& path) {
+  const auto add_to_list = [](std::string& list, const std::string& item) {
+    if (list.find(item) == list.npos) list = list.empty() ? item : item + ":" + list;
+  };
+  add_to_list(variable_of(what, "LD_PRELOAD"), path);
+  add_to_list(variable_of(what, "ASAN_OPTIONS"), "verify_asan_link_order=0");
+}
+
+void end_before_exec(std::string_view message) {
+  for (const std::string_view part : {std::string_view("ackboard: "), message, std::string_view("\n")}) {
+    if (write(STDERR_FILENO, part.data(), part.size()) < 0) break;
+  }
+  _exit(126);
+}
 
 Launched launch(const Launch& given, const ProcessGuard& guard) {
   SharedClock* const clock = SharedClock::current();
@@ -269,6 +293,7 @@ std::vector<std::string> program_folders() {
 }
 
 std::string program_path(const std::string& name) {
+  if (name.find('/') != std::string::npos) return name;
   for (const std::string& folder : program_folders()) {
     if (std::string path = folder + "/" + name; access(path.c_str(), X_OK) == 0) return path;
   }
@@ -441,9 +466,13 @@ bool has_connection(std::uint16_t port, std::uint16_t peer_port, pid_t group) {
          std::ranges::any_of(processes_of(group), [&](pid_t each) { return has_open(each, socket); });
 }
 
+bool is_busy_state(char state, pid_t thread) {
+  return state == 'R' || (state == 'D' && !is_paused_by_watch(thread));
+}
+
 bool is_running(pid_t process) {
   const char state = process_line("/proc/" + std::to_string(process)).state;
-  return state == 'R' || state == 'D';
+  return is_busy_state(state, process);
 }
 
 Activity activity_of(pid_t group) {
@@ -458,7 +487,7 @@ Activity activity_of(pid_t group) {
       const std::string task = folder + "/task/" + std::to_string(thread);
       if (!activity.is_running) {
         const char state = thread == id ? process.state : process_line(task).state;
-        activity.is_running = state == 'R' || state == 'D';
+        activity.is_running = is_busy_state(state, thread);
       }
       const std::string statistics = ProcFile(task + "/schedstat").read();
       activity.is_known = activity.is_known || !statistics.empty();

@@ -11,12 +11,14 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace ackboard::trial {
 
 inline constexpr const char* kTrialFolderPrefix = "ackboard-try-";  // of ProcessGuard::folder()
+inline constexpr const char* kLookupLog = "/ackboard-lookups.log";  // in such a folder; see HostNames
 
 // Why no trial can run with this working directory or TMPDIR, or an empty string.
 std::string unusable_folder_error();
@@ -64,6 +66,13 @@ struct Launch {
   int input = -1;                // a descriptor for its standard input, if not -1
 };
 
+// The value that the new process would get, which can then be changed.
+std::string& variable_of(Launch& what, const std::string& name);
+// Adds a library to LD_PRELOAD.
+void add_library(Launch& what, const std::string& path);
+// For Launch::before_exec: prints the message, and ends the new process.
+[[noreturn]] void end_before_exec(std::string_view message);
+
 struct Launched {
   pid_t group = -1;
   int fault = 0;  // an errno: it could not be started
@@ -73,7 +82,7 @@ struct Launched {
 Launched launch(const Launch& given, const ProcessGuard& guard);
 
 std::vector<std::string> program_folders();  // of PATH
-// The first program of this name in PATH. Empty if there is none.
+// The first program of this name in PATH. Empty if there is none. A path stays as it is.
 std::string program_path(const std::string& name);
 
 // A shim of pyenv, rbenv or asdf decides at each start anew which version it stands for, which takes longer
@@ -117,5 +126,7 @@ struct Activity {
 Activity activity_of(pid_t group);
 // Whether a process has, or waits for, a processor or a disk.
 bool is_running(pid_t process);
+// The same for a thread with this letter in /proc/PID/stat.
+bool is_busy_state(char state, pid_t thread);
 
 }  // namespace ackboard::trial

@@ -28,6 +28,15 @@ Runtime runtime_of(pid_t process) {
   return is_go_file(program) ? Runtime::go : Runtime::other;
 }
 
+bool runs_scripts(pid_t process) {
+  std::error_code unknown;
+  const std::string program =
+      std::filesystem::read_symlink("/proc/" + std::to_string(process) + "/exe", unknown).filename();
+  if (!std::filesystem::exists("/proc/self/exe", unknown)) return true;  // this system does not tell
+  return program.starts_with("node") || program.starts_with("python") || program.starts_with("uwsgi") ||
+         program.starts_with("ruby");
+}
+
 std::string program_parts(pid_t process) {
   const std::string folder = "/proc/" + std::to_string(process);
   const Runtime runtime = runtime_of(process);

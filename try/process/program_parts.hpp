@@ -10,6 +10,8 @@ namespace ackboard::trial {
 
 enum class Runtime : std::uint8_t { other, go, jvm };
 Runtime runtime_of(pid_t process);
+// Whether the process is Node, Python or Ruby, which load Ackboard's scripts.
+bool runs_scripts(pid_t process);
 
 // For Go, the lines of its build information, such as "dep\tMODULE\tVERSION". For a JVM, the paths of its
 // open jars, each followed by the names of its entries.

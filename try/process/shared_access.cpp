@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "try/process/clock/shared_clock.hpp"
+#include "try/process/view/view.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -15,14 +16,6 @@ constexpr std::array kStatelessStarts{"/proc/",        "/dev/null",       "/dev/
 // The caches of compilers and package managers.
 constexpr std::array kCacheFolders{"/__pycache__/",     "/.npm/",      "/node_modules/.cache/",
                                    "/.cache/go-build/", "/.cache/uv/", "/bootsnap/"};
-
-// --isolate mounts files of the copy over some of the system's, such as its certificates.
-bool is_covered(const std::string& path, pid_t thread) {
-  const std::string inside = "/proc/" + std::to_string(thread) + "/root" + path;
-  std::error_code failed;
-  return std::filesystem::exists(inside, failed) && !std::filesystem::equivalent(inside, path, failed) &&
-         !failed;
-}
 
 // Returns an empty string for a path that copies cannot share state in.
 std::string shared_path(const std::string& file, const SystemCall& call, const TrialOptions& options) {
@@ -37,17 +30,26 @@ std::string shared_path(const std::string& file, const SystemCall& call, const T
   const bool is_harmless =
       is_log || is_stateless(path) || (keeps_folder && std::filesystem::is_directory(path, failed));
   const bool is_own = (path + "/").starts_with(options.copy->folder + "/") ||
+                      (View::current() != nullptr && View::current()->owns(path)) ||
                       (!options.setting("isolate").empty() && is_covered(path, call.thread));
   return is_harmless || is_own ? "" : path;
 }
 
 }  // namespace
 
+bool is_covered(const std::string& path, pid_t thread) {
+  const std::string inside = "/proc/" + std::to_string(thread) + "/root" + path;
+  std::error_code failed;
+  return std::filesystem::exists(inside, failed) && !std::filesystem::equivalent(inside, path, failed) &&
+         !failed;
+}
+
 bool is_stateless(const std::string& path) {
   if (const SharedClock* const clock = SharedClock::current();
       clock != nullptr && path.ends_with(clock->name()))
     return true;
-  return std::ranges::any_of(kStatelessStarts, [&](const char* each) { return path.starts_with(each); }) ||
+  return path.ends_with(kLookupLog) ||
+         std::ranges::any_of(kStatelessStarts, [&](const char* each) { return path.starts_with(each); }) ||
          std::ranges::any_of(kCacheFolders,
                              [&](const char* each) { return (path + "/").find(each) != std::string::npos; });
 }
@@ -58,15 +60,17 @@ std::string shared_access_of(const SystemCall& call, const TrialOptions& options
       call.server.port() != port)
     return "listens on the fixed port " + std::to_string(call.server.port()) +
            ". With --isolate, each copy has its own ports";
-  if (call.kind != Kind::change_file && call.kind != Kind::unix_socket) return "";
+  if ((call.kind != Kind::change_file && call.kind != Kind::unix_socket) ||
+      call.change == SystemCall::Change::attributes)
+    return "";
   std::string path = shared_path(call.file, call, options);
   if (path.empty()) path = shared_path(call.source, call, options);
   if (path.empty()) return "";
   if (call.kind == Kind::unix_socket)
     return "uses the Unix socket " + path + ", which its copies would share";
   return "writes to " + path +
-         ", which its copies would share. Each copy has its own $TMPDIR, and its own SQLite file if a "
-         "variable names that";
+         ", which its copies would share. Each copy has its own $TMPDIR, and its own view of the project and "
+         "of --view";
 }
 
 }  // namespace ackboard::trial

@@ -10,16 +10,19 @@
 #include <fstream>
 
 #if defined(__linux__) && (defined(__x86_64__) || defined(__aarch64__))
-#include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
-#include <sys/un.h>
 #include <sys/utsname.h>
+#include <sys/wait.h>
 #include <sys/xattr.h>
+
+#include "io/fork_lock.hpp"
+#include "try/process/call_reader.hpp"
+#include "try/process/processes.hpp"
 #endif
 
 namespace ackboard::trial {
@@ -46,15 +49,25 @@ SystemCallWatch::~SystemCallWatch() {
   for (const int end : channel_) close(end);
 }
 
+bool SystemCallWatch::resume(const SystemCall& call, int error) {
+  return respond(call, 0, error, error == 0);
+}
+
+void SystemCallWatch::skip(const SystemCall& call, std::int64_t result) { respond(call, result, 0, false); }
+
 #ifdef SECCOMP_USER_NOTIF_FLAG_CONTINUE
 
 namespace {
 
-#ifdef __x86_64__
-constexpr std::uint32_t kArchitecture = AUDIT_ARCH_X86_64;
-#else
-constexpr std::uint32_t kArchitecture = AUDIT_ARCH_AARCH64;
-#endif
+// Older headers lack these.
+constexpr unsigned kWaitKillable = 1U << 5U;                       // SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
+constexpr auto kSetListenerFlags = SECCOMP_IOW(4, std::uint64_t);  // SECCOMP_IOCTL_NOTIF_SET_FLAGS
+constexpr std::uint64_t kWakeOnSameProcessor = 1;
+
+// Nobody listens yet when the launcher sends the listener, so the filter knows that call by these flags.
+constexpr int kLauncherFlags = MSG_EOR | MSG_CONFIRM | MSG_DONTROUTE;
+
+thread_local std::set<pid_t> paused_threads;
 
 // From 5.8, a listener can resume a call and learns of the end of its processes.
 bool has_recent_kernel() {
@@ -80,209 +93,94 @@ struct DescriptorMessage {
   msghdr message{};
 };
 
-// A call that changes a file, with the positions of its arguments, or -1.
-struct FileCall {
-  using Change = SystemCall::Change;
-  int number;
-  Change change;
-  int folder, path, flags = -1;
-  int source_folder = -1, source = -1;
-};
-constexpr std::array kFileCalls{
-#ifdef __x86_64__
-    FileCall{SYS_open, FileCall::Change::write, -1, 0, 1},
-    FileCall{SYS_creat, FileCall::Change::rewrite, -1, 0},
-    FileCall{SYS_mkdir, FileCall::Change::create, -1, 0},
-    FileCall{SYS_unlink, FileCall::Change::remove, -1, 0},
-    FileCall{SYS_rmdir, FileCall::Change::remove, -1, 0},
-    FileCall{SYS_rename, FileCall::Change::rename, -1, 1, -1, -1, 0},
-    FileCall{SYS_link, FileCall::Change::link, -1, 1, -1, -1, 0},
-    FileCall{SYS_symlink, FileCall::Change::link, -1, 1},
-#endif
-    FileCall{SYS_openat, FileCall::Change::write, 0, 1, 2},
-    FileCall{SYS_mkdirat, FileCall::Change::create, 0, 1},
-    FileCall{SYS_unlinkat, FileCall::Change::remove, 0, 1},
-    FileCall{SYS_renameat, FileCall::Change::rename, 2, 3, -1, 0, 1},
-    FileCall{SYS_renameat2, FileCall::Change::rename, 2, 3, -1, 0, 1},
-    FileCall{SYS_linkat, FileCall::Change::link, 2, 3, -1, 0, 1},
-    FileCall{SYS_symlinkat, FileCall::Change::link, 1, 2},
-    FileCall{SYS_truncate, FileCall::Change::resize, -1, 0},
-    FileCall{SYS_ftruncate, FileCall::Change::resize, 0, -1},
-    FileCall{SYS_flock, FileCall::Change::none, 0, -1}};
-
 constexpr std::uint16_t kLoad = BPF_LD | BPF_W | BPF_ABS, kIfEqual = BPF_JMP | BPF_JEQ | BPF_K,
                         kIfAnyBit = BPF_JMP | BPF_JSET | BPF_K, kReturn = BPF_RET | BPF_K;
 constexpr std::uint32_t kArguments = offsetof(seccomp_data, args), kArgumentSize = sizeof(std::uint64_t);
 
-// It has a fixed size, because it is built between fork and exec.
+// It has a fixed size, because it is built between fork and exec. A jump gives the instructions to skip if
+// its test is true, and if it is not.
 struct CallFilter {
   void add(std::initializer_list<sock_filter> more) {
     for (const sock_filter& each : more) instructions.at(size++) = each;
   }
 
-  void watch(int number, int flags_argument) {
-    const bool has_flags = flags_argument >= 0;
+  void answer(int number, std::uint32_t action = SECCOMP_RET_USER_NOTIF) {
     add({{kLoad, 0, 0, offsetof(seccomp_data, nr)},
-         {kIfEqual, 0, static_cast<std::uint8_t>(has_flags ? 3 : 1), static_cast<std::uint32_t>(number)}});
-    if (has_flags)
-      add({{kLoad, 0, 0, kArguments + static_cast<std::uint32_t>(flags_argument) * kArgumentSize},
-           {kIfAnyBit, 0, 1, O_WRONLY | O_RDWR | O_CREAT | O_TRUNC}});
-    add({{kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}});
+         {kIfEqual, 0, 1, static_cast<std::uint32_t>(number)},
+         {kReturn, 0, 0, action}});
   }
 
-  std::array<sock_filter, 96> instructions{};
+  // `test` compares the lower half of an argument with `value`, and `outcome` says which result is watched.
+  void watch_if(int number, int argument, std::uint16_t test, std::uint32_t value, bool outcome = true) {
+    add({{kLoad, 0, 0, offsetof(seccomp_data, nr)},
+         {kIfEqual, 0, 3, static_cast<std::uint32_t>(number)},
+         {kLoad, 0, 0, kArguments + static_cast<std::uint32_t>(argument) * kArgumentSize},
+         {test, static_cast<std::uint8_t>(outcome ? 0 : 1), static_cast<std::uint8_t>(outcome ? 1 : 0),
+          value},
+         {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}});
+  }
+
+  std::array<sock_filter, 192> instructions{};
   std::uint16_t size = 0;
 };
 
-// Runs between fork and exec.
 // Nobody listens yet when the launcher calls execve(), so the filter knows that call by its environment.
-void install_filter(int channel, WatchedCalls calls) {
-  const auto own_environment = static_cast<std::uint32_t>(reinterpret_cast<std::uintptr_t>(environ));
-  // A jump gives the instructions to skip if the values are equal, and if they are not.
+CallFilter filter_for(WatchedCalls calls) {
   CallFilter filter;
   filter.add({{kLoad, 0, 0, offsetof(seccomp_data, arch)},
               {kIfEqual, 1, 0, kArchitecture},
-              {kReturn, 0, 0, SECCOMP_RET_ALLOW}});
-  if (calls.claims) filter.watch(SYS_bind, -1);
-  if (calls.connections) filter.watch(SYS_connect, -1);
-  for (const int sleep : {SYS_nanosleep, SYS_clock_nanosleep}) {
-    if (calls.sleeps) filter.watch(sleep, -1);
-  }
-  for (const FileCall& call : kFileCalls) {
-    if (call.number == SYS_flock ? calls.claims : calls.files) filter.watch(call.number, call.flags);
-  }
-  filter.add({{kLoad, 0, 0, offsetof(seccomp_data, nr)},
-              {kIfEqual, 0, 2, calls.programs ? std::uint32_t{SYS_execve} : ~0U},
-              {kLoad, 0, 0, kArguments + 2 * kArgumentSize},
-              {kIfEqual, 4, 5, own_environment},
-              {kIfEqual, 0, 3, calls.locks ? std::uint32_t{SYS_fcntl} : ~0U},
-              {kLoad, 0, 0, kArguments + kArgumentSize},
-              {kIfEqual, 2, 0, F_SETLK},
-              {kIfEqual, 1, 0, F_OFD_SETLK},
-              {kReturn, 0, 0, SECCOMP_RET_ALLOW},
               {kReturn, 0, 0, SECCOMP_RET_USER_NOTIF}});
+  // These would bypass the watch. Programs that use them also run on kernels without them.
+  for (const int call : {SYS_io_uring_setup, SYS_openat2}) filter.answer(call, SECCOMP_RET_ERRNO | ENOSYS);
+  for (const int call : {SYS_bind, SYS_connect, SYS_sendmmsg}) filter.answer(call);
+  filter.watch_if(SYS_sendto, 5, kIfEqual, 0, false);
+  filter.watch_if(SYS_sendmsg, 2, kIfEqual, kLauncherFlags, false);
+  filter.watch_if(SYS_execve, 2, kIfEqual,
+                  static_cast<std::uint32_t>(reinterpret_cast<std::uintptr_t>(environ)), false);
+  for (const int sleep : {SYS_nanosleep, SYS_clock_nanosleep}) {
+    if (calls.sleeps) filter.answer(sleep);
+  }
+  for (const int lock : {F_SETLK, F_OFD_SETLK}) {
+    if (calls.locks) filter.watch_if(SYS_fcntl, 1, kIfEqual, static_cast<std::uint32_t>(lock));
+  }
+  for (const FileCall& call : file_calls()) {
+    if (!(call.number == SYS_flock ? calls.file_locks : calls.files)) continue;
+    if (call.open_flags < 0) filter.answer(call.number);
+    if (call.open_flags >= 0)
+      filter.watch_if(call.number, call.open_flags, kIfAnyBit, O_WRONLY | O_RDWR | O_CREAT | O_TRUNC);
+  }
+  filter.add({{kReturn, 0, 0, SECCOMP_RET_ALLOW}});
+  return filter;
+}
+
+// Runs between fork and exec. Returns the listener, or -1.
+// From Linux 5.19, a signal no longer interrupts a call that Ackboard has received.
+int install_filter(WatchedCalls calls) {
+  CallFilter filter = filter_for(calls);
   const sock_fprog program{filter.size, filter.instructions.data()};
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return;
-  const auto listener =
-      static_cast<int>(syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER,
-                               SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program));
-  if (listener < 0) return;
+  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return -1;
+  constexpr unsigned kFlags = SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
+  const long listener = syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, kFlags | kWaitKillable, &program);
+  return static_cast<int>(listener >= 0 ? listener
+                                        : syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, kFlags, &program));
+}
+
+bool allows_listener() {
+  const pid_t child = fork_while_others_sleep();
+  if (child == 0) _exit(install_filter({}) >= 0 ? 0 : 1);
+  int status = -1;
+  if (child > 0) TEMP_FAILURE_RETRY(waitpid(child, &status, 0));
+  return status == 0;
+}
+
+bool send_listener(int channel, int listener) {
   DescriptorMessage sent;
   cmsghdr* const header = CMSG_FIRSTHDR(&sent.message);
   header->cmsg_level = SOL_SOCKET;
   header->cmsg_type = SCM_RIGHTS;
   header->cmsg_len = CMSG_LEN(sizeof listener);
   std::memcpy(CMSG_DATA(header), &listener, sizeof listener);
-  sendmsg(channel, &sent.message, 0);
-}
-
-bool read_memory(pid_t thread, std::uint64_t address, void* into, std::size_t size) {
-  const int memory = open(("/proc/" + std::to_string(thread) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
-  const bool is_read = pread(memory, into, size, static_cast<off_t>(address)) == static_cast<ssize_t>(size);
-  close(memory);
-  return is_read;
-}
-
-// A thread that has been killed meanwhile hides nothing.
-bool is_memory_hidden(pid_t thread) {
-  const int memory = open(("/proc/" + std::to_string(thread) + "/mem").c_str(), O_RDONLY | O_CLOEXEC);
-  if (memory >= 0) close(memory);
-  return memory < 0 && (errno == EACCES || errno == EPERM);
-}
-
-std::string path_in_memory(pid_t thread, std::uint64_t address) {
-  std::string path(PATH_MAX, '\0');
-  read_memory(thread, address, path.data(), path.size() - 1);  // the memory may end sooner
-  return path.substr(0, path.find('\0'));
-}
-
-std::string absolute_path(pid_t thread, int folder, const std::string& path) {
-  if (path.starts_with('/')) return path;
-  std::error_code gone;
-  const std::string start = std::filesystem::read_symlink(
-      "/proc/" + std::to_string(thread) + (folder == AT_FDCWD ? "/cwd" : "/fd/" + std::to_string(folder)),
-      gone);
-  return path.empty() || gone ? start : start + "/" + path;
-}
-
-void read_open_flags(SystemCall& call, std::uint64_t flags) {
-  using Change = SystemCall::Change;
-  call.creates = (flags & O_CREAT) != 0;
-  call.is_exclusive = call.creates && (flags & O_EXCL) != 0;
-  call.change = (flags & O_TRUNC) != 0    ? Change::rewrite
-                : (flags & O_APPEND) != 0 ? Change::append
-                                          : Change::write;
-  if ((flags & (O_ACCMODE | O_TRUNC)) == O_RDONLY) call.change = Change::create;
-  call.only_writes = (flags & O_ACCMODE) == O_WRONLY;
-}
-
-void read_file_call(SystemCall& call, const FileCall& form, const seccomp_data& data) {
-  using Change = SystemCall::Change;
-  using Kind = SystemCall::Kind;
-  const auto path_at = [&](int folder, int path) {
-    const std::string given = path < 0 ? "" : path_in_memory(call.thread, data.args[path]);
-    if (path >= 0 && given.empty()) return std::string();
-    return absolute_path(call.thread, folder < 0 ? AT_FDCWD : static_cast<int>(data.args[folder]), given);
-  };
-  call.file = path_at(form.folder, form.path);
-  if (!call.file.starts_with('/')) {
-    if (is_memory_hidden(call.thread)) call.kind = Kind::hidden;
-    return;
-  }
-  if (form.source >= 0) call.source = path_at(form.source_folder, form.source);
-  call.kind = form.number == SYS_ftruncate ? Kind::resize_open_file : Kind::change_file;
-  call.change = form.change;
-  call.creates = form.change != Change::remove && form.change != Change::resize;
-  call.is_exclusive = form.change == Change::create || form.change == Change::link ||
-                      (form.number == SYS_renameat2 && (data.args[4] & RENAME_NOREPLACE) != 0);
-  if (form.flags >= 0) read_open_flags(call, data.args[form.flags]);
-}
-
-void read_socket_call(SystemCall& call, const seccomp_data& data) {
-  using Kind = SystemCall::Kind;
-  sockaddr_un address{};
-  const std::size_t size = std::min<std::size_t>(static_cast<socklen_t>(data.args[2]), sizeof address - 1);
-  if (!read_memory(call.thread, data.args[1], &address, size)) {
-    if (is_memory_hidden(call.thread)) call.kind = Kind::hidden;
-    return;
-  }
-  if (address.sun_family == AF_INET || address.sun_family == AF_INET6) {
-    call.kind = data.nr == SYS_bind ? Kind::bind : Kind::connect;
-    std::memcpy(call.server.data(), &address, call.server.capacity());
-  } else if (address.sun_family == AF_UNIX && size > sizeof address.sun_family) {
-    call.kind = Kind::unix_socket;
-    call.file = address.sun_path[0] == '\0' ? "@" + std::string(&address.sun_path[1])
-                                            : absolute_path(call.thread, AT_FDCWD, address.sun_path);
-  }
-}
-
-SystemCall call_of(const seccomp_notif& notice) {
-  using Kind = SystemCall::Kind;
-  const auto& arguments = notice.data.args;
-  SystemCall call{notice.id, Kind::other, static_cast<pid_t>(notice.pid), static_cast<int>(arguments[0])};
-  const auto* const file_call = std::ranges::find(kFileCalls, notice.data.nr, &FileCall::number);
-  if (file_call != kFileCalls.end()) {
-    read_file_call(call, *file_call, notice.data);
-  } else if (notice.data.nr == SYS_connect || notice.data.nr == SYS_bind) {
-    read_socket_call(call, notice.data);
-  } else if (notice.data.nr == SYS_execve) {
-    call.kind = Kind::exec;
-    call.program = path_in_memory(call.thread, arguments[0]);
-  } else if (notice.data.nr == SYS_nanosleep || notice.data.nr == SYS_clock_nanosleep) {
-    const bool has_clock = notice.data.nr == SYS_clock_nanosleep;
-    call.kind = Kind::sleep;
-    timespec time{};
-    if ((!has_clock || (arguments[1] & TIMER_ABSTIME) == 0) &&
-        read_memory(call.thread, arguments[has_clock ? 2 : 0], &time, sizeof time))
-      call.duration =
-          std::chrono::seconds(std::clamp<std::time_t>(time.tv_sec, 0, INT_MAX)) + Elapsed(time.tv_nsec);
-  } else if (struct flock lock{}; read_memory(call.thread, arguments[2], &lock, sizeof lock)) {
-    call.kind = lock.l_type == F_WRLCK   ? Kind::write_lock
-                : lock.l_type == F_RDLCK ? Kind::read_lock
-                                         : Kind::unlock;
-    call.start = lock.l_start;
-  }
-  return call;
+  return sendmsg(channel, &sent.message, kLauncherFlags) == 1;
 }
 
 }  // namespace
@@ -300,10 +198,25 @@ bool gains_privileges(const std::string& program, pid_t process) {
          (changes_group || getxattr(path.c_str(), "security.capability", nullptr, 0) > 0);
 }
 
+const std::string& watch_obstacle() {
+  static const std::string obstacle =
+      !has_recent_kernel() ? "it needs Linux 5.8 or later to watch system calls"
+      : !allows_listener()
+          ? "this system refuses a seccomp listener, as WSL 2 does in the network modes mirrored and Consomme"
+          : "";
+  return obstacle;
+}
+
+bool is_paused_by_watch(pid_t thread) { return paused_threads.contains(thread); }
+
 std::function<void()> SystemCallWatch::prepare(WatchedCalls calls) {
-  if (!has_recent_kernel() || socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
-    return {};
-  return [channel = channel_[1], calls] { install_filter(channel, calls); };
+  if (!watch_obstacle().empty()) return {};
+  if (socketpair(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0, channel_.data()) != 0)
+    throw std::system_error(errno, std::generic_category(), "cannot create a socket");
+  return [channel = channel_[1], calls] {
+    const int listener = install_filter(calls);
+    if (listener < 0 || !send_listener(channel, listener)) end_before_exec("cannot watch the system calls");
+  };
 }
 
 bool SystemCallWatch::start() {
@@ -314,6 +227,7 @@ bool SystemCallWatch::start() {
   int listener = -1;
   std::memcpy(&listener, CMSG_DATA(header), sizeof listener);
   listener_.assign(listener);
+  ioctl(listener, kSetListenerFlags, kWakeOnSameProcessor);  // from Linux 6.6; it shortens each pause
   return true;
 }
 
@@ -323,7 +237,9 @@ Task<std::optional<SystemCall>> SystemCallWatch::next() {
     poll(&state, 1, 0);
     if ((state.revents & POLLIN) != 0) {
       seccomp_notif notice{};
-      if (ioctl(state.fd, SECCOMP_IOCTL_NOTIF_RECV, &notice) == 0) co_return call_of(notice);
+      if (ioctl(state.fd, SECCOMP_IOCTL_NOTIF_RECV, &notice) != 0) continue;
+      paused_threads.insert(static_cast<pid_t>(notice.pid));
+      co_return call_of(notice);
     } else if ((state.revents & POLLHUP) != 0) {
       co_return std::nullopt;
     } else {
@@ -333,10 +249,27 @@ Task<std::optional<SystemCall>> SystemCallWatch::next() {
   }
 }
 
-bool SystemCallWatch::resume(const SystemCall& call, int error) {
-  seccomp_notif_resp response{call.id, 0, -error,
-                              error == 0 ? std::uint32_t{SECCOMP_USER_NOTIF_FLAG_CONTINUE} : 0U};
+bool SystemCallWatch::respond(const SystemCall& call, std::int64_t result, int error, bool executes) {
+  paused_threads.erase(call.thread);
+  seccomp_notif_resp response{call.id, result, -error,
+                              executes ? std::uint32_t{SECCOMP_USER_NOTIF_FLAG_CONTINUE} : 0U};
   return ioctl(listener_.native_handle(), SECCOMP_IOCTL_NOTIF_SEND, &response) == 0;
+}
+
+// The flags of an open file are shared by all of its descriptors, and only O_CLOEXEC is not.
+bool SystemCallWatch::replace_socket(const SystemCall& call, int socket) {
+  std::ifstream info("/proc/" + std::to_string(call.thread) + "/fdinfo/" + std::to_string(call.descriptor));
+  unsigned flags = 0;
+  for (std::string word; info >> word && word != "flags:";) {
+  }
+  info >> std::oct >> flags;
+  fcntl(socket, F_SETFL, flags & O_NONBLOCK);
+  seccomp_notif_addfd request{call.id, SECCOMP_ADDFD_FLAG_SETFD, static_cast<std::uint32_t>(socket),
+                              static_cast<std::uint32_t>(call.descriptor), flags & O_CLOEXEC};
+  if (TEMP_FAILURE_RETRY(ioctl(listener_.native_handle(), SECCOMP_IOCTL_NOTIF_ADDFD, &request)) < 0)
+    return false;
+  skip(call, 0);
+  return true;
 }
 
 #else
@@ -345,7 +278,16 @@ bool gains_privileges(const std::string& /*program*/, pid_t /*process*/) { retur
 std::function<void()> SystemCallWatch::prepare(WatchedCalls /*calls*/) { return {}; }
 bool SystemCallWatch::start() { return false; }
 Task<std::optional<SystemCall>> SystemCallWatch::next() { co_return std::nullopt; }
-bool SystemCallWatch::resume(const SystemCall& /*call*/, int /*error*/) { return false; }
+bool SystemCallWatch::respond(const SystemCall& /*call*/, std::int64_t /*result*/, int /*error*/,
+                              bool /*executes*/) {
+  return false;
+}
+bool SystemCallWatch::replace_socket(const SystemCall& /*call*/, int /*socket*/) { return false; }
+bool is_paused_by_watch(pid_t /*thread*/) { return false; }
+const std::string& watch_obstacle() {
+  static const std::string obstacle = "it can watch system calls only on Linux, on x86-64 or ARM64";
+  return obstacle;
+}
 
 #endif
 

@@ -107,20 +107,22 @@ std::uint64_t hex_after_colon(const std::string& text) {
 }
 
 // A line has "NUMBER: ADDRESS:PORT ADDRESS:PORT STATE UNSENT:UNREAD", and the inode in its tenth column.
-std::optional<TcpSocket> socket_in_tables(std::uint16_t port, std::uint16_t peer_port,
-                                          const std::string& folder) {
-  std::optional<TcpSocket> found;
-  for (const char* const table : {"/net/tcp", "/net/tcp6"}) {
-    std::ifstream file(folder + table);
+// Without a peer port, any UDP socket at the port counts.
+std::vector<TcpSocket> sockets_in_tables(std::uint16_t port, std::uint16_t peer_port,
+                                         const std::string& path) {
+  const bool is_udp = path.ends_with("udp");
+  std::vector<TcpSocket> found;
+  for (const char* const version : {"", "6"}) {
+    std::ifstream file(path + version);
     for (std::string line; std::getline(file, line);) {
       std::istringstream words(line);
       std::array<std::string, 10> columns;
       for (std::string& column : columns) words >> column;
-      const std::uint64_t peer = hex_after_colon(columns[2]);
+      const std::uint64_t peer = is_udp ? 0 : hex_after_colon(columns[2]);
       if (peer_port == 0 && peer != 0) break;  // the listening sockets come first
       if (hex_after_colon(columns[1]) != port || peer != peer_port) continue;
-      found = {name_of_socket(columns[9]), peer_port, hex_after_colon(columns[4])};
-      if (!found->name.empty()) return found;
+      found.push_back({name_of_socket(columns[9]), peer_port, hex_after_colon(columns[4])});
+      if (peer_port != 0 && !found.back().name.empty()) return found;
     }
   }
   return found;
@@ -139,7 +141,17 @@ std::optional<TcpSocket> find_socket(std::uint16_t port, std::uint16_t peer_port
   if (peer_port != 0 && std::filesystem::equivalent(folder + "/ns/net", own + "/ns/net", hidden)) {
     if (std::optional<TcpSocket> found = loopback_connection(port, peer_port)) return found;
   }
-  return socket_in_tables(port, peer_port, folder);
+  const std::vector<TcpSocket> found = sockets_in_tables(port, peer_port, folder + "/net/tcp");
+  if (found.empty()) return std::nullopt;
+  return peer_port == 0 ? found.front() : found.back();
+}
+
+std::vector<std::string> sockets_bound_to(std::uint16_t port, bool is_datagram, pid_t thread) {
+  std::vector<std::string> names;
+  for (TcpSocket& each : sockets_in_tables(
+           port, 0, "/proc/" + std::to_string(thread) + (is_datagram ? "/net/udp" : "/net/tcp")))
+    names.push_back(std::move(each.name));
+  return names;
 }
 
 std::optional<std::vector<TcpSocket>> connections_to(std::uint16_t port) {
@@ -155,6 +167,10 @@ std::optional<std::vector<TcpSocket>> connections_to(std::uint16_t port) {
 
 std::optional<TcpSocket> find_socket(std::uint16_t /*port*/, std::uint16_t /*peer_port*/, pid_t /*process*/) {
   return std::nullopt;
+}
+
+std::vector<std::string> sockets_bound_to(std::uint16_t /*port*/, bool /*is_datagram*/, pid_t /*thread*/) {
+  return {};
 }
 
 std::optional<std::vector<TcpSocket>> connections_to(std::uint16_t /*port*/) { return std::nullopt; }

@@ -28,6 +28,9 @@ struct TcpSocket {
 // Looks in the network of the process, which may be private. A listening socket has the peer port 0.
 std::optional<TcpSocket> find_socket(std::uint16_t port, std::uint16_t peer_port, pid_t process);
 
+// The names of the TCP sockets that listen at a port, or of the UDP sockets there, in the thread's network.
+std::vector<std::string> sockets_bound_to(std::uint16_t port, bool is_datagram, pid_t thread);
+
 // The open and the opening connections to a port in Ackboard's network. Returns nothing if Linux does not
 // tell.
 std::optional<std::vector<TcpSocket>> connections_to(std::uint16_t port);

@@ -8,6 +8,7 @@
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
 #include "io/text/shell_words.hpp"
+#include "try/core/copy_paths.hpp"
 #include "try/core/database_address.hpp"
 #include "try/core/limits.hpp"
 #include "try/core/url.hpp"
@@ -274,7 +275,7 @@ std::string Secrets::mask(std::string_view text, Text kind, OlderTexts::Labels* 
     if (secret != nullptr) masked += is_variable_name(secret->name) ? "$" + secret->name : "***";
   }
   if (kind == Text::option) return masked;
-  masked = without_passwords(masked);
+  masked = without_passwords(with_real_paths(std::move(masked)));
   return kind == Text::rendered ? masked : before_->texts.mask(masked, labels);
 }
 

@@ -17,8 +17,8 @@ namespace {
 
 struct KnownTelemetry {
   std::vector<std::string> variables, sockets, hosts, targets;
-  std::set<std::uint16_t> ports;
-  std::map<std::string, std::string> headers;
+  std::set<int> ports;
+  std::map<std::string, std::string> headers, opt_outs;
 };
 
 const KnownTelemetry& known_telemetry() {
@@ -31,6 +31,7 @@ const KnownTelemetry& known_telemetry() {
     file.at("targets").get_to(read.targets);
     file.at("ports").get_to(read.ports);
     file.at("headers").get_to(read.headers);
+    file.at("opt_outs").get_to(read.opt_outs);
     return read;
   }();
   return known;
@@ -49,13 +50,9 @@ std::vector<std::string> stateless_entries(const TrialOptions& options) {
 
 bool is_web_port(int port) { return port == 80 || port == 443; }
 
-// Gives an IPv4 address for the one that an IPv6 socket has for it.
-asio::ip::address unmapped_address(const asio::ip::address& address) {
-  if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
-  return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
-}
-
 }  // namespace
+
+const Variables& telemetry_opt_outs() { return known_telemetry().opt_outs; }
 
 std::string stateless_error(const TrialOptions& options) {
   for (const std::string& entry : stateless_entries(options)) {
@@ -93,44 +90,32 @@ StatelessServers::StatelessServers(const TrialOptions& options) {
   }
 }
 
-// A name can have other addresses later, so a miss looks it up again.
-bool StatelessServers::resolves_to(const std::string& host, const asio::ip::address& address) {
-  if (host == "localhost" || address.is_loopback()) return host == "localhost" && address.is_loopback();
-  std::set<asio::ip::address>& known = resolved_[host];
-  if (known.contains(address)) return true;
-  asio::io_context io;
-  ErrorCode unknown;
-  for (const auto& each :
-       tcp::resolver(io).resolve(boost::trim_copy_if(host, boost::is_any_of("[]")), "", unknown))
-    known.insert(unmapped_address(each.endpoint().address()));
-  return known.contains(address);
-}
-
 // A remote web server may share its IP address with a real API, unless it is a vendor's ingest host.
-StatelessServers::Basis StatelessServers::basis_of(const tcp::endpoint& server) {
+StatelessServers::Basis StatelessServers::basis_of(
+    const std::string& name, int port, const std::function<bool(const std::string&)>& has_host) const {
   const auto is_named = [&](Basis basis) {
     return std::ranges::any_of(addresses_, [&](const Address& each) {
-      const bool is_doubtful = basis == Basis::telemetry && is_web_port(server.port()) &&
+      const bool is_doubtful = basis == Basis::telemetry && is_web_port(port) &&
                                !fits_telemetry(known_telemetry().hosts, each.host);
       return each.basis == basis && !is_doubtful && !each.host.starts_with('/') &&
-             each.port.value_or(server.port()) == server.port() &&
-             resolves_to(each.host, unmapped_address(server.address()));
+             each.port.value_or(port) == port && has_host(each.host);
     });
   };
   if (is_named(Basis::option)) return Basis::option;
-  const bool is_telemetry = known_telemetry().ports.contains(server.port()) || is_named(Basis::telemetry);
+  if (fits_telemetry(known_telemetry().hosts, name)) return Basis::telemetry;
+  const bool is_telemetry = known_telemetry().ports.contains(port) || is_named(Basis::telemetry);
   return is_telemetry && !is_named(Basis::none) ? Basis::telemetry : Basis::none;
 }
 
-bool StatelessServers::has_socket(const std::string& path) const {
+StatelessServers::Basis StatelessServers::basis_of_socket(const std::string& path) const {
   const auto is_same = [&](const std::string& other) {
     std::error_code missing;
     return other == path || (other.starts_with('/') && std::filesystem::equivalent(other, path, missing));
   };
-  return std::ranges::any_of(known_telemetry().sockets, is_same) ||
-         std::ranges::any_of(addresses_, [&](const Address& each) {
-           return each.basis != Basis::none && is_same(each.host);
-         });
+  for (const Address& each : addresses_) {
+    if (each.basis != Basis::none && is_same(each.host)) return each.basis;
+  }
+  return std::ranges::any_of(known_telemetry().sockets, is_same) ? Basis::telemetry : Basis::none;
 }
 
 // A name server does not learn the port, so an address counts only if it is the host's web server.

@@ -11,6 +11,9 @@ namespace ackboard::trial {
 // Why the value of --stateless is invalid, or an empty string.
 std::string stateless_error(const TrialOptions& options);
 
+// The variables that keep tools from sending telemetry and from looking for updates.
+const Variables& telemetry_opt_outs();
+
 class StatelessServers {
  public:
   // Who says that a server holds no state.
@@ -18,9 +21,10 @@ class StatelessServers {
 
   explicit StatelessServers(const TrialOptions& options);
 
-  // This may look up the host names that have the server's port.
-  Basis basis_of(const tcp::endpoint& server);
-  [[nodiscard]] bool has_socket(const std::string& path) const;
+  // `name` is the server's host, if that is known. `has_host` tells whether a host has the server's address.
+  [[nodiscard]] Basis basis_of(const std::string& name, int port,
+                               const std::function<bool(const std::string&)>& has_host) const;
+  [[nodiscard]] Basis basis_of_socket(const std::string& path) const;
   [[nodiscard]] bool has_host(const std::string& host) const;
   // For a request to a mocked host. A variable is no evidence here, because the host may also serve an API.
   [[nodiscard]] bool has_request(const std::string& host, const HttpRequest& request) const;
@@ -35,10 +39,8 @@ class StatelessServers {
   };
 
   static Address address_in(const std::string& text, Basis basis);
-  bool resolves_to(const std::string& host, const asio::ip::address& address);
 
   std::vector<Address> addresses_;  // those of the option come first
-  std::map<std::string, std::set<asio::ip::address>> resolved_;
 };
 
 }  // namespace ackboard::trial

@@ -5,6 +5,7 @@ With an argument, it only adds that renewal.
 """
 import os
 import shutil
+import socket
 import sqlite3
 import sys
 import time
@@ -27,12 +28,19 @@ for (name,) in database.execute("select id from renewals where not paid and due 
 
 
 def pause():
-    Path("paused").touch()
-    while not Path("resumed").exists():
+    Path(os.environ["SIGNALS"], "paused").touch()
+    while not Path(os.environ["SIGNALS"], "resumed").exists():
         time.sleep(0.02)
 
 
-names = {"os": os, "shutil": shutil, "sqlite3": sqlite3, "Path": Path, "pause": pause}
+def once():
+    """True at the first call in a trial."""
+    is_first = not Path(os.environ["TMPDIR"], "once").exists()
+    Path(os.environ["TMPDIR"], "once").touch()
+    return is_first
+
+
+names = {"os": os, "shutil": shutil, "socket": socket, "sqlite3": sqlite3, "Path": Path, "pause": pause, "once": once}
 exec(os.environ.get("ALWAYS", ""), names)
 if now > float(os.environ["STARTED"]) + 3600 and not Path("tidied").exists():
     Path("tidied").touch()

@@ -16,6 +16,21 @@ bool is_loopback(const std::string& host) {
   return host == "localhost" || asio::ip::make_address(without_brackets(host), is_name).is_loopback();
 }
 
+asio::ip::address unmapped_address(const asio::ip::address& address) {
+  if (!address.is_v6() || !address.to_v6().is_v4_mapped()) return address;
+  return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
+}
+
+bool is_local_address(const asio::ip::address& address) {
+  if (address.is_loopback() || address.is_unspecified()) return true;
+  const asio::ip::udp::endpoint endpoint(address, 9);
+  asio::io_context io;
+  asio::ip::udp::socket socket(io);
+  ErrorCode error;
+  socket.connect(endpoint, error);  // this only selects the route, and with it the source address
+  return !error && socket.local_endpoint(error).address() == address;
+}
+
 std::string resolve_allowed(const std::string& server, const std::string& host, const TrialOptions& options,
                             Loop& loop) {
   if (is_loopback(host)) return host == "localhost" ? "127.0.0.1" : without_brackets(host);

@@ -8,6 +8,11 @@ namespace ackboard::trial {
 
 bool is_loopback(const std::string& host);
 
+// Gives an IPv4 address for the one that an IPv6 socket has for it.
+asio::ip::address unmapped_address(const asio::ip::address& address);
+// Whether a connection to the address stays on this machine.
+bool is_local_address(const asio::ip::address& address);
+
 // Returns the numeric address. Fails the trial if the host is remote and --allow-host does not name it.
 std::string resolve_allowed(const std::string& server, const std::string& host, const TrialOptions& options,
                             Loop& loop);

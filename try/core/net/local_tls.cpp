@@ -18,7 +18,7 @@ OpenSslPointer<EVP_PKEY> new_tls_key() {
   return {key, EVP_PKEY_free};
 }
 
-#ifdef ACKBOARD_HAS_CLOCK_PRELOAD
+#ifdef ACKBOARD_HAS_PRELOADS
 constexpr long kValidDays = 36'500;  // the trial of a monthly job skips many years
 #else
 constexpr long kValidDays = 397;

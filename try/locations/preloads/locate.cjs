@@ -282,3 +282,7 @@ if (!process.env.ACKBOARD_IS_ENDPOINT) {
   before(globalThis, "fetch", () => hook.enable()); // it connects only after its caller has left the stack
 }
 before(net.Socket.prototype, "write", logWrite);
+before(net.Socket.prototype, "connect", (_, first) => {
+  const port = Number([first].flat()[0]?.port ?? first);
+  if (port > 0) writeRecord([0, port], "", stackOf());
+});

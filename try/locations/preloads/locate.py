@@ -21,6 +21,7 @@ RUNTIME = (TRIAL_FOLDER + os.sep, sysconfig.get_path("stdlib") + os.sep, "<")
 # The code that started one of these loops did not cause the requests within it.
 LOOPS = {"serve_forever", "run_forever", "_run_once", "start_consuming", "execute_from_command_line", "main"}
 MOST_FRAMES, MOST_LIBRARY_FRAMES = 80, 60
+UNKNOWN_SERVER = ("", 1)
 
 task_origin: contextvars.ContextVar[Stack] = contextvars.ContextVar("task_origin", default=[])
 
@@ -58,6 +59,16 @@ def ports_of(descriptor: int) -> list[int]:
 def write_record(ports: list[int], data: Any) -> None:
     text = bytes(data[:400]).decode("latin-1") if isinstance(data, (bytes, bytearray, memoryview)) else data
     os.write(LOG, (json.dumps({"ports": ports, "text": text[:2000], "stack": current_stack()}) + "\n").encode())
+
+
+def log_connection(address: Any) -> None:
+    with contextlib.suppress(Exception):
+        write_record([0, address[1] + 0], "")
+
+
+def log_connections(event: str, values: tuple[Any, ...]) -> None:
+    if event in ("socket.connect", "socket.sendto"):
+        log_connection(values[1])
 
 
 def log_sqlite(sql: str) -> None:
@@ -107,6 +118,7 @@ def patch_psycopg2(module: Any) -> None:
     connect = module._connect
 
     def connect_with_log(dsn: str, connection_factory: Any = None, **named: Any) -> Any:
+        log_connection(UNKNOWN_SERVER)
         base = connection_factory or module.extensions.connection
 
         def cursor(self: Any, name: Any = None, cursor_factory: Any = None, *rest: Any, **more: Any) -> Any:
@@ -124,6 +136,14 @@ def patch_psycopg2(module: Any) -> None:
 def patch_psycopg(module: Any) -> None:
     for connection in (module.Connection, module.AsyncConnection):
         log_methods(connection, "wait", lambda self, *_: (self.pgconn.socket, ""))
+    connect = module.Connection.connect.__func__
+
+    def connect_with_log(*values: Any, **named: Any) -> Any:
+        log_connection(UNKNOWN_SERVER)
+        return connect(*values, **named)
+
+    module.Connection.connect = classmethod(connect_with_log)
+    module.connect = module.Connection.connect
 
 
 def patch_mysqlclient(module: Any) -> None:
@@ -156,6 +176,7 @@ def patch_socket(module: Any) -> None:
 
 
 sys.modules["ackboard_log_statements"].listeners.append(log_sqlite)
+sys.addaudithook(log_connections)
 # Database clients that write to their sockets in C need patches of their own.
 PATCHES = {("socket", "ssl"): patch_socket, ("asyncio.base_events",): remember_task_origins,
            ("psycopg2",): patch_psycopg2, ("psycopg",): patch_psycopg,

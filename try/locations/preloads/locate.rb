@@ -22,6 +22,7 @@ module AckboardLocations
 
   def self.ports_of(socket)
     return [0, 0] if socket == :sqlite
+    return socket if socket.is_a?(Array)
 
     require "socket" unless defined?(::BasicSocket)
     socket = BasicSocket.for_fd(socket).tap { |borrowed| borrowed.autoclose = false } if socket.is_a?(Integer)
@@ -63,6 +64,7 @@ module AckboardLocations
   CLIENTS = {
     "BasicSocket" => [%i[write write_nonblock syswrite send], ->(socket, data) { [socket, data] }],
     "OpenSSL::SSL::SSLSocket" => [%i[syswrite syswrite_nonblock], ->(socket, data) { [socket.to_io, data] }],
+    "Net::HTTP" => [%i[connect], ->(http, _) { [[0, Integer(http.port)], ""] }],
     "PG::Connection" => [postgres + %i[send_query send_query_params send_query_prepared], native],
     "Mysql2::Client" => [%i[query prepare], native],
     "Mysql2::Statement" => [%i[execute], ->(statement, _) { statement.instance_variable_get(:@ackboard_request) }],

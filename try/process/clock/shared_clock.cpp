@@ -14,6 +14,7 @@
 #include "try/process/blocking_command.hpp"
 #include "try/process/clock/go_file.hpp"
 #include "try/process/preloads.hpp"
+#include "try/process/view/view.hpp"
 
 namespace ackboard {
 std::span<const EmbeddedFile> clock_preload_files();
@@ -24,23 +25,10 @@ namespace {
 
 SharedClock* current_clock = nullptr;
 
-// The value that the new process would get, which can then be changed.
-std::string& variable_of(Launch& what, const std::string& name) {
-  const auto given = std::find_if(what.environment.rbegin(), what.environment.rend(),
-                                  [&](const auto& each) { return each.first == name; });
-  if (given != what.environment.rend()) return given->second;
-  const char* const inherited = std::getenv(name.c_str());
-  return what.environment.emplace_back(name, inherited == nullptr ? "" : inherited).second;
-}
-
-void add_to_list(std::string& list, const std::string& item) {
-  if (list.find(item) == list.npos) list = list.empty() ? item : item + ":" + list;
-}
-
 }  // namespace
 
 std::string write_clock_preload([[maybe_unused]] const std::string& folder) {
-#ifdef ACKBOARD_HAS_CLOCK_PRELOAD
+#ifdef ACKBOARD_HAS_PRELOADS
   // These characters separate the entries of LD_PRELOAD.
   if (folder.find_first_of(" :") != folder.npos) return "";
   return write_trial_file(folder + kClockPreload, clock_preload_files().front().text);
@@ -99,11 +87,10 @@ std::string SharedClock::open() {
 // Only a process with the preload can give a Go program the clock, so a shell executes it.
 Launch SharedClock::with_clock(Launch what) const {
   require(current_clock == this && file_ != nullptr, "a process was given a clock that does not work");
-  add_to_list(variable_of(what, "LD_PRELOAD"), preload_);
-  add_to_list(variable_of(what, "ASAN_OPTIONS"), "verify_asan_link_order=0");
+  add_library(what, preload_);
   variable_of(what, kClockVariable) = guard_.folder() + "/" + name_;
   const std::string& program = what.command.front();
-  if (is_go_file(program.find('/') == program.npos ? program_path(program) : program))
+  if (is_go_file(path_in_view(program_path(program))))
     what.command.insert(what.command.begin(), {"/bin/sh", "-c", R"(exec "$0" "$@")"});
   return what;
 }

@@ -185,7 +185,7 @@ bool Sleepers::look(bool is_thorough) {
     const std::string status = thread.status.read();
     const std::size_t name_end = status.rfind(')', kStateReach);
     const char state = name_end == status.npos ? 'X' : status.at(name_end + 2);
-    if (state == 'R' || state == 'D') {
+    if (is_busy_state(state, id)) {
       thread.state = state;
       busy_ = thread.process;
       return false;

@@ -88,7 +88,10 @@ std::vector<ServerLocation> locations_of_url(const std::string& value, ServerPro
     hosts = percent_decoded(hosts.substr(0, hosts.find_first_of("/?")));
   }
   const int port = port_number_in(url.parameters["port"]),
-            usual = url.scheme == "amqps" ? kAmqpsPort : names_of_product(product).default_port;
+            usual = url.scheme == "amqps"   ? kAmqpsPort
+                    : url.scheme == "https" ? 443
+                    : url.scheme == "http"  ? 80
+                                            : names_of_product(product).default_port;
   return locations_of_hosts(hosts.empty() ? "localhost" : hosts, port != 0 ? port : usual);
 }
 

@@ -6,8 +6,10 @@
 
 #include "io/files/embedded.hpp"
 #include "try/core/net/local_tls.hpp"
+#include "try/core/url.hpp"
 #include "try/process/external.hpp"
 #include "try/process/preloads.hpp"
+#include "try/services/stateless_servers.hpp"
 
 namespace ackboard {
 std::span<const EmbeddedFile> client_files();  // the folder clients
@@ -49,7 +51,9 @@ void add_trust(Consumer& consumer, const GatewayAddress& gateway) {
 void add_proxy(Consumer& consumer, const TrialOptions& options, const GatewayAddress& gateway) {
   const std::string host = advertised_host(options), port = std::to_string(gateway.port);
   std::vector<std::string> direct{"localhost", "127.0.0.1", "0.0.0.0"}, ports{"80", "443"};
-  direct.insert(direct.end(), options.allowed_hosts.begin(), options.allowed_hosts.end());
+  for (const std::string& each : options.allowed_hosts) {
+    if (const std::string name = Url("://" + each).host; is_host_name(name)) direct.push_back(name);
+  }
   for (const MockedHost& each : gateway.hosts.all) ports.push_back(std::to_string(each.port));
   auto& variables = consumer.variables;
   // Ruby reads http_proxy for HTTPS too.
@@ -81,10 +85,7 @@ void set_up_clients(Consumer& consumer, const TrialOptions& options, const Gatew
   } else {
     remove_proxy(consumer);
   }
-  // Launchers and frameworks would otherwise ask for their own hosts.
-  consumer.variables["npm_config_update_notifier"] = "false";
-  for (const char* const name : {"DO_NOT_TRACK", "CHECKPOINT_DISABLE", "NEXT_TELEMETRY_DISABLED"})
-    consumer.variables[name] = "1";
+  consumer.variables.insert(telemetry_opt_outs().begin(), telemetry_opt_outs().end());  // also for --start
   if (gateway.hosts.all.empty()) return;
   add_trust(consumer, gateway);
   for (const std::string name : {"node_clients.cjs", "python_clients.py", "ruby_clients.rb"})

@@ -48,8 +48,11 @@ void Gateway::join_private_network() {
   for (const MockedHost& host : hosts_.all) numbers.insert(host.port);
   for (const std::uint16_t number : numbers) ports.add_usual_port(kGatewayPort, number);
   start_name_server(loop, ports, folder, [this](const std::string& name) {
-    return name == boost::to_lower_copy(asio::ip::host_name()) || name.ends_with(".localhost") ||
-           std::ranges::count(options.allowed_hosts, name) > 0 || find_or_refuse(name) != nullptr;
+    const bool is_served =
+        name == boost::to_lower_copy(asio::ip::host_name()) || name.ends_with(".localhost") ||
+        std::ranges::count(options.allowed_hosts, name) > 0 || hosts_.find(name) != nullptr;
+    if (!is_served) log_.add_refused_host(name);
+    return is_served;
   });
   // A client that reads none of the variables reads one of these. If it cannot be replaced, the log says so.
   for (const char* const bundle :
@@ -63,9 +66,9 @@ void Gateway::attach(const ConsumerPointer& consumer) {
   set_up_clients(*consumer, options, {folder, authority_file_, port, hosts_});
 }
 
-const MockedHost* Gateway::find_or_refuse(const std::string& host) {
+const MockedHost* Gateway::find_or_refuse(const std::string& host, const std::string& authority) {
   const MockedHost* const found = hosts_.find(host);
-  if (found == nullptr) log_.add_refused_host(host);
+  if (found == nullptr) log_.deny_request(host, authority);
   return found;
 }
 
@@ -77,8 +80,8 @@ Task<bool> Gateway::start_tls(Client& client) {
     // A client that names no host gets the only one that it can mean.
     const std::vector<MockedHost>& all = asking.gateway.hosts_.all;
     if (asking.host.empty() && all.size() == 1) asking.host = all.front().name;
-    asking.has_certificate =
-        asking.gateway.find_or_refuse(asking.host) != nullptr && use_certificate_for(session, asking.host);
+    asking.has_certificate = asking.gateway.find_or_refuse(asking.host, asking.host) != nullptr &&
+                             use_certificate_for(session, asking.host);
     return asking.has_certificate ? 1 : 0;
   };
   TlsStream& stream = client.tls.emplace(client.connection->socket, tls_);
@@ -100,7 +103,8 @@ Task<bool> Gateway::answer(Client& client, HttpRequest request) {
     request.target = (url.rest.starts_with('/') ? "" : "/") + url.rest;
   }
   if (client.has_certificate || name.empty()) name = client.host;
-  const MockedHost* const host = find_or_refuse(name);
+  const std::optional<int> port = Url("://" + (is_tunnel ? request.target : request.field("Host"))).port;
+  const MockedHost* const host = find_or_refuse(name, name + (port ? ":" + std::to_string(*port) : ""));
   if (host != nullptr && is_tunnel && !client.tls) {
     client.host = name;
     co_return co_await write_bytes(client.connection->socket, "HTTP/1.1 200 Connection established\r\n\r\n");

@@ -22,7 +22,7 @@ class Gateway : private ServiceContext {
   struct Client;
 
   void join_private_network();
-  const MockedHost* find_or_refuse(const std::string& host);
+  const MockedHost* find_or_refuse(const std::string& host, const std::string& authority);
   Task<bool> start_tls(Client& client);
   Task<bool> answer(Client& client, HttpRequest request);
   Task<> serve(ConnectionPointer connection);

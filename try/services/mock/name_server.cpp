@@ -3,6 +3,7 @@
 #include <cstring>
 #include <fstream>
 
+#include "try/core/net/address.hpp"
 #include "try/process/preloads.hpp"
 
 namespace ackboard::trial {
@@ -33,6 +34,16 @@ std::string name_service_settings() {
   return settings;
 }
 
+// Any other address is unreachable, and its name may be that of a mocked host.
+std::string loopback_hosts() {
+  std::ifstream file("/etc/hosts");
+  std::string hosts;
+  for (std::string line; std::getline(file, line);) {
+    if (is_loopback(line.substr(0, line.find_first_of(" \t")))) hosts += line + "\n";
+  }
+  return hosts;
+}
+
 }  // namespace
 
 void start_name_server(Loop& loop, Ports& ports, const std::string& folder, ServedNames is_served) {
@@ -43,7 +54,8 @@ void start_name_server(Loop& loop, Ports& ports, const std::string& folder, Serv
   if (error) return loop.refuse("--isolate cannot start its DNS server: " + error.message());
   loop.spawn(answer_queries(std::move(socket), std::move(is_served)));
   const std::string files = folder + "/network/";
-  const std::array<std::pair<std::string, std::string>, 3> covers{{
+  const std::array<std::pair<std::string, std::string>, 4> covers{{
+      {"/etc/hosts", write_trial_file(files + "hosts", loopback_hosts())},
       {"/etc/resolv.conf", write_trial_file(files + "resolv.conf", "nameserver 127.0.0.1\nsearch .\n")},
       {"/etc/nsswitch.conf", write_trial_file(files + "nsswitch.conf", name_service_settings())},
       {"/var/run/nscd", files},

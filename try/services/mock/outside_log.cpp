@@ -1,8 +1,8 @@
 #include "try/services/mock/outside_log.hpp"
 
 #include "io/text/quoted_text.hpp"
-#include "try/core/net/address.hpp"
 #include "try/live/transcript.hpp"
+#include "try/process/protection.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -29,18 +29,6 @@ std::string mock_flags(const std::set<std::string>& hosts) {
 
 }  // namespace
 
-OutsideLog::OutsideLog(const TrialContext& context) : TrialContext(context) {
-  if (!options.setting("mock").empty() && options.setting("isolate").empty())
-    traits.notes.insert(
-        "This trial was not isolated, so a client that ignores proxies can reach the real API. Add --isolate "
-        "to prevent that.");
-}
-
-// --provider stripe alone makes no claim about other hosts.
-bool OutsideLog::is_asked_for() const {
-  return !(options.setting("mock") + options.setting("isolate")).empty();
-}
-
 void OutsideLog::add_refused_host(const std::string& host) {
   if (stateless.has_host(host)) {
     transcribe(*this, {"API", "connect to " + host, "refused and ignored, because it holds no state"});
@@ -60,15 +48,13 @@ void OutsideLog::add_refused_host(const std::string& host) {
       std::ranges::any_of(run.jobs, [](const Job& job) { return job.seen.contains(MomentKind::delivered); });
   // A launcher may look for updates at each start, and a restart comes in the middle of a run.
   if (!has_job && is_named) refused_at_start_.insert(host);
-  if (!has_job || !is_asked_for() || (!run.is_baseline() && refused_at_start_.contains(host))) return;
-  if (!is_named)
-    traits.doubts["your consumer tried to reach a host that is not mocked"] =
-        "Add --mock for each host that it calls.";
-  if (is_named)
-    traits.doubts["your consumer tried to reach " + host + ", which is not mocked"] =
-        "Add --mock " + host +
-        ", so that Ackboard can judge those requests. If they are no effect, such as " +
-        "telemetry, add --stateless " + host + ".";
+  if (!has_job || (!run.is_baseline() && refused_at_start_.contains(host))) return;
+  loop.refuse(options.protection->deny_request(host));
+}
+
+void OutsideLog::deny_request(const std::string& host, const std::string& authority) {
+  if (stateless.has_host(host)) return add_refused_host(host);
+  loop.refuse(options.protection->deny_request(authority));
 }
 
 void OutsideLog::add_distrust(const std::string& host, bool has_alert) {
@@ -102,28 +88,6 @@ void OutsideLog::add_call(const ApiCall& call, const ProviderAnswer& answer) {
   traits.notes.insert(notes_[host] = unconfigured_text(host, routes));
 }
 
-std::vector<std::string> OutsideLog::direct_connections() const {
-  std::vector<std::string> servers;
-  for (const std::string& server : traits.other_servers) {
-    if (server.ends_with(":443") && !is_loopback(server.substr(0, server.rfind(':'))))
-      servers.push_back(server);
-  }
-  return servers;
-}
-
-std::string OutsideLog::bypass_error() const {
-  std::vector<std::string> servers = direct_connections();
-  if (servers.empty() || options.setting("mock").empty() || !options.setting("isolate").empty()) return "";
-  for (const std::string& host : options.allowed_hosts) {
-    ErrorCode unknown;
-    for (const auto& each : tcp::resolver(loop.io()).resolve(host, "443", unknown))
-      std::erase(servers, each.endpoint().address().to_string() + ":443");
-  }
-  if (servers.empty()) return "";
-  return "your consumer ignored the proxy and connected to " + listed(servers) +
-         ", which may be the real API. Add --isolate, so that such a client reaches the mock.";
-}
-
 std::string OutsideLog::obstacles() const {
   const bool is_isolated = !options.setting("isolate").empty();
   std::string text;
@@ -140,9 +104,6 @@ std::string OutsideLog::obstacles() const {
     text +=
         " It tried to connect to " + listed({traits.other_servers.begin(), traits.other_servers.end()}) +
         ", which is not in the private network. For a test server, add --database or --proxy NAME=HOST:PORT.";
-  const bool is_unused = text.empty() && called_.empty() && !options.setting("mock").empty();
-  if (!is_isolated && bypass_error().empty() && (is_unused || !direct_connections().empty()))
-    text += " If its HTTP client ignores proxies, add --isolate, so that its requests reach the mock.";
   return text + last_error_;
 }
 

@@ -158,7 +158,6 @@ class MockProvider : public Service, private ServiceContext {
   }
 
   [[nodiscard]] std::string obstacles() const override { return outside_.obstacles(); }
-  [[nodiscard]] std::string baseline_error() const override { return outside_.bypass_error(); }
 
  private:
   Task<> serve(ConnectionPointer connection) {

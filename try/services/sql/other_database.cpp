@@ -7,6 +7,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "io/text/spelling.hpp"
+#include "try/process/view/view.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/down_sections.hpp"
 #include "try/services/sql/script_command.hpp"
@@ -34,9 +35,9 @@ class DatabaseGuard {
     });
     for (const std::filesystem::path& file : included) {
       std::error_code missing;
-      if (std::filesystem::is_regular_file(file, missing) &&
-          seen_.insert(std::filesystem::canonical(file, missing)).second)
-        check(read_whole_file(file).value_or(""), file.lexically_normal(), file.parent_path());
+      if (std::filesystem::is_regular_file(path_in_view(file), missing) &&
+          seen_.insert(std::filesystem::weakly_canonical(std::filesystem::absolute(file), missing)).second)
+        check(read_whole_file(path_in_view(file)).value_or(""), file.lexically_normal(), file.parent_path());
     }
   }
 

@@ -5,9 +5,11 @@
 #include <cstdlib>
 
 #include "try/core/net/loop.hpp"
+#include "try/live/command_watch.hpp"
 #include "try/process/blocking_command.hpp"
 #include "try/process/free_port.hpp"
 #include "try/process/processes.hpp"
+#include "try/process/protection.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/aws/emulator.hpp"
 #include "try/services/mysql/temporary_mysql.hpp"
@@ -17,7 +19,6 @@
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/migration_tools.hpp"
-#include "try/services/sql/migration_turn.hpp"
 #include "try/services/sql/other_database.hpp"
 #include "try/services/sql/script_command.hpp"
 #include "try/sql_or_shell.hpp"
@@ -178,13 +179,17 @@ void PreparedDatabase::migrate() {
   own.command_environment = script_environment(options_, database, ScriptVariables::all_of_env);
   const std::string command = with_dump_sources(script, own);
   const std::function<bool()> must_stop = [&] { return options_.interrupted() || is_late(); };
-  CommandResult result;
-  in_turn_with_copies(options_, must_stop, [&] {
-    result =
-        run_to_end({script_command(command, own, guard.folder()), own.command_environment}, guard, must_stop);
-  });
+  const Launch what{script_command(command, own, guard.folder()), own.command_environment};
+  Protection& protection = *options_.protection;
+  const std::size_t privileged = protection.privileged_commands.size();
+  CommandResult result =
+      run_to_end(watched_command("migrate", what, options_, guards), guard, must_stop, &guards);
+  if (protection.privileged_commands.size() > privileged)
+    result = run_to_end(watched_command("migrate", what, options_, guards), guard, must_stop);
   if (options_.interrupted()) {
     ending_.end = TrialEnd::interrupted;
+  } else if (!protection.denial().error.empty()) {
+    ending_ = {TrialEnd::bad_input, protection.denial().error, "", result.output};
   } else if (!result.succeeded && is_late()) {
     ending_.end = TrialEnd::budget_ended;
   } else if (!result.succeeded) {

@@ -7,6 +7,7 @@
 
 #include "io/files/whole_file.hpp"
 #include "io/text/encoding.hpp"
+#include "try/process/view/view.hpp"
 #include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
@@ -45,9 +46,11 @@ bool is_dump_with_create(const std::string& sql) {
 }  // namespace
 
 SqlFile::SqlFile(std::string path, SqlDialect dialect)
-    : path_(std::move(path)), bytes_(read_whole_file(path_).value_or("")), error_(archive_advice(path_)) {
+    : path_(std::move(path)),
+      bytes_(read_whole_file(path_in_view(path_)).value_or("")),
+      error_(archive_advice(path_)) {
   std::error_code missing;
-  if (!is_there(path_)) error_ = "does not exist";
+  if (!is_there(path_in_view(path_))) error_ = "does not exist";
   if (std::filesystem::is_directory(path_, missing)) error_ = "has no .sql files, or cannot be read";
   if (error_.empty()) {
     static_cast<ForwardSql&>(*this) = without_down_sections(sql_of_bytes(bytes_), dialect);
@@ -61,7 +64,8 @@ SqlFile::SqlFile(std::string path, SqlDialect dialect)
 // A copy's path ends with that of the original, because the client names it in an error.
 std::string SqlFile::path_for_client(const std::string& folder) const {
   if (sql == bytes_ || !error_.empty()) return path_;
-  const std::filesystem::path copy = folder + "/sql" + std::filesystem::canonical(path_).string();
+  const std::filesystem::path copy =
+      folder + "/sql" + std::filesystem::weakly_canonical(std::filesystem::absolute(path_)).string();
   std::filesystem::create_directories(copy.parent_path());
   const std::string text = with_includes_from(std::filesystem::absolute(path_).parent_path(), sql);
   if (!(std::ofstream(copy) << text << std::flush)) throw std::runtime_error("cannot write " + copy.string());

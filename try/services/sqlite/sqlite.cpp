@@ -7,8 +7,8 @@
 
 #include "try/live/service.hpp"
 #include "try/live/transcript.hpp"
-#include "try/process/files/old_files.hpp"
 #include "try/process/system_calls.hpp"
+#include "try/process/view/view.hpp"
 #include "try/services/access_watch.hpp"
 #include "try/services/request_log.hpp"
 #include "try/services/sqlite/busy_lock.hpp"
@@ -37,11 +37,11 @@ constexpr std::array kSqlitePoints{
 constexpr std::int64_t kReservedByte = 0x40000001, kSharedBytes = 0x40000002, kLogWriterByte = 120,
                        kLastLogReaderByte = 127;
 
-void go_without_watch(const ServiceContext& context, const std::string& reason) {
+// Only --unprotected lets a trial come here.
+void go_without_watch(const ServiceContext& context) {
   if (context.options.copy)
     context.loop.refuse("Ackboard cannot watch which files and servers your consumer uses");
-  if (context.options.old_files != nullptr)
-    context.options.old_files->warn_unprotected("your consumer", reason);
+  context.traits.is_watch_refused = context.traits.is_watch_refused || !watch_obstacle().empty();
 }
 
 // The header of a database, or of its log's index, counts the commits that changed something. The result is
@@ -89,11 +89,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     calls.locks = true;
     calls.sleeps = consumer->can_be_locked_out = consumer->run->locks_sqlite();
     consumer->before_exec = watch->prepare(calls);
-    if (calls.files) consumer->variables[kNodeRingVariable] = "0";
-    if (!consumer->before_exec) {
-      traits.is_watch_refused = SharedClock::current() != nullptr;
-      return go_without_watch(*this, "Ackboard can watch them only on Linux 5.8 or later");
-    }
+    if (!consumer->before_exec) return go_without_watch(*this);
     statements_.attach(*consumer);
     loop.spawn(serve(watch, consumer));
   }
@@ -115,12 +111,7 @@ class SqliteWatcher : public Service, private ServiceContext {
 
   Task<> serve(WatchPointer watch, ConsumerPointer consumer) {
     co_await loop.sleep(Millis(0));  // the process starts after attach()
-    const bool is_started = watch->start();
-    if (consumer->run->is_baseline()) traits.is_watch_refused = !is_started;
-    if (!is_started && consumer->group > 0) go_without_watch(*this, "this system refuses a seccomp listener");
-    if (!is_started && has_watched_)
-      loop.fail(TrialEnd::harness_fault, "cannot watch the file locks of a new process of your consumer");
-    if (!is_started) co_return;
+    if (!watch->start()) co_return;  // the process did not start
     has_watched_ = true;
     const auto writes = std::make_shared<Writes>();
     for (;;) {
@@ -128,17 +119,10 @@ class SqliteWatcher : public Service, private ServiceContext {
       statements_.read();
       if (!call) co_return;
       traits.watches_sqlite = true;
+      if (!access_.permits(*watch, *call, *consumer)) continue;
       if (call->kind == SystemCall::Kind::exec && gains_privileges(call->program, call->thread))
         give_up(call->program);
-      if (call->kind == SystemCall::Kind::hidden) {
-        if (watch->resume(*call))
-          go_without_watch(*this, "this system hides the calls of " + process_name(call->thread));
-        continue;
-      }
-      if (!access_.permits(*call, *consumer)) {
-        watch->resume(*call, EACCES);
-        continue;
-      }
+      if (call->kind == SystemCall::Kind::hidden) go_without_watch(*this);
       if (call->start == kSharedBytes || (call->start >= kLogWriterByte && call->start <= kLastLogReaderByte))
         traits.last_query_at = loop.now();
       if (const int error = error_for(*call, *consumer->run); error != 0) {
@@ -158,8 +142,7 @@ class SqliteWatcher : public Service, private ServiceContext {
         writes->erase({call->process(), call->path()});
         watch->resume(*call, EAGAIN);
       }
-      if (job == nullptr && !watch->resume(*call) && options.old_files != nullptr)
-        options.old_files->withdraw(*call);
+      if (job == nullptr) watch->resume(*call);
       if (job != nullptr) loop.spawn(pause(watch, writes, *call, *point, job, consumer, change));
     }
   }
@@ -194,7 +177,7 @@ class SqliteWatcher : public Service, private ServiceContext {
     constexpr std::uintmax_t kLargestFile = 1U << 20U;
     std::error_code missing;
     return run.is_serial() && !run.moments.empty() &&
-           (options.probes || std::filesystem::file_size(path, missing) <= kLargestFile);
+           (options.probes || std::filesystem::file_size(path_in_view(path), missing) <= kLargestFile);
   }
 
   std::string describe_commit(const SystemCall& call, const Run& run) {
@@ -331,27 +314,15 @@ class SqliteWatcher : public Service, private ServiceContext {
   std::map<pid_t, SystemCall> paused_;  // by thread
   pid_t yielding_ = 0;                  // the thread that waits during a race
   std::optional<BusyLock> busy_;
-  bool has_watched_ = false;  // this system has allowed the watch before
+  bool has_watched_ = false;
 };
-
-// The path of a command's first word.
-std::string path_of_program(const std::string& word) {
-  if (word.find('/') != std::string::npos) return word;
-  for (const std::string& folder : program_folders()) {
-    std::string path = std::filesystem::path(folder) / word;
-    if (access(path.c_str(), X_OK) == 0) return path;
-  }
-  return "";
-}
 
 std::unique_ptr<Service> make_sqlite(const ServiceContext& context) {
   const std::vector<std::string>& command = context.options.command;
   std::string& privileged = context.traits.privileged_program;
-  if (!command.empty() && gains_privileges(path_of_program(command.front()), getpid()))
+  if (!command.empty() && gains_privileges(program_path(command.front()), getpid()))
     privileged = std::filesystem::path(command.front()).filename();
-  if (!privileged.empty()) go_without_watch(context, privileged + " needs privileges");
-  if (!context.options.setting("start").empty())
-    go_without_watch(context, "Ackboard cannot watch a consumer of --start");
+  if (!privileged.empty()) go_without_watch(context);
   return context.options.watches_sqlite && privileged.empty() ? std::make_unique<SqliteWatcher>(context)
                                                               : nullptr;
 }

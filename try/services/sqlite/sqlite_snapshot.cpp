@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "try/core/limits.hpp"
+#include "try/process/view/view.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -207,11 +208,12 @@ void SqliteReader::add_file(const std::string& path) {
   const bool is_taken =
       std::ranges::any_of(files_, [&](const auto& each) { return each.second.name == name; });
   const std::string copy = copy_ + std::to_string(files_.size());
+  const std::string original = path_in_view(path);
   File& file = files_
-                   .emplace(path, File{is_taken ? path : name,
-                                       {path, copy},
-                                       {path + "-wal", copy + "-wal"},
-                                       {path + "-journal", copy + "-journal"}})
+                   .emplace(path, File{is_taken ? with_real_paths(path) : name,
+                                       {original, copy},
+                                       {original + "-wal", copy + "-wal"},
+                                       {original + "-journal", copy + "-journal"}})
                    .first->second;
   refresh(file);
   initial_.insert(file.tables.contents.tables.begin(), file.tables.contents.tables.end());

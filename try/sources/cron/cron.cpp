@@ -487,10 +487,6 @@ class CronSource : public Source, private SourceContext {
       waited = keeps_period() ? period_ : Millis(0);
       next = first_try(waited);
     }
-    if (run.skipped > Elapsed(0) && (!traits.sqlite_files.empty() || traits.has_unwatched_state))
-      traits.notes.emplace(
-          "Ackboard skipped time between runs, so new files that your job wrote may have dates in the "
-          "future.");
     given_up_ = unfinished_work(history, run, wait.skips());
     record_losses(run, wait, is_unharmed);
   }

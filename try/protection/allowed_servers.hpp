@@ -1,0 +1,42 @@
+// The servers outside a trial that its options name, and that its processes may therefore reach.
+#pragma once
+
+#include "try/process/protection.hpp"
+#include "try/protection/host_names.hpp"
+#include "try/services/inherited/named_servers.hpp"
+#include "try/services/mock/mocked_host.hpp"
+
+namespace ackboard::trial {
+
+// What a process connects to.
+struct Destination {
+  asio::ip::address address{};
+  std::uint16_t port = 0;
+  std::string host{};    // the name that it has looked up, if that is known
+  std::string socket{};  // instead of the others: a canonical path, or "@name"
+
+  // The name is exact. An address may be shared by several hosts.
+  [[nodiscard]] bool has_host(const std::string& other, HostNames& names) const;
+  [[nodiscard]] bool is_at(const ServerLocation& location, HostNames& names) const;
+};
+
+// Why a value of --allow-host is invalid, or an empty string.
+std::string allowed_host_error(const TrialOptions& options);
+
+class AllowedServers {
+ public:
+  AllowedServers(const TrialOptions& options, HostNames& names);
+
+  [[nodiscard]] bool has(const Destination& destination, const Caller& caller) const;
+
+  const MockedHosts mocked;
+
+ private:
+  HostNames& names_;
+  std::vector<std::string> whole_hosts_;
+  std::set<ServerLocation> locations_;
+  // Only commands get the real address of --database. The consumer could select another database there.
+  std::set<ServerLocation> database_;
+};
+
+}  // namespace ackboard::trial

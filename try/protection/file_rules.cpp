@@ -1,0 +1,185 @@
+#include "try/protection/file_rules.hpp"
+
+#include <fnmatch.h>
+#include <unistd.h>
+
+#include <deque>
+
+#include "io/text/shell_words.hpp"
+#include "try/process/shared_access.hpp"
+#include "try/process/view/file_tree.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+using Change = SystemCall::Change;
+
+// The folders in which compilers, package managers and runtimes keep what they can make again.
+constexpr std::array kCachePatterns{"*/__pycache__/*",
+                                    "*/.cache/*",
+                                    "*/bootsnap/*",
+                                    "*/.npm/*",
+                                    "*/pnpm/store/*",
+                                    "*/.yarn/berry/*",
+                                    "*/.bun/install/*",
+                                    "*/.m2/repository/*",
+                                    "*/.gradle/*",
+                                    "*/go/pkg/*",
+                                    "*/go/telemetry/*",
+                                    "*/.cargo/registry/*",
+                                    "*/.config/configstore/*",
+                                    "*/.config/*-nodejs/*",
+                                    "*/uv/*.lock/",
+                                    "*/mise/*",
+                                    "/var/cache/*",
+                                    "/tmp/hsperfdata_*",
+                                    "/tmp/.java_pid*"};
+
+bool is_cache(const std::string& path) {
+  const char* const chosen = std::getenv("XDG_CACHE_HOME");
+  return (chosen != nullptr && *chosen == '/' && is_within(path, chosen)) ||
+         std::ranges::any_of(kCachePatterns,
+                             [&](const char* each) { return fnmatch(each, (path + "/").c_str(), 0) == 0; });
+}
+
+// A trial that begins again, or follows another in a review, still owns these.
+std::set<std::string>& created_outside() {
+  static std::set<std::string> paths;
+  return paths;
+}
+
+bool is_trial_file(const std::string& path) {
+  if (path.find(std::string("/") + kTrialFolderPrefix) != std::string::npos) return true;
+  for (fs::path each = path; each.has_relative_path(); each = each.parent_path()) {
+    if (created_outside().contains(each)) return true;
+  }
+  return false;
+}
+
+// Whether the call fails by itself, or leaves the entry as it is. Devices, pipes and sockets store nothing.
+bool has_no_effect(const SystemCall& call, const std::optional<struct stat>& status) {
+  if (!status) return !call.creates;
+  return call.is_exclusive || call.change == Change::create || (call.opens() && !S_ISREG(status->st_mode));
+}
+
+// Programs set the mode of their own folders at each start, and open their empty lock files for writing.
+bool needs_protection(const std::string& path, const SystemCall& call, const struct stat& status) {
+  if (is_within(path, "/proc") || is_within(path, "/sys") || is_trial_file(path) || is_cache(path))
+    return false;
+  if (S_ISREG(status.st_mode)) return status.st_size > 0 || !path.ends_with(".lock");
+  return S_ISLNK(status.st_mode) || (S_ISDIR(status.st_mode) && call.change != Change::attributes);
+}
+
+// A program may try a place that it cannot write, and then use another.
+bool is_forbidden_anyway(const std::string& path, const SystemCall& call, bool exists) {
+  if (call.change == Change::attributes) return false;
+  const bool changes_contents = exists && (call.opens() || call.change == Change::resize);
+  return access(changes_contents ? path.c_str() : fs::path(path).parent_path().c_str(), W_OK) != 0;
+}
+
+}  // namespace
+
+std::string path_of_thread(pid_t thread, const std::string& path, bool follows_last_link) {
+  constexpr int kMostLinks = 40;
+  const std::string own = "/proc/" + std::to_string(thread), root = own + "/root";
+  std::deque<std::string> left;
+  const auto push = [&](const fs::path& more) {
+    const fs::path relative = more.relative_path();
+    left.insert(left.begin(), relative.begin(), relative.end());
+  };
+  push(path);
+  while (!left.empty() && left.back().empty()) left.pop_back();
+  std::string done;
+  for (int links = 0; !left.empty();) {
+    const std::string name = std::move(left.front());
+    left.pop_front();
+    if (name == "..") done.erase(std::min(done.rfind('/'), done.size()));
+    if (name == ".." || name == "." || name.empty()) continue;
+    std::string next = (done + "/").append(name);
+    if (next == "/proc/self" || next == "/proc/thread-self") next = own;
+    std::error_code is_no_link;
+    const fs::path target =
+        left.empty() && !follows_last_link ? fs::path() : fs::read_symlink(root + next, is_no_link);
+    if (target.empty() || ++links > kMostLinks) {
+      done = std::move(next);
+      continue;
+    }
+    if (target.is_absolute()) done.clear();
+    push(target);
+  }
+  return done.empty() ? "/" : done;
+}
+
+Ruling FileRules::rule(const SystemCall& call, const Caller& caller) {
+  if (call.change == Change::none || call.file.starts_with('@')) return {};
+  if (!call.source.empty()) {
+    const std::string source = path_of_thread(call.thread, call.source, call.follows_source);
+    SystemCall removal = call;
+    removal.creates = removal.is_exclusive = false;
+    Ruling ruling = call.change == Change::link ? rule_on_link(source) : rule_on(source, removal, caller);
+    if (ruling.action != Ruling::Action::allow) return ruling;
+    if (view_.owns(source)) view_.before_change(source, true);
+  }
+  return rule_on(path_of_thread(call.thread, call.file, call.follows_link), call, caller);
+}
+
+// A second name would let the trial write to the file. Programs make a copy after EXDEV.
+Ruling FileRules::rule_on_link(const std::string& source) {
+  const bool is_own =
+      view_.owns(source) || (!is_within_any(source, view_.project.folders) &&
+                             (is_trial_file(source) || is_cache(source) || !entry_status(source)));
+  return is_own ? Ruling{} : failed_quietly(EXDEV);
+}
+
+Ruling FileRules::rule_on(const std::string& path, const SystemCall& call, const Caller& caller) {
+  const std::optional<struct stat> status = entry_status(view_.reach(path));
+  if (view_.owns(path)) {
+    if (has_no_effect(call, status)) return {};
+    if (status && call.change != Change::remove && call.change != Change::rename)
+      view_.before_change(path, false);
+    if (call.change != Change::attributes) changed_.insert(path);
+    return {};
+  }
+  // Another process may remove the entry before the call is executed, so the call must not run.
+  if (status && call.is_exclusive) return failed_quietly(EEXIST);
+  if (has_no_effect(call, status)) return {};
+  const std::vector<std::string>& folders = view_.project.folders;
+  const auto folder =
+      std::ranges::find_if(folders, [&](const std::string& each) { return is_within(path, each); });
+  if (folder != folders.end()) {
+    const std::string rest = path.substr(folder->size());
+    if (is_cache(rest) || is_within(rest, "/.git")) return failed_quietly(EACCES);
+  } else if (!status) {
+    if (!is_trial_file(path) && !is_cache(path) && !is_forbidden_anyway(path, call, false))
+      created_outside().insert(path);
+    return {};
+  } else if (!needs_protection(path, call, *status) ||
+             (caller.is_isolated && is_covered(path, call.thread))) {
+    return {};
+  }
+  if (!entry_status(fs::path(path).parent_path())) return failed_quietly(ENOENT);
+  return is_forbidden_anyway(path, call, status.has_value()) ? failed_quietly(EACCES)
+                                                             : denied(denial(path, caller));
+}
+
+std::string FileRules::denial(const std::string& path, const Caller& caller) const {
+  const std::string start = "Ackboard denied " + caller.title() + "'s change to " + path_for_user(path);
+  const auto option_for = [](const std::string& folder) {
+    if (folder == "/" || folder.find(',') != std::string::npos)
+      return std::string("If the trial may change it, add --unprotected");
+    return "To give the trial a private copy, add --view " + shell_word(path_for_user(folder));
+  };
+  if (!is_within_any(path, view_.project.folders))
+    return start + ", which lies outside the project and was not created by this trial. " +
+           option_for(fs::path(path).parent_path());
+  if (const std::string linked = view_.linked_part(path); !linked.empty())
+    return start + ". The trial runs in a copy of the project, which only links large folders such as " +
+           path_for_user(linked) + ". " + option_for(linked);
+  if (view_.inside(path) == path) return start + ", because the project's folder has moved during the trial";
+  return start +
+         ", which is your real file. The trial runs in a copy of the project, so use a relative path, or "
+         "pass the path in "
+         "a variable or an argument. If this checkout is disposable, add --unprotected";
+}
+
+}  // namespace ackboard::trial

@@ -1,0 +1,171 @@
+#include "try/protection/trial_protection.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "try/process/program_parts.hpp"
+#include "try/process/view/file_tree.hpp"
+#include "try/protection/connection_errors.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+std::string unprotected_error(const std::string& reason) {
+  return "Ackboard cannot protect your files and servers, because " + reason +
+         ". To accept that risk, add --unprotected";
+}
+
+// Calls `visit` for each changed path that lies in no other.
+void for_outermost(const std::set<std::string>& paths, const std::function<void(const std::string&)>& visit) {
+  const auto has_changed_parent = [&](fs::path each) {
+    while (each.has_relative_path()) {
+      if (paths.contains(each = each.parent_path())) return true;
+    }
+    return false;
+  };
+  for (const std::string& path : paths) {
+    if (!has_changed_parent(path)) visit(path);
+  }
+}
+
+}  // namespace
+
+TrialProtection::TrialProtection(TrialOptions options) : options_(std::move(options)), error_(obstacle()) {
+  if (geteuid() == 0) chmod(guard_.folder().c_str(), 0711);  // the consumer may switch to another user
+  if (!error_.empty() || !options_.setting("unprotected").empty()) return;
+  try {
+    open_view();
+    if (options_.protection != nullptr) options_.protection->copy_changes_to(*view_);
+  } catch (const ViewError& error) {
+    error_ = error.what();
+  } catch (const fs::filesystem_error& error) {
+    error_ = "Ackboard cannot copy " + path_for_user(error.path1()) + " for the trial (" +
+             error.code().message() +
+             "). Set TMPDIR to a folder with enough room. If this checkout is disposable, add --unprotected";
+  }
+}
+
+std::string TrialProtection::obstacle() const {
+  for (const std::string& error : {project_.error, temporary_folder_.error(), allowed_host_error(options_)}) {
+    if (!error.empty()) return error;
+  }
+  const std::string kept = options_.setting("keep-files");
+  if (!options_.setting("unprotected").empty())
+    return kept.empty() ? ""
+                        : "with --unprotected, the files stay where your consumer writes them, so leave out "
+                          "--keep-files";
+  if (!kept.empty() && options_.reviews) return "a review runs several trials, so leave out --keep-files";
+  if (std::error_code failed;
+      !kept.empty() && entry_status(kept) && !(fs::is_directory(kept, failed) && fs::is_empty(kept, failed)))
+    return "--keep-files overwrites nothing, so give it a new or empty folder instead of " + kept;
+  if (!options_.setting("start").empty()) return unprotected_error("it cannot watch a consumer of --start");
+  if (!watch_obstacle().empty()) return unprotected_error(watch_obstacle());
+  const std::string program = options_.command.empty() ? "" : options_.command.front();
+  if (gains_privileges(program_path(program), getpid()))
+    return unprotected_error(program + " needs privileges");
+  return "";
+}
+
+void TrialProtection::open_view() {
+  const std::string folder = fs::canonical(guard_.folder());
+  for (const char* const name : {"/overlay", "/tmp"}) fs::create_directory(folder + name);
+  chmod((folder + "/overlay").c_str(), 0700);
+  chmod((folder + "/tmp").c_str(), geteuid() == 0 ? 01777 : 0700);
+  view_ = overlay_view(project_, folder + "/overlay");
+  if (!view_) view_ = copy_view(project_, folder, guard_, options_.interrupted);
+  files_.emplace(*view_);
+}
+
+void TrialProtection::copy_changes_to(const View& other) const {
+  for_outermost(files_->changed(), [&](const std::string& path) {
+    const std::string there = other.inside(with_real_paths(path));
+    if (!other.owns(there)) return;
+    fs::remove_all(other.reach(there));
+    if (entry_status(view_->reach(path))) copy_tree(view_->reach(path), other.reach(there));
+  });
+}
+
+// With a temporary folder of its own, each trial starts from the same files there too.
+void TrialProtection::prepare(Launch& launch) const {
+  for (const auto& [name, value] : telemetry_opt_outs()) {
+    if (variable_of(launch, name).empty()) variable_of(launch, name) = value;
+  }
+  names_.prepare(launch);
+  if (!view_) return;
+  launch.environment.emplace(launch.environment.begin(), "TMPDIR", guard_.folder() + "/tmp");
+  view_->prepare(launch);
+}
+
+Ruling TrialProtection::rule(const SystemCall& call, const Caller& caller) {
+  using Kind = SystemCall::Kind;
+  if (view_ && call.kind == Kind::hidden)
+    return denied(unprotected_error("this system hides the calls of " + process_name(call.thread)));
+  if (view_ && call.kind == Kind::exec && gains_privileges(call.program, call.thread))
+    return denied(unprotected_error(caller.title() + " runs " + call.program + ", which needs privileges"));
+  try {
+    if (files_ && (call.kind == Kind::change_file || (call.kind == Kind::unix_socket && call.binds))) {
+      if (Ruling ruling = files_->rule(call, caller); ruling.action != Ruling::Action::allow) return ruling;
+    }
+  } catch (const ViewError& error) {
+    return denied(error.what());
+  }
+  return call.uses_socket() ? connections_.rule(call, caller) : Ruling{};
+}
+
+Ruling TrialProtection::enforce(SystemCallWatch& watch, const SystemCall& call, const Caller& caller) {
+  Ruling ruling = rule(call, caller);
+  if (ruling.action == Ruling::Action::allow) return ruling;
+  if (ruling.action == Ruling::Action::divert) {
+    sinks_.divert(watch, call, std::exchange(ruling.denial, ""));
+    return ruling;
+  }
+  if (caller.option.empty() && call.kind == SystemCall::Kind::connect &&
+      (runs_scripts(call.thread) || runtime_of(call.thread) == Runtime::go))
+    traceable_ports_.insert(call.server.port());
+  if (!ruling.denial.empty()) deny(ruling.denial, call.server.port());
+  if (ruling.action == Ruling::Action::drop) watch.skip(call, call.sent.value_or(0));
+  if (ruling.action == Ruling::Action::fail) watch.resume(call, ruling.error);
+  return ruling;
+}
+
+void TrialProtection::deny(std::string error, std::uint16_t port) {
+  if (denial_.error.empty())
+    denial_ = {std::move(error), traceable_ports_.contains(port) ? port : std::uint16_t{0}};
+}
+
+std::string TrialProtection::deny_request(const std::string& authority) {
+  deny(request_error(authority, options_));
+  return denial_.error;
+}
+
+const Denial& TrialProtection::denial() {
+  for (const auto& [port, error] : connections_.closed_ports) deny(error, port);
+  deny(sinks_.take_denial());
+  return denial_;
+}
+
+void TrialProtection::forget_denial() {
+  denial_ = {};
+  connections_.closed_ports.clear();
+}
+
+// A file outside the project keeps its whole path below the folder.
+std::string TrialProtection::keep_files() const {
+  const std::string folder = options_.setting("keep-files");
+  if (folder.empty() || !files_) return "";
+  try {
+    fs::create_directories(folder);
+    for_outermost(files_->changed(), [&](const std::string& path) {
+      const std::string real = with_real_paths(path);
+      const fs::path copy = folder + real.substr(is_within(real, project_.root) ? project_.root.size() : 0);
+      if (!entry_status(view_->reach(path))) return;
+      fs::create_directories(copy.parent_path());
+      copy_tree(view_->reach(path), copy);
+    });
+    return "";
+  } catch (const fs::filesystem_error& error) {
+    return "cannot keep the files in " + folder + ": " + error.code().message();
+  }
+}
+
+}  // namespace ackboard::trial
