@@ -20,7 +20,7 @@ ackboard_embed(ackboard_try api_files services/mock/apis/*.jsonc)
 ackboard_embed(ackboard_try queue_files core/known_queues.jsonc)
 ackboard_embed(ackboard_try telemetry_files services/telemetry.jsonc)
 ackboard_embed(ackboard_try preload_files process/sitecustomize.py)
-ackboard_embed(ackboard_try view_files process/view/sitecustomize.py)
+ackboard_embed(ackboard_try view_files process/view/into_copy.py)
 ackboard_embed(ackboard_try client_files services/mock/clients/*_clients.*)
 
 # The program carries these libraries, and writes them to temporary files for LD_PRELOAD.

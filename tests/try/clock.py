@@ -180,7 +180,8 @@ class Copies(Trials):
         self.assertRegex(output, r"Time, summed over the copies: - [\d.]+ s for \d+ starts")
 
     def test_a_command_cannot_write_a_shared_file(self):
-        self.assertIn("runs serially, because the --enqueue command writes to", self.parallel("touch shared; false", "--unprotected"))
+        output = self.parallel("touch shared; false", "--unprotected")
+        self.assertIn("runs serially, because the --enqueue command writes to", output)
 
 
 class RealTime(Trials):

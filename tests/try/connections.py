@@ -49,8 +49,8 @@ class Local(Workspace):
 
     def test_other_options_open_nothing(self):
         decoy, port = self.listener()
-        for options in (("--unprotected",), ("--allow-host", f"127.0.0.1:{port + 1}"), ("--env", "CACHE_HOST=127.0.0.1"),
-                        ("--migrate", f"echo 127.0.0.1:{port}")):
+        for options in (("--unprotected",), ("--allow-host", f"127.0.0.1:{port + 1}"),
+                        ("--env", "CACHE_HOST=127.0.0.1"), ("--migrate", f"echo 127.0.0.1:{port}")):
             self.start(*JOB, "--probe", *options, *RUN, ALWAYS=ignoring_errors(connect("127.0.0.1", port)),
                        CACHE_URL=f"redis://localhost:{port}")
             self.assertIn("the server of CACHE_URL", self.finish(2))
@@ -83,7 +83,8 @@ class Local(Workspace):
 
     def test_a_port_that_the_consumer_fails_to_bind_is_not_its_own(self):
         decoy, port = self.listener()
-        self.probe(2, ignoring_errors(f"socket.create_server(('127.0.0.1', {port}))") + "\n" + connect("127.0.0.1", port))
+        bind = ignoring_errors(f"socket.create_server(('127.0.0.1', {port}))")
+        self.probe(2, bind + "\n" + connect("127.0.0.1", port))
         self.assertFalse(was_reached(decoy))
 
     def test_a_unix_socket_counts_unless_it_is_the_consumers_own(self):
@@ -174,7 +175,8 @@ class Servers(Workspace):
 @unittest.skipUnless("IN_NETWORK" in os.environ, suite.NO_NAMESPACES)
 class Remote(Workspace):
     def test_the_error_has_the_host_the_line_and_the_option(self):
-        for host, port, option in (("api.sms.example", 80, "--mock api.sms.example."), ("smtp.mail.example", 587, "--smtp"),
+        for host, port, option in (("api.sms.example", 80, "--mock api.sms.example."),
+                                   ("smtp.mail.example", 587, "--smtp"),
                                    ("db.shop.example", 5432, "--database temporary")):
             decoy, _ = self.listener(REMOTE, port)
             (self.folder / "client.py").write_text("import socket\n" + ignoring_errors(connect(host, port)))
@@ -189,7 +191,8 @@ class Remote(Workspace):
     @suite.needs("PATH=/usr/bin:/usr/local/bin command -v node")
     def test_node_gives_its_line_too(self):
         decoy, _ = self.listener(REMOTE, 8080)
-        (self.folder / "send.js").write_text("async function send() {\n  await fetch('http://api.sms.example:8080');\n}\nsend()")
+        (self.folder / "send.js").write_text(
+            "async function send() {\n  await fetch('http://api.sms.example:8080');\n}\nsend()")
         output = self.run_try(2, *JOB, "--", "node", "send.js")
         self.assertIn("at send.js:2. To mock that API, add --mock api.sms.example:8080.", output)
         self.assertFalse(was_reached(decoy))

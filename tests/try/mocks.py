@@ -155,7 +155,8 @@ class FirstRun(Trials):
     def test_a_host_that_is_not_mocked_is_named(self):
         for network in (), ["--isolate"]:
             self.trial(ERROR, "", "--mock", "b.test", *network, *caller("swallows_errors"), says=[f"add --mock {HOST}"])
-            self.trial(ERROR, KILL, *MOCK, *network, *caller("also_reports"), says=["--stateless telemetry.example.test"])
+            self.trial(ERROR, KILL, *MOCK, *network, *caller("also_reports"),
+                       says=["--stateless telemetry.example.test"])
             self.trial(PASS, KILL, *MOCK, *network, "--stateless", "telemetry.example.test", *caller("also_reports"))
 
     def test_a_rejected_certificate_is_named(self):
@@ -197,8 +198,8 @@ class Isolation(Trials):
         self.assertFalse((self.folder / "started").exists())
 
     def test_a_container_cannot_be_isolated(self):
-        self.trial(ERROR, "", "--isolate", "--unprotected", "--start", "true {name}", "--signal", "true {name} {signal}",
-                   says=["--isolate cannot confine"])
+        self.trial(ERROR, "", "--isolate", "--unprotected", "--start", "true {name}",
+                   "--signal", "true {name} {signal}", says=["--isolate cannot confine"])
 
 
 class Clients(Trials):

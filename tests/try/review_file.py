@@ -202,7 +202,8 @@ class Questions(InProject):
     def test_wrong_effects_end_the_review_before_any_fault(self):
         self.consumer("ledger (id)", first=["insert into ledger values (:order)"],
                       again=["insert into ledger values ('redelivered')"])
-        self.assertIn("one message does not do what you expect", self.review(1, "n", options=("--unprotected", *REDELIVERY)))
+        output = self.review(1, "n", options=("--unprotected", *REDELIVERY))
+        self.assertIn("one message does not do what you expect", output)
         self.assertNotIn(b"redelivered", (self.folder / "shop.db").read_bytes())
 
     def test_a_rerun_takes_only_the_faults_that_failed_and_is_no_pass(self):

@@ -183,7 +183,8 @@ class Outside(Workspace):
     def test_new_files_and_caches_may_change(self):
         (self.home / ".cache").mkdir()
         (self.home / ".cache/index").write_text("old")
-        self.probe(PROBED, "for name in ('.cache/index', 'data/new', 'data/new'): (Path.home() / name).write_text('new')")
+        names = ".cache/index", "data/new", "data/new"
+        self.probe(PROBED, f"for name in {names}: (Path.home() / name).write_text('new')")
         self.assertEqual([(self.home / name).read_text() for name in (".cache/index", "data/new")], ["new", "new"])
 
     def test_a_command_is_denied_too(self):
@@ -239,7 +240,8 @@ sys.meta_path.append(Finder)""")
         self.enlarge(self.folder / "node_modules")
         (self.folder / "node_modules/@shop").mkdir()
         for name, target in (("relative", "../../packages/relative"), ("absolute", self.folder / "packages/absolute")):
-            self.place.add_old_file(f"packages/{name}/index.js", b"require('fs').writeFileSync(__dirname + '/written', '')")
+            self.place.add_old_file(f"packages/{name}/index.js",
+                                    b"require('fs').writeFileSync(__dirname + '/written', '')")
             (self.folder / "node_modules/@shop" / name).symlink_to(target)
         start = "node -r @shop/relative -r @shop/absolute -e 0 && python3 tidy_job.py"
         (self.folder / "package.json").write_text(json.dumps({"scripts": {"start": start}}))
@@ -267,7 +269,9 @@ class OtherOwners(Workspace):
 for folder in ('of_group', 'of_group/inner', 'of_user'):
     open(folder + '/file', 'a').write('new'); Path(folder, 'new').touch()
     assert Path(folder, 'file').read_text().startswith('oldnew')
-if once(): os.rename('closed', 'moved'); os.rename('of_group/inner', 'of_group/outer'); os.rename('of_group/outer', 'of_group/inner')
+if once():
+    os.rename('closed', 'moved')
+    os.rename('of_group/inner', 'of_group/outer'); os.rename('of_group/outer', 'of_group/inner')
 assert not os.access('moved', os.W_OK) or os.geteuid() == 0"""
 
     def give_away(self):

@@ -1,4 +1,4 @@
-"""Trials of a small billing job in a developer's folder, as an ordinary user. The job runs any code that a test gives it."""
+"""Trials in a developer's folder, as an ordinary user. Their billing job runs any code that a test gives it."""
 import contextlib
 import os
 import select
@@ -53,7 +53,7 @@ class Workspace(unittest.TestCase):
         self.prepare = lambda: None  # runs after the user has got all files
 
     def run_as_user(self, *command):
-        return subprocess.run(command, check=True, text=True, capture_output=True, **self.place.process_options()).stdout
+        subprocess.run(command, check=True, capture_output=True, **self.place.process_options())
 
     def start(self, *arguments, before_exec=lambda: None, **variables):
         def begin():
@@ -72,7 +72,8 @@ class Workspace(unittest.TestCase):
     def finish(self, status):
         output = self.trial.communicate(timeout=900)[0]
         self.assertEqual(self.trial.returncode, status, output)
-        self.assertNotIn("Traceback", output if status == PROBED else "")  # a probe of a failing job has that status too
+        if status == PROBED:  # a probe of a failing job has that status too
+            self.assertNotIn("Traceback", output)
         return " ".join(output.split())
 
     def assert_untouched(self):

@@ -56,7 +56,8 @@ CHANGES = [
     lambda at: write_to_memory(old(at)), lambda at: change_open_file(old(at)), lambda at: remove_by_folder(old(at)),
     lambda at: os.truncate(old(at), 3), lambda at: os.chmod(old(at), 0o700), lambda at: os.utime(old(at), (1, 1)),
     lambda at: os.rename(old(at), new(chance.choice([at, "."]))), lambda at: os.replace(old("."), old(at)),
-    lambda at: os.mkdir(new(at)), lambda at: os.rmdir(old(at)), lambda at: chance.random() < 0.1 and shutil.rmtree(old(at)),
+    lambda at: os.mkdir(new(at)), lambda at: os.rmdir(old(at)),
+    lambda at: chance.random() < 0.1 and shutil.rmtree(old(at)),
     lambda at: write_through(os.link, at), lambda at: write_through(os.symlink, at),
     lambda at: os.setxattr(old(at), "user.mark", b"1"), lambda at: Path(new(at)).touch()]
 

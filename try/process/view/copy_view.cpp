@@ -16,7 +16,7 @@
 #include "try/process/view/view.hpp"
 
 namespace ackboard {
-std::span<const EmbeddedFile> view_files();  // has sitecustomize.py
+std::span<const EmbeddedFile> view_files();  // has into_copy.py
 }
 
 namespace ackboard::trial {

@@ -1,5 +1,7 @@
-"""Loaded by `ackboard try` in a copy of the project. An environment outside the project may have an editable install
-of it, which must lead into the copy too."""
+"""Loaded as sitecustomize by `ackboard try` in a copy of the project.
+
+An environment outside the project may have an editable install of it, which must lead into the copy too.
+"""
 import os
 import sys
 
