@@ -124,7 +124,7 @@ TEST_CASE("a run fails if any setting of its advice is left out", "[slow][large]
   CHECK(advised > 0);
 }
 
-TEST_CASE("the run or the search fails if any change of a repair is left out", "[slow][large]") {
+TEST_CASE("the run or the search fails if any change of a repair is left out", "[long]") {
   const SearchPolicy policy{.most_faults = 1};
   std::size_t combined = 0;
   for (const Variant& variant : changed_boards(2, 12, 6)) {
