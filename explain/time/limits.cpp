@@ -162,8 +162,8 @@ class LimitFinder {
       if (std::find(parts.begin(), parts.end(), first) == parts.end()) parts.push_back(first);
     };
     // A backlog in a later queue would only grow if an earlier one were faster, so the later one comes first.
-    for (auto queue = account_.queues.rbegin(); queue != account_.queues.rend(); ++queue) {
-      for (const LinkId consuming : board_.queues[index(*queue)].consumers) {
+    for (const QueueId queue : std::vector(account_.queues.rbegin(), account_.queues.rend())) {
+      for (const LinkId consuming : board_.queues[index(queue)].consumers) {
         const PartId consumer = board_.links[index(consuming)].client;
         add(consumer);
         for (const LinkId link : board_.parts[index(consumer)].links) add(board_.links[index(link)].server);

@@ -44,6 +44,7 @@ class CauseFinder {
   [[nodiscard]] std::vector<std::size_t> faults_that_hit() const {
     const std::vector<std::uint32_t>& hits = account_.late.fault_hits;
     std::vector<std::size_t> faults;
+    faults.reserve(recipe_.injected.size() + hits.size());
     for (std::size_t at = 0; at < recipe_.injected.size(); ++at) faults.push_back(hits.size() + at);
     for (const bool is_on_path : {true, false}) {
       for (std::size_t at = 0; at < hits.size(); ++at) {

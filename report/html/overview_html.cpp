@@ -56,7 +56,8 @@ class FailureSections {
       const bool is_drawn = ++drawn_ <= kMostDrawnVariants;
       std::string body =
           failure_notes_html(failure, is_drawn ? diagrams_of(file, variant) : std::vector<Sequence>{});
-      if (failure.is_accepted) body = "<details><summary>Known failure</summary>\n" + body + "</details>\n";
+      if (failure.is_accepted)
+        body.insert(0, "<details><summary>Known failure</summary>\n").append("</details>\n");
       add(file, variant.name, variant.name == "default" ? file.name : file.name + ", " + variant.name, body);
     }
     if (!errors.empty()) add(file, {}, file.name + " could not be run", errors);

@@ -48,11 +48,10 @@ inline Settings random_faults(const Board& board, Dice& dice) {
   for (int count = dice.one_in(3) ? 2 : 1; count > 0; --count) {
     const std::string part = R"({"part": )" + in_quotes(board.parts[dice.below(board.parts.size())].drafted);
     const std::string length = in_quotes(std::to_string(dice.between(1, 40)) + " s");
-    const std::string at = R"(, "at": ")" + std::to_string(dice.between(1, 300)) + " ms\"";
-    const std::vector<std::string> kinds{R"(, "kind": "crash", "restart_after": )" + length + at,
-                                         R"(, "kind": "crash", "before": "ack", "job": 1)",
-                                         R"(, "kind": "freeze", "for": )" + length + at,
-                                         R"(, "kind": "slow", "job": 1, "by": )" + length};
+    const std::string period = length + (R"(, "at": ")" + std::to_string(dice.between(1, 300)) + " ms\"");
+    const std::vector<std::string> kinds{
+        R"(, "kind": "crash", "restart_after": )" + period, R"(, "kind": "crash", "before": "ack", "job": 1)",
+        R"(, "kind": "freeze", "for": )" + period, R"(, "kind": "slow", "job": 1, "by": )" + length};
     faults.push_back(part + kinds[dice.below(kinds.size())] + "}");
   }
   return {{"faults", "[" + joined(faults, ", ") + "]"}};

@@ -19,7 +19,8 @@ std::string unprotected_error(const std::string& reason) {
 void for_outermost(const std::set<std::string>& paths, const std::function<void(const std::string&)>& visit) {
   const auto has_changed_parent = [&](fs::path each) {
     while (each.has_relative_path()) {
-      if (paths.contains(each = each.parent_path())) return true;
+      each = each.parent_path();
+      if (paths.contains(each)) return true;
     }
     return false;
   };

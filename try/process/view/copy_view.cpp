@@ -59,9 +59,9 @@ class CopyView : public View {
       if (entry_status(step.path)) take(step);  // the developer may have removed it meanwhile
     }
     for (const std::string& parent : parents) link_neighbors(parent);
-    for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
-      if (step->kind == CopyStep::Kind::folder) copy_attributes(step->path, prefix_ + step->path);
-    }
+    std::for_each(steps.rbegin(), steps.rend(), [this](const CopyStep& step) {
+      if (step.kind == CopyStep::Kind::folder) copy_attributes(step.path, prefix_ + step.path);
+    });
   }
 
   void prepare(Launch& launch) const override {

@@ -57,8 +57,8 @@ void prepare_upper_layer(const std::string& lower, const std::string& upper) {
     fs::create_directories(upper + each);
     std::ignore = lchown((upper + each).c_str(), geteuid(), getegid());  // TMPDIR may pass on its group
   }
-  for (auto each = needed.rbegin(); each != needed.rend(); ++each)
-    copy_attributes(lower + *each, upper + *each);
+  std::for_each(needed.rbegin(), needed.rend(),
+                [&](const std::string& each) { copy_attributes(lower + each, upper + each); });
 }
 
 bool write_proc_file(const char* path, std::string_view text) {
