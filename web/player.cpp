@@ -194,9 +194,9 @@ void update_address(const Player& player) {
   page_set_address((level != nullptr ? "?level=" + level->name : link.value_or("")).c_str());
 }
 
-void draw_frame(Player& player, int width, int height, Duration passed) {
+void run_frame(Player& player, Duration passed) {
+  feed_imgui();
   ImGuiIO& io = ImGui::GetIO();
-  io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
   io.DeltaTime = std::max(1e-4F, static_cast<float>(passed.count()) / 1e9F);
   ImGui_ImplOpenGL3_NewFrame();
   player.fit_into(io.DisplaySize);
@@ -205,8 +205,13 @@ void draw_frame(Player& player, int width, int height, Duration passed) {
   replace_file_dialogs(player);
   player.frame(std::min(passed, kLongestFrame));
   ImGui::Render();
-  paint_if_changed(width, height);
-  page_cursor(cursor_name(ImGui::GetMouseCursor()));
+}
+
+// Returns the player after it has handled all waiting input. ImGui needs a frame for each event, but only
+// painting is slow. So input never lags on a slow device, and a paste or a reload cannot overtake it.
+Player& current_player() {
+  while (page->drawn != Duration{} && !page->input.empty()) run_frame(page->player, {});
+  return page->player;
 }
 
 void set_up_clipboard() {
@@ -282,7 +287,7 @@ EMSCRIPTEN_KEEPALIVE int ackboard_frame(int width, int height, double scale, dou
   }
   if (static_cast<float>(width) != known.x || static_cast<float>(height) != known.y)
     page->frames_wanted = kFramesAfterInput;
-  const Duration passed = page->last == Duration{} ? 16ms : now - page->last;
+  Duration passed = page->last == Duration{} ? 16ms : now - page->last;
   const bool is_idle = page->frames_wanted <= 0 && page->input.empty() && !player.moves();
   page->last = now;
   if (is_idle && now - page->drawn < kIdleFrame) {
@@ -291,8 +296,11 @@ EMSCRIPTEN_KEEPALIVE int ackboard_frame(int width, int height, double scale, dou
   }
   page->drawn = now;
   bring_language(player);
-  feed_imgui();
-  draw_frame(player, width, height, passed);
+  ImGui::GetIO().DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
+  do run_frame(player, std::exchange(passed, {}));
+  while (!page->input.empty());
+  paint_if_changed(width, height);
+  page_cursor(cursor_name(ImGui::GetMouseCursor()));
   describe_screen(player, now);
   update_address(player);
   page->frames_wanted = std::max(0, page->frames_wanted - 1);
@@ -329,19 +337,20 @@ EMSCRIPTEN_KEEPALIVE int ackboard_takes_text() { return ImGui::GetIO().WantTextI
 EMSCRIPTEN_KEEPALIVE void ackboard_pasted(const char* text) {
   page->frames_wanted = kFramesAfterInput;
   page->clipboard = text;
-  if (!ImGui::GetIO().WantTextInput) page->player.open_code(text);
+  Player& player = current_player();
+  if (!ImGui::GetIO().WantTextInput) player.open_code(text);
 }
 // Returns the open board as a code for the playground. It is empty if the board is too large.
 EMSCRIPTEN_KEEPALIVE const char* ackboard_board_code() {
   static std::string code;
-  page->player.ui.finish_typing();
+  current_player().ui.finish_typing();
   const Session& session = page->player.session;
   code = scenario_code({session.variant(), with_edits_written(session.source(), session.edits().document())}).value_or("");
   return code.c_str();
 }
 EMSCRIPTEN_KEEPALIVE void ackboard_open(const char* text, const char* name) {
   page->frames_wanted = kFramesAfterInput;
-  page->player.open_text(text, name);
+  current_player().open_text(text, name);
 }
 EMSCRIPTEN_KEEPALIVE void ackboard_language(const char* code, const char* bytes, int size) {
   keep_catalog(code, {bytes, static_cast<std::size_t>(size)});
@@ -351,9 +360,7 @@ EMSCRIPTEN_KEEPALIVE void ackboard_language(const char* code, const char* bytes,
 EMSCRIPTEN_KEEPALIVE void ackboard_tell(const char* words) { page->player.tell(words, true); }
 EMSCRIPTEN_KEEPALIVE void ackboard_wake() { page->frames_wanted = kFramesAfterInput; }
 // The page is left: a board that was changed just now is kept.
-EMSCRIPTEN_KEEPALIVE void ackboard_leave() {
-  page->player.keep_work();
-}
+EMSCRIPTEN_KEEPALIVE void ackboard_leave() { current_player().keep_work(); }
 EMSCRIPTEN_KEEPALIVE void ackboard_reduce_motion(int reduces) {
   page->player.system_reduces_motion = reduces != 0;
   page->player.apply_settings();
@@ -361,7 +368,7 @@ EMSCRIPTEN_KEEPALIVE void ackboard_reduce_motion(int reduces) {
 
 EMSCRIPTEN_KEEPALIVE void ackboard_share() {
   page->frames_wanted = kFramesAfterInput;
-  page->player.share();
+  current_player().share();
 }
 // The browser refused to copy a link, which the page has put into the address bar instead.
 EMSCRIPTEN_KEEPALIVE void ackboard_link_not_copied() {

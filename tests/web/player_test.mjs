@@ -216,6 +216,18 @@ test('a board of the sandbox survives a reload and a level, with a value that wa
   await player.place('part billing');
 }));
 
+test('keys that no frame has handled yet are kept when the page is left', () => play('?view=editor', {}, async (player, page) => {
+  for (const name of ['add part', 'add part worker', 'part worker', 'part name']) await player.click(name);
+  await player.widgets();
+  const stored = await page.evaluate(() => {
+    for (const key of 'xyz')
+      for (const type of ['keydown', 'keyup']) document.getElementById('canvas').dispatchEvent(new KeyboardEvent(type, {key}));
+    window.dispatchEvent(new Event('pagehide'));
+    return Object.values(localStorage).join();
+  });
+  assert.match(stored, /xyz/);
+}));
+
 test('a code that the browser refuses to copy is shown instead', () => play('?level=2', {}, async (player, page) => {
   await page.evaluate(() => { navigator.clipboard.writeText = () => Promise.reject(new Error('refused')); });
   for (const name of ['Menu', 'copy code']) await player.click(name);

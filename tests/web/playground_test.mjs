@@ -113,18 +113,19 @@ for (const width of [360, 1280]) {
     }));
 }
 
-test('the playground and the player open each other\'s links', () => playground(fragment(design()), {}, async page => {
+// The design passes, so the player adds no counterexample to it.
+test('the playground and the player open each other\'s links', () => playground(fragment(design(kSafe)), {}, async page => {
   await outcome(page);
   await press(page, 'Open in player');
   await page.locator('#screen').getByText('mine').first().waitFor({state: 'attached'});
   await press(page, 'Share');
   await page.locator('#notice').getByText('copied').waitFor({state: 'attached'});
   await press(page, 'Playground');
-  assert.equal(await outcome(page), 'fail');
+  assert.equal(await outcome(page), 'pass');
   await replaceText(page, '{');
   await page.keyboard.press('Control+v');
   await page.locator('#editor').getByText('"mine"').waitFor();
-  assert.deepEqual(JSON.parse(await downloaded(page)), JSON.parse(design()));
+  assert.deepEqual(JSON.parse(await downloaded(page)), JSON.parse(design(kSafe)));
 }));
 
 test('an error is marked at its place, and a reload keeps the text', () => playground('', {}, async page => {
