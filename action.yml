@@ -9,7 +9,7 @@ inputs:
     description: Extra arguments for `ackboard run` or `ackboard try`, one per line (an option and its value go on separate lines)
     default: ""
   search:
-    description: Set to true to also run `ackboard search`, which injects faults at every point. Otherwise only the faults in the files are tested.
+    description: By default, `ackboard search` follows `ackboard run` and injects faults at every point. Set this to false to test only the faults in the files.
     default: ""
   search-options:
     description: Extra arguments for `ackboard search`, in the same form as `options`

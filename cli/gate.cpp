@@ -22,7 +22,7 @@ Gate::Gate(std::string_view command, const GateArguments& arguments, Console& co
       shown_(fill_standard_output(arguments.reports) ? console.with_text_beside() : console),
       given_(arguments.text ? GivenFiles{arguments.files} : files_of(arguments.files)) {
   report_.command = command;
-  report_.has_overview = !is_single_file();
+  report_.has_overview = !is_single_file() || arguments.baseline;
   if (arguments.baseline) baseline_ = read_baseline(*arguments.baseline, command);
 }
 
@@ -53,9 +53,39 @@ ExitStatus Gate::refusal() {
   return status_of_unwritable(arguments_.reports);
 }
 
+std::vector<std::string> Gate::accepted_variants(const FileFindings& file) const {
+  if (!baseline_ || !arguments_.fails_on_regression) return {};
+  return variants_known_to_fail(*baseline_, file);
+}
+
+bool Gate::accepts(const FileFindings& file) const {
+  if (file.status != ExitStatus::goal_missed && file.status != ExitStatus::inconclusive) return false;
+  const std::vector<std::string> accepted = accepted_variants(file);
+  return !accepted.empty() &&
+         std::all_of(file.subjects.begin(), file.subjects.end(), [&](const Subject& variant) {
+           return std::count(accepted.begin(), accepted.end(), variant.name) > 0 ||
+                  std::all_of(variant.checks.begin(), variant.checks.end(),
+                              [](const Check& each) { return each.passes(); });
+         });
+}
+
+// Among several files, one to which the switches cannot apply is checked as it is written.
+ScenarioFile Gate::read(const std::string& path, const ReadOptions& options) {
+  ScenarioFile file = arguments_.text ? scenario_of_text(path, *arguments_.text, options)
+                                      : read_scenario_file(path, options, shown_);
+  if (file.scenario || file.text.empty() || is_single_file() || options.switches.is_empty()) return file;
+  ReadOptions unswitched = options;
+  unswitched.switches = {};
+  ScenarioFile as_written = scenario_of_text(file.file, file.text, unswitched);
+  if (!as_written.scenario) return file;
+  const Problem& reason = file.problems.front();
+  as_written.scenario->unswitched =
+      "Not switched: " + (reason.path.empty() ? "" : reason.path + ": ") + reason.message;
+  return as_written;
+}
+
 void Gate::check_one(const std::string& path, const std::function<void(const ScenarioFile&)>& check) {
-  const ScenarioFile file = arguments_.text ? scenario_of_text(path, *arguments_.text, arguments_.read)
-                                            : read_scenario_file(path, arguments_.read, shown_);
+  const ScenarioFile file = read(path, arguments_.read);
   if (watch_ && interrupted()) {
     report_.status = ExitStatus::interrupted;
     return;
@@ -96,21 +126,21 @@ void Gate::add_interrupted_files() {
 void Gate::print_ending(const std::string& summary, ExitStatus without_baseline) {
   const Style& style = shown_.out_style;
   const bool is_all_skipped = report_.is_all_skipped() && report_.status != ExitStatus::all_met;
-  if (report_.has_overview && !arguments_.quiet) shown_.out << "\n" << overview_text(report_, style);
-  if (!is_single_file() && (!arguments_.quiet || is_all_skipped)) {
-    shown_.out << "\n"
-               << paragraph("", std::string(verdict_word(report_.status)) + ": " + summary, style.columns);
-  }
-  if (!baseline_) return;
-  if (!arguments_.quiet || !report_.baseline.regressions.empty() || report_.baseline.has_shrunk_margin)
+  if (report_.has_overview && !arguments_.quiet)
+    shown_.out << (is_in_lines() && !report_.is_search() ? "" : "\n") << overview_text(report_, style);
+  if (baseline_ &&
+      (!arguments_.quiet || !report_.baseline.regressions.empty() || report_.baseline.has_shrunk_margin))
     shown_.out << baseline_text(report_, style);
-  if (report_.status == without_baseline) return;
-  if (report_.status == ExitStatus::all_met)
-    shown_.out << verdict_paragraph(report_.status, "nothing is worse than in the baseline.", style);
-  if (report_.status == ExitStatus::goal_missed)
-    shown_.out << verdict_paragraph(report_.status, "a result is worse than in the baseline.", style);
-  if (report_.status == ExitStatus::budget_ended)
-    shown_.out << verdict_paragraph(report_.status, "a search did not finish.", style);
+  std::string sentence = !is_single_file() && (!arguments_.quiet || is_all_skipped) ? summary : "";
+  const bool is_worse = report_.status == ExitStatus::goal_missed && !report_.baseline.regressions.empty();
+  if (report_.status != without_baseline || is_worse) {
+    const char* const reason =
+        report_.status == ExitStatus::all_met        ? "nothing is worse than in the baseline."
+        : report_.status == ExitStatus::budget_ended ? "a search did not finish."
+                                                     : "a result is worse than in the baseline.";
+    sentence = reason + (sentence.empty() ? "" : " " + sentence);
+  }
+  if (!sentence.empty()) shown_.out << "\n" << verdict_paragraph(report_.status, sentence, style);
 }
 
 std::string Gate::report_text(ReportKind kind) const {
@@ -150,7 +180,7 @@ ExitStatus Gate::finish() {
   if (baseline_) {
     compare_with(*baseline_, report_,
                  arguments_.read.variants.empty() && arguments_.read.switches.is_empty());
-    if (arguments_.fails_on_regression) report_.status = status_since_baseline(report_);
+    if (arguments_.fails_on_regression) accept_known_failures(report_);
   }
   if (arguments_.is_text()) {
     print_ending(summary, without_baseline);

@@ -57,13 +57,18 @@ class Gate {
   [[nodiscard]] Findings& report() { return report_; }
   [[nodiscard]] std::size_t files_left() const { return given_.files.size() - report_.files.size(); }
   [[nodiscard]] bool is_single_file() const { return given_.files.size() == 1 && !given_.has_folder; }
-  // Whether a file that passes gets only a line, because a folder may have many.
+  // Whether a file that passes gets only its rows in the table, because a folder may have many.
   [[nodiscard]] bool is_in_lines() const { return given_.has_folder && !arguments_.quiet; }
-  // If false, add() needs only the name, the status and the run of a file.
+  // The file's variants whose failures the baseline accepts. They need no advice.
+  [[nodiscard]] std::vector<std::string> accepted_variants(const FileFindings& file) const;
+  // Whether those are all that keep the file from passing. The end of the text lists them.
+  [[nodiscard]] bool accepts(const FileFindings& file) const;
+  // Whether the result goes to more than the terminal.
   [[nodiscard]] bool wants_report() const;
   [[nodiscard]] bool wants_page() const;
 
  private:
+  ScenarioFile read(const std::string& path, const ReadOptions& options);
   void check_one(const std::string& path, const std::function<void(const ScenarioFile&)>& check);
   [[nodiscard]] std::string report_text(ReportKind kind) const;
   void add_interrupted_files();

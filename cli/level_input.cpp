@@ -10,6 +10,7 @@
 
 #include "cli/input.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/spelling.hpp"
 #include "io/text/unit_text.hpp"
 #include "levels/level/board_code.hpp"
 #include "levels/level/level.hpp"
@@ -81,9 +82,17 @@ std::vector<std::string> take_codes(std::string& line) {
 
 // Such as "name,code".
 bool is_header_of_list(std::string_view line) {
-  const auto has = [line](std::string_view word) { return line.find(word) != std::string_view::npos; };
-  return line.find_first_of(",;|\t") != std::string_view::npos &&
-         (has("code") || has("Code") || has("link") || has("Link"));
+  const std::string lower = lower_case(std::string(line));
+  const auto has = [&lower](std::string_view word) { return lower.find(word) != std::string::npos; };
+  return line.find_first_of(",;|\t") != std::string_view::npos && (has("code") || has("link"));
+}
+
+// Spreadsheets for older Macs end their lines with a carriage return alone.
+std::string with_line_feeds(std::string text) {
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (text[at] == '\r' && text[at + 1] != '\n') text[at] = '\n';
+  }
+  return text;
 }
 
 }  // namespace
@@ -91,7 +100,8 @@ bool is_header_of_list(std::string_view line) {
 std::vector<NamedAnswer> read_code_list(const std::string& text, const std::string& level) {
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF", kAroundName = " \t\r,;:.|`\"<>()-";
   std::vector<NamedAnswer> answers;
-  std::istringstream lines(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
+  std::istringstream lines(
+      with_line_feeds(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0)));
   std::size_t number = 1;
   for (std::string line; std::getline(lines, line); ++number) {
     if (trimmed(line).starts_with('#')) continue;

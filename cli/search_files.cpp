@@ -16,7 +16,6 @@
 #include "io/scenario/scenario_notes.hpp"
 #include "io/text/quoted_text.hpp"
 #include "report/ci/summary.hpp"
-#include "report/text/findings_text.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/search_text.hpp"
@@ -46,8 +45,12 @@ class SearchCheck {
     Findings& report = gate_.report();
     if (report.is_all_skipped() && !arguments_.allows_empty)
       report.status = worse(report.status, ExitStatus::bad_input);
-    if (has_short_form_)
-      gate_.console().out << titled_list("Limits:", limits_of_files(report), gate_.console().out_style);
+    if (has_short_form_) {
+      const Style& style = gate_.console().out_style;
+      gate_.console().out << titled_list("Limits:", limits_of_files(report), style)
+                          << hint_paragraph("--verbose lists what was tried in each file, and its margins.",
+                                            style);
+    }
     return gate_.finish();
   }
 
@@ -106,13 +109,14 @@ class SearchCheck {
     }
     if (interrupted()) search.end = SearchEnd::interrupted;
     // Confirming a fix can take much longer than finding the counterexample. print() adds the rest.
-    if (arguments_.is_text() && gate_.is_single_file())
-      gate_.console().out << text_of(findings_of(planned, file, arguments_.read)).start << std::flush;
+    const FileFindings found = findings_of(planned, file, arguments_.read);
+    if (arguments_.is_text() && gate_.is_single_file() && !is_left_to_table(found))
+      gate_.console().out << text_of(found).start << std::flush;
     if (arguments_.is_text() || !arguments_.reports.empty()) {
       const ProgressLine line(console, [](std::chrono::milliseconds passed) {
         return "looking for a fix, " + std::to_string(passed / 1s) + " s";
       });
-      find_fixes(search, context);
+      find_fixes(search, context, gate_.accepted_variants(found));
     }
     if (interrupted()) search.end = SearchEnd::interrupted;
     return is_written;
@@ -120,8 +124,12 @@ class SearchCheck {
 
   void check(const ScenarioFile& file) {
     if (!file.scenario) return reject(file);
+    SearchPolicy settings = arguments_.search_settings();
+    // A file that the switches have left as it is keeps its expected failures.
+    if (arguments_.read.variants.empty() && file.scenario->variants.front().switch_arguments.empty())
+      settings.takes_all_variants = false;
     const auto search = std::make_shared<ScenarioSearch>(
-        plan_search(*file.scenario, arguments_.search_settings(), command_context(arguments_.threads)));
+        plan_search(*file.scenario, settings, command_context(arguments_.threads)));
     std::vector<Problem> problems = search->problems;
     if (const std::string why = arguments_.out ? refusal_to_write(*arguments_.out, file.text) : "";
         !why.empty())
@@ -134,8 +142,9 @@ class SearchCheck {
     const bool is_written = is_skipped || run_planned(search, file, progress);
     FileFindings findings = findings_of(search, file, arguments_.read);
     if (!is_written) findings.status = worse(findings.status, ExitStatus::internal_fault);
-    // The page animates only the first counterexample.
-    if (gate_.wants_page() && findings.status == ExitStatus::goal_missed && !std::exchange(has_failed_, true))
+    // The page animates only the first counterexample that the baseline does not accept.
+    if (gate_.wants_page() && findings.status == ExitStatus::goal_missed && !gate_.accepts(findings) &&
+        !std::exchange(has_failed_, true))
       findings.run = counterexample_run(file, *search, progress);
     if (arguments_.is_text()) print(findings);
     gate_.add(std::move(findings));
@@ -154,20 +163,22 @@ class SearchCheck {
                        gate_.console().out_style);
   }
 
+  // Whether the table and the comparison at the end say enough about the file.
+  [[nodiscard]] bool is_left_to_table(const FileFindings& file) const {
+    if (arguments_.is_verbose && !file.is_skipped) return false;
+    return gate_.accepts(file) || (file.status == ExitStatus::all_met && gate_.is_in_lines());
+  }
+
   void print(const FileFindings& file) {
+    if (file.status == ExitStatus::all_met && arguments_.quiet) return;
+    if (is_left_to_table(file)) {
+      has_short_form_ = has_short_form_ || (!file.is_skipped && !arguments_.quiet);
+      return;
+    }
     std::ostream& out = gate_.console().out;
-    const Style& style = gate_.console().out_style;
-    const bool passes = file.status == ExitStatus::all_met;
-    if (passes && arguments_.quiet) return;
-    const bool is_short = file.is_skipped || (passes && gate_.is_in_lines() && !arguments_.is_verbose);
-    if (has_printed_ && !(is_short && was_short_)) out << "\n";
-    has_printed_ = true;
-    was_short_ = is_short;
+    if (std::exchange(has_printed_, true)) out << "\n";
     if (file.is_skipped) {
       out << "SKIPPED: " << printable(file.name) << ": every variant is expected to fail.\n";
-    } else if (is_short) {
-      has_short_form_ = true;
-      out << passed_search_lines(file, style);
     } else {
       const SearchText text = text_of(file);
       out << (gate_.is_single_file() ? "" : text.start) << text.rest;
@@ -178,8 +189,8 @@ class SearchCheck {
   Console& console_;
   Gate gate_;
   Clock::time_point start_ = Clock::now();
-  bool has_failed_ = false, has_printed_ = false, was_short_ = false;
-  bool has_short_form_ = false;  // some pass was printed without its limits
+  bool has_failed_ = false, has_printed_ = false;
+  bool has_short_form_ = false;  // some file is only in the table, without its limits
 };
 
 }  // namespace

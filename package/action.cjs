@@ -47,10 +47,8 @@ function main() {
       return refuse('The input "try" takes one settings file, and needs a step without "search".');
     return check('try', words('OPTIONS'), summary);
   }
-  if (search === 'true') return runAndSearch();
-  if (search !== 'false' && search !== '') return refuse('The input "search" must be true or false.');
-  if (search === '' && words('SEARCH-OPTIONS').length + words('SEARCH-BASELINE').length > 0)
-    return refuse('The inputs "search-options" and "search-baseline" need "search: true".');
+  if (search === 'true' || search === '') return runAndSearch();
+  if (search !== 'false') return refuse('The input "search" must be true or false.');
   return check('run', words('OPTIONS'), summary);
 }
 

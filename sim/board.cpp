@@ -47,6 +47,7 @@ class BoardMaker {
     }
     board_.until = draft_.until;
     if (!problems_.empty()) return {std::nullopt, std::move(problems_)};
+    board_.draft = std::make_shared<const BoardDraft>(draft_);
     return {std::move(board_), {}};
   }
 

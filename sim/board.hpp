@@ -4,6 +4,7 @@
 #pragma once
 
 #include <any>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -255,6 +256,9 @@ constexpr bool carries(const Link& link, Crossing what) {
 
 class Board {
  public:
+  // What the board was made from, to make another with one setting changed. `faults` and `until` may have
+  // been changed since.
+  std::shared_ptr<const BoardDraft> draft;
   std::vector<Part> parts;
   std::vector<Link> links;
   std::vector<BrokerQueue> queues;

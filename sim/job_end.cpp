@@ -85,18 +85,21 @@ EffectSet effects_of_other_statuses(const EndRules& rules, const JobEffects& job
   return others;
 }
 
-// A handler whose `on_giving_up` has ended the job in a listed status owes nothing more. This returns the
-// job's transitions without those of that handler.
+// Once a recovery has ended the job in a listed status, two kinds of transitions call for nothing more: those
+// of a handler whose own `on_giving_up` did that, and those into an unlisted status, which only marked work
+// in progress. This returns the job's transitions without them.
 std::uint32_t binding_transitions(const EndRules& rules, const JobEffects& job) {
   const std::vector<StatusRules::Transition>& all = rules.statuses.transitions;
   std::uint32_t binding = job.transitions;
   for (std::size_t last = 0; last < all.size(); ++last) {
     const StatusRules::Transition& end = all[last];
-    if (!end.is_giving_up || (job.transitions >> last & 1U) == 0 || !job.standing[end.status] ||
-        !rules.listed[end.status] || rules.required[end.status])
+    if ((job.transitions >> last & 1U) == 0 || !job.standing[end.status] || !rules.listed[end.status] ||
+        rules.required[end.status])
       continue;
     for (std::size_t at = 0; at < all.size(); ++at) {
-      if (all[at].queue == end.queue && !all[at].is_giving_up && all[at].status != end.status)
+      const bool is_given_up = end.is_giving_up && all[at].queue == end.queue;
+      const bool is_taken_over = all[at].queue != end.queue && !rules.listed[all[at].status];
+      if ((is_given_up || is_taken_over) && !all[at].is_giving_up && all[at].status != end.status)
         binding &= ~(1U << at);
     }
   }

@@ -43,6 +43,7 @@ RunReport report_of(Simulation& simulation, const std::vector<Goal>& goals) {
   const Tally& tally = simulation.finish();
   report.outcome = {tally.ending, tally.ended_at, tally.counters.events, tally.fault};
   report.fingerprint = simulation.fingerprint();
+  report.seed = simulation.seed_of_run();
   report.unseed = simulation.unseed();
   report.draws = tally.counters.draws;
   for (const MeasureKind* measure : measure_kinds())

@@ -44,6 +44,7 @@ struct RunReport {
   std::uint64_t draws = 0;              // of chance, that the run made
   bool interrupted = false;
   std::vector<OutcomeCount> outcomes;
+  std::uint64_t seed = 1;
 };
 
 // What a run amounts to so far; after its last event, what it amounted to. It keeps at least the fingerprint.

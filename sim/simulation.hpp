@@ -110,6 +110,7 @@ class Simulation {
   [[nodiscard]] std::uint32_t hits_of(std::size_t fault) const;
   // One more draw, indexed by the numbers of events and of draws made.
   [[nodiscard]] std::uint64_t unseed() const;
+  [[nodiscard]] std::uint64_t seed_of_run() const { return seed_; }
   // Empty if the books balance, else a sentence for the developers. See bookkeeping.cpp.
   [[nodiscard]] std::string check_books() const;
 

@@ -103,6 +103,20 @@ void find_cause(const Board& board, const SearchOptions& options, BrokenGoal& br
   broken.explanation = sequence_of(chronicle, cause, events_of_faults(chronicle, broken.found.faults));
 }
 
+BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, const Break& found) {
+  BrokenGoal broken;
+  broken.found = found;
+  broken.variant = &variant;
+  for (std::size_t at = 0; at < variant.goals.size(); ++at) {
+    if (found.bit == std::uint64_t{1} << at) broken.goal = variant.goals[at];
+  }
+  for (const Injection& injection : found.faults) {
+    broken.faults.push_back(fault_words(variant.board, injection));
+  }
+  find_cause(variant.board, options, broken);
+  return broken;
+}
+
 Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed,
                       std::uint32_t most_traced_jobs, const std::function<bool()>& stop) {
   if (board.jobs > most_traced_jobs)

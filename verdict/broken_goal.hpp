@@ -28,6 +28,9 @@ struct BrokenGoal {
 // Replays the schedule of `broken`, and fills in its value and its causes.
 void find_cause(const Board& board, const SearchOptions& options, BrokenGoal& broken);
 
+// A counterexample of the variant's search, with its faults in words, its value and its causes.
+BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, const Break& found);
+
 // Why the run with this seed violates the goal. Empty if nothing explains it. A board with more than
 // `most_traced_jobs` gets only the causes that need no trace: those of times and costs.
 Sequence explain_goal(const Board& board, const Goal& goal, std::uint64_t seed,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <any>
 
+#include "io/scenario/open_values.hpp"
 #include "io/scenario/unchecked_effects.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "io/scenario/blind_spots.hpp"
+#include "io/scenario/open_values.hpp"
+#include "verdict/ignored_limits.hpp"
 #include "verdict/run_doubts.hpp"
 
 namespace ackboard {
@@ -52,16 +55,27 @@ JudgedRun judge_runs(const Variant& variant, std::uint64_t first_seed, std::uint
     add_to(judged.spreads.back(), judged.report.goals[at]);
   }
   std::optional<std::string> duplicates = doubt_about_uncovered_duplicates(variant, judged.report);
+  std::vector<std::string> exceeded;
+  const auto watch_limits = [&](const RunReport& report) {
+    if (exceeded.empty() && report.met && !report.interrupted)
+      exceeded = doubts_about_exceeded_limits(variant, report.seed);
+  };
+  watch_limits(judged.report);
   for (std::uint64_t more = 1; more < seeds && !judged.report.interrupted; ++more) {
     const RunReport report = run(first_seed + more);
     judged.report.interrupted = report.interrupted;
     add_seed(judged, report, first_seed + more);
+    watch_limits(report);
     if (duplicates) continue;
     duplicates = doubt_about_uncovered_duplicates(variant, report);
     if (duplicates) duplicates->insert(0, "with seed " + std::to_string(first_seed + more) + ", ");
   }
   if (judged.report.interrupted) return judged;
   judged.doubts = doubts_of(variant, judged.report);
+  if (!has_open_values(variant)) {
+    for (std::string& doubt : blind_spots_of(variant)) judged.doubts.push_back(std::move(doubt));
+  }
+  judged.doubts.insert(judged.doubts.end(), exceeded.begin(), exceeded.end());
   for (const auto& doubt : {duplicates, doubt_about_replaced_faults(variant)}) {
     if (doubt) judged.doubts.push_back(*doubt);
   }

@@ -3,7 +3,9 @@
 #include <utility>
 
 #include "io/counterexample/counterexample.hpp"
+#include "io/scenario/blind_spots.hpp"
 #include "io/scenario/open_values.hpp"
+#include "verdict/ignored_limits.hpp"
 #include "verdict/search/coverage_doubts.hpp"
 #include "verdict/search/recovery.hpp"
 #include "verdict/search/stages/margin_stages.hpp"
@@ -49,6 +51,13 @@ void add_coverage(SearchStages& stages) {
         "were not raced there; search it with slower retries or an earlier timer");
 }
 
+// These doubts follow from the file alone. They come last, so that they never hide a counterexample.
+void add_blind_spots(SearchStages& stages) {
+  stages.judged.doubts = blind_spots_of(stages.variant);
+  for (std::string& doubt : doubts_about_unsearched_limits(stages.variant))
+    stages.judged.doubts.push_back(std::move(doubt));
+}
+
 JudgedSearch run_stages(const Variant& variant, const SearchOptions& options) {
   SearchStages stages(variant, options);
   if (fails_in_endless_run(stages) || has_retry_storm(stages)) return std::move(stages.judged);
@@ -68,6 +77,7 @@ JudgedSearch run_stages(const Variant& variant, const SearchOptions& options) {
   if (stages.passes() && stages.options.most_faults >= 1) search_phases(stages);
   if (stages.passes() && stages.options.most_faults >= 2) search_pairs_in_time(stages);
   if (stages.passes()) add_coverage(stages);
+  if (stages.passes()) add_blind_spots(stages);
   if (stages.passes()) add_margins(stages);
   stages.judged.coverage = stages.coverage;
   return std::move(stages.judged);

@@ -97,7 +97,7 @@ Json error_json(const InputError& error) { return problems_json(error.file, erro
 
 Json run(const char* scenario, Options& options) {
   ReadOptions read;
-  RunnerOptions runner;
+  RunnerOptions runner{.explain = explain_violations};
   bool film = false;
   options.take(read);
   options.take_count("seeds", 1, 1'000'000, runner.seeds);

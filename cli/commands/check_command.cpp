@@ -8,6 +8,7 @@
 #include "cli/settings_check.hpp"
 #include "io/document/try_settings.hpp"
 #include "io/json/json.hpp"
+#include "io/scenario/blind_spots.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
@@ -22,6 +23,16 @@ struct CheckArguments {
   std::vector<std::string> files;
   Format format = Format::text;
 };
+
+// Notes what keeps every result of a variant from being a pass.
+void note_blind_spots(Scenario& scenario) {
+  std::vector<std::string> doubts;
+  for (const Variant& variant : scenario.variants) {
+    for (const std::string& doubt : blind_spots_of(variant)) add_once(doubts, doubt);
+  }
+  for (const std::string& doubt : doubts)
+    scenario.notes.push_back({{}, "", "A result will be inconclusive: " + doubt + ".", ""});
+}
 
 void write_text(const ScenarioFile& file, bool is_settings, Console& console) {
   if (is_settings && file.problems.empty()) {
@@ -87,6 +98,7 @@ ExitStatus check_files(const CheckArguments& arguments, Console& console) {
     if (is_settings || file.problems.empty()) file.problems = problems_of_settings(file.text, console);
     if (!file.problems.empty()) file.scenario.reset();
     if (!file.problems.empty()) status = ExitStatus::bad_input;
+    if (file.scenario) note_blind_spots(*file.scenario);
     has_scenario = has_scenario || file.scenario.has_value();
     simplification = file.scenario ? hosted_provider_line(*file.scenario) : "";
     if (!simplification.empty()) simplified.push_back(file.name);

@@ -136,6 +136,22 @@ std::pair<std::string, std::string> split_setting(const std::string& text) {
   return {text.substr(0, equals), text.substr(equals + 1)};
 }
 
+void add_switch_options(CLI::App& app, SwitchRequest& request) {
+  const auto add = [&](Switch which, const char* help) {
+    const auto read = [&request, which](const std::string& text) {
+      SwitchChoice& choice = request.choices.at(static_cast<std::size_t>(which));
+      if (is_spelling_of(text, "on")) choice = SwitchChoice::on;
+      if (is_spelling_of(text, "off")) choice = SwitchChoice::off;
+      if (is_spelling_of(text, "both")) choice = SwitchChoice::both;
+      if (choice == SwitchChoice::as_written)
+        throw CLI::ValidationError(switch_flag(which), "expected on, off or both, found " + in_quotes(text));
+    };
+    app.add_option_function<std::string>(switch_flag(which), read, help)->type_name("on|off|both");
+  };
+  add(Switch::id_check, "Deduplicate by job ID, on the base board or on --variant");
+  add(Switch::call_key, "Send the job's ID as the idempotency key of each call");
+}
+
 }  // namespace
 
 void add_read_options(CLI::App& app, ReadOptions& options, const std::string& variant_help) {
@@ -152,22 +168,7 @@ void add_read_options(CLI::App& app, ReadOptions& options, const std::string& va
          "Override a value of the file in every variant (repeatable)")
       ->allow_extra_args(false)
       ->type_name("PATH=VALUE");
-}
-
-void add_switch_options(CLI::App& app, SwitchRequest& request) {
-  const auto add = [&](Switch which, const char* help) {
-    const auto read = [&request, which](const std::string& text) {
-      SwitchChoice& choice = request.choices.at(static_cast<std::size_t>(which));
-      if (is_spelling_of(text, "on")) choice = SwitchChoice::on;
-      if (is_spelling_of(text, "off")) choice = SwitchChoice::off;
-      if (is_spelling_of(text, "both")) choice = SwitchChoice::both;
-      if (choice == SwitchChoice::as_written)
-        throw CLI::ValidationError(switch_flag(which), "expected on, off or both, found " + in_quotes(text));
-    };
-    app.add_option_function<std::string>(switch_flag(which), read, help)->type_name("on|off|both");
-  };
-  add(Switch::id_check, "Deduplicate by job ID, on the base board or on --variant");
-  add(Switch::call_key, "Send the job's ID as the idempotency key of each call");
+  add_switch_options(app, options.switches);
 }
 
 namespace {

@@ -44,12 +44,9 @@ void add_shard_option(CLI::App& app, std::uint32_t& shard, std::uint32_t& shards
 // Refuses the empty word, with that sentence.
 CLI::Validator not_empty(const std::string& sentence);
 
-// --variant, --seed and --set, of commands that read a scenario and then run it. `options` must outlive the
-// parsing.
+// --variant, --seed, --set and the switches, of commands that read a scenario and then run it. `options` must
+// outlive the parsing.
 void add_read_options(CLI::App& app, ReadOptions& options, const std::string& variant_help);
-
-// Adds --id-check and --idempotency-key. `request` must outlive the parsing.
-void add_switch_options(CLI::App& app, SwitchRequest& request);
 
 // Adds --report, --baseline, --fail-on and --quiet. `arguments` must outlive the parsing.
 void add_gate_options(CLI::App& app, GateArguments& arguments);

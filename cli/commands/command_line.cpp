@@ -290,11 +290,11 @@ ExitStatus dispatch(const Arguments& arguments, Console& console) {
 ExitStatus run_or_report(const Arguments& arguments, Console& console) {
   const bool names_command = !arguments.empty() && !arguments.front().starts_with('-');
   if (names_command && !is_command(arguments.front())) return report_unknown_command(arguments, console);
-  const Backups backups([&console](const std::filesystem::path& file, const std::filesystem::path& copy) {
-    console.error << "note: " << printable(file.string())
-                  << " may have had your edits, so Ackboard kept a copy as " << printable(copy.string())
-                  << ".\n";
-  });
+  const Backups backups(
+      [&console](const std::filesystem::path& file, std::string_view why, const std::filesystem::path& copy) {
+        console.error << "note: " << printable(file.string()) << " " << why << ", so Ackboard kept a copy as "
+                      << printable(copy.string()) << ".\n";
+      });
   return dispatch(arguments, console);
 }
 

@@ -45,7 +45,7 @@ void write_repairs(const ScenarioFile& file, ScenarioFix& fix, const FixArgument
   const std::string text = repaired_text(file, fix, arguments.accepted);
   if (text == file.text) return;
   std::string failure = refusal_of_out(out);
-  if (failure.empty()) failure = write_whole_file(out, text, FileKind::scenario);
+  if (failure.empty()) failure = write_whole_file(out, text, FileKind::scenario, Authorship::created);
   if (failure.empty()) {
     fix.written = out;
     return;

@@ -1,12 +1,13 @@
 // ackboard run: every variant side by side, judged against its goals.
+#include <algorithm>
 #include <memory>
+#include <optional>
 #include <ostream>
 #include <string>
 #include <vector>
 
 #include "cli/commands/command.hpp"
 #include "cli/gate.hpp"
-#include "io/scenario/scenario_notes.hpp"
 #include "report/text/problems_text.hpp"
 #include "report/text/result_text.hpp"
 #include "report/text/run_text.hpp"
@@ -22,7 +23,7 @@ constexpr const char* kRunFooter =
     "example, one of its faults was never triggered, or it has no goals.\n\n"
     "A fix is suggested only if this run passes with the change.\n\n"
     "With a switch set to both, off and on stand side by side, and on decides the status.\n\n"
-    "For a folder, each file gets one line and its failures, and a table has every variant.\n"
+    "For a folder, each failure is explained, and a table has every file and variant.\n"
     "Notes on standard error point out likely mistakes, and do not change the exit status.\n"
     "--quiet hides notes and passes, but does not affect --format json.\n\n"
     "Exit status: 0 PASS, 1 FAIL, 3 INCONCLUSIVE. See ackboard --help for the others.\n\n"
@@ -48,9 +49,30 @@ void print_run(Gate& gate, const RunArguments& arguments, const ScenarioFile& fi
   if (arguments.quiet) {
     console.out << scenario_text_if_wrong(result, console.out_style);
   } else if (gate.is_in_lines()) {
-    console.out << scenario_line(file.name, result, console.out_style);
+    console.out << failures_of_file(file.name, result, console.out_style);
   } else {
     console.out << (gate.report().files.empty() ? "" : "\n") << scenario_text(result, console.out_style);
+  }
+}
+
+// A failure that the baseline accepts gets no advice, and a cause only in a report.
+void explain_failures(FileRun& run, const std::vector<std::string>& accepted, const RunArguments& arguments,
+                      const Console& console) {
+  const bool gives_advice = arguments.is_text() || !arguments.reports.empty();
+  const bool has_report = !arguments.is_text() || !arguments.reports.empty();
+  const Context context = command_context();
+  std::optional<ProgressLine> line;
+  for (std::size_t at = 0; at < run.result.variants.size() && !interrupted(); ++at) {
+    VariantResult& result = run.result.variants[at];
+    const bool is_accepted = std::count(accepted.begin(), accepted.end(), result.name) > 0;
+    if (verdict_of(result) != Verdict::misses || (is_accepted && !has_report)) continue;
+    if (!line) {
+      line.emplace(console, [](std::chrono::milliseconds passed) {
+        return "looking for the cause, " + std::to_string(passed / 1s) + " s";
+      });
+    }
+    (gives_advice && !is_accepted ? explain_failure : explain_violations)(run.file.scenario->variants[at],
+                                                                          run.result.seed, result, context);
   }
 }
 
@@ -58,27 +80,21 @@ void run_file(const ScenarioFile& file, const RunArguments& arguments, Gate& gat
   const RunnerOptions options{
       .check_determinism = arguments.check_determinism,
       .seeds = arguments.seeds,
-      .explain = arguments.is_text() || !arguments.reports.empty() ? explain_failure : nullptr,
       .run = gate.wants_report() || arguments.check_determinism ? run_and_judge : run_without_fingerprint};
   Console& console = gate.console();
   const auto run =
-      std::make_shared<const FileRun>(FileRun{file, run_with_progress(*file.scenario, options, console)});
+      std::make_shared<FileRun>(FileRun{file, run_with_progress(*file.scenario, options, console)});
   const ScenarioResult& result = run->result;
-  const ExitStatus status = interrupted() ? ExitStatus::interrupted : status_of(result);
-  FileFindings findings{.file = file.file, .name = file.name, .run = run};
-  if (gate.wants_report())
-    findings =
-        findings_of(run, arguments.read, arguments.search_follows ? kLimitOfRunBeforeSearch : kLimitOfRun);
+  explain_failures(*run, gate.accepted_variants(findings_of(run, arguments.read)), arguments, console);
+  FileFindings findings =
+      findings_of(run, arguments.read, arguments.search_follows ? kLimitOfRunBeforeSearch : kLimitOfRun);
+  if (interrupted()) findings.status = ExitStatus::interrupted;
   if (gate.wants_report() && arguments.film) gate.add_films(films_of(*run));
-  findings.status = status;
-  if (arguments.is_text()) print_run(gate, arguments, file, result);
+  const bool is_accepted = gate.accepts(findings);
+  if (arguments.is_text() && !is_accepted) print_run(gate, arguments, file, result);
   gate.add(std::move(findings));
   console.out.flush();  // so that on a terminal both streams come in order
-  if (gate.is_in_lines()) {
-    console.error << notes_text(file.name, notes_on_uncalled_parts(file.scenario->notes),
-                                console.error_style);
-    return;
-  }
+  if (gate.is_in_lines() || is_accepted) return;
   if (!arguments.quiet)
     console.error << notes_text(file.name, run_notes(*file.scenario, result), console.error_style);
   // The player reads the file as it is.
@@ -97,8 +113,9 @@ ExitStatus run_files(const RunArguments& arguments, Console& console) {
     if (!hosted_provider_line(*file.scenario).empty()) simplified.push_back(file.name);
   });
   if (arguments.is_text() && gate.is_in_lines() && !simplified.empty())
-    gate.console().out << titled_list("Limits:", {hosted_provider_line(simplified)},
-                                      gate.console().out_style);
+    gate.console().out << paragraph("Note: ", hosted_provider_line(simplified),
+                                    gate.console().out_style.columns)
+                       << "\n";
   return gate.finish();
 }
 
@@ -106,7 +123,6 @@ CommandAction declare_run(CLI::App& app) {
   const auto arguments = std::make_shared<RunArguments>();
   add_files(app, arguments->files);
   add_read_options(app, arguments->read, "Run only this variant (repeatable)");
-  add_switch_options(app, arguments->read.switches);
   add_format(app, arguments->format, {Format::text, Format::json});
   add_gate_options(app, *arguments);
   app.add_flag("--search-follows", arguments->search_follows, "Do not say in the reports that no search ran");

@@ -152,7 +152,6 @@ CommandAction declare_search(CLI::App& app) {
   add_search_options(app, command->settings);
   add_threads_option(app, command->threads);
   add_read_options(app, command->read, "Search only this variant (repeatable)");
-  add_switch_options(app, command->read.switches);
   add_format(app, command->format, {Format::text, Format::json});
   app.add_flag("--verbose", command->is_verbose,
                "Print every counterexample and margin, the table of faults and all limits");

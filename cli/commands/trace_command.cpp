@@ -256,7 +256,6 @@ CommandAction declare_compare(CLI::App& app) {
   const auto arguments = std::make_shared<CompareArguments>();
   app.add_option("FILE", arguments->file, "Scenario file; - is standard input")->required()->type_name("");
   add_read_options(app, arguments->read, "Compare this variant; give it twice (default: the first two)");
-  add_switch_options(app, arguments->read.switches);
   app.footer(
       "A switch set to both compares off with on. Set to on or off, it compares the board as it\nis written "
       "with the switched one.\n\n"

@@ -13,6 +13,18 @@
 namespace ackboard {
 namespace {
 
+// Null if the handler calls several parts. A trace does not say to which one a request goes.
+const Part* only_called_part(const Board& board, const Part& consumer) {
+  const Part* called = nullptr;
+  for (const BoardStep& step : consumer.steps) {
+    if (step.role != StepRole::calls) continue;
+    const Part& server = board.parts[index(board.links[index(step.link)].server)];
+    if (called != nullptr && called != &server) return nullptr;
+    called = &server;
+  }
+  return called;
+}
+
 const char* vain_for_message(What gone) {
   switch (gone) {
     case What::settled:
@@ -101,6 +113,10 @@ std::string MomentWords::of_job(EntryId id, const Entry& entry) const {
       break;
     case What::sent:
       if (entry.delivery > 1) return say("sent it again");
+      break;
+    case What::called:
+      if (const Part* const called = only_called_part(chronicle_.board(), part_of(entry)))
+        return say("called {1}", {called->name});
       break;
     case What::discarded:
       if (chronicle_[entry.cause].what == What::sent)
@@ -196,11 +212,17 @@ bool MomentWords::accepts_late(EntryId id, const Entry& acknowledgment) const {
   return is_latest || all[acknowledgment.delivery][What::sent] > id;
 }
 
-// "delivery 2", "copy 2, delivery 1": which of several.
+// "delivery 2", "copy 2, delivery 1": which of several. Each subscription has a message of its own, which is
+// no copy.
 std::string MomentWords::which_of(const Entry& entry) const {
   if (entry.message == kNoMessage) return {};
-  const auto copy = static_cast<std::size_t>(&track_.message(entry.message) - track_.messages.data()) + 1;
-  if (track_.messages.size() > 1)
+  const MessageTrack& own = track_.message(entry.message);
+  std::size_t copy = 0, copies = 0;
+  for (const MessageTrack& each : track_.messages) {
+    copies += std::size_t{each.queue == own.queue};
+    if (&each == &own) copy = copies;
+  }
+  if (copies > 1)
     return entry.delivery > 0 ? say("copy {1}, delivery {2}", {copy, entry.delivery})
                               : say("copy {1}", {copy});
   return entry.delivery > 1 ? say("delivery {1}", {entry.delivery}) : "";

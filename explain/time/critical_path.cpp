@@ -50,10 +50,10 @@ struct NumberedEntry : Entry {
 struct LateJobLog {
   std::vector<NumberedEntry> entries;  // of the job, up to the end of its span
   Time due = kNever;
-  std::map<std::size_t, NumberedEntry> hits;  // by blamed fault: its first on this job, or else its last
+  std::map<std::size_t, FaultHit> hits;  // see CriticalPath::faults
 };
 
-LateJobLog log_of(const RunRecipe& recipe, const LateJob& late, const std::vector<std::size_t>& blamed) {
+LateJobLog log_of(const RunRecipe& recipe, const LateJob& late) {
   LateJobLog log;
   RunPass pass(recipe, Keep::trace);
   const Simulation& run = pass.simulation();
@@ -63,11 +63,11 @@ LateJobLog log_of(const RunRecipe& recipe, const LateJob& late, const std::vecto
       log.due = run.now();
     for (const Entry& entry : pass.entries()) {
       if (entry.job == late.job) log.entries.push_back({entry, pass.id_of(entry)});
-      if (blamed.empty() || !is_fault_event(entry.what) || entry.at == late.to) continue;
-      for (const std::size_t fault : blamed) {
+      if (!is_fault_event(entry.what) || entry.at == late.to) continue;
+      for (std::size_t fault = 0; fault < hits.size(); ++fault) {
         if (run.hits_of(fault) == hits[fault]) continue;
         hits[fault] = run.hits_of(fault);
-        if (log.hits[fault].job != late.job) log.hits[fault] = {entry, pass.id_of(entry)};
+        if (log.hits[fault].job != late.job) log.hits[fault] = {pass.id_of(entry), entry.job, entry.part};
       }
     }
   }
@@ -109,16 +109,23 @@ class MessageWalk {
     legs_.push_back({from, in, use, end_.message, out_});
   }
 
+  // A wait that follows a 429 belongs to the rate limit, whichever timer ends it.
+  [[nodiscard]] std::optional<TimeUse> after_throttling() const {
+    if (throttled_by_ == kNoPart) return std::nullopt;
+    return TimeUse{Spent::rate_limit, throttled_by_};
+  }
+
   void read_at_broker(const NumberedEntry& entry) {
     const What what = entry.what;
     if (what == What::sent || what == What::renewed) timer_start_ = entry.at;
     if (what == What::sent) {
       out_ = entry.delivery;
       sent_ = entry.id;
+      throttled_by_ = kNoPart;
       return begin_leg(entry.at, In::known_use, {Spent::network});
     }
     if (what == What::lease_ended && entry.detail == 0)
-      begin_leg(timer_start_, In::known_use, {Spent::lease, broker_});
+      begin_leg(timer_start_, In::known_use, after_throttling().value_or(TimeUse{Spent::lease, broker_}));
     if (what == What::send_failed) {
       if (SendFailure{entry.detail} == SendFailure::timeout)
         begin_leg(timer_start_, In::known_use, {Spent::response_timeout, broker_});
@@ -139,14 +146,20 @@ class MessageWalk {
     if (what == What::received) begin_leg(entry.at, In::buffer, {Spent::worker, entry.part});
     if (what == What::attempt_started) begin_leg(entry.at, In::handler, {Spent::handler, entry.part});
     if (what == What::queued && out_ == decisive_ && entry.part == end_.part) is_queued_ = true;
+    if (what == What::throttled) throttled_by_ = entry.part;
+    if (what == What::called) throttled_by_ = kNoPart;
     if (what == claim_events().busy) read_busy_claim(entry);
     if (!is_any_event(what,
                       {What::attempt_ended, What::attempt_stopped, What::discarded, What::delivery_lost}))
       return;
-    // A request can outlive its handler, and still apply the effect.
-    out_ == decisive_&& end_.part != broker_
-        ? begin_leg(entry.at, In::known_use, {is_queued_ ? Spent::concurrency : Spent::dependency, end_.part})
-        : begin_leg(entry.at, In::unsettled);
+    if (out_ == decisive_ && end_.part != broker_) {
+      // A request can outlive its handler, and still apply the effect.
+      begin_leg(entry.at, In::known_use, {is_queued_ ? Spent::concurrency : Spent::dependency, end_.part});
+    } else if (const std::optional<TimeUse> throttled = after_throttling()) {
+      begin_leg(entry.at, In::known_use, *throttled);
+    } else {
+      begin_leg(entry.at, In::unsettled);
+    }
   }
 
   // Between two deliveries that met the same claim, a faster retry would have met it too.
@@ -166,6 +179,7 @@ class MessageWalk {
   Time timer_start_{};
   Entry last_busy_;
   bool is_queued_ = false;
+  PartId throttled_by_ = kNoPart;  // has answered the last request of this delivery with 429
   std::vector<PathLeg> legs_;
   std::vector<EntryId> events_;
 };
@@ -187,9 +201,7 @@ class PathFinder {
       end = add_origin(*by_message_[end->message].front());
     }
     std::reverse(path_.legs.begin(), path_.legs.end());
-    for (const auto& [fault, hit] : log_.hits) {
-      if (hit.job == late_.job || fault == log_.hits.begin()->first) path_.events.push_back(hit.id);
-    }
+    path_.faults = std::move(log_.hits);
     path_.events.push_back(path_.end);
     std::sort(path_.events.begin(), path_.events.end());
     path_.events.erase(std::unique(path_.events.begin(), path_.events.end()), path_.events.end());
@@ -278,6 +290,14 @@ class PathFinder {
 
 }  // namespace
 
+std::optional<std::int64_t> value_or_last_job(const MeasureKind& measure, const Tally& tally,
+                                              const Board& board) {
+  const std::optional<std::int64_t> value = measure.value(tally, board);
+  if (value || measure.name != "completion_time" || tally.ending != Ending::drained || tally.applied == 0)
+    return value;
+  return (tally.last_applied_at - kStart).count();
+}
+
 std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind& measure) {
   LateJob late{.ends_at_broker = measure.told_by == ToldBy::drained};
   RunPass pass(recipe, late.ends_at_broker ? Keep::trace : Keep::tally);
@@ -288,12 +308,9 @@ std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind&
   }
   const Tally& tally = pass.finish();
   const Simulation& run = pass.simulation();
-  std::optional<std::int64_t> value = measure.value(tally, *recipe.board);
-  if (!value && measure.name == "completion_time" && tally.ending == Ending::drained && tally.applied > 0) {
-    value = (tally.last_applied_at - kStart).count();
-    late.unfinished = tally.jobs - tally.applied;
-  }
+  const std::optional<std::int64_t> value = value_or_last_job(measure, tally, *recipe.board);
   if (!value) return std::nullopt;
+  if (!measure.value(tally, *recipe.board)) late.unfinished = tally.jobs - tally.applied;
   Duration span{*value};
   if (measure.told_by == ToldBy::slowest) {
     late.job = job_with_latency(run, tally, span);
@@ -307,12 +324,15 @@ std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind&
   late.value = *value;
   late.last_activity = std::max(late.to, tally.last_applied_at);
   late.events = tally.counters.events;
+  late.completed = tally.applied + tally.withdrawn;
+  late.is_cut_short = tally.ending == Ending::event_limit;
+  for (std::size_t fault = 0; fault < recipe.board->faults.size(); ++fault)
+    late.fault_hits.push_back(run.hits_of(fault));
   return late.job == kNoJob ? std::nullopt : std::optional(late);
 }
 
-CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late,
-                              const std::vector<std::size_t>& blamed) {
-  return PathFinder(*recipe.board, late, log_of(recipe, late, blamed)).find();
+CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late) {
+  return PathFinder(*recipe.board, late, log_of(recipe, late)).find();
 }
 
 }  // namespace ackboard

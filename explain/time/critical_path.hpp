@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -20,7 +21,16 @@ struct LateJob {
   std::uint64_t events = 0;     // of the run
   // Jobs that leave the completion time without a value. The last applied job then stands in for it.
   std::uint64_t unfinished = 0;
+  std::uint64_t completed = 0;              // jobs that were applied, or came to a clean end
+  bool is_cut_short = false;                // the run reached its limit on events
+  std::vector<std::uint32_t> fault_hits{};  // by fault of the board
+
+  [[nodiscard]] Duration span() const { return to - from; }
 };
+
+// The value of the measure. If a job never completes, the last applied one gives the completion time.
+std::optional<std::int64_t> value_or_last_job(const MeasureKind& measure, const Tally& tally,
+                                              const Board& board);
 
 // Returns nothing if no job ends the span.
 std::optional<LateJob> find_late_job(const RunRecipe& recipe, const MeasureKind& measure);
@@ -35,14 +45,20 @@ struct PathLeg {
   std::uint32_t delivery = 0;
 };
 
-struct CriticalPath {
-  std::vector<PathLeg> legs;    // in the order of time; empty if no event of the job ends its span
-  std::vector<EntryId> events;  // that a diagram may show
-  EntryId end = kNoEntry;
+struct FaultHit {
+  EntryId entry = kNoEntry;
+  JobId job = kNoJob;
+  PartId part = kNoPart;
 };
 
-// The path's events include those of the board's faults with these indices.
-CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late,
-                              const std::vector<std::size_t>& blamed);
+struct CriticalPath {
+  std::vector<PathLeg> legs;    // in the order of time; empty if no event of the job ends its span
+  std::vector<EntryId> events;  // that a diagram may show, without those of the faults
+  EntryId end = kNoEntry;
+  // By fault of the board: its first hit on the late job, or else its last before that job ended.
+  std::map<std::size_t, FaultHit> faults;
+};
+
+CriticalPath critical_path_of(const RunRecipe& recipe, const LateJob& late);
 
 }  // namespace ackboard

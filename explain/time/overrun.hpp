@@ -9,8 +9,8 @@
 
 namespace ackboard {
 
-// "Job 2000 waited 50 s for a worker: 5 workers finish 33 jobs a second, and 200 arrive." It needs no trace,
-// so a run may have any size. Returns nothing for other kinds of violations.
+// "db was down for 30 s. Without that, the run takes 40 s instead of 71 s." It needs no trace, so a run may
+// have any size. Returns nothing for other kinds of violations.
 std::optional<Cause> tell_overrun(const RunRecipe& recipe, const Goal& goal);
 
 // The result of tell_overrun(), or else of tell_cause(). `trace` is that of the recipe's run.

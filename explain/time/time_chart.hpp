@@ -18,7 +18,7 @@ struct TimeChart {
   };
   std::string title{};
   std::vector<Bar> bars{};                   // empty unless a time goal was missed
-  std::vector<std::string> notes{};          // the bars as a sentence, and the part that faults have
+  std::vector<std::string> notes{};          // further experiments, and the bars as a sentence
   std::vector<std::uint64_t> queue_peaks{};  // in equal slices of `queue_span`
   Duration queue_span{};
 };

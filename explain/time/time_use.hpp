@@ -7,7 +7,7 @@
 
 namespace ackboard {
 
-// Each has a row in overrun.cpp. Work comes first, and the waits from `worker` to `rate_limit` are backlogs.
+// Each has a row in overrun.cpp.
 enum class Spent : std::uint8_t {
   arrival,  // the job is not due yet
   network,

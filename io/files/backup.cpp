@@ -9,6 +9,7 @@
 #include <system_error>
 #include <utility>
 
+#include "io/json/json.hpp"
 #include "io/text/layout.hpp"
 
 namespace ackboard {
@@ -36,6 +37,17 @@ bool may_be_edited(const std::filesystem::path& file, std::string_view content, 
   return kind != FileKind::report && kind != FileKind::page && kind != FileKind::own;
 }
 
+// An interrupt or a budget has cut the command short, or a trial has stopped early, so its JSON report cannot
+// serve as a baseline.
+bool is_unfinished_report(std::string_view text) {
+  constexpr int kBudgetEnded = 5, kInterrupted = 130;
+  const Json report = parsed_json(std::string(text));
+  if (!report.is_object()) return false;
+  const Json status = report.value("status", Json());
+  return status == kBudgetEnded || status == kInterrupted ||
+         (report.contains("for_baseline") && report["for_baseline"].is_null());
+}
+
 }  // namespace
 
 Backups::Backups(Announce announce)
@@ -46,7 +58,11 @@ Backups::~Backups() { active_backups = outer_; }
 std::string Backups::protect(const std::filesystem::path& file, std::string_view text, FileKind kind) {
   if (active_backups == nullptr) return {};
   const std::string content = read_whole_file(file).value_or("");
-  if (content.empty() || content == text || !may_be_edited(file, content, kind)) return {};
+  if (content.empty() || content == text) return {};
+  const bool is_edited = may_be_edited(file, content, kind);
+  if (!is_edited &&
+      (kind != FileKind::report || !is_unfinished_report(text) || is_unfinished_report(content)))
+    return {};
   std::error_code failed;
   std::filesystem::path copy;
   for (int number = 1; copy.empty() || std::filesystem::exists(std::filesystem::symlink_status(copy, failed));
@@ -56,9 +72,11 @@ std::string Backups::protect(const std::filesystem::path& file, std::string_view
     std::error_code ignored;
     if (failed != std::errc::file_exists) std::filesystem::remove(copy, ignored);
     return file.string() + " cannot be written: " + failed.message() +
-           ". It may have your edits, so it needs a copy first.";
+           (is_edited ? ". It may have your edits" : ". It is a finished report") +
+           ", so it needs a copy first.";
   }
-  active_backups->announce_(file, copy);
+  active_backups->announce_(
+      file, is_edited ? "may have had your edits" : "was a finished report, unlike the new one", copy);
   return {};
 }
 

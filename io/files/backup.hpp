@@ -1,4 +1,5 @@
-// Keeps a copy of a file that a command replaces, if the user may have edited it.
+// Keeps a copy of a file that a command replaces, if the user may have edited it, or if it is a finished
+// report and the new one is not.
 //
 // Each file that a command writes gets a checksum in an extended attribute, so its content stays as it is.
 // Copying the file, a Git checkout and some file systems lose the attribute.
@@ -17,7 +18,9 @@ namespace ackboard {
 // asks.
 class Backups {
  public:
-  using Announce = std::function<void(const std::filesystem::path& file, const std::filesystem::path& copy)>;
+  // `why` continues the name of the file: "may have had your edits".
+  using Announce = std::function<void(const std::filesystem::path& file, std::string_view why,
+                                      const std::filesystem::path& copy)>;
 
   explicit Backups(Announce announce);
   ~Backups();

@@ -18,8 +18,11 @@
 #include <utility>
 
 #include "io/document/document.hpp"
+#include "io/document/strict_json.hpp"
 #include "io/document/try_settings.hpp"
 #include "io/files/backup.hpp"
+#include "io/json/json.hpp"
+#include "io/text/encoding.hpp"
 #include "io/text/say.hpp"
 
 namespace ackboard {
@@ -85,6 +88,13 @@ fs::path end_of_links(fs::path file) {
 
 fs::path folder_of(const fs::path& file) { return file.has_parent_path() ? file.parent_path() : "."; }
 
+// A baseline may have been sorted, minified, commented or saved in another encoding.
+bool is_json_report(const std::string& text) {
+  const Json report = parsed_json(strict_json(as_utf8(text)), true);
+  return report.is_object() && report.contains("engine") && report["engine"].is_string() &&
+         report["engine"].get<std::string>().starts_with("ackboard");
+}
+
 // An empty file is of every kind: there is nothing to lose.
 bool is_of_kind(const fs::path& file, FileKind kind) {
   std::error_code failed;
@@ -100,9 +110,11 @@ bool is_of_kind(const fs::path& file, FileKind kind) {
     std::ifstream(file, std::ios::binary).read(start.data(), static_cast<std::streamsize>(start.size()));
     const auto has_sign = [&start](std::string_view sign) { return start.find(sign) != std::string::npos; };
     if (kind == FileKind::page) return has_sign(kSignOfPage);
-    return std::any_of(std::begin(kSignsOfReport), std::end(kSignsOfReport), [&](const auto& sign) {
+    const auto fits = [&](const auto& sign) {
       return start.starts_with(sign.first) && has_sign(sign.second);
-    });
+    };
+    return std::any_of(std::begin(kSignsOfReport), std::end(kSignsOfReport), fits) ||
+           (size <= kLargestScenario && is_json_report(read_whole_file(file).value_or("")));
   }
   const std::optional<std::string> text = size <= kLargestScenario ? read_whole_file(file) : std::nullopt;
   if (kind == FileKind::trial_settings) return is_settings_file(text.value_or(""));
@@ -166,6 +178,12 @@ fs::path temporary_name(const fs::path& folder) {
   return folder / (".ackboard-" + std::to_string(random()) + "-" + std::to_string(random()));
 }
 
+// Unlike rename(), link() fails if the name is taken. Some file systems have no hard links.
+bool take_free_name(const fs::path& temporary, const fs::path& target) {
+  if (::link(temporary.c_str(), target.c_str()) == 0) return ::unlink(temporary.c_str()) == 0;
+  return errno != EEXIST && std::rename(temporary.c_str(), target.c_str()) == 0;
+}
+
 }  // namespace
 
 std::string why_unwritable(const fs::path& file, FileKind kind) {
@@ -181,7 +199,12 @@ std::string why_unwritable(const fs::path& file, FileKind kind) {
   } else if (errno != ENOENT) {
     return unwritable(file);
   }
-  return ::access(folder_of(end_of_links(file)).c_str(), W_OK | X_OK) == 0 ? "" : unwritable(file);
+  fs::path folder = folder_of(end_of_links(file));
+  if (::access(folder.c_str(), W_OK | X_OK) == 0) return {};
+  std::string fault = unwritable(file);
+  // A folder may be missing only because it could not be created.
+  while (!is_there(folder) && folder != folder_of(folder)) folder = folder_of(folder);
+  return ::access(folder.c_str(), W_OK | X_OK) == 0 ? fault : unwritable(file);
 }
 
 std::string write_whole_file(const fs::path& file, std::string_view text, FileKind kind,
@@ -189,13 +212,14 @@ std::string write_whole_file(const fs::path& file, std::string_view text, FileKi
   const fs::path target = end_of_links(file);
   const fs::path folder = folder_of(target);
   std::error_code failed;
-  const bool is_generated = authorship == Authorship::generated;
+  const bool is_generated = authorship != Authorship::edited, is_created = authorship == Authorship::created;
   if (kind == FileKind::own || kind == FileKind::trial_settings) fs::create_directories(folder, failed);
   if (std::string fault = why_unwritable(file, kind); !fault.empty()) return fault;
   struct stat there {};
   const bool is_there = ::stat(file.c_str(), &there) == 0;
   if (is_there && S_ISCHR(there.st_mode)) return write_to_device(file, text);
-  if (std::string fault = is_generated ? Backups::protect(target, text, kind) : ""; !fault.empty())
+  if (std::string fault = is_generated && !is_created ? Backups::protect(target, text, kind) : "";
+      !fault.empty())
     return fault;
 
   const fs::path temporary = temporary_name(folder);
@@ -207,7 +231,9 @@ std::string write_whole_file(const fs::path& file, std::string_view text, FileKi
   const bool written = (!is_there || give_rights(descriptor, there)) && write_all(descriptor, text) &&
                        ::fsync(descriptor) == 0;
   const bool closed = ::close(descriptor) == 0;
-  if (written && closed && std::rename(temporary.c_str(), target.c_str()) == 0) {
+  if (written && closed &&
+      (is_created ? take_free_name(temporary, target)
+                  : std::rename(temporary.c_str(), target.c_str()) == 0)) {
     force_folder(folder);
     return {};
   }

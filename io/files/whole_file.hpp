@@ -24,6 +24,7 @@ enum class FileKind : std::uint8_t {
 enum class Authorship : std::uint8_t {
   generated,  // the text replaces the file; see backup.hpp
   edited,     // the text is the user's own file with a change that they asked for
+  created,    // like `generated`, but it fails if the file exists, even if another process has just made it
 };
 
 // How the summary of a counterexample begins.

@@ -1,4 +1,4 @@
-// What the numbers of a queue and its consumers imply, and what their scenario leaves out.
+// What the numbers of a queue and its consumers imply.
 #include <algorithm>
 
 #include "io/import/imported_queue.hpp"
@@ -11,7 +11,9 @@ namespace {
 using Sentences = std::vector<std::string>;
 
 constexpr std::int64_t kLargestSmallBatch = 10, kAdvisedReceives = 5, kAdvisedTimeouts = 6;
-constexpr std::int64_t kLongestLambdaSeconds = 900, kHighestMaxConcurrency = 1000;
+constexpr std::int64_t kHighestMaxConcurrency = 1000;
+// From Lambda's API (CreateFunction, Timeout).
+constexpr std::int64_t kLongestLambdaSeconds = 1'800, kLongestManagedSeconds = 5'400;
 
 std::string seconds_text(std::int64_t seconds) { return exact_text(Duration(std::chrono::seconds(seconds))); }
 
@@ -23,7 +25,10 @@ std::string time_per_message(std::int64_t timeout, std::int64_t batch) {
   return exact.size() <= rounded.size() ? exact : "about " + rounded;
 }
 
-Sentences timing_findings(const QueueNumbers& queue, const ConsumerNumbers& own) {
+bool may_be_set(const Property& property) { return property.is_stated() || property.is_unresolved(); }
+
+Sentences timing_findings(const QueueNumbers& queue, const ImportedConsumer& consumer) {
+  const ConsumerNumbers& own = consumer.numbers;
   if (!own.timeout) return {};
   Sentences found;
   const std::string timeout = seconds_text(*own.timeout);
@@ -34,8 +39,11 @@ Sentences timing_findings(const QueueNumbers& queue, const ConsumerNumbers& own)
                     " per message (" + whole_text(*own.batch) + " messages, one after another, in " +
                     timeout + ").");
   }
-  if (*own.timeout > kLongestLambdaSeconds)
-    found.emplace_back("the timeout exceeds Lambda's limit of 15 min.");
+  const std::int64_t longest = may_be_set(consumer.mapping.function.capacity_provider)
+                                   ? kLongestManagedSeconds
+                                   : kLongestLambdaSeconds;
+  if (*own.timeout > longest)
+    found.push_back("the timeout exceeds Lambda's limit of " + seconds_text(longest) + ".");
   if (!queue.visibility) return found;
   const std::string visibility = seconds_text(*queue.visibility);
   const std::int64_t window = own.window.value_or(0), advised = kAdvisedTimeouts * *own.timeout + window;
@@ -51,7 +59,8 @@ Sentences timing_findings(const QueueNumbers& queue, const ConsumerNumbers& own)
   return found;
 }
 
-Sentences batch_findings(const QueueNumbers& queue, const ConsumerNumbers& own) {
+Sentences batch_findings(const QueueNumbers& queue, const ImportedConsumer& consumer) {
+  const ConsumerNumbers& own = consumer.numbers;
   Sentences found;
   const std::int64_t batch = own.batch.value_or(1);
   if (batch > 1 && own.reports_failures == false) {
@@ -59,8 +68,13 @@ Sentences batch_findings(const QueueNumbers& queue, const ConsumerNumbers& own) 
                     whole_text(batch - 1) +
                     (batch == 2 ? " other that succeeded." : " others that succeeded."));
   }
-  if (queue.is_fifo == true && (batch > kLargestSmallBatch || own.window.value_or(0) > 0)) {
-    found.emplace_back("Lambda allows a FIFO queue at most 10 messages in a batch, and no batching window.");
+  const bool is_provisioned = may_be_set(consumer.mapping.pollers);
+  if (queue.is_fifo == true && !is_provisioned &&
+      (batch > kLargestSmallBatch || own.window.value_or(0) > 0)) {
+    found.emplace_back(
+        "without provisioned mode, Lambda allows a FIFO queue at most 10 messages in a batch, and no "
+        "batching "
+        "window.");
   } else if (batch > kLargestSmallBatch && own.window == 0) {
     found.emplace_back(
         "Lambda allows more than 10 messages in a batch only with a batching window of at least 1 s.");
@@ -69,10 +83,6 @@ Sentences batch_findings(const QueueNumbers& queue, const ConsumerNumbers& own) 
   if (own.max_concurrency > kHighestMaxConcurrency && own.max_concurrency != kNoLimit)
     found.emplace_back("Lambda allows a maximum concurrency of at most 1,000.");
   return found;
-}
-
-bool can_be_throttled(const ConsumerNumbers& own) {
-  return own.reserved_concurrency && own.max_concurrency && *own.reserved_concurrency < *own.max_concurrency;
 }
 
 Sentences redrive_findings(const QueueNumbers& queue) {
@@ -108,9 +118,9 @@ Sentences findings_of(const ImportedQueue& queue) {
   Sentences all;
   for (const ImportedConsumer& consumer : queue.consumers) {
     const ConsumerNumbers& own = consumer.numbers;
-    add_about(all, consumer.name, timing_findings(queue.numbers, own));
-    add_about(all, consumer.name, batch_findings(queue.numbers, own));
-    if (can_be_throttled(own)) {
+    add_about(all, consumer.name, timing_findings(queue.numbers, consumer));
+    add_about(all, consumer.name, batch_findings(queue.numbers, consumer));
+    if (own.can_be_throttled()) {
       add_about(all, consumer.name,
                 {"the mapping can poll for more invocations than the reserved concurrency of " +
                  whole_text(own.reserved_concurrency.value_or(0)) +
@@ -123,44 +133,6 @@ Sentences findings_of(const ImportedQueue& queue) {
     }
   }
   add_about(all, queue.name, redrive_findings(queue.numbers));
-  return all;
-}
-
-Sentences omissions_of(const std::string& file, const ImportedQueue& queue) {
-  Sentences all;
-  const auto leave_out = [&](const Property& property, bool matters, const std::string& consequence) {
-    if (!property.is_unresolved() && !(property.is_stated() && matters)) return;
-    const std::string doubt =
-        property.is_unresolved() ? " It is also unresolved: " + property.remark + "." : "";
-    all.push_back(property.path + " (" + location_text(file, property.place) + "): " + consequence + doubt);
-  };
-  leave_out(queue.queue.delay, queue.numbers.delay != 0, "the scenario delivers without a delay.");
-  if (queue.numbers.is_fifo == true) {
-    leave_out(queue.queue.deduplication_scope, queue.queue.deduplication_scope.text != "queue",
-              "the scenario deduplicates across all message groups.");
-    all.emplace_back(
-        "The producer chooses message groups and deduplication IDs. The scenario gives each job its own; set "
-        "\"message_groups\" on the queue if jobs share groups.");
-  }
-  for (const ImportedConsumer& consumer : queue.consumers) {
-    const Mapping& mapping = consumer.mapping;
-    leave_out(mapping.enabled, false, "the scenario assumes that the mapping is enabled.");
-    leave_out(mapping.window, consumer.numbers.window != 0,
-              "the scenario does not wait to fill a batch. On AWS, that wait uses up visibility time.");
-    leave_out(mapping.filter, true,
-              "the scenario handles every message. Lambda deletes those that do not match.");
-    leave_out(mapping.pollers, true, "the scenario's concurrency does not depend on pollers.");
-    leave_out(mapping.function.capacity_provider, true,
-              "the scenario kills a function at its timeout. On Managed Instances, its code can keep running "
-              "beside the retry.");
-    leave_out(mapping.function.durable, true, "the scenario has no checkpoints or replays.");
-    if (can_be_throttled(consumer.numbers))
-      leave_out(mapping.function.reserved_concurrency, true,
-                "the scenario limits concurrency, but never throttles.");
-    for (const std::string& caveat : mapping.caveats) {
-      if (std::find(all.begin(), all.end(), caveat) == all.end()) all.push_back(caveat);
-    }
-  }
   return all;
 }
 

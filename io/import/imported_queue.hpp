@@ -40,6 +40,10 @@ struct ConsumerNumbers {
   std::optional<std::int64_t> timeout, window;  // in seconds
   std::optional<std::int64_t> batch;
   std::optional<std::int64_t> max_concurrency, reserved_concurrency;  // kNoLimit if not set
+
+  [[nodiscard]] bool can_be_throttled() const {
+    return reserved_concurrency && max_concurrency && *reserved_concurrency < *max_concurrency;
+  }
 };
 inline constexpr std::int64_t kNoLimit = INT64_MAX;
 
@@ -84,7 +88,19 @@ std::string source_text(const std::string& file, const Field& field);
 // What follows from the numbers alone, as sentences.
 std::vector<std::string> findings_of(const ImportedQueue& queue);
 
-// The settings that the scenario leaves out and the assumptions that it makes, as sentences.
+struct Omission {
+  enum class Affects : std::uint8_t {
+    nothing,  // it is an assumption that the user can change in the scenario
+    time,
+    all,
+  };
+  Affects affects{};
+  std::string sentence;
+};
+
+// The settings that the scenario leaves out and the assumptions that it makes.
+std::vector<Omission> omitted_settings(const std::string& file, const ImportedQueue& queue);
+// The sentences of omitted_settings().
 std::vector<std::string> omissions_of(const std::string& file, const ImportedQueue& queue);
 
 // The commented scenario file.

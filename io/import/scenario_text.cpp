@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "io/import/imported_queue.hpp"
+#include "io/json/json.hpp"
 #include "io/scenario/scenario.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
@@ -83,6 +84,30 @@ std::string link_line(const std::string& from, const std::string& to) {
   return R"(    {"from": ")" + from + R"(", "to": ")" + to + R"(", "protocol": "sqs"})";
 }
 
+// The member "not_modeled", with the comma before it. Empty if no goal can depend on an omission.
+std::string open_entries_text(const std::vector<Omission>& omissions) {
+  std::vector<std::string> entries;
+  for (const Omission& each : omissions) {
+    if (each.affects == Omission::Affects::nothing) continue;
+    entries.push_back(std::string(R"(    {"affects": ")") +
+                      (each.affects == Omission::Affects::time ? "time" : "all") + R"(", "what": )" +
+                      json_line(Json(printable(each.sentence))) + "}");
+  }
+  if (entries.empty()) return {};
+  return ",\n  // A goal that an entry affects is inconclusive. Delete the entry once you know that it does "
+         "not "
+         "matter.\n  \"not_modeled\": [\n" +
+         joined(entries, ",\n") + "\n  ]";
+}
+
+std::vector<std::string> assumptions_among(const std::vector<Omission>& omissions) {
+  std::vector<std::string> sentences;
+  for (const Omission& each : omissions) {
+    if (each.affects == Omission::Affects::nothing) sentences.push_back(each.sentence);
+  }
+  return sentences;
+}
+
 }  // namespace
 
 std::string scenario_text(const std::string& file, const ImportedQueue& queue) {
@@ -95,15 +120,17 @@ std::string scenario_text(const std::string& file, const ImportedQueue& queue) {
   }
   const Row traffic{"jobs", std::to_string(std::max(jobs, kFewestImportedJobs)),
                     "Ackboard's choice: one burst that fills a batch. Set your own traffic."};
+  const std::vector<Omission> omissions = omitted_settings(file, queue);
   return comment_lines("", kSignOfImport + file + ": " + queue.resource.id + " and its Lambda consumers.") +
          "// Replace each \"open\" with its real value. Until then, every result is inconclusive.\n"
          "// Keep the names of the queue and the functions: `ackboard import --check` finds them by name.\n" +
          comment_list("Warnings at the time of the import:", findings_of(queue)) +
-         comment_list("Not modeled:", omissions_of(file, queue)) + "{\n  \"version\": 1,\n  \"name\": \"" +
+         comment_list("Assumptions:", assumptions_among(omissions)) + "{\n  \"version\": 1,\n  \"name\": \"" +
          queue.name + "\",\n  \"board\": {\n" +
          part_text("producers", {{"kind", "\"producer\"", ""}, traffic}) + ",\n" + parts +
          "\n  },\n  \"links\": [\n" + links +
-         "\n  ],\n  \"goals\": {\"duplicates\": \"none\", \"lost_writes\": \"none\"}\n}\n";
+         "\n  ],\n  \"goals\": {\"duplicates\": \"none\", \"lost_writes\": \"none\"}" +
+         open_entries_text(omissions) + "\n}\n";
 }
 
 }  // namespace ackboard::infra

@@ -6,6 +6,7 @@
 #include "io/document/error_limit.hpp"
 #include "io/document/patch.hpp"
 #include "io/document/spot.hpp"
+#include "io/scenario/blind_spots.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/preset_calls.hpp"
@@ -15,6 +16,7 @@
 #include "io/scenario/standard_words.hpp"
 #include "io/scenario/variants.hpp"
 #include "io/switches/switched_variants.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/shell_words.hpp"
@@ -70,6 +72,9 @@ class ScenarioReader {
                       level.has_value(),
                       std::move(head.show)};
     scenario.notes = notes_.take();
+    scenario.unswitched = joined(unswitched_, " ");
+    for (Variant& variant : scenario.variants)
+      variant.ignored_limits = ignored_limits_of(variant, scenario.notes);
     name_settings(scenario.notes, options_.set);
 
     ReadResult result{std::nullopt, problems_.merged()};
@@ -193,6 +198,7 @@ class ScenarioReader {
       SwitchedVariants made = switched_variants(variant, !switches_base_board(), options_.switches);
       if (made.problems.empty() && !has_open_values(variant)) notes_.add(made.variants.back());
       for (Problem& note : made.notes) notes_.add(std::move(note));
+      for (const std::string& reason : made.unswitched) add_once(unswitched_, reason);
       problems_.add(std::move(made.problems));
       for (Variant& each : made.variants) all.push_back(std::move(each));
     }
@@ -281,6 +287,7 @@ class ScenarioReader {
     std::optional<Board> board = read_board(document, known);
     std::vector<Goal> goals_read = goals ? read_goals(*goals) : std::vector<Goal>();
     const SearchSettings settings = search ? read_search_settings(*search) : SearchSettings{};
+    if (const std::optional<Spot> omitted = document.find(kNotModeledMember)) check_not_modeled(*omitted);
     if (!board) return std::nullopt;
     if (goals) check_effects(*goals, *board);
     if (const auto searched = search ? search->find(kGoals) : std::nullopt) check_effects(*searched, *board);
@@ -356,6 +363,7 @@ class ScenarioReader {
   std::map<std::string, std::string> written_paths_;  // of --set, by stored path
   ProblemList problems_;
   NoteCollector notes_;
+  std::vector<std::string> unswitched_;
   KnownLists lists_;
 };
 

@@ -36,6 +36,7 @@ struct VariantHead {
       expected_misses{};           // of {"miss": ["duplicates"]}: these at least; empty: any
   std::string label_in_file{};     // set if --set may have changed `label`; test names keep this one
   std::string switch_arguments{};  // " --id-check on" selects it again; empty for a variant of the file
+  std::string switched_from{};     // the variant of the file that was switched; empty for its base board
   bool is_for_comparison = false;  // it has a `both` switch off, so its result does not decide the status
 
   [[nodiscard]] bool may_fail() const { return expect_miss || is_for_comparison; }
@@ -43,6 +44,15 @@ struct VariantHead {
 
 // The arguments with which a command runs only this variant: " --variant NAME".
 std::string selection_of(const VariantHead& variant);
+
+// A limit that the file states, but that the simulation ignores on this board.
+struct IgnoredLimit {
+  enum class On : std::uint8_t { attempts, time_unacknowledged, messages_in_flight, queue_length };
+  On on{};
+  PartId part{};
+  std::int64_t amount = 0;  // a count, or nanoseconds
+  std::string words, why;   // "board.topic.max_attempts of 3", "does nothing: ..."
+};
 
 // A named change to the rest of the file, already applied.
 struct Variant : VariantHead {
@@ -60,6 +70,7 @@ struct Variant : VariantHead {
   std::vector<const MeasureKind*> search_expected_misses{};
   bool leaves_faults_untested = false;  // it replaces the file's faults, and no other variant keeps them
   bool file_has_recovery = false;  // expects_recovery() is true of some variant of the file, chosen or not
+  std::vector<IgnoredLimit> ignored_limits{};
 };
 
 // Whether the variant has a compensation or a scheduler, or a goal that allows undone jobs.
@@ -76,6 +87,7 @@ struct Scenario {
   std::vector<Problem> notes;
   bool is_level = false;                   // the file has the member "level"
   std::vector<const MeasureKind*> show{};  // measures that tables are to have, besides those with a goal
+  std::string unswitched{};  // sentences that say why a switch that was asked for has not been applied
 };
 
 // What the command line changes.

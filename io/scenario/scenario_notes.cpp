@@ -17,9 +17,6 @@
 namespace ackboard {
 namespace {
 
-constexpr const char* kNeverCalled =
-    R"(is never called, so the result says nothing about it; add a "call" step to the handler)";
-
 // What a variant sets and --set sets anew: --set is stronger, and a variant may lose by it what it is there
 // for.
 
@@ -195,7 +192,8 @@ std::string doubt_about_outcomes(const Board& board) {
 // Such a doubt is about damage that no goal counts, so another variant without it does not excuse it.
 std::string doubt_about_effects(const Board& board, const Part& part) {
   for (const BoardStep& step : part.steps) {
-    if (const Sentence doubt = doubt_about_effect(board, part, step); !doubt.empty()) return said(doubt);
+    if (const Sentence doubt = doubt_about_swallowed_error(board, part, step); !doubt.empty())
+      return said(doubt);
   }
   return {};
 }
@@ -209,7 +207,6 @@ void NoteCollector::add(const Variant& variant) {
       const Member& member = parts->members[at];
       const PartKind& kind = *board.parts[at].kind;
       add_params(board, at, kind.params(), member.value, "board." + member.name, kind.lacks);
-      if (board.parts[at].role == Role::called) add_called_part(variant, board.parts[at], member);
       const Node* const handler = member.value.find("handler");
       if (const std::string doubt = doubt_about_effects(board, board.parts[at]);
           handler != nullptr && !doubt.empty())
@@ -233,24 +230,6 @@ void NoteCollector::add(const Variant& variant) {
   if (const Node* outcomes = variant.document.find("outcomes"))
     add_value(*outcomes, "outcomes", doubt_about_outcomes(board));
   add_goals(variant);
-}
-
-// No goal counts a call that is missing from the handler, so another variant that makes it is no excuse.
-void NoteCollector::add_called_part(const Variant& variant, const Part& part, const Member& stated) {
-  const Board& board = variant.board;
-  const bool is_called = std::any_of(part.links.begin(), part.links.end(), [&](LinkId link) {
-    const Part& worker = board.parts[index(board.links[index(link)].client)];
-    // A refund in `on_giving_up` does not stand for the charge.
-    const std::span<const BoardStep> steps =
-        part.kind->can_be_called ? worker.handler() : std::span(worker.steps);
-    return std::any_of(steps.begin(), steps.end(), [link](const BoardStep& step) {
-      return step.link == link && asks_service(step.role);
-    });
-  });
-  const std::string path = "board." + stated.name, why = is_called ? "" : kNeverCalled;
-  add_value(stated.value, path, why);
-  if (!is_called)
-    notes_.push_back({stated.value.place, path, why + " (in variant " + in_quotes(variant.name) + ")", {}});
 }
 
 void NoteCollector::add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,
@@ -344,11 +323,6 @@ std::vector<Problem> NoteCollector::take() {
   std::stable_sort(notes_.begin(), notes_.end(),
                    [](const Problem& left, const Problem& right) { return left.place < right.place; });
   return std::move(notes_);
-}
-
-std::vector<Problem> notes_on_uncalled_parts(std::vector<Problem> notes) {
-  std::erase_if(notes, [](const Problem& note) { return !note.message.starts_with(kNeverCalled); });
-  return notes;
 }
 
 std::vector<Problem> notes_for_search(const Scenario& scenario) {

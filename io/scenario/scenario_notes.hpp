@@ -40,14 +40,10 @@ class NoteCollector {
   void add_params(const Board& board, std::size_t element, std::span<const ParamSpec> specs,
                   const Node& object, const std::string& path, decltype(PartKind::lacks) lacks = nullptr);
   void add_goals(const Variant& variant);
-  void add_called_part(const Variant& variant, const Part& part, const Member& stated);
 
   std::map<std::pair<Place, std::string>, std::string> values_;  // why each is pointless; empty: it is not
   std::vector<Problem> notes_;
 };
-
-// The notes on providers and services that no step calls. They limit what a pass means.
-std::vector<Problem> notes_on_uncalled_parts(std::vector<Problem> notes);
 
 // The notes that stay true when a search replaces the file's faults with its own.
 std::vector<Problem> notes_for_search(const Scenario& scenario);

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <optional>
 #include <set>
 
 #include "io/document/error_limit.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/document/patch.hpp"
 #include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
@@ -15,13 +17,14 @@
 namespace ackboard {
 namespace {
 
-constexpr std::array<std::string_view, 16> kScenarioMembers{
-    "$schema", "version",  "name", "summary", "seed",   "board",    "links", "faults",
-    "goals",   "outcomes", "show", "until",   "search", "variants", "level", "try"};
-constexpr std::array<std::string_view, 7> kVariableMembers{"board",    "links", "faults", "goals",
-                                                           "outcomes", "until", "search"};
-constexpr std::array<std::string_view, 10> kVariantMembers{
-    "label", "expect", "board", "links", "faults", "more_faults", "goals", "outcomes", "until", "search"};
+constexpr std::array<std::string_view, 17> kScenarioMembers{
+    "$schema",  "version", "name",  "summary", "seed",        "board",    "links", "faults", "goals",
+    "outcomes", "show",    "until", "search",  "not_modeled", "variants", "level", "try"};
+constexpr std::array<std::string_view, 8> kVariableMembers{"board",    "links", "faults", "goals",
+                                                           "outcomes", "until", "search", "not_modeled"};
+constexpr std::array<std::string_view, 11> kVariantMembers{"label",  "expect",      "board",      "links",
+                                                           "faults", "more_faults", "goals",      "outcomes",
+                                                           "until",  "search",      "not_modeled"};
 
 void check_version(const Spot& document) {
   const std::optional<Spot> version = document.find("version");
@@ -114,14 +117,39 @@ constexpr std::size_t kMostVariants = 10'000;
 // Each variant has a board of its own, so a file of 100 KB could take gigabytes and minutes.
 constexpr std::size_t kMostElements = 1'000'000;
 
-// Its parts, links and faults.
-std::size_t elements_of(const Node& document) {
-  std::size_t count = 0;
-  for (const std::string_view name : {"board", "links", "faults"}) {
-    const Node* list = document.find(name);
-    if (list != nullptr) count += list->items.size() + list->members.size();
+// The parts, links and faults of one variant, with those of all replicas.
+std::size_t elements_of(const Node& file, const Node& variant) {
+  constexpr std::int64_t kMostReplicas = 100;  // more are an error of their own
+  std::map<std::string, std::size_t> replicas;
+  for (const Node* document : {&file, &variant}) {
+    for (const Member& part : node_at(*document, "board").members) {
+      std::size_t& count = replicas.try_emplace(part.name, 1).first->second;
+      const Node& stated = node_at(part.value, "replicas");
+      if (!stated.is_number()) continue;
+      const std::int64_t number = parse_amount(Quantity::count, plain_number(stated)).value.value_or(1);
+      count = static_cast<std::size_t>(std::clamp<std::int64_t>(number, 1, kMostReplicas));
+    }
   }
+  const auto list_of = [&](std::string_view name) -> const SharedList<Node>& {
+    return node_at(variant.find(name) != nullptr ? variant : file, name).items;
+  };
+  const auto replicas_at = [&](const Node& link, std::string_view end) {
+    const auto found = replicas.find(text_at(link, end));
+    return found == replicas.end() ? 1 : found->second;
+  };
+  std::size_t count = list_of("faults").size();
+  for (const auto& part : replicas) count += part.second;
+  for (const Node& link : list_of("links")) count += replicas_at(link, "from") * replicas_at(link, "to");
   return count;
+}
+
+bool has_too_many_elements(const Node& file, const Node& variants) {
+  std::size_t count = 0;
+  for (const Member& variant : variants.members) {
+    count += elements_of(file, variant.value);
+    if (count > kMostElements) return true;
+  }
+  return false;
 }
 
 std::string read_label(const Spot& variant, const std::string& name) {
@@ -203,9 +231,10 @@ std::vector<VariantPatch> read_variant_patches(const Spot& document, const std::
     variants->complain("The file has more than the limit of 10,000 variants.");
     return patches;
   }
-  if (variants->node.members.size() * elements_of(document.node) > kMostElements) {
+  if (has_too_many_elements(document.node, variants->node)) {
     variants->complain(
-        "All variants together have more than the limit of 1,000,000 parts, links and faults.");
+        "All variants together have more than the limit of 1,000,000 parts, links and faults, replicas "
+        "included.");
     return patches;
   }
   for (const Member& member : variants->node.members) {

@@ -14,9 +14,21 @@ auto with_role(StepRole role) {
   return [role](const HandlerStep& step) { return step.kind->role == role; };
 }
 
+// A claim on an entity is a mutex, and recognizes no job.
+bool is_claim_of_job(const HandlerStep& step) {
+  return step.kind->role == StepRole::custom && (step.key != KeyOf::entity || !step.kind->follows.empty());
+}
+
 bool belongs_to_check(const HandlerStep& step) {
   const StepRole role = step.kind->role;
-  return role == StepRole::looks_up || role == StepRole::records || role == StepRole::saves;
+  return role == StepRole::looks_up || role == StepRole::records || role == StepRole::saves ||
+         role == StepRole::stores_offset || is_claim_of_job(step);
+}
+
+// The step that marks a job as done.
+bool marks_job(const HandlerStep& step) {
+  return step.kind->role == StepRole::records || step.kind->role == StepRole::stores_offset ||
+         (is_claim_of_job(step) && !step.kind->follows.empty());
 }
 
 // The first linked store whose kind has this property. Empty if there is none.
@@ -41,12 +53,12 @@ bool has_unique_index(const WorkerSteps& worker) {
   return unique.kind != Node::Kind::boolean || unique.boolean;
 }
 
-// The steps from `begin` to `commit` of the transaction that has the record. Empty if there is none.
+// The steps from `begin` to `commit` of the transaction that marks the job as done. Empty if there is none.
 std::span<const HandlerStep> transaction_of_record(std::span<const HandlerStep> steps) {
   for (auto begin = steps.begin(); begin != steps.end(); ++begin) {
     if (begin->kind->role != StepRole::opens) continue;
     const auto commit = std::find_if(begin, steps.end(), with_role(StepRole::closes));
-    if (commit != steps.end() && std::any_of(begin, commit, with_role(StepRole::records)))
+    if (commit != steps.end() && std::any_of(begin, commit, marks_job))
       return {&*begin, static_cast<std::size_t>(commit - begin) + 1};
   }
   return {};
@@ -62,8 +74,7 @@ bool is_atomic_check(const WorkerSteps& worker) {
   return std::all_of(steps.begin(), steps.end(), [&](const HandlerStep& step) {
     const StepRole role = step.kind->role;
     const bool is_inside = &step > &transaction.front() && &step < &transaction.back();
-    if (role == StepRole::records || role == StepRole::applies)
-      return is_inside && !goes_to_cache(worker, step);
+    if (marks_job(step) || role == StepRole::applies) return is_inside && !goes_to_cache(worker, step);
     return has_writes || (role != StepRole::calls && role != StepRole::publishes) ||
            &step < &transaction.back();
   });
@@ -115,20 +126,15 @@ std::vector<HandlerStep> with_record_in_transaction(std::vector<HandlerStep> ste
 
 }  // namespace
 
-std::string_view other_deduplication(const WorkerSteps& worker) {
-  for (const HandlerStep& step : worker.steps) {
-    const bool locks_entity = step.key == KeyOf::entity && step.kind->follows.empty();
-    if (step.kind->role == StepRole::stores_offset || (step.kind->role == StepRole::custom && !locks_entity))
-      return step.kind->name;
-  }
-  return {};
-}
-
 SwitchState id_check_state(const WorkerSteps& worker) {
-  if (worker.steps.empty() || !other_deduplication(worker).empty()) return SwitchState::absent;
-  if (std::none_of(worker.steps.begin(), worker.steps.end(), with_role(StepRole::records)))
-    return SwitchState::off;
-  return is_atomic_check(worker) ? SwitchState::on : SwitchState::not_atomic;
+  const auto has = [&worker](auto test) {
+    return std::any_of(worker.steps.begin(), worker.steps.end(), test);
+  };
+  if (worker.steps.empty()) return SwitchState::absent;
+  if (has(with_role(StepRole::records)) || has(is_claim_of_job))
+    return is_atomic_check(worker) ? SwitchState::on : SwitchState::not_atomic;
+  // A stored offset recognizes a redelivery, but not a job that was published twice.
+  return has(with_role(StepRole::stores_offset)) ? SwitchState::partial : SwitchState::off;
 }
 
 std::vector<HandlerStep> with_id_check(const WorkerSteps& worker) {

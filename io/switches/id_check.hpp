@@ -16,9 +16,6 @@ struct WorkerSteps {
   std::vector<HandlerStep> steps;  // as they run; empty if the handler cannot be read
 };
 
-// The step with which the handler deduplicates in another way, such as `claim`. Empty if it has none.
-std::string_view other_deduplication(const WorkerSteps& worker);
-
 SwitchState id_check_state(const WorkerSteps& worker);
 
 std::vector<HandlerStep> with_id_check(const WorkerSteps& worker);

@@ -52,16 +52,6 @@ void read_switched_board(Variant& variant, std::vector<Problem>& problems) {
   }
 }
 
-void explain_unswitched_workers(const Node& document, Switch which, SwitchedVariants& result) {
-  const std::string reasons = joined(why_no_switch(document, which), " ");
-  if (switch_state(document, which) == SwitchState::absent) {
-    result.problems.push_back({{}, "", switch_flag(which) + " does not apply: " + reasons, {}});
-  } else if (which == Switch::id_check && !reasons.empty()) {
-    result.notes.push_back(
-        {{}, "board", "is only partly changed by --id-check: " + reasons.substr(0, reasons.size() - 1), {}});
-  }
-}
-
 bool replaces_patched_value(const Node& before, const Node& after, const Node& patch) {
   if (patch.kind != Node::Kind::object) return !is_same_value(before, after);
   return std::any_of(patch.members.begin(), patch.members.end(), [&](const Member& member) {
@@ -81,11 +71,26 @@ SwitchedVariants switched_variants(const Variant& original, bool is_named, const
   start.name = start.label = is_named ? original.name : "";  // the file's label may name the other position
   start.label_in_file.clear();
   start.switch_arguments = is_named ? variant_words(original.name) : "";
+  start.switched_from = is_named ? original.name : "";
+  bool is_switched = false;
   for (const Switch which : kSwitches) {
     const SwitchChoice choice = request.choices.at(static_cast<std::size_t>(which));
     if (choice == SwitchChoice::as_written) continue;
-    explain_unswitched_workers(original.document, which, result);
-    result.variants = in_each_position(result.variants, which, choice);
+    if (switch_state(original.document, which) == SwitchState::absent) {
+      result.unswitched.push_back(switch_flag(which) +
+                                  " does not apply: " + joined(why_no_switch(original.document, which), " "));
+    } else {
+      result.variants = in_each_position(result.variants, which, choice);
+      is_switched = true;
+    }
+  }
+  for (const std::string& reason : result.unswitched) {
+    if (is_switched) {
+      result.notes.push_back(
+          {{}, "board", "is only partly switched, because " + reason.substr(0, reason.size() - 1), {}});
+    } else {
+      result.problems.push_back({{}, "", reason, {}});
+    }
   }
   for (Variant& variant : result.variants) {
     const bool is_changed = !is_same_value(variant.document, original.document);

@@ -14,6 +14,7 @@ std::string switch_flag(Switch which);
 struct SwitchedVariants {
   std::vector<Variant> variants;  // off before on, so the last one decides the status
   std::vector<Problem> problems, notes;
+  std::vector<std::string> unswitched{};  // why a switch was left out while another one applies
 };
 
 // `is_named` says that --variant chose the board. Otherwise it is the file's base board.

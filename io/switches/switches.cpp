@@ -130,9 +130,6 @@ std::vector<std::string> why_no_switch(const Node& document, Switch which, std::
     const std::string name = in_quotes(each.name);
     if (each.steps.empty()) {
       reasons.push_back(say("{1} has no valid handler yet.", {name}));
-    } else if (which == Switch::id_check) {
-      reasons.push_back(say("{1} deduplicates with the step `{2}`, which the switch does not change.",
-                            {name, other_deduplication(each)}));
     } else {
       reasons.push_back(say("{1} makes no call that could send a key.", {name}));
     }

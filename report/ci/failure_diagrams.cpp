@@ -1,5 +1,7 @@
 #include "report/ci/failure_diagrams.hpp"
 
+#include <utility>
+
 namespace ackboard {
 
 std::vector<Sequence> diagrams_of(const Variant& variant, const VariantResult& result, std::uint64_t seed) {
@@ -7,7 +9,11 @@ std::vector<Sequence> diagrams_of(const Variant& variant, const VariantResult& r
   for (std::size_t at = 0; at < result.report.goals.size(); ++at) {
     const GoalResult& goal = result.report.goals[at];
     const std::uint64_t worst = at < result.spreads.size() ? result.spreads[at].worst_seed : seed;
-    if (!goal.met) add_distinct(diagrams, failure_sequence(variant, worst, goal.goal.measure, {}));
+    if (goal.met) continue;
+    Sequence diagram = at < result.causes.size() ? result.causes[at]
+                                                 : failure_sequence(variant, worst, goal.goal.measure, {});
+    locate_steps(diagram, variant.document);
+    add_distinct(diagrams, std::move(diagram));
   }
   return diagrams;
 }

@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "io/text/quoted_text.hpp"
 #include "report/ci/ci_reports.hpp"
+#include "report/ci/overview.hpp"
 
 namespace ackboard {
 namespace {
@@ -35,73 +37,96 @@ std::string escaped_for_workflow(std::string_view text, bool is_property) {
   return escaped;
 }
 
-std::string annotation_text(const FailedCheck& failed) {
-  std::string text = "::error ";
-  if (failed.file->file != "-") {
-    text += "file=" + escaped_for_workflow(failed.file->file, true) +
-            ",line=" + std::to_string(std::max<std::uint32_t>(failed.check.place.line, 1)) + ",";
+struct Annotation {
+  std::string file;  // empty or "-" if it is about none
+  std::uint32_t line = 0;
+  std::string title, text;
+};
+
+std::string command_of(std::string_view level, const Annotation& annotation) {
+  std::string text = "::" + std::string(level) + " ";
+  if (!annotation.file.empty() && annotation.file != "-") {
+    text += "file=" + escaped_for_workflow(annotation.file, true) +
+            ",line=" + std::to_string(std::max<std::uint32_t>(annotation.line, 1)) + ",";
   }
+  return text + "title=" + escaped_for_workflow(annotation.title, true) +
+         "::" + escaped_for_workflow(annotation.text, false) + "\n";
+}
+
+// The last place counts those that do not fit.
+std::string commands_of(std::string_view level, const std::vector<Annotation>& all, std::string_view noun) {
+  const std::size_t shown = all.size() <= kMostAnnotations ? all.size() : kMostAnnotations - 1;
+  std::string text;
+  for (std::size_t at = 0; at < shown; ++at) text += command_of(level, all[at]);
+  if (shown == all.size()) return text;
+  return text + command_of(level, {{},
+                                   0,
+                                   "ackboard",
+                                   std::to_string(all.size() - shown) + " more " + std::string(noun) +
+                                       " are not shown."});
+}
+
+Annotation annotation_of(const FailedCheck& failed) {
   const std::string title = failed.variant == nullptr ? failed.file->name : failed.variant->title;
-  text += "title=" + escaped_for_workflow("ackboard: " + title, true) + "::";
-  return text + escaped_for_workflow(details_of(failed.check), false) + "\n";
+  const std::string_view standing = standing_of(failed.check);
+  return {failed.file->file, failed.check.place.line,
+          "ackboard: " + title + (standing.empty() ? "" : " (" + std::string(standing) + ")"),
+          details_of(failed.check)};
+}
+
+std::string as_lines(const std::vector<std::string>& sentences) {
+  std::string text;
+  for (const std::string& sentence : sentences) text += (text.empty() ? "" : "\n") + printable(sentence);
+  return text;
+}
+
+// One notice for each variant whose measures have changed, or that has lost a failure.
+void add_changes(const Findings& report, std::vector<Annotation>& notices) {
+  for (const OverviewRow& row : overview_of(report)) {
+    if (row.subject == nullptr) continue;
+    std::vector<std::string> lines = changed_measures(row);
+    for (const std::string& gone : row.subject->gone) lines.push_back("Gone: " + gone + ".");
+    if (!lines.empty())
+      notices.push_back({row.file->file, 1, "ackboard: changes in " + row.subject->title, as_lines(lines)});
+  }
 }
 
 // One notice for each variant that passes a search, with its margins and its coverage.
-std::string margin_notices(const Findings& report) {
-  std::string text;
-  std::size_t count = 0;
+void add_margins(const Findings& report, std::vector<Annotation>& notices) {
   for (const FileFindings& file : report.files) {
     for (const Subject& variant : file.subjects) {
-      std::string margins;
-      for (const std::string& margin : margin_sentences(variant.margins))
-        margins += (margins.empty() ? "" : "\n") + printable(margin);
-      for (const std::string& note : variant.coverage)
-        margins += (margins.empty() ? "" : "\n") + printable(note);
-      if (margins.empty() || ++count > kMostAnnotations) continue;
-      text +=
-          "::notice " +
-          (file.file == "-" ? "" : "file=" + escaped_for_workflow(file.file, true) + ",line=1,") + "title=" +
-          escaped_for_workflow(
-              (variant.margins.empty() ? "ackboard: coverage of " : "ackboard: margins of ") + variant.title,
-              true) +
-          "::" + escaped_for_workflow(margins, false) + "\n";
+      std::vector<std::string> lines = margin_sentences(variant.margins);
+      lines.insert(lines.end(), variant.coverage.begin(), variant.coverage.end());
+      const char* const title = variant.margins.empty() ? "ackboard: coverage of " : "ackboard: margins of ";
+      if (!lines.empty()) notices.push_back({file.file, 1, title + variant.title, as_lines(lines)});
     }
   }
-  return text;
 }
 
 }  // namespace
 
 std::string github_report(const Findings& report) {
   std::vector<FailedCheck> failed = failed_checks(report);
-  // Goals that were missed come before what could not be judged.
+  // Regressions come first, and what could not be judged comes last.
   std::stable_sort(failed.begin(), failed.end(), [](const FailedCheck& left, const FailedCheck& right) {
-    return !left.check.is_unjudged() && right.check.is_unjudged();
+    return std::pair(left.check.regression.empty(), left.check.is_unjudged()) <
+           std::pair(right.check.regression.empty(), right.check.is_unjudged());
   });
-  std::vector<std::string> annotations;
+  std::vector<Annotation> errors, notices;
   if (report.status != ExitStatus::all_met) {
-    for (const std::string& lost : report.baseline.lost_checks) {
-      annotations.push_back(
-          "::error title=ackboard%3A regression::" + escaped_for_workflow(printable(lost), false) + ".\n");
-    }
+    for (const std::string& lost : report.baseline.lost_checks)
+      errors.push_back({{}, 0, "ackboard: regression", printable(lost) + "."});
   }
-  for (const FailedCheck& each : failed) annotations.push_back(annotation_text(each));
-  const bool all_fit = annotations.size() <= kMostAnnotations;
-  const std::size_t shown = all_fit ? annotations.size() : kMostAnnotations - 1;
-  std::string text;
-  for (std::size_t at = 0; at < shown; ++at) text += annotations[at];
-  if (!all_fit)
-    text += "::error title=ackboard::" + std::to_string(annotations.size() - shown) +
-            " more failures are not shown.\n";
+  if (report.has_baseline()) add_changes(report, notices);
+  for (const FailedCheck& each : failed)
+    (each.check.is_accepted ? notices : errors).push_back(annotation_of(each));
   if (report.command == kTryCommand) {
     for (const Check& check : report.files.at(0).subjects.at(0).checks) {
-      if (!check.limits.empty())
-        text +=
-            "::notice title=ackboard%3A limits of this trial::" + escaped_for_workflow(check.limits, false) +
-            "\n";
+      if (!check.limits.empty()) notices.push_back({{}, 0, "ackboard: limits of this trial", check.limits});
     }
   }
-  return text + margin_notices(report);
+  add_margins(report, notices);
+  return commands_of("error", errors, "failures") + commands_of("notice", notices, "notices");
 }
 
 }  // namespace ackboard

@@ -22,10 +22,10 @@ namespace {
 // most.
 constexpr std::size_t kBytesOfFailures = 26'000, kBytesOfTables = 8'000, kBytesOfTried = 10'000;
 constexpr std::size_t kBytesOfMargins = kBytesOfTables;  // a search has margins and no tables
-constexpr std::size_t kBytesOfList = 4'000;  // of removed checks, of changed values, and of limits
+constexpr std::size_t kBytesOfList = 3'000;  // of removed checks, known failures, changed values, and limits
 constexpr std::size_t kBytesOfHeadings = 8'000;
 constexpr std::size_t kBytesOfComment = 65'000;
-static_assert(kBytesOfFailures + kBytesOfTables + kBytesOfTried + 3 * kBytesOfList + kBytesOfHeadings <
+static_assert(kBytesOfFailures + kBytesOfTables + kBytesOfTried + 4 * kBytesOfList + kBytesOfHeadings <
               kBytesOfComment);
 
 constexpr std::size_t kLongestShownName = 160, kLongestShownSentence = 800, kLongestShownCommand = 1'000;
@@ -117,9 +117,10 @@ std::string overview_row_markdown(const OverviewRow& row) {
   std::string verdict = row.ink == Ink::red ? "❌ **" + row.verdict + "**" : row.verdict;
   if (!row.other_violations.empty()) verdict += ": " + name_markdown(row.other_violations);
   std::vector<std::string> cells{name_markdown(row.file->name), name_markdown(row.variant), verdict};
-  for (const ComparisonCell& cell : row.cells) {
-    const std::string value = name_markdown(cell.value);
-    cells.push_back((cell.verdict == "fail" ? "**" + value + "** fail" : value) +
+  if (!row.file->unswitched.empty()) cells[1] += " (" + name_markdown(row.file->unswitched) + ")";
+  for (const OverviewCell& cell : row.cells) {
+    const std::string value = name_markdown(cell.change());
+    cells.push_back((cell.mark().empty() ? value : "**" + value + "** " + std::string(cell.mark())) +
                     (cell.goal.empty() ? "" : " (goal: " + name_markdown(cell.goal) + ")"));
   }
   return table_row(cells);
@@ -188,14 +189,18 @@ std::string failures_section(const Findings& report, std::size_t bytes_of_diagra
   CommentDiagrams diagrams(bytes_of_diagrams);
   Allowance failures(kBytesOfFailures), tables(kBytesOfTables);
   std::string text;
-  for (const FileFindings& file : report.files) {
+  for (const FileFindings* const each : files_by_urgency(report)) {
+    const FileFindings& file = *each;
     const std::string heading = "\n### " + name_markdown(file.name) + "\n";
     std::string section;
     for (const Failure& failure : failures_in(file)) {
+      if (failure.is_accepted) continue;
       const std::string entry = failures.take((section.empty() ? heading : "") + failure_markdown(failure));
       if (!entry.empty()) section += entry + diagrams.take(file, failure);
     }
-    if (!section.empty()) text += section + (report.is_search() ? "" : tables.take(table_of(file)));
+    // With a baseline, the table at the top has the old values too.
+    const bool has_table = !report.is_search() && !report.has_baseline();
+    if (!section.empty()) text += section + (has_table ? tables.take(table_of(file)) : "");
   }
   return text + failures.omitted_text("failure");
 }
@@ -209,16 +214,32 @@ std::string list_markdown(const std::vector<std::string>& sentences, const std::
   return text + allowance.omitted_text(noun);
 }
 
+// The accepted failures and those that are gone, each with its variant.
+std::string standings_markdown(const Findings& report) {
+  std::vector<std::string> all;
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      const std::string where =
+          file.name + (variant.name == "default" ? "" : ", variant " + in_quotes(variant.title));
+      for (const std::string& gone : variant.gone) all.push_back("Gone: " + where + ": " + gone + ".");
+      for (const Check& check : variant.checks) {
+        if (check.is_accepted)
+          all.push_back("Known: " + where + ": " + check.message + ". " + check.explanation.headline);
+      }
+    }
+  }
+  return all.empty() ? "" : "\n" + list_markdown(all, "", "failure");
+}
+
 // A regression in a check is marked where its failure is described, and is only counted here.
 std::string baseline_section(const Findings& report) {
   if (report.baseline.file.empty()) return {};
   const std::vector<std::string>& moved = report.baseline.moved;
   const auto not_run = report.baseline.not_run.size();
-  std::string text = "\n### Compared with the baseline: " + regressions_text(report) + "\n";
+  std::string text = "\n### Compared with the baseline: " + baseline_summary(report) + "\n";
   if (!report.baseline.lost_checks.empty())
     text += "\n" + list_markdown(report.baseline.lost_checks, "❌ ", "regression");
-  if (report.baseline.regressions.size() > report.baseline.lost_checks.size())
-    text += "\nA failure above that is new or worse is marked as a regression.\n";
+  text += standings_markdown(report);
   if (not_run > 0) text += "\nNot run: " + counted(not_run, "file") + " of the baseline.\n";
   if (moved.empty()) return text;
   if (report.baseline.has_shrunk_margin)

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "io/values/goal_text.hpp"
+#include "report/ci/summary.hpp"
 #include "verdict/run/run_words.hpp"
 
 namespace ackboard {
@@ -71,61 +72,96 @@ ComparisonCell cell_of_search(const Subject& variant, const MeasureKind& measure
   return cell;
 }
 
-OverviewRow overview_row(const FileFindings& file, const VariantHead& variant, Verdict verdict,
-                         const std::vector<GoalResult>& goals) {
+ComparisonCell cell_of_run(const Subject& variant, const MeasureKind& measure, Ink of_failure) {
+  const GoalResult* result = judged_goal(variant.goals, measure);
+  ComparisonCell cell;
+  if (result != nullptr) cell = cell_of_goal(*result, measure, of_failure);
+  if (result == nullptr || (result->goal.measure != &measure && result->met))
+    cell.value = measure_text(measure, value_of(variant.run->report, measure.name));
+  return cell;
+}
+
+OverviewCell with_baseline(const ComparisonCell& now, const Subject& variant, const MeasureKind& measure) {
+  OverviewCell cell{now};
+  const GoalResult* result = judged_goal(variant.goals, measure);
+  const MeasureKind* const judged = result != nullptr ? result->goal.measure : &measure;
+  const MeasureKind* const shown = result != nullptr && !result->met ? judged : &measure;
+  for (const OldValue& old : variant.old_values) {
+    if (old.measure == shown && old.text != cell.value) cell.before = old.text;
+  }
+  for (const Check& check : variant.checks) {
+    if (check.measure == judged) cell.standing = standing_of(check);
+  }
+  return cell;
+}
+
+// The violated goals, unless a cell shows one.
+std::string violations_beside_cells(const std::vector<GoalResult>& goals) {
   std::vector<std::string> others;
   for (const GoalResult& result : goals) {
     if (result.met) continue;
-    if (std::count(overview_measures().begin(), overview_measures().end(), result.goal.measure) > 0) {
-      others.clear();
-      break;
-    }
+    if (std::count(overview_measures().begin(), overview_measures().end(), result.goal.measure) > 0)
+      return {};
     others.push_back(judged_goal_text(result));
   }
-  return {&file, variant.name,        overview_verdict(verdict), overview_ink(variant, verdict),
-          {},    joined(others, ", ")};
+  return joined(others, ", ");
 }
 
-OverviewRow row_of_run(const FileFindings& file, const VariantResult& variant) {
-  OverviewRow row = overview_row(file, variant, verdict_of(variant), variant.report.goals);
-  for (const MeasureKind* measure : overview_measures()) {
-    const GoalResult* result = judged_goal(variant.report.goals, *measure);
-    ComparisonCell& cell = row.cells.emplace_back();
-    if (result != nullptr) cell = cell_of_goal(*result, *measure, row.ink);
-    if (result == nullptr || (result->goal.measure != measure && result->met))
-      cell.value = measure_text(*measure, value_of(variant.report, measure->name));
+OverviewRow overview_row(const FileFindings& file, const Subject& variant) {
+  OverviewRow row{&file,
+                  variant.name,
+                  overview_verdict(variant.verdict),
+                  overview_ink(*variant.variant, variant.verdict),
+                  {},
+                  violations_beside_cells(variant.goals),
+                  &variant};
+  const auto has = [&variant](auto test) {
+    return std::any_of(variant.checks.begin(), variant.checks.end(), test);
+  };
+  if (has_regression(variant)) {
+    row.verdict += " (new)";
+  } else if (has([](const Check& check) { return check.is_known; })) {
+    row.verdict += " (known)";
+    if (!has([](const Check& check) { return !check.passes() && !check.is_accepted; })) row.ink = Ink::yellow;
+  } else if (variant.run != nullptr && variant.verdict == Verdict::meets && !variant.run->has_faults()) {
+    row.verdict += " (no faults)";
   }
-  return row;
-}
-
-OverviewRow row_of_search(const FileFindings& file, const Subject& variant) {
-  OverviewRow row = overview_row(file, *variant.variant, variant.verdict, variant.goals);
-  for (const MeasureKind* measure : overview_measures())
-    row.cells.push_back(cell_of_search(variant, *measure));
+  for (const MeasureKind* measure : overview_measures()) {
+    row.cells.push_back(with_baseline(
+        variant.run != nullptr ? cell_of_run(variant, *measure, row.ink) : cell_of_search(variant, *measure),
+        variant, *measure));
+  }
   return row;
 }
 
 }  // namespace
 
-const std::array<const MeasureKind*, 4>& overview_measures() {
-  static const std::array kMeasures{find_measure_kind("duplicates"), find_measure_kind("completion_time"),
-                                    find_measure_kind("lost_writes"), find_measure_kind("monthly_cost")};
-  return kMeasures;
+std::string_view OverviewCell::mark() const {
+  if (!standing.empty()) return standing;
+  return verdict == "fail" ? "fail" : "";
+}
+
+std::vector<std::string> changed_measures(const OverviewRow& row) {
+  std::vector<std::string> changes;
+  for (std::size_t at = 0; at < row.cells.size(); ++at) {
+    if (!row.cells[at].before.empty())
+      changes.push_back(std::string(overview_measures().at(at)->label) + " " + row.cells[at].change());
+  }
+  return changes;
 }
 
 std::vector<OverviewRow> overview_of(const Findings& report) {
   std::vector<OverviewRow> rows;
-  const std::vector<ComparisonCell> blank(overview_measures().size());
+  const std::vector<OverviewCell> blank(overview_measures().size());
   for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      if (variant.variant != nullptr) rows.push_back(overview_row(file, variant));  // a trial has no measures
+    }
     if (file.search) {
-      for (const Subject& variant : file.subjects) rows.push_back(row_of_search(file, variant));
       for (const auto* names : {&file.search->left_out, &file.search->without_goals}) {
         for (const std::string& name : *names)
           rows.push_back({&file, name, "not searched", Ink::faint, blank});
       }
-    } else if (file.run) {
-      for (const VariantResult& variant : file.run->result.variants)
-        rows.push_back(row_of_run(file, variant));
     }
     const bool is_interrupted = file.status == ExitStatus::interrupted;
     if (is_interrupted || !file.problems.empty())

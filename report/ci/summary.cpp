@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "io/scenario/scenario_notes.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
@@ -22,12 +21,14 @@ std::string headline_of_failure(const FailedCheck& failed, const Findings& repor
   const std::string variant = "variant " + in_quotes(failed.variant->title);
   const std::string message = cut_to_length(failed.check.message, kLongestHeadlinePart);
   if (failed.check.measure == nullptr) return file + ", " + variant + ": " + message;
-  return (report.is_search() ? "the search found " : "") + message + " in " + file +
-         (failed.variant->name == "default" ? "" : ", " + variant);
+  const char* const start = !failed.check.regression.empty() ? "regression: "
+                            : report.is_search()             ? "the search found "
+                                                             : "";
+  return start + message + " in " + file + (failed.variant->name == "default" ? "" : ", " + variant);
 }
 
 std::string headline_of_pass(const Findings& report, std::size_t known_failures) {
-  if (known_failures > 0) return "no regressions, " + counted(known_failures, "known failure");
+  if (known_failures > 0) return baseline_summary(report);
   std::size_t passed = 0, expected = 0, faults = 0;
   for (const FileFindings& file : report.files) {
     for (const Subject& variant : file.subjects) {
@@ -77,6 +78,8 @@ Failure failure_of_variant(const Subject& variant, ToldOnce& told) {
     if (failure.replay.empty()) failure.replay = check.replay;
   }
   told.add("Fix: ", fix, failure, title);
+  failure.is_accepted = std::all_of(variant.checks.begin(), variant.checks.end(),
+                                    [](const Check& check) { return check.passes() || check.is_accepted; });
   return failure;
 }
 
@@ -99,13 +102,16 @@ std::string report_headline(const Findings& report) {
   const auto rank = [&report](const FailedCheck& each) {
     if (each.variant == nullptr) return 0;
     if (!each.check.regression.empty()) return 1;
+    if (each.check.is_accepted) return 4;
     if (report.status == ExitStatus::budget_ended) return each.check.is_unfinished() ? 2 : 3;
     return each.file->status == report.status ? 2 : 3;
   };
   const auto first =
       std::min_element(failed.begin(), failed.end(),
                        [&rank](const auto& one, const auto& other) { return rank(one) < rank(other); });
-  const std::size_t count = failed.size() + report.baseline.lost_checks.size();
+  const auto accepted = static_cast<std::size_t>(std::count_if(
+      failed.begin(), failed.end(), [](const FailedCheck& each) { return each.check.is_accepted; }));
+  const std::size_t count = failed.size() - accepted + report.baseline.lost_checks.size();
   if (count == 0) return word + "the run did not finish";
   const bool names_check = first != failed.end() && (rank(*first) < 2 || report.baseline.lost_checks.empty());
   return word +
@@ -122,11 +128,29 @@ std::vector<Failure> failures_in(const FileFindings& file) {
     failures.push_back({subject, sentence_of(check), {}, {}});
   }
   ToldOnce told;
-  for (const Subject& variant : file.subjects) {
-    Failure failure = failure_of_variant(variant, told);
-    if (!failure.what.empty()) failures.push_back(std::move(failure));
+  for (const bool is_new : {true, false}) {
+    for (const Subject& variant : file.subjects) {
+      if (has_regression(variant) != is_new) continue;
+      Failure failure = failure_of_variant(variant, told);
+      if (!failure.what.empty()) failures.push_back(std::move(failure));
+    }
   }
   return failures;
+}
+
+std::vector<const FileFindings*> files_by_urgency(const Findings& report) {
+  std::vector<const FileFindings*> files;
+  files.reserve(report.files.size());
+  for (const FileFindings& file : report.files) files.push_back(&file);
+  std::stable_partition(files.begin(), files.end(), [](const FileFindings* file) {
+    return std::any_of(file->subjects.begin(), file->subjects.end(), has_regression);
+  });
+  return files;
+}
+
+bool has_regression(const Subject& variant) {
+  return std::any_of(variant.checks.begin(), variant.checks.end(),
+                     [](const Check& check) { return !check.regression.empty(); });
 }
 
 std::vector<std::string> limits_of_files(const Findings& report) {
@@ -170,8 +194,6 @@ std::vector<std::string> report_limits(const Findings& report) {
   std::vector<std::string> skipped;
   for (const FileFindings& file : report.files) {
     if (file.is_skipped) skipped.push_back(file.name);
-    for (const Problem& note : notes_on_uncalled_parts(file.notes))
-      limits.push_back("In " + file.name + ", " + note.path + " " + note.message + ".");
     for (const Subject& variant : file.subjects) {
       if (variant.run != nullptr && !variant.run->simplification.empty())
         simplifications.insert(variant.run->simplification);

@@ -26,10 +26,17 @@ struct Failure {
   std::string replay;                // a command; may be empty
   const Subject* variant = nullptr;  // null for an error
   std::map<std::string, const Sequence*> explanations{};  // by the note that has the headline
+  bool is_accepted = false;                               // see Check
 };
 
-// A cause or a fix that several goals or variants of the file share is spelled out only once.
+// A cause or a fix that several goals or variants of the file share is spelled out only once. Regressions
+// come first.
 std::vector<Failure> failures_in(const FileFindings& file);
+
+bool has_regression(const Subject& variant);
+
+// The files with a regression come first.
+std::vector<const FileFindings*> files_by_urgency(const Findings& report);
 
 // Each limit of the files once. A limit that only some files have begins with their names.
 std::vector<std::string> limits_of_files(const Findings& report);

@@ -82,6 +82,10 @@ std::string sequence_html(const Sequence& sequence) {
   if (sequence.cause.empty()) return {};
   std::string html = "<figure class=\"diagram failure\"><figcaption>" + sentence_html(sequence.headline) +
                      "</figcaption>" + time_chart_html(sequence.chart);
+  // One note lists the bars of the chart. The others are the rest of a late job's story.
+  for (const std::string& note : sequence.chart.notes) {
+    if (!note.starts_with(sequence.chart.title)) html += "<p>" + sentence_html(note) + "</p>";
+  }
   if (!sequence.rows.empty()) {
     std::string description = "Sequence diagram.";
     for (const SequenceRow& row : sequence.rows) {
@@ -92,7 +96,7 @@ std::string sequence_html(const Sequence& sequence) {
     html += steps_html(sequence) + both_layouts_html(sequence_figure(sequence, kWideFigure),
                                                      sequence_figure(sequence, kNarrowFigure), description);
   }
-  if (sequence.cause == sequence.headline) return html + "</figure>\n";
+  if (sequence.cause == sequence.headline || !sequence.chart.bars.empty()) return html + "</figure>\n";
   return html + "<details><summary>Full story</summary><p>" + sentence_html(printable(sequence.cause)) +
          "</p></details></figure>\n";
 }

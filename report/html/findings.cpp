@@ -245,9 +245,12 @@ namespace {
 struct KeyParam {
   std::string_view name, label, label_of_charge, meaning;
 };
-constexpr std::array<KeyParam, 8> kKeyParams{{
+constexpr std::array<KeyParam, 10> kKeyParams{{
     {"handling_time", "for the work itself", "to charge a card",
      "Each delivery occupies a worker for this long."},
+    {"session_timeout", "until the group replaces a crashed consumer", "",
+     "This is the session timeout: the consumer's partitions stand still for this long."},
+    {"ttl", "until a claim expires", "", "Until then, another delivery of the job finds its key claimed."},
     {"timeout", "until the worker's invocation is killed", "", "Work that takes longer is left unfinished."},
     {"response_timeout", "until the sender stops waiting for a response", "",
      "A later response counts as a failure, even if the work was done."},
@@ -267,8 +270,33 @@ std::string sentence(std::string text) {
   return text.empty() || text.back() == '.' ? text : text + ".";
 }
 
+std::optional<KeyNumber> number_of_claim(const Part& part, const KeyParam& key) {
+  for (const BoardStep& step : part.steps) {
+    const std::span<const ParamSpec> options = step.kind->options();
+    for (std::size_t at = 0; at < options.size(); ++at) {
+      const Duration ttl{step.options.at(at)};
+      if (options[at].name == key.name && ttl != kEndless)
+        return KeyNumber{exact_text(ttl), std::string(key.label), std::string(key.meaning)};
+    }
+  }
+  return std::nullopt;
+}
+
+// A producer publishes again only after a fault of its link or its broker.
+bool can_lose_confirm(const Board& board) {
+  return std::any_of(board.faults.begin(), board.faults.end(), [&board](const Fault& fault) {
+    if (!is_of_link(fault.question) && !fault.kind->is_of_link)
+      return fault.place != Fault::kAnyPlace && board.parts[fault.place].role == Role::broker;
+    if (fault.place != Fault::kAnyPlace) return board.links[fault.place].talk == Talk::publishing;
+    return Crossing{fault.what} == Crossing::publish || Crossing{fault.what} == Crossing::confirm;
+  });
+}
+
 std::optional<KeyNumber> number_of(const Board& board, std::size_t part_at, const KeyParam& key) {
   const Part& part = board.parts[part_at];
+  if (part.first_replica != part_at || (key.name == "confirm_timeout" && !can_lose_confirm(board)))
+    return std::nullopt;
+  if (key.name == "ttl") return number_of_claim(part, key);
   for (const ParamSpec& spec : part.kind->params()) {
     if (spec.name != key.name || spec.source.empty()) continue;
     const Value value = spec.get(part.params);

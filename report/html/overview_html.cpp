@@ -1,10 +1,13 @@
 #include "report/html/overview_html.hpp"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
+#include "report/ci/failure_diagrams.hpp"
 #include "report/ci/overview.hpp"
 #include "report/ci/summary.hpp"
+#include "report/html/figure_html.hpp"
 #include "report/html/html.hpp"
 
 namespace ackboard {
@@ -13,52 +16,85 @@ namespace {
 // The ID of each failure's element, by file and variant. The errors of a file have no variant.
 using FailureIds = std::map<std::pair<const FileFindings*, std::string>, std::string>;
 
-std::string failure_notes_html(const Failure& failure) {
-  std::string html = "<p>" + html_text(failure.subject + ": " + failure.what) + "</p>\n";
+std::string paragraph_html(const std::string& text) { return "<p>" + sentence_html(text) + "</p>\n"; }
+
+// A cause is told once: by its diagram if the failure gets one, and otherwise as a list of steps.
+std::string failure_notes_html(const Failure& failure, const std::vector<Sequence>& diagrams) {
+  std::string html =
+      paragraph_html(failure.variant != nullptr ? failure.what : failure.subject + ": " + failure.what);
   for (const std::string& note : failure.notes) {
-    html += "<p>" + html_text(note) + "</p>\n";
     const auto explained = failure.explanations.find(note);
-    if (explained == failure.explanations.end()) continue;
-    html += "<ol>\n";
+    if (explained == failure.explanations.end()) {
+      html += paragraph_html(note);
+      continue;
+    }
+    const auto drawn = std::find_if(diagrams.begin(), diagrams.end(), [&](const Sequence& each) {
+      return each.headline == explained->second->headline;
+    });
+    if (drawn != diagrams.end()) {
+      html += sequence_html(*drawn);
+      continue;
+    }
+    html += paragraph_html(note) + "<ol>\n";
     for (const SequenceStep& step : explained->second->steps)
-      html += "<li>" + html_text(step.text) + "</li>\n";
+      html += "<li>" + sentence_html(step.text) + "</li>\n";
     html += "</ol>\n";
   }
   return failure.replay.empty() ? html : html + "<pre>" + html_text(failure.replay) + "</pre>\n";
 }
 
-std::string file_failures_html(const FileFindings& file, FailureIds& ids) {
-  std::string html, errors;
-  const auto add = [&](const std::string& variant, const std::string& title, const std::string& body) {
-    const std::string id = "failure-" + std::to_string(ids.size() + 1);
-    ids.emplace(std::pair(&file, variant), id);
-    html += "<article id=\"" + id + "\">\n<h3>" + html_text(title) + "</h3>\n" + body + "</article>\n";
-  };
-  for (const Failure& failure : failures_in(file)) {
-    if (failure.variant == nullptr) {
-      errors += failure_notes_html(failure);
-    } else {
-      const std::string& name = failure.variant->name;
-      add(name, name == "default" ? file.name : file.name + ", " + name, failure_notes_html(failure));
+class FailureSections {
+ public:
+  void add(const FileFindings& file) {
+    std::string errors;
+    for (const Failure& failure : failures_in(file)) {
+      if (failure.variant == nullptr) {
+        errors += failure_notes_html(failure, {});
+        continue;
+      }
+      const Subject& variant = *failure.variant;
+      const bool is_drawn = ++drawn_ <= kMostDrawnVariants;
+      std::string body =
+          failure_notes_html(failure, is_drawn ? diagrams_of(file, variant) : std::vector<Sequence>{});
+      if (failure.is_accepted)
+        body.insert(0, "<details><summary>Known failure</summary>\n").append("</details>\n");
+      add(file, variant.name, variant.name == "default" ? file.name : file.name + ", " + variant.name, body);
     }
+    if (!errors.empty()) add(file, {}, file.name + " could not be run", errors);
   }
-  if (!errors.empty()) add({}, file.name + " could not be run", errors);
-  return html;
-}
 
-std::string overview_cell_html(const ComparisonCell& cell, const MeasureKind& measure) {
+  [[nodiscard]] const FailureIds& ids() const { return ids_; }
+  [[nodiscard]] const std::string& html() const { return html_; }
+
+ private:
+  void add(const FileFindings& file, const std::string& variant, const std::string& title,
+           const std::string& body) {
+    const std::string id = "failure-" + std::to_string(ids_.size() + 1);
+    ids_.emplace(std::pair(&file, variant), id);
+    html_ += "<article class=\"split\" id=\"" + id + "\">\n<h2>" + html_text(title) + "</h2>\n<div>" + body +
+             "</div></article>\n";
+  }
+
+  FailureIds ids_;
+  std::string html_;
+  std::size_t drawn_ = 0;
+};
+
+std::string overview_cell_html(const OverviewCell& cell, const MeasureKind& measure) {
   if (cell.value.empty()) return "<td></td>";
-  const std::string value = html_text(cell.value);
+  const std::string value = html_text(cell.change());
   return "<td data-label=\"" + html_text(measure.label) + "\">" +
-         (cell.verdict == "fail" ? "<b>" + value + " fail</b>" : value) +
+         (cell.mark().empty() ? value : "<b>" + value + " " + std::string(cell.mark()) + "</b>") +
          (cell.goal.empty() ? "" : " <small>goal: " + html_text(cell.goal) + "</small>") + "</td>";
 }
 
 std::string overview_row_html(const OverviewRow& row, const FailureIds& ids) {
+  const std::string unswitched =
+      row.file->unswitched.empty() ? "" : " <small>" + sentence_html(row.file->unswitched) + "</small>";
   const auto id = ids.find({row.file, row.variant});
   std::string html = row.ink == Ink::red ? "<tr class=\"failing\">" : "<tr>";
-  html +=
-      "<th scope=\"row\">" + html_text(row.file->name) + "</th><td>" + html_text(row.variant) + "</td><td>";
+  html += "<th scope=\"row\">" + html_text(row.file->name) + unswitched + "</th><td>" +
+          html_text(row.variant) + "</td><td>";
   html += id == ids.end() ? row.verdict : "<a href=\"#" + id->second + "\">" + row.verdict + "</a>";
   if (!row.other_violations.empty()) html += " <small>" + html_text(row.other_violations) + "</small>";
   html += "</td>";
@@ -70,10 +106,9 @@ std::string overview_row_html(const OverviewRow& row, const FailureIds& ids) {
 }  // namespace
 
 std::string overview_html(const Findings& report) {
-  FailureIds ids;
-  std::string failures;
-  for (const FileFindings& file : report.files) failures += file_failures_html(file, ids);
-  if (!report.has_overview) return failures;
+  FailureSections failures;
+  for (const FileFindings* file : files_by_urgency(report)) failures.add(*file);
+  if (!report.has_overview) return failures.html();
   std::string html = "<table>\n<thead><tr>";
   const auto add_title = [&html](std::string_view title) {
     html += "<th scope=\"col\">" + html_text(title) + "</th>";
@@ -81,25 +116,25 @@ std::string overview_html(const Findings& report) {
   for (const char* title : {"File", "Variant", "Verdict"}) add_title(title);
   for (const MeasureKind* measure : overview_measures()) add_title(measure->label);
   html += "</tr></thead>\n<tbody>\n";
-  for (const OverviewRow& row : overview_of(report)) html += overview_row_html(row, ids);
-  return html + "</tbody>\n</table>\n" + failures;
+  for (const OverviewRow& row : overview_of(report)) html += overview_row_html(row, failures.ids());
+  return html + "</tbody>\n</table>\n" + failures.html();
 }
 
 // On a phone, each row becomes a card with two columns.
 std::string_view overview_style() {
   return R"(
-.results{margin:2rem 0 0;padding-bottom:1.5rem;border-bottom:2px solid;font-size:.9375rem;break-inside:auto}
-.results h3{margin:1.75rem 0 .5rem;font-size:1.0625rem}
-.results table{margin-top:1.5rem;line-height:1.35}
+.results{break-inside:auto}
+.results>table{margin-bottom:3rem;font-size:.9375rem;line-height:1.35}
+.results .split{margin-bottom:3rem}
+.results h2{overflow-wrap:anywhere}
 .results tr>*{width:auto;padding:.45rem .75rem .45rem 0}
 .results tbody tr>:nth-child(-n+3){overflow-wrap:anywhere;min-width:8em}
 .results td[data-label]{white-space:nowrap}
 .results small{display:block;color:var(--soft)}
 .results .failing a,.results .failing b{color:var(--accent);font-weight:640}
-.results article{padding-left:1rem;border-left:3px solid var(--line)}
-.results article:target{border-color:var(--accent)}
-.results p,.results ol,.results ul{margin:.4rem 0;max-width:60rem}
-.results ol,.results ul{padding-left:1.5rem}
+.results article:target h2{color:var(--accent)}
+.results p,.results figure{margin-bottom:1rem;overflow-wrap:anywhere}
+.results .split>div>ol,.results ul{margin:0 0 1rem;padding-left:1.5rem}
 .results pre{padding:.5rem;background:var(--panel);white-space:pre-wrap}
 @media screen and (max-width:899px){
 .results thead,.results td:empty{display:none}

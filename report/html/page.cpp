@@ -10,6 +10,7 @@
 #include "explain/time/overrun.hpp"
 #include "io/files/embedded.hpp"
 #include "io/json/json.hpp"
+#include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
@@ -335,7 +336,8 @@ Demo demo_of(const RunScenario& run, const PageOptions& options) {
        {"outcomes", outcome_html(off, run.result.variants[without], board, "off") +
                         outcome_html(on, run.result.variants[with], variants[with].board, "on")}});
   const bool has_engine = !options.engine.empty() || !options.engine_binary.empty();
-  if (!has_engine || run.text.size() > kLargestDemo) return demo;
+  // The script runs the variants of the file again, and the file does not have a switched one.
+  if (!has_engine || run.text.size() > kLargestDemo || !variants[with].switch_arguments.empty()) return demo;
   const std::uint32_t jobs = choosable_jobs(variants[without]) == choosable_jobs(variants[with])
                                  ? choosable_jobs(variants[with])
                                  : 0;
@@ -372,11 +374,12 @@ std::string completion_note(const Comparison& table, const Board& board) {
          "above can end later.";
 }
 
-std::string page_diagrams_html(const RunScenario& page) {
+// A report draws the variants that fail it, so only those that are expected to fail are left for its page.
+std::string page_diagrams_html(const RunScenario& page, bool is_report) {
   std::string html;
   for (std::size_t at = 0, drawn = 0; at < page.result.variants.size(); ++at) {
     const VariantResult& result = page.result.variants[at];
-    if (result.report.met || ++drawn > kMostDrawnVariants) continue;
+    if (result.report.met || (is_report && !result.may_fail()) || ++drawn > kMostDrawnVariants) continue;
     const Variant& variant = page.scenario.variants[at];
     std::vector<Sequence> diagrams;
     for (const GoalResult& goal : result.report.goals) {
@@ -395,9 +398,30 @@ std::string overrun_headline(const VariantResult& result, const Board& board, st
     if (goal.met) continue;
     const std::optional<Cause> cause = tell_overrun({&board, seed}, goal.goal);
     if (!cause) return {};
-    if (headline.empty()) headline = with_noun(cause->headline, job_noun(board));
+    if (headline.empty()) headline = with_curly_quotes(with_noun(cause->headline, job_noun(board)));
   }
   return headline;
+}
+
+struct Heading {
+  std::string title, lead;
+  bool is_overrun = false;  // see overrun_headline()
+};
+
+Heading heading_of(const RunScenario& page, Pair pair, const PageOptions& options) {
+  const Variant& variant = page.scenario.variants[pair.told];
+  const VariantResult& told = page.result.variants[pair.told];
+  const std::string overrun = overrun_headline(told, variant.board, page.result.seed);
+  const std::string finding =
+      overrun.empty() ? finding_of(told, variant, page.result.seed) : outcome_of(told, variant.board);
+  std::vector<std::string> lead;
+  if (!options.title.empty()) lead.push_back(finding + ".");
+  for (const std::string& each : {overrun, paragraph_of(page.scenario.summary), doubt_of(told)})
+    add_once(lead, each);
+  if (pair.other != pair.told)
+    lead.push_back(
+        contrast_of(page.result.variants[pair.other], told, page.scenario.variants[pair.other].board));
+  return {options.title.empty() ? finding : printable(options.title), joined(lead, " "), !overrun.empty()};
 }
 
 std::string percent_encoded(const std::string& text) {
@@ -414,9 +438,10 @@ std::string percent_encoded(const std::string& text) {
 // Opens the variant whose story the page tells. Empty if the scenario is too large for a link.
 std::string playground_address(const RunScenario& run) {
   if (run.text.size() > kLargestDemo) return {};
-  const std::string& variant = run.scenario.variants[telling_pair(run.result).told].name;
+  const Variant& told = run.scenario.variants[telling_pair(run.result).told];
+  const std::string& variant = told.switch_arguments.empty() ? told.name : told.switched_from;
   return "playground.html#scenario=" + percent_encoded(run.text) +
-         (run.scenario.states_variants ? "&amp;variant=" + percent_encoded(variant) : "");
+         (run.scenario.states_variants && !variant.empty() ? "&amp;variant=" + percent_encoded(variant) : "");
 }
 
 std::string jobs_html(const Board& board) {
@@ -437,20 +462,8 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
   const Pair pair = boards.pair;
   const Board& board = scenario.variants[pair.told].board;
 
-  const std::string overrun = overrun_headline(result.variants[pair.told], board, result.seed);
-  const std::string finding =
-      overrun.empty() ? finding_of(result.variants[pair.told], scenario.variants[pair.told], result.seed)
-                      : outcome_of(result.variants[pair.told], board);
-  std::string lead = paragraph_of(scenario.summary);
-  if (!overrun.empty()) lead = overrun + (lead.empty() ? "" : " ") + lead;
-  if (const std::string doubt = doubt_of(result.variants[pair.told]); !doubt.empty())
-    lead += (lead.empty() ? "" : " ") + doubt;
-  if (pair.other != pair.told) {
-    lead += (lead.empty() ? "" : " ") + contrast_of(result.variants[pair.other], result.variants[pair.told],
-                                                    scenario.variants[pair.other].board);
-  }
-  const std::string title = options.title.empty() ? finding : printable(options.title);
-  if (!options.title.empty()) lead = finding + ". " + lead;
+  const auto [title, lead, is_overrun] =
+      options.report ? Heading{options.report->title, options.report->lead} : heading_of(page, pair, options);
 
   const Comparison table = comparison_of(result);
   Parts parts{{"title", html_text(title)},
@@ -459,7 +472,9 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
               {"url", html_text(options.url)},
               {"picture", html_text(options.picture)},
               {"style", page_style()},
-              {"diagrams", options.diagrams.empty() ? page_diagrams_html(page) : options.diagrams},
+              {"diagrams", page_diagrams_html(page, options.report.has_value())},
+              {"results", options.report ? options.report->results : ""},
+              {"limits", options.report ? options.report->limits : ""},
               {"playground", options.has_playground ? "playground.html" : ""},
               {"site_header",
                options.has_playground ? filled_template(page_file("site_header"), {{"root", ""}}) : ""},
@@ -501,20 +516,25 @@ std::string page_html(const RunScenario& page, const RunScenario& demo, const Pa
     }
     data["clock"] = clock_json(clock, steps);
   }
-  const Demo shown = demo_of(demo, options);
+  const bool has_demo = !options.report || options.report->has_demo;
+  const Demo shown = has_demo ? demo_of(demo, options) : Demo{};
   // A page with a demo of its own introduces Ackboard. Any other page reports on its scenario first.
   const bool is_front = &demo.scenario != &page.scenario && !shown.html.empty();
   // The diagrams of a report give the cause in short, and fold the full story.
-  if (!is_front && !parts["diagrams"].empty()) parts["sentence"].clear();
+  if (!is_front && (options.report || !parts["diagrams"].empty())) parts["sentence"].clear();
   // The animation follows a fault, so the account of the time comes before it.
-  parts["overrun"] = is_front || overrun.empty() ? "" : std::exchange(parts["diagrams"], "");
+  parts["overrun"] = is_front || !is_overrun ? "" : std::exchange(parts["diagrams"], "");
   parts["first_demo"] = is_front ? shown.html : "";
   // The demo is small, so the playground has its verdict at once.
   parts["source"] = options.has_playground ? playground_address(is_front ? demo : page) : "";
   parts["demo"] = is_front ? "" : shown.html;
   parts["report"] = is_front ? "" : "yes";
+  // The reader of a command's report needs no introduction.
+  parts["invitation"] = is_front || options.report ? "" : "yes";
   parts["how"] =
-      filled_template(page_file("how"), {{"noun", parts["noun"]}, {"consumer", consumer_note(board)}});
+      options.report
+          ? ""
+          : filled_template(page_file("how"), {{"noun", parts["noun"]}, {"consumer", consumer_note(board)}});
   if (!shown.json.is_null()) data["demo"] = shown.json;
   parts["data"] = html_json(data);
   parts["engine_module"] = base64(options.engine_module);

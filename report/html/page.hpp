@@ -4,6 +4,7 @@
 // It is whole without a script and without the engine beside it; with them it moves, and runs anew.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,15 @@ struct RunScenario {
   const std::string& text;  // of its file, which the demo runs again
 };
 
+// Makes a page the report of a command, which tells its own verdict and failures.
+struct PageReport {
+  std::string title;    // plain text
+  std::string lead;     // plain text
+  std::string results;  // HTML: the sections before the animation
+  std::string limits;   // HTML: the sections at the end
+  bool has_demo = false;
+};
+
 struct PageOptions {
   std::string title;   // empty: what was found
   std::string url;     // where it will be published, for previews of its link; may be empty
@@ -27,9 +37,9 @@ struct PageOptions {
   std::string loader;  // the function of that module which loads it
   // Instead of an address, in a page that is one file: the bytes of the engine's module and binary.
   std::string engine_module, engine_binary;
-  std::string search;           // HTML from search_section_html(); if empty, the page has no such section
-  std::string picture;          // of a preview: a file beside the page; empty: none
-  std::string diagrams{};       // HTML; if empty, the page draws the failures of its own runs
+  std::string search;   // HTML from search_section_html(); if empty, the page has no such section
+  std::string picture;  // of a preview: a file beside the page; empty: none
+  std::optional<PageReport> report{};
   bool has_playground = false;  // the playground and the manual are beside the page
 };
 

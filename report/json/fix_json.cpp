@@ -48,6 +48,14 @@ Json repair_json(const ShownRepair& shown, const SearchOptions& options) {
       {"cost", std::move(costs)}};
 }
 
+Json deadline_json(const MissedDeadline& deadline) {
+  return {{"repaired", measure_names_json(deadline.repaired)},
+          {"violation", deadline.violation},
+          {"faults", deadline.faults},
+          {"cause", text_or_null(deadline.cause)},
+          {"allowed_by", deadline.allowance}};
+}
+
 Json variant_fix_json(const VariantFix& fix, const SearchOptions& options) {
   static constexpr const char* kOutcomes[] = {"passes",       "repaired", "impossible", "not_found",
                                               "inconclusive", "stopped",  "error"};
@@ -67,6 +75,7 @@ Json variant_fix_json(const VariantFix& fix, const SearchOptions& options) {
           {"obstacles", report.obstacles},
           {"choices", std::move(choices)},
           {"closest", fix.closest ? repair_json(*fix.closest, options) : Json()},
+          {"missed_deadline", report.deadline ? deadline_json(*report.deadline) : Json()},
           {"beyond_repair", report.uncertain_effects},
           {"common_changes", changes_json(common_changes(report))},
           {"budget_ended", report.was_stopped},

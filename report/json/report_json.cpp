@@ -21,6 +21,7 @@ Json failures_json(const std::vector<Check>& checks) {
                         {"line", check.place.line > 0 ? Json(check.place.line) : Json()},
                         {"replay", text_or_null(check.replay)}});
     if (!check.explanation.headline.empty()) failures.back()["explanation"] = summary_json(check.explanation);
+    if (!standing_of(check).empty()) failures.back()["since_baseline"] = standing_of(check);
     if (!check.faults.empty()) failures.back()["faults"] = check.faults;
   }
   return failures;
@@ -84,6 +85,7 @@ Json searched_variant_json(const Subject& subject, const SearchOptions& options)
   add_assumptions_json(json, variant.assume, with_defaults(variant.assume, variant.board));
   for (const AllowedOutcome& each : variant.board.outcomes)
     json["outcomes"][each.name]["effects"] = each.effects;
+  json["monthly_cost"] = amount_json(Unit::money, variant.board.monthly_cost_micro_usd());
   json["failures"] = failures_json(subject.checks);
   if (variant.is_for_comparison) json["for_comparison"] = true;
   json["search"] = variant_json(*subject.search, options);

@@ -192,6 +192,7 @@ constexpr const char* kJsonMembers = R"(
 | `obstacles`, `choices` | Why there is no repair; `at_least_once` and `at_most_once` in the form of a repair |
 | `beyond_repair`, `common_changes` | The effects that the choices are about, and the changes that both choices make |
 | `closest` | The design without duplicates and losses, or the one that passes single faults, in the form of a repair; or null |
+| `missed_deadline` | If `closest` only misses a time goal after a fault: the `repaired` goals, the `violation`, its `faults` and `cause`, and the member of the file that it is `allowed_by`; otherwise null |
 | `budget_ended` | True if `--budget` or an interrupt ended the work, with or without a repair |
 | `doubts` | Why the variant is inconclusive |
 | `designs_tried`, `unconfirmed` | How many designs were tried, and how many passed single faults but were not searched further |

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "io/scenario/blind_spots.hpp"
 #include "io/scenario/board_reader.hpp"
 #include "io/scenario/open_values.hpp"
 #include "io/scenario/search_settings.hpp"
@@ -176,6 +177,20 @@ Json outcomes_schema(bool is_change) {
           {"additionalProperties", is_change ? or_null(effects) : effects}};
 }
 
+Json not_modeled_schema() {
+  const Json affects = {{"description", "The goals that are inconclusive: those on time, or all."},
+                        {"enum", kAffectedGoals}};
+  return {
+      {"description", "What the scenario leaves out. Delete an entry once you know that it does not matter."},
+      {"type", "array"},
+      {"items",
+       {{"type", "object"},
+        {"properties",
+         {{"affects", affects}, {"what", words_schema("The setting, and what it would change.")}}},
+        {"required", {"affects", "what"}},
+        {"additionalProperties", false}}}};
+}
+
 Json variant_schema() {
   const Json board = {{"description", "Changes to the parts; null removes a part or a parameter."},
                       {"type", {"object", "null"}},
@@ -194,7 +209,8 @@ Json variant_schema() {
             {"goals", or_null(reference_to("changed_goals"))},
             {"outcomes", or_null(outcomes_schema(true))},
             {"until", or_null(until_schema())},
-            {"search", or_null(search_schema(true))}}},
+            {"search", or_null(search_schema(true))},
+            {"not_modeled", or_null(not_modeled_schema())}}},
           {"additionalProperties", false}};
 }
 
@@ -234,6 +250,7 @@ Json file_properties() {
             {"items", measure_name_schema()}}},
           {"until", until_schema()},
           {"search", search_schema(false)},
+          {"not_modeled", not_modeled_schema()},
           {"variants",
            {{"description", "Changes to compare, by name."},
             {"type", "object"},

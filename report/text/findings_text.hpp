@@ -11,9 +11,6 @@ namespace ackboard {
 // The sentence after the verdict of `given` files, of which an interrupt may have left some without findings.
 std::string files_summary(const Findings& report, std::size_t given);
 
-// The short form of a search that passes, for a file in a folder.
-std::string passed_search_lines(const FileFindings& file, const Style& style);
-
 // Precondition: the findings were compared with a baseline.
 std::string baseline_text(const Findings& report, const Style& style);
 

@@ -118,7 +118,7 @@ std::string repair_title(const std::string& title, const Style& style) {
 
 std::string repair_section(const std::string& title, const ShownRepair& shown, const SearchOptions& options,
                            const Style& style) {
-  return repair_title(title + " (" + counted(shown.repair->size, "edit") + ")", style) +
+  return repair_title(title + " (" + counted(shown.repair->changes.size(), "change") + ")", style) +
          changes_text(shown.repair->changes, shown.code, style) + repair_evidence(shown, options, style);
 }
 
@@ -139,6 +139,10 @@ std::string headline(const VariantFix& fix, const std::string& subject, const st
   if (report.outcome != RepairOutcome::stopped && !common_changes(report).empty())
     return line(Ink::red, "PARTIAL REPAIR: " + violates + ". The changes below repair what they can, and " +
                               uncertain_effects_text(report) + " needs a choice.");
+  if (report.outcome == RepairOutcome::not_found && report.deadline && !report.deadline->repaired.empty())
+    return line(Ink::red, "PARTIAL REPAIR: " + goal_labels(report.deadline->repaired) +
+                              " can be repaired in " + subject + (subject.ends_with(',') ? "" : ",") +
+                              " but a fault still makes the run late.");
   switch (report.outcome) {
     case RepairOutcome::passes:
       return verdict_paragraph(ExitStatus::all_met, subject + " needs no repair.", style);
@@ -209,6 +213,20 @@ std::string choices_text(const VariantFix& fix, const SearchOptions& options, co
   return text;
 }
 
+std::string deadline_text(const MissedDeadline& deadline, const Style& style) {
+  std::string text =
+      repair_title("The deadline", style) +
+      paragraph("  Goal violated: ", printable(deadline.violation) + ".", style.columns) +
+      paragraph("  Counterexample: ", printable(joined(deadline.faults, "; and ")), style.columns);
+  if (!deadline.cause.empty()) text += paragraph("  Cause: ", deadline.cause, style.columns);
+  return text +
+         paragraph(
+             "  ",
+             "If the deadline is only for the file's own faults, add this, and the design passes the search:",
+             style.columns) +
+         "    " + deadline.allowance + "\n";
+}
+
 std::string variant_fix_text(const VariantFix& fix, const ScenarioFix& whole, const Style& style) {
   const RepairReport& report = fix.report;
   const std::string& name = fix.variant->name;
@@ -222,6 +240,7 @@ std::string variant_fix_text(const VariantFix& fix, const ScenarioFix& whole, co
     text += repair_section("Repair " + std::to_string(at + 1), fix.repairs[at], whole.options, style);
   text += choices_text(fix, whole.options, style);
   if (fix.closest) text += repair_section("The closest design", *fix.closest, whole.options, style);
+  if (report.deadline) return text + deadline_text(*report.deadline, style);
   if (report.outcome == RepairOutcome::not_found)
     text +=
         titled_list("Some changes were rejected, since they pass only because:", report.rejections, style);

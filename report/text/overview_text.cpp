@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 #include <vector>
 
 #include "report/ci/overview.hpp"
@@ -9,15 +10,16 @@
 namespace ackboard {
 namespace {
 
-// A first cell that is too wide for its column gets a line of its own.
+// A line with a single cell is a heading, which does not count for the width of its column. So a path never
+// moves a value. A variant's name that is too wide gets a line of its own too.
 struct OverviewLine {
   std::vector<std::string> cells;
   Ink ink = Ink::plain;
   std::string remark{};
 };
 
-std::string overview_value(const ComparisonCell& cell) {
-  return cell.verdict == "fail" ? cell.value + " fail" : cell.value;
+std::string overview_value(const OverviewCell& cell) {
+  return cell.mark().empty() ? cell.change() : cell.change() + " " + std::string(cell.mark());
 }
 
 std::vector<OverviewLine> overview_lines(const std::vector<OverviewRow>& rows) {
@@ -26,22 +28,19 @@ std::vector<OverviewLine> overview_lines(const std::vector<OverviewRow>& rows) {
   const FileFindings* file = nullptr;
   std::vector<std::string> shown_goals;
   for (const OverviewRow& row : rows) {
-    if (row.variant.empty()) {
-      lines.push_back({{printable(row.file->name), row.verdict}, row.ink});
-      continue;
+    if (std::exchange(file, row.file) != row.file) {
+      lines.push_back({{printable(file->name)}, Ink::plain, file->unswitched});
+      shown_goals.clear();
     }
     std::vector<std::string> goals{"", "goal:"}, values{"  " + printable(row.variant), row.verdict};
-    for (const ComparisonCell& cell : row.cells) {
+    for (const OverviewCell& cell : row.cells) {
       goals.push_back(cell.goal.empty() ? "-" : cell.goal);
       values.push_back(overview_value(cell));
     }
-    if (row.cells.front().value.empty()) goals.resize(1);
-    if (row.file != file || (goals != shown_goals && goals.size() > 1)) {
-      lines.push_back({shown_goals = goals});
-      if (row.file != file) lines.back().cells.front() = printable(row.file->name);
-    }
-    file = row.file;
-    lines.push_back({std::move(values), row.ink, row.other_violations});
+    if (!row.cells.front().value.empty() && goals != shown_goals)
+      lines.push_back({shown_goals = goals, Ink::faint});
+    lines.push_back(
+        {std::move(values), row.ink, row.other_violations.empty() ? "" : "on " + row.other_violations});
   }
   return lines;
 }
@@ -49,53 +48,36 @@ std::vector<OverviewLine> overview_lines(const std::vector<OverviewRow>& rows) {
 std::string overview_line_text(const OverviewLine& line, const std::vector<std::size_t>& widths,
                                const Style& style) {
   const std::string& first = line.cells.front();
-  const bool fits = display_width(first) <= widths.front() || line.cells.size() == 1;
+  const bool is_heading = line.cells.size() == 1, fits = is_heading || display_width(first) <= widths.front();
   std::string text = fits ? padded(first, widths.front()) : first + "\n" + std::string(widths.front(), ' ');
   for (std::size_t at = 1; at < line.cells.size(); ++at)
     text.append(kColumnGap, ' ') += padded(line.cells[at], widths[at]);
   text = inked(style, line.ink, without_end_spaces(std::move(text))) + "\n";
   if (line.remark.empty()) return text;
-  return text +
-         paragraph(std::string(widths.front() + kColumnGap, ' ') + "  on ", line.remark, style.columns);
+  return text + paragraph(std::string(is_heading ? 2 : widths.front() + kColumnGap + 2, ' '),
+                          printable(line.remark), style.columns);
 }
 
 std::string overview_list(const std::vector<OverviewRow>& rows, const Style& style) {
   std::string text;
+  const FileFindings* file = nullptr;
   for (const OverviewRow& row : rows) {
-    const std::string title = row.file->name + (row.variant.empty() ? "" : ", " + row.variant);
-    text += inked(style, row.ink, paragraph("", printable(title) + ": " + row.verdict, style.columns));
+    if (std::exchange(file, row.file) != row.file) {
+      text += printable(file->name) + "\n";
+      if (!file->unswitched.empty()) text += paragraph("  ", printable(file->unswitched), style.columns);
+    }
+    const std::string title = row.variant.empty() ? "" : printable(row.variant) + ": ";
+    text += inked(style, row.ink, paragraph("  ", title + row.verdict, style.columns));
     std::vector<std::string> values;
     for (std::size_t at = 0; at < row.cells.size() && !row.cells[at].value.empty(); ++at) {
-      const ComparisonCell& cell = row.cells[at];
+      const OverviewCell& cell = row.cells[at];
       values.push_back(std::string(overview_measures().at(at)->label) + " " + overview_value(cell) +
                        (cell.goal.empty() ? "" : " (goal: " + cell.goal + ")"));
     }
     add_once(values, row.other_violations);
-    if (!values.empty()) text += paragraph("  ", joined(values, ", "), style.columns);
+    if (!values.empty()) text += paragraph("    ", joined(values, ", "), style.columns);
   }
   return text;
-}
-
-// A run without a fault says little about a design.
-std::string faultless_note(const Findings& report, const Style& style) {
-  constexpr std::size_t kMostNames = 3;
-  const auto has_fault = [](const VariantResult& each) {
-    return std::any_of(each.faults.begin(), each.faults.end(),
-                       [](const FaultResult& fault) { return fault.hits > 0; });
-  };
-  std::vector<std::string> names;
-  for (const FileFindings& file : report.files) {
-    if (file.run && file.status == ExitStatus::all_met &&
-        std::none_of(file.run->result.variants.begin(), file.run->result.variants.end(), has_fault))
-      names.push_back(printable(file.name));
-  }
-  if (names.empty()) return {};
-  return paragraph(
-      "",
-      "No fault was injected in " +
-          (names.size() > kMostNames ? counted(names.size(), "passing file") : joined(names, ", ")) +
-          ". `ackboard search` tries faults at every point.",
-      style.columns);
 }
 
 }  // namespace
@@ -106,20 +88,19 @@ std::string overview_text(const Findings& report, const Style& style) {
   const std::vector<OverviewLine> lines = overview_lines(rows);
   std::vector<std::size_t> widths(lines.front().cells.size());
   for (const OverviewLine& line : lines) {
-    for (std::size_t at = 0; at < line.cells.size(); ++at)
+    for (std::size_t at = 0; at < line.cells.size() && line.cells.size() > 1; ++at)
       widths[at] = std::max(widths[at], display_width(line.cells[at]));
   }
   const std::size_t rest =
       std::accumulate(widths.begin() + 1, widths.end(), (widths.size() - 1) * kColumnGap);
-  if (rest + kNarrowestNames > style.columns)
-    return overview_list(rows, style) + faultless_note(report, style);
+  if (rest + kNarrowestNames > style.columns) return overview_list(rows, style);
   widths.front() = std::min(widths.front(), style.columns - rest);
   std::string text;
   for (const OverviewLine& line : lines) {
     text += overview_line_text(line, widths, style);
     if (&line == &lines.front()) text.append(widths.front() + rest, '-') += '\n';
   }
-  return text + faultless_note(report, style);
+  return text;
 }
 
 }  // namespace ackboard

@@ -38,7 +38,9 @@ std::string violations_text(const VariantResult& variant, const Style& style) {
         "Goal violated: ", violation_text(result.goal, result.value) + ". " + implied_goal_text(result.goal),
         style.columns);
   }
-  for (const Sequence& cause : variant.causes) text += cause_text(cause, style);
+  std::vector<Sequence> causes;
+  for (const Sequence& cause : variant.causes) add_distinct(causes, cause);
+  for (const Sequence& cause : causes) text += cause_text(cause, style);
   if (!variant.hint.empty()) text += paragraph("Note: ", variant.hint, style.columns);
   return text + fix_paragraphs(variant.fix, style);
 }
@@ -132,12 +134,12 @@ std::string scenario_text_if_wrong(const ScenarioResult& scenario, const Style& 
          findings_text(scenario, style) + notes_text(scenario, style);
 }
 
-std::string scenario_line(const std::string& name, const ScenarioResult& scenario, const Style& style) {
+std::string failures_of_file(const std::string& name, const ScenarioResult& scenario, const Style& style) {
   const ExitStatus status = status_of(scenario);
-  const std::string line = verdict_paragraph(status, name + ": " + verdict_sentence(scenario),
-                                             {.colour = style.colour, .columns = SIZE_MAX});
-  if (status == ExitStatus::all_met) return line;
-  return line + findings_text(scenario, style) + notes_text(scenario, style) + "\n";
+  if (status == ExitStatus::all_met) return {};
+  return verdict_paragraph(status, name + ": " + verdict_sentence(scenario),
+                           {.colour = style.colour, .columns = SIZE_MAX}) +
+         findings_text(scenario, style) + notes_text(scenario, style) + "\n";
 }
 
 namespace {

@@ -14,9 +14,8 @@ std::string scenario_text(const ScenarioResult& scenario, const Style& style);
 // Of --quiet: nothing if all is as it should be, else the verdict and the sentences.
 std::string scenario_text_if_wrong(const ScenarioResult& scenario, const Style& style);
 
-// Of a folder: "PASS: scenarios/mini-board.json: 1 variant passes, ...", and below one that fails what is
-// wrong.
-std::string scenario_line(const std::string& name, const ScenarioResult& scenario, const Style& style);
+// For a file in a folder: its verdict and what is wrong. Empty if it passes, because the table has it.
+std::string failures_of_file(const std::string& name, const ScenarioResult& scenario, const Style& style);
 
 // The command that opens a failing variant in the player, at the event that breaks its first goal. One line;
 // empty if no variant misses its goals that should meet them, or if no command would open the file once more:

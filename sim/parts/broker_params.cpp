@@ -176,8 +176,9 @@ void add_product_quirks(std::vector<ParamSpec>& all) {
       {.name = "ack_timeout_cancels",
        .type = ParamType::boolean,
        .standard = false,
-       .meaning = "Connection broker: if true, `ack_timeout` cancels the consumer instead of closing its "
-                  "channel. Only a worker with `resubscribes` then receives more messages.",
+       .meaning = "Connection broker: if true, `ack_timeout` cancels the consumer at the exact deadline, "
+                  "instead of closing its channel at the next check. Only a worker with `resubscribes` then "
+                  "receives more messages.",
        .source = "true for RabbitMQ quorum queues from 4.3; from its documentation, not measured",
        .in_vain = needs_connections}));
   all.push_back(param<BrokerParams, &BrokerParams::checks_tries_at_read>(
@@ -237,7 +238,7 @@ void add_limit_params(std::vector<ParamSpec>& all) {
        .least = Duration{1ms},
        .most = kLongestDuration,
        .meaning = "Connection broker: closes a channel whose delivery stays unacknowledged this long, and "
-                  "requeues its messages. Checked every 60 s.",
+                  "requeues its messages. Checked every 60 s, unless `ack_timeout_cancels` is set.",
        .source = "RabbitMQ consumer_timeout since 3.8.17; measured on 3.10.8",
        .endless = "never",
        .in_vain = needs_connections}));

@@ -102,7 +102,17 @@ PartId origin_of(const Board& board, PartId broker, std::size_t most_steps) {
   return origin;
 }
 
-constexpr std::size_t kMostBrokersInARow = 8;
+constexpr std::size_t kMostHandovers = 8;  // from one broker to the next, so nine brokers can be in a row
+
+// Follows one way upstream. False if that way is a cycle.
+bool is_beyond_longest_chain(const Board& board, PartId broker) {
+  for (std::size_t handovers = 0; handovers < board.parts.size(); ++handovers) {
+    const Sources sources = sources_of(board, broker);
+    if (sources.queues.empty()) return handovers > kMostHandovers;
+    broker = board.queues[index(sources.queues.front())].broker;
+  }
+  return false;
+}
 
 }  // namespace
 
@@ -131,7 +141,10 @@ void check_sources(const Board& board, PartId broker, std::vector<PartKind::Comp
     return complaints.push_back({"", "receives no events: no handler calls the provider that notifies it"});
   if (sources.queues.empty())
     return complaints.push_back({"", "receives no messages: no upstream handler has the step \"publish\""});
-  if (origin_of(board, broker, kMostBrokersInARow) == kNoPart)
+  if (is_beyond_longest_chain(board, broker))
+    return complaints.push_back(
+        {"", "is too far down a chain: a job can pass through at most 9 brokers in a row"});
+  if (origin_of(board, broker, kMostHandovers) == kNoPart)
     complaints.push_back({"",
                           "receives jobs from several brokers, or in a cycle; all its jobs must come from "
                           "the producers of one other broker"});
@@ -139,7 +152,7 @@ void check_sources(const Board& board, PartId broker, std::vector<PartKind::Comp
 
 void lay_out_sources(Board& board, PartId broker) {
   Part& part = board.parts[index(broker)];
-  part.origin = origin_of(board, broker, kMostBrokersInARow);
+  part.origin = origin_of(board, broker, kMostHandovers);
   for (const QueueId queue : part.queues)
     board.queues[index(queue)].fed_by = sources_of(board, broker).queues;
   for (const QueueId queue : part.queues)

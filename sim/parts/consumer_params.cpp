@@ -134,7 +134,8 @@ Sentence pointless_handler(const Board& board, std::size_t part) {
   }
   for (const BoardStep& step : board.parts[part].steps) {
     if (Sentence doubt = doubt_about_step(board, board.parts[part], step); !doubt.empty()) return doubt;
-    if (Sentence doubt = doubt_about_effect(board, board.parts[part], step); !doubt.empty()) return doubt;
+    if (Sentence doubt = doubt_about_swallowed_error(board, board.parts[part], step); !doubt.empty())
+      return doubt;
   }
   if (Sentence why = shares_no_record(board, part); !why.empty()) return why;
   return ignored_options(board, board.parts[part], false);

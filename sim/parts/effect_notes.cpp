@@ -5,10 +5,9 @@
 #include "sim/parts/effect_layout.hpp"
 
 namespace ackboard {
-namespace {
 
-// The note goes to the later of the two subscriptions.
 Sentence doubt_about_second_subscription(const Board& board, const Part& consumer, const BoardStep& step) {
+  if (!has_effect(step.role) || step.undoes) return {};
   if (step.sets || stated_step(consumer, step).step.name.empty()) return {};
   const std::vector<Effect>& effects = board.effects_of(consumer);
   const Effect& own = effects[step.effect];
@@ -17,7 +16,8 @@ Sentence doubt_about_second_subscription(const Board& board, const Part& consume
     const Link& link = board.links[index(board.queues[index(other.queue)].consumers.front())];
     return {
         "applies `{1}` in `{2}`, and so does `{3}` from another subscription: each job gets it twice, which "
-        "counts as no duplicate; to share the work, give both links the same \"queue\"",
+        "counts as no duplicate; to share the work, give both links the same \"queue\", or else give the "
+        "effects two names",
         {own.name, board.parts[index(own.holder)].drafted, board.parts[index(link.client)].drafted}};
   }
   return {};
@@ -25,8 +25,8 @@ Sentence doubt_about_second_subscription(const Board& board, const Part& consume
 
 // Outcomes, a scan or a compensation show that the handler is meant to stop at the error.
 Sentence doubt_about_swallowed_error(const Board& board, const Part& consumer, const BoardStep& step) {
-  if (step.role != StepRole::calls || step.on_error != AfterAnswer::ack || consumer.compensates() ||
-      !board.outcomes.empty() || !board.schedulers.empty())
+  if (step.role != StepRole::calls || step.undoes || step.on_error != AfterAnswer::ack ||
+      consumer.compensates() || !board.outcomes.empty() || !board.schedulers.empty())
     return {};
   const auto does_work = [](const BoardStep& each) {
     return has_effect(each.role) || each.role == StepRole::publishes;
@@ -35,14 +35,6 @@ Sentence doubt_about_swallowed_error(const Board& board, const Part& consumer, c
   return {
       R"(skips its later steps after an error at step {1}; to log the error and go on, write "on_error": "continue")",
       {std::to_string(step.stated + 1)}};
-}
-
-}  // namespace
-
-Sentence doubt_about_effect(const Board& board, const Part& consumer, const BoardStep& step) {
-  if (!has_effect(step.role) || step.undoes) return {};
-  Sentence doubt = doubt_about_second_subscription(board, consumer, step);
-  return doubt.empty() ? doubt_about_swallowed_error(board, consumer, step) : std::move(doubt);
 }
 
 }  // namespace ackboard

@@ -19,6 +19,7 @@ struct Machine {
 // 2 USD a month for each virtual processor and 2 USD for each GB, unless the part states its price.
 std::int64_t price_of(const Machine& machine);
 
+inline constexpr std::int64_t kHighestPriceMicroUsd = 1'000'000'000'000'000;
 inline constexpr std::int64_t kWorkersPerVcpu = 50;
 inline constexpr std::int64_t kMessagesPerGigabyte = 100'000;
 std::int64_t most_workers(const Machine& machine);
@@ -50,7 +51,7 @@ void add_machine_params(std::vector<ParamSpec>& specs, std::int64_t vcpu_thousan
       {.name = "price",
        .type = ParamType::money,
        .least = std::int64_t{0},
-       .most = std::int64_t{1'000'000'000'000'000},
+       .most = kHighestPriceMicroUsd,
        .meaning = "Monthly cost of the part. A provider that is only called costs 0 USD unless you set this.",
        .source = "linear fit to small DigitalOcean and Lightsail machines",
        .unset = "2 USD per vCPU plus 2 USD per GB"}));

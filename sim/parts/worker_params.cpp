@@ -54,7 +54,7 @@ void add_worker_params(std::vector<ParamSpec>& all) {
        .meaning =
            "Time limit of a delivery or batch. The invocation is then killed and acknowledges nothing, "
            "but a call that it has sent goes on. A lease runs out; other brokers redeliver at once.",
-       .source = "AWS Lambda: 3 s unless configured, and at most 15 min",
+       .source = "AWS Lambda: 3 s unless configured, and at most 30 min, or 90 min on Managed Instances",
        .unset = "no limit"}));
   all.push_back(param<ConsumerParams, &ConsumerParams::outlives_crash>(outlives_crash_spec(keeps_no_key)));
   all.push_back(param<ConsumerParams, &ConsumerParams::on_giving_up>(
@@ -77,7 +77,8 @@ Sentence refused_by_runtime(const Board& board, std::size_t part, std::string_vi
     return "assumes that the function stops at a failed message and reports the rest too; set "
            "\"rest_of_batch\" to what your code does";
   if (param != "product" || !params.runtime) return {};
-  if (params.timeout > 15min) return "is simulated, but AWS allows a timeout of at most 15 min";
+  if (params.timeout > 30min)
+    return "is simulated, but AWS allows a timeout of at most 30 min, or 90 min on Managed Instances";
   const auto& broker = board.params<BrokerParams>(link_of(board, part).server);
   if (kind_of_queues(broker).is_timed() && params.timeout > broker.lease)
     return "is simulated, but AWS rejects a timeout that is longer than the queue's visibility timeout";

@@ -28,7 +28,8 @@ void watch_channels(Broker& broker, Time earliest) {
 }
 
 // Measured on RabbitMQ 3.10.8: a channel is closed at the first tick at which a delivery of it is unsettled
-// for as long as the timeout.
+// for as long as the timeout. A quorum queue that cancels the consumer instead, from RabbitMQ 4.3, sets a
+// timer for the exact deadline (rabbit_fifo.erl).
 void watch_delivery(Broker& broker, DeliveryId delivery) {
   const Duration timeout = broker.params().ack_timeout;
   if (timeout == kEndless || !broker.may_hold_for_long()) return;
@@ -37,7 +38,9 @@ void watch_delivery(Broker& broker, DeliveryId delivery) {
   const Time now = broker.simulation().now();
   if (link.outstanding == 0) link.ticks_from = now;
   const Duration age = now - link.ticks_from + timeout;
-  row.lease_end = later(link.ticks_from, (age + kTick - 1ns) / kTick * kTick);
+  row.lease_end = broker.params().ack_timeout_cancels
+                      ? later(now, timeout)
+                      : later(link.ticks_from, (age + kTick - 1ns) / kTick * kTick);
   watch_channels(broker, row.lease_end);
 }
 

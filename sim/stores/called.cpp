@@ -1,6 +1,7 @@
 #include "sim/stores/called.hpp"
 
 #include "sim/parts/broker_run.hpp"
+#include "sim/parts/machine.hpp"
 #include "sim/stores/rows.hpp"
 #include "sim/versions.hpp"
 
@@ -144,8 +145,9 @@ constexpr StepKind kCallSteps[] = {
 
 // ---- a service
 
-struct ServiceParams : CalledParams {
+struct ServiceParams : CalledParams, Machine {
   ServiceParams() {
+    price_micro_usd = 0;
     idempotency_keys = false;
     handling_time = {Delay::Shape::fixed, 50ms};
   }
@@ -162,6 +164,14 @@ std::span<const ParamSpec> service_params() {
          .meaning = "How long a request takes. Its effect is applied at the end.",
          .source = "Ackboard's choice for a partner's API"})};
     add_called_params<ServiceParams>(all, nullptr);
+    all.push_back(param<ServiceParams, &ServiceParams::price_micro_usd>(
+        {.name = "price",
+         .type = ParamType::money,
+         .standard = std::int64_t{0},
+         .least = std::int64_t{0},
+         .most = kHighestPriceMicroUsd,
+         .meaning = "Monthly cost of the service.",
+         .source = "a service runs on somebody else's machine"}));
     return all;
   }();
   return specs;

@@ -67,7 +67,7 @@ TEST_CASE("a write lost after an early acknowledgment gets a late acknowledgment
   CHECK(contains(advice, "deduplication table"));  // a crash before the late acknowledgment repeats the write
 }
 
-TEST_CASE("a long fix names the settings that the run needs", "[slow]") {
+TEST_CASE("a fix has only the settings that the run needs", "[slow]") {
   const std::string board = R"(
       {"version": 1, "name": "lease", "board": {"shop": {"kind": "producer",
       "jobs": 20, "arrivals": "every 200 ms"}, "queue": {"kind": "broker", "redelivery": "lease",
@@ -81,7 +81,8 @@ TEST_CASE("a long fix names the settings that the run needs", "[slow]") {
       "lost_writes": "none", "completion_time": "< 10 s"}})";
   const ReadResult read = read_scenario(board, {});
   const FixAdvice fix = fix_for_run(read.scenario.value().variants.front(), 1, {}).value_or(FixAdvice{});
-  CHECK(contains(fix.evidence, "It needs only board.queue.lease; the rest guards"));
+  REQUIRE(fix.settings.size() == 1);
+  CHECK(fix.settings.front().path == "board.queue.lease");
   CHECK(ackboard_says({"run", "-", "--set", "board.queue.lease=2s"}, board).status == 0);
 }
 
@@ -172,7 +173,7 @@ TEST_CASE("webhooks, claims, time limits and event order get the fix of their ca
   CHECK(advice("renewal-has-an-end", "default-limit").empty());
   CHECK(advice("function-times-out-in-its-batch", "as-deployed", "board.workflows.idempotency_keys").empty());
   // An idempotency key alone would pass too, but each full batch would still be killed once.
-  CHECK(advice("function-times-out-in-its-batch", "as-deployed").starts_with("board.endpoint.batch=15 "));
+  CHECK(advice("function-times-out-in-its-batch", "as-deployed") == "board.endpoint.batch=15");
   CHECK(advice("marker-released-on-error", "released-crash") ==
         R"(board.endpoint.handler=["begin", "record", {"step": "effect", "name": "credit", "to": "db"}, )"
         R"("commit", "ack"])");

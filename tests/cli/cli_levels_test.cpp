@@ -344,6 +344,8 @@ TEST_CASE("a list of codes gets a row for each, also if one is damaged") {
       levels({"check", "--codes", "-"}, "name,code\nAna:" + solved + "\n`" + solved + "`|Ben\n" + solved);
   CHECK(pasted.status == 0);
   for (const char* name : {"\nAna ", "\nBen ", "\nline 4 "}) CHECK(contains(pasted.out, name));
+  CHECK(levels({"check", "--codes", "-"}, "NAME,CODE\rAna," + solved + "\rBen," + solved + "\r").out ==
+        levels({"check", "--codes", "-"}, "name,code\nAna," + solved + "\nBen," + solved + "\n").out);
   CHECK(levels({"check", "--codes", "-"}, "\n").status == 2);
 }
 

@@ -53,7 +53,7 @@ TEST_CASE("several files are all run, and a bad one does not stop the others") {
   CHECK(answer.status == 2);
   CHECK(contains(answer.error, "no-such-file.json: The file cannot be read: No such file or directory."));
   CHECK(contains(answer.out, "PASS: mini-board: 1 variant passes"));
-  CHECK(answer.out.ends_with("\nERROR: 1 of 2 files passes. Not passing: no-such-file.json.\n"));
+  CHECK(answer.out.ends_with("\nERROR: 1 of 2 files passes.\n"));
   CHECK(ackboard_says({"run", mini_board(), mini_board()}).out.ends_with("\nPASS: 2 of 2 files pass.\n"));
 }
 

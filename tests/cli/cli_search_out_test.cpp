@@ -201,7 +201,7 @@ TEST_CASE("the job that decided a goal is told, with what befell it") {
   CHECK(says(report_on(R"("queue_peak": "< 10")"),
              "Job 10 was stored at 0.001 s when the broker held the most."));
   CHECK(says(report_on(R"("completion_time": "< 2 s")"),
-             "Completion time is 1.50 s without the injected fault."));
+             "Without that, the run takes 1.50 s instead of 2.51 s."));
 }
 
 TEST_CASE("where the file's faults hit too, the story is one that the further fault brought about") {

@@ -15,8 +15,27 @@ TEST_CASE("a run that is too large to trace says where its time went, in each re
   if (!format.empty()) arguments.insert(arguments.end(), {"--report", format + "=-"});
   const Answer answer = ackboard_says(arguments);
   CHECK(answer.status == 1);
-  CHECK(contains(answer.out, "for a worker: 5 workers finish 33 jobs a second"));
+  CHECK(contains(answer.out, "payments has too few workers"));
   CHECK(contains(answer.out, "Queue length (peak: ") == (format == "html"));
+}
+
+TEST_CASE("a large run has its cause, or says which command gives it", "[slow]") {
+  const auto run_with = [](const std::string& jobs) {
+    return ackboard_says({"run", idempotent_consumer(), "--id-check", "off", "--set",
+                          "goals.completion_time=any", "--set", "board.users.jobs=" + jobs})
+        .out;
+  };
+  const std::string traced = run_with("5001"), untraced = run_with("20001");
+  CHECK(contains(traced, "Cause: "));
+  CHECK(says(traced, "`ackboard fix` looks for a repair"));
+  CHECK(says(untraced, "`ackboard explain` gives the cause"));
+}
+
+TEST_CASE("the price of a service counts in the monthly cost") {
+  const std::string out = ackboard_says({"run", source_path("tests/data/pull-request/orders-topic.json"),
+                                         "--id-check", "on", "--set", "board.mail.price=20 USD"})
+                              .out;
+  CHECK(contains(out, "42 USD/mo"));
 }
 
 TEST_CASE("explain has one sentence for each duplicated effect and its cause") {

@@ -86,7 +86,7 @@ TEST_CASE("variants of a large board are too many, and where much is wrong the f
   const std::string right = R"({"kind": "lose", "what": "publish", "job": 1})";
   CHECK(told(file(2000, 1000, right)) ==
         "5:13 variants: All variants together have more than the limit of 1,000,000 parts, links and "
-        "faults.\n");
+        "faults, replicas included.\n");
   CHECK(told(file(200, 1000, right)).empty());
   const ReadResult wrong =
       read_scenario(file(990, 1000, R"({"kind": "lose", "what": "publish", "job": 0})"), {});

@@ -75,6 +75,8 @@ TEST_CASE("the limits of a file are those on the page") {
   check_rejected("Variants in", with_more("/variants", json::object(), limit_of("Variants in")));
   check_rejected("Parts, links", with_more("/variants", json::object(), limit_of("Parts, links") / 1000,
                                            with("/faults", repeated(board()["faults"][0], 1000))));
+  check_rejected("Parts, links", with_more("/variants", json::object(), limit_of("Parts, links") / 200,
+                                           with("/board/payments", {{"kind", "worker"}, {"replicas", 100}})));
   check_rejected("Errors", with("/show", repeated("nothing", limit_of("Errors") + 1)));
 }
 
@@ -93,6 +95,25 @@ TEST_CASE("the limits of a board's queues and jobs are those on the page") {
     jobs["links"].push_back({{"from", name}, {"to", "broker"}, {"protocol", "amqp"}});
   }
   check_rejected("Jobs on a", jobs);
+}
+
+TEST_CASE("a chain of brokers may be as long as the page says") {
+  json chain = with("/board/payments/kind", "worker");
+  chain.erase("variants");
+  std::string last = "payments";
+  const auto add_broker = [&](std::size_t number) {
+    const std::string broker = "b" + std::to_string(number), worker = "w" + std::to_string(number);
+    chain["board"][last]["handler"] = {"publish", "ack"};
+    chain["board"][broker] = {{"kind", "broker"}};
+    chain["board"][worker] = {{"kind", "worker"}};
+    chain["links"].push_back({{"from", last}, {"to", broker}, {"protocol", "amqp"}});
+    chain["links"].push_back({{"from", broker}, {"to", worker}, {"protocol", "amqp"}});
+    last = worker;
+  };
+  for (std::size_t number = 2; number <= limit_of("Brokers in a row"); ++number) add_broker(number);
+  CHECK(ackboard_says({"check", "-"}, chain.dump()).status == 0);
+  add_broker(0);
+  check_rejected("Brokers in a row", chain);
 }
 
 TEST_CASE("the limits of the commands are those on the page") {

@@ -75,7 +75,7 @@ TEST_CASE("the cause of a race has both checks and both writes", "[large]") {
 TEST_CASE("advice keeps the goals, the recoveries and the run without faults", "[large]") {
   CHECK(says(answer_on("quick-fix-overdraws", {"search", "--variant", "no-lock"}).out, "lock the row"));
   CHECK(says(single_faults("fix", "fix-disowns-its-own-repair", "no-refund").out,
-             "Repair 1 (1 edit) In \"closer\", add the missing undo"));
+             "Repair 1 (1 change) In \"closer\", add the missing undo"));
   const std::string lookup = single_faults("fix", "fix-switches-dunning-off", "no-lookup").out;
   CHECK(says(lookup, "look `charge` up before the call"));
   CHECK_FALSE(says(lookup, "select only jobs that are older"));
@@ -245,12 +245,12 @@ TEST_CASE("the statuses that an outcome ignores get a note, and no blame", "[slo
   CHECK(says(answer.out, "ended with none of the listed effects"));
 }
 
-TEST_CASE("a variant does not hide the note on another variant's second subscription") {
-  CHECK(says(answer_on("a-variant-hides-a-note", {"run", "--variant", "topic"}).error,
-             R"((in variant "topic"))"));
-  const std::string alone = answer_on("a-variant-hides-a-note", {"run"}, R"({"variants": null})").error;
-  CHECK(says(alone, "from another subscription"));
-  CHECK_FALSE(says(alone, "in variant"));
+TEST_CASE("a variant does not hide another variant's second subscription") {
+  CHECK(says(answer_on("a-variant-hides-a-note", {"run", "--variant", "topic"}).out,
+             "from another subscription"));
+  const Answer alone = answer_on("a-variant-hides-a-note", {"run"}, R"({"variants": null})");
+  CHECK(says(alone.out, "from another subscription"));
+  CHECK(alone.status == 3);
 }
 
 TEST_CASE("a failure in a burst does not claim that the file's own jobs pass", "[large]") {

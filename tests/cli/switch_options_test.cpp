@@ -1,6 +1,8 @@
 // --id-check and --idempotency-key, and presets that call their provider.
+#include <filesystem>
 #include <fstream>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "io/json/json.hpp"
@@ -67,10 +69,6 @@ TEST_CASE("a switch that does not apply is an error with its reason", "[switches
   const Answer key = ackboard_says({"run", mini_board(), "--idempotency-key", "on"});
   CHECK(key.status == 2);
   CHECK(says(key.error, "\"payments\" makes no call"));
-  CHECK(says(
-      ackboard_says({"search", bank_board(), "--set", "board.worker.handler=powertools", "--id-check=off"})
-          .error,
-      "`claim`"));
   CHECK(ackboard_says({"run", mini_board(), "--id-check", "yes"}).status == 2);
 }
 
@@ -137,11 +135,83 @@ TEST_CASE("check and run note a provider that no step calls", "[switches]") {
   std::ofstream(folder.file("a.json")) << text;
   const Answer of_folder = ackboard_says({"run", folder.path().string(), "--report", "markdown=-"});
   CHECK(says(of_folder.out, "is never called"));
-  CHECK(says(of_folder.error, "is never called"));
+  CHECK(of_folder.status == 3);
   for (const char* command : {"check", "run"}) {
-    CHECK(says(ackboard_says({command, "-"}, text).error, "is never called"));
-    CHECK_FALSE(says(ackboard_says({command, bank_board()}).error, "is never called"));
+    const Answer uncalled = ackboard_says({command, "-"}, text),
+                 called = ackboard_says({command, bank_board()});
+    CHECK(says(uncalled.out + uncalled.error, "is never called"));
+    CHECK_FALSE(says(called.out + called.error, "is never called"));
   }
+}
+
+TEST_CASE("the ID check turns a claim and a stored offset off and on", "[switches]") {
+  const std::string payouts = source_path("tests/data/pull-request/payouts.json");
+  CHECK(values_of(file_result({"run", payouts, "--id-check", "both", "--set", "faults.0.after=commit"}),
+                  "duplicates") == std::vector{1, 0});
+  const Json offsets =
+      file_result({"run", source_path("scenarios/offsets-in-the-database.json"), "--id-check", "both",
+                   "--set", R"(board.worker.handler=["begin", "store_offset", "effect", "commit", "ack"])",
+                   "--set", R"(faults=[{"kind": "repeat", "job": 1, "after": "1 s"}])"});
+  CHECK(values_of(offsets, "duplicates") == std::vector{1, 0});
+}
+
+TEST_CASE("every command that simulates a board takes the switches", "[switches][slow]") {
+  const TemporaryFolder folder;
+  const std::string topic = source_path("tests/data/pull-request/orders-topic.json");
+  for (const auto& [words, part] : std::vector<std::pair<std::vector<std::string>, std::string>>{
+           {{"sweep", topic, "--vary", "board.mailer.concurrency=1..4"}, "PASS"},
+           {{"explain", topic}, "ID check on"},
+           {{"trace", topic}, "key_recorded"},
+           {{"fix", mini_board()}, "needs no repair"},
+           {{"page", mini_board(), "--single", folder.file("page.html")}, "page.html"}}) {
+    std::vector<std::string> switched = words;
+    switched.insert(switched.end(), {"--id-check", "on"});
+    const Answer answer = ackboard_says(switched);
+    INFO(words.front() << ": " << answer.error);
+    CHECK(answer.status == 0);
+    CHECK(says(answer.out + answer.error, part));
+  }
+}
+
+TEST_CASE("the repair of a switched board can be saved", "[switches][slow]") {
+  const TemporaryFolder folder;
+  const std::string out = folder.file("fixed.json");
+  const auto [file, variant] = GENERATE_COPY(
+      table<std::string, std::string>({{bank_board(), "default"}, {mini_board(), "id-check-off"}}));
+  REQUIRE(ackboard_says({"fix", file, "--id-check", "off", "--faults", "1", "--out", out}).status == 0);
+  CHECK(ackboard_says({"search", out, "--variant", variant, "--faults", "1"}).status == 0);
+}
+
+TEST_CASE("in a folder, a file to which a switch cannot apply is checked as it is", "[switches][slow]") {
+  const TemporaryFolder folder;
+  std::filesystem::copy(mini_board(), folder.path());
+  for (const char* command : {"run", "search"}) {
+    const Answer answer = ackboard_says({command, folder.path().string(), "--idempotency-key", "both"});
+    CHECK(answer.status == 0);
+    CHECK(says(answer.out, "Not switched: --idempotency-key does not apply: \"payments\" makes no call"));
+  }
+  const Answer both = ackboard_says({"run", mini_board(), "--id-check", "both", "--idempotency-key", "both"});
+  CHECK(both.status == 0);
+  CHECK(says(both.error, "--idempotency-key does not apply"));
+}
+
+TEST_CASE("the switches apply to every bundled scenario without an error", "[switches][slow]") {
+  const Json report = parsed_json(ackboard_says({"run", source_path("scenarios"), "--id-check", "both",
+                                                 "--idempotency-key", "both", "--format=json"})
+                                      .out);
+  for (const Json& file : report.at("files")) {
+    INFO(file.at("file"));
+    REQUIRE_FALSE(file.contains("errors"));
+    CHECK(file.at("variants").back().at("name").get<std::string>().starts_with("id-check-on"));
+  }
+}
+
+TEST_CASE("a second subscription is no copy of a job", "[switches]") {
+  const std::string out = ackboard_says({"compare", source_path("tests/data/pull-request/orders-topic.json"),
+                                         "--id-check", "both"})
+                              .out;
+  CHECK(says(out, "mailer: called mail, job 1"));
+  CHECK_FALSE(contains(out, "copy 2"));
 }
 
 }  // namespace

@@ -78,9 +78,11 @@ void check_figure(const Sequence& sequence) {
 
 void check_sequence(const Sequence& sequence) {
   INFO(sequence.headline << "\n" << sequence.cause);
-  CHECK(std::count(sequence.headline.begin(), sequence.headline.end(), ' ') < 25);
+  // The headline of a late run has a second sentence, with the result of its experiment.
+  const bool is_late = !sequence.chart.bars.empty();
+  CHECK(std::count(sequence.headline.begin(), sequence.headline.end(), ' ') < (is_late ? 60 : 25));
   CHECK((is_clean(sequence.headline) && sequence.headline.ends_with('.')));
-  CHECK(sequence.headline.find(". ") == std::string::npos);
+  CHECK((is_late || sequence.headline.find(". ") == std::string::npos));
   CHECK(sequence.steps.size() <= 6);
   CHECK(sequence.rows.size() <= kMostSequenceRows);
   check_agreement(sequence);

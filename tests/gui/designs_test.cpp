@@ -57,7 +57,7 @@ TEST_CASE("an edit of the powertools preset keeps what the worker runs", "[playe
 TEST_CASE("the options of a claim can be set in the handler view", "[player][designs]") {
   Driver driver;
   open_incident(driver, "marker-released-on-error", "kept");
-  CHECK_FALSE(driver.sees("ID check"));
+  CHECK(driver.sees("ID check"));
   CHECK_FALSE(driver.player.session.board(0).playback.report().met);
   driver.click("part endpoint");
   driver.click("tab handler");

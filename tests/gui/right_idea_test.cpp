@@ -72,7 +72,9 @@ TEST_CASE("a result names what the learner can change", "[player][idea]") {
         {"step": "effect", "name": "ledger"}, "commit", "ack"])");
     driver.run_to_verdict();
     CHECK(stage.outcome().headline == "Too slow.");
-    CHECK(causes(driver) == "Payment 23 waited 4 times for the visibility timeout of 1 min.\n");
+    CHECK(causes(driver) ==
+          "The bank failed (12 times), and the recovery waited for the visibility timeout of 1 min. Without "
+          "that, the run takes 63.1 s instead of 252 s.\n");
     CHECK(driver.sees("time chart"));
   }
   SECTION("the neighbors of a poison message") {
@@ -83,11 +85,12 @@ TEST_CASE("a result names what the learner can change", "[player][idea]") {
     CHECK(causes(driver).starts_with("Dan"));
     CHECK_FALSE(contains(causes(driver), "\nCleo"));
   }
-  SECTION("too few workers") {
+  SECTION("too small a prefetch") {
     driver.open_to_build("the-waiting-room");
     set(driver, "worker", "prefetch", "1");
     driver.run_to_verdict();
-    CHECK(contains(causes(driver), "1 worker needs 2.5 s for each of 12 payments"));
+    // Each of 12 payments takes 2 s, and without a prefetch also a round trip of 0.5 s.
+    CHECK(contains(causes(driver), "With `prefetch` set to 12, the run takes 24.3 s instead of 29.8 s."));
     CHECK(marked_text(stage.why().at(0).diagram.rows.back()).starts_with("Too late"));
   }
   SECTION("a missing ack") {

@@ -180,7 +180,8 @@ TEST_CASE("a verdict names the cause that the trace shows", "[player][stage]") {
   const Telling race = tell_why(BoardRun(level_named("two-hands").untouched, 1)).at(0);
   CHECK(race.sentence == race.diagram.headline + " 6 other customers had this kind of problem.");
   CHECK(contains(why(level_named("the-out-tray").untouched), "its effect `parcel` is lost"));
-  CHECK(contains(why(level_named("twelve-dollars").untouched), "for its lease to expire"));
+  CHECK(contains(why(level_named("twelve-dollars").untouched),
+                 "Without that, the run takes 53.0 s instead of 80.2 s"));
   CHECK(contains(why(level_named("the-older-event-wins").untouched), "the older event 2 overwrote it"));
   CHECK(contains(why(level_named("the-function-times-out").untouched), "reached its timeout of 3 s"));
 }

@@ -84,7 +84,7 @@ TEST_CASE("a check is atomic only if a unique key commits with the writes", "[sw
   const auto state = [](const Node& document) { return switch_state(document, Switch::id_check); };
   CHECK(state(shop(R"("id_check")")) == SwitchState::on);
   CHECK(state(shop(R"(["check", "effect", "ack"])")) == SwitchState::off);
-  CHECK(state(shop(R"("powertools")")) == SwitchState::absent);
+  CHECK(state(shop(R"("powertools")")) == SwitchState::not_atomic);
   CHECK(state(with(shop(R"("id_check")"), "board.database.unique_record", "false")) ==
         SwitchState::not_atomic);
   for (const char* handler :
@@ -145,15 +145,18 @@ Node with_random_handlers(const Node& document, Dice& dice) {
 
 // The steps that the engine runs, without the check and the keys. Empty if the board is invalid.
 std::string work_of(const Node& document) {
-  static const std::set<std::string_view> kOfCheck{"begin", "commit", "check", "record", "save_result"};
+  static const std::set<std::string_view> kOfCheck{"begin",       "commit", "check",   "record",
+                                                   "save_result", "claim",  "complete"};
   std::vector<Problem> problems;
   const Board board = read_board(Spot{document, {}, problems}).value_or(Board{});
   std::string work;
   for (const Part& part : board.parts) {
     if (part.role != Role::consumer) continue;
     for (HandlerStep step : std::any_cast<const ConsumerParams&>(part.params).handler.steps) {
+      const bool is_lock =
+          step.kind->name == "claim" && handler_step_text(step).find("entity") != std::string::npos;
       step.key.reset();
-      if (!kOfCheck.contains(step.kind->name)) work += part.name + handler_step_text(step);
+      if (is_lock || !kOfCheck.contains(step.kind->name)) work += part.name + handler_step_text(step);
     }
   }
   return work;

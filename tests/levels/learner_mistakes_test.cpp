@@ -76,9 +76,9 @@ TEST_CASE("the job that ended last explains a late completion, even beside a dea
                                      {"board.queue.dead_letter_queue", "true"},
                                      {"board.worker.prefetch", "1"},
                                      {"goals.completion_time", "< 7 s"}});
-  CHECK(early.at(0).sequence.headline.starts_with("Job 8 waited"));
+  CHECK(contains(early.at(0).sequence.cause, "Job 8 ended after"));
   const auto late = causes_on("23", {{"board.queue.dead_letter_queue", "true"}});
-  CHECK(late.at(1).sequence.headline.starts_with("Job 23 waited"));
+  CHECK(contains(late.at(1).sequence.cause, "Job 23 ended after"));
 }
 
 }  // namespace ackboard::learner_mistakes_test

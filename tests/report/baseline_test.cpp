@@ -41,8 +41,7 @@ TEST_CASE("the same misses as before are no regression") {
   const Since misses({kShouldMeet});
   const Answer same = misses.now({kShouldMeet});
   CHECK(same.status == 0);
-  CHECK(says(same.out, "1 variant fails"));
-  CHECK(says(same.out, "no regressions, 0 values changed."));
+  CHECK(says(same.out, "no regressions, 1 known failure"));
   const Answer better = misses.now({kShouldMeet, "board.payments.prefetch=1"});
   CHECK(better.status == 0);
   CHECK(says(better.out, "Deliveries 13, now 11"));

@@ -96,8 +96,9 @@ TEST_CASE("the verdict sentence counts what meets and what misses") {
   VariantResult expected = bad_variant();
   expected.expect_miss = true;
   CHECK(verdict_sentence(scenario_of({expected, good_variant()})) ==
-        "1 variant passes, 1 fails as expected.");
-  CHECK(verdict_sentence(scenario_of({good_variant(), good_variant()})) == "2 variants pass.");
+        "1 variant passes, 1 fails as expected; 1 passed without faults.");
+  CHECK(verdict_sentence(scenario_of({good_variant(), good_variant()})) ==
+        "2 variants pass, all without faults.");
   CHECK(verdict_sentence(scenario_of({bad_variant()})) == "1 variant fails.");
   VariantResult surprise = good_variant();
   surprise.expect_miss = true;

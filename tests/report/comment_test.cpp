@@ -75,7 +75,7 @@ TEST_CASE("a cause that goals, variants and the baseline share is given once") {
   const std::string text = report_of("markdown", json, {"--baseline", folder.file("main.json")});
   CHECK(occurrences(text, "Job 4 was charged") == 1);
   CHECK(occurrences(text, "Cause: the same as for \"one\".") == 1);
-  CHECK(contains(text, "regression: the variant passed in the baseline"));
+  CHECK(contains(text, "new: the variant passed in the baseline"));
   CHECK(contains(text, " values changed</summary>"));
 }
 

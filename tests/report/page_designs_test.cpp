@@ -77,18 +77,17 @@ TEST_CASE("the headline of a slow run blames no fault, and its time comes before
       ackboard_says({"run", std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/idempotent-consumer.json",
                      "--variant", "id-check", "--set", "board.payments.workers=5", "--report", "html=-"})
           .out;
-  CHECK(contains(html, "<title>All was done only after 60.4 s"));
-  CHECK(contains(html, R"(<p class="lead">Payment 2000 waited 49.9 s for a worker)"));
-  CHECK(html.find(R"(aria-labelledby="w")") < html.find(R"(aria-labelledby="see")"));
+  CHECK(contains(html, "<title>FAIL: Completion time 60.4 s (goal: under 40 s)"));
+  CHECK(html.find("49.9 s for a worker") < html.find(R"(aria-labelledby="see")"));
 }
 
 TEST_CASE("the table of several files names those that pass without a fault") {
   const std::string folder = std::string(ACKBOARD_SOURCE_DIR) + "/scenarios/";
   std::vector<std::string> words{"run", folder + "mini-board.json", folder + "idempotent-consumer.json",
                                  "--id-check", "on"};
-  CHECK_FALSE(contains(ackboard_says(words).out, "No fault was injected in"));
+  CHECK_FALSE(contains(ackboard_says(words).out, "(no faults)"));
   words.insert(words.end(), {"--set", "faults=[]"});
-  CHECK(contains(ackboard_says(words).out, "No fault was injected in"));
+  CHECK(contains(ackboard_says(words).out, "(no faults)"));
 }
 
 }  // namespace ackboard::testing::page_designs_test

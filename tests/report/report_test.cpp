@@ -175,9 +175,9 @@ TEST_CASE("a folder is run with one line for each file and one verdict at the en
   const Answer all = ackboard_says({"run", source_path("scenarios")});
   CHECK(all.status == 0);
   CHECK(all.error.empty());
-  CHECK(contains(all.out, "\nPASS: " + mini_board() + ": 1 variant passes, 1 fails as expected.\n"));
+  CHECK(contains(all.out, "\n" + mini_board() + "\n"));
   CHECK(contains(all.out, "\nPASS: "));
-  CHECK(all.out.ends_with(" files pass.\n"));
+  CHECK(all.out.ends_with(" of them without faults.\n"));
 
   const TemporaryFolder folder;
   CHECK(ackboard_says({"run", folder.path().string()}).status == 2);
@@ -188,7 +188,7 @@ TEST_CASE("a folder is run with one line for each file and one verdict at the en
   std::ofstream(folder.file("a/spoiled.json")) << file_text(mini_board()).substr(0, 300);
   const Answer spoiled = ackboard_says({"run", folder.path().string()});
   CHECK(spoiled.status == 2);
-  CHECK(says(spoiled.out, "1 of 2 files passes. Not passing: "));
+  CHECK(says(spoiled.out, "1 of 2 files passes."));
 }
 
 TEST_CASE("the page of a report is that of the first file which is not as it should be") {
@@ -201,10 +201,10 @@ TEST_CASE("the page of a report is that of the first file which is not as it sho
     ackboard_says(words);
     return file_text(page);
   };
-  CHECK(contains(page_of({mini_board()}), "<h1>1 card was charged twice after"));
-  CHECK(contains(page_of({mini_board()}), "<h2>PASS: 1 variant passes, 1 fails as expected</h2>"));
+  CHECK(contains(page_of({mini_board()}), "<figcaption>Payment 4 was charged twice"));
+  CHECK(contains(page_of({mini_board()}), "<h1>PASS: 1 variant passes, 1 fails as expected</h1>"));
   // What could not be run is not passed over for what went well.
-  CHECK(contains(page_of({mini_board(), broken}), "broken.json could not be run</h3>"));
+  CHECK(contains(page_of({mini_board(), broken}), "broken.json could not be run</h1>"));
 }
 
 TEST_CASE("a report that goes to standard output stands there alone") {

@@ -153,7 +153,7 @@ TEST_CASE("a search of a folder fails if one file fails, and skips known bugs") 
   const std::string safe = designs.add("safe.json", payment("business_id"));
   const Answer passed = search_says({designs.folder()});
   CHECK(passed.status == 0);
-  CHECK(says(passed.out, "SKIPPED: " + known));
+  CHECK(says(passed.out, "not searched"));
   CHECK(says(passed.out, "PASS: 1 of 2 files passes, and 1 was skipped."));
   const Answer quiet = search_says({designs.folder(), "--quiet"});
   CHECK((quiet.out + quiet.error).empty());
@@ -304,7 +304,8 @@ TEST_CASE("the action and the hook fail a key that comes from the message's ID",
     return package_says(designs,
                         "INPUT_FILES=" + file + " " + inputs + " node " + source_path("package/action.cjs"));
   };
-  CHECK(action_says("").status == 0);
+  CHECK(action_says("INPUT_SEARCH=false").status == 0);
+  CHECK(action_says("INPUT_SEARCH-OPTIONS=--faults=1").status == 1);
   CHECK(contains(file_text(designs.output("summary")), "No search ran"));
 
   const std::string options = "--variant payment-id --faults 1 --kinds lose";
@@ -319,7 +320,6 @@ TEST_CASE("the action and the hook fail a key that comes from the message's ID",
   const std::string baseline = designs.output("baseline");
   shell_says("$ACKBOARD search " + file + " " + options + " --report json=" + baseline);
   CHECK(action_says(inputs + " INPUT_SEARCH-BASELINE=" + baseline).status == 0);
-  CHECK(action_says("INPUT_SEARCH-BASELINE=" + baseline).status == 2);
   CHECK(action_says("INPUT_SEARCH=ture").status == 2);
 
   const std::string hooks = file_text(source_path(".pre-commit-hooks.yaml"));

@@ -29,7 +29,9 @@ struct Family {
 constexpr std::array kFamilies{
     Family{"connection", R"({"redelivery": "connection"})", "amqp"},
     Family{"lease", R"({"redelivery": "lease", "lease": "10 s"})", "sqs"},
-    Family{"offset", R"({"redelivery": "offset", "partitions": 2, "begins_at": "earliest"})", "kafka"},
+    Family{"offset", R"({"redelivery": "offset", "partitions": 2, "begins_at": "earliest", "tries": null,
+      "dead_letter_queue": null})",
+           "kafka"},
     Family{"webhook", R"({"product": "stripe-webhooks", "tries": null, "dead_letter_queue": null})", "http1",
            "{}"},
 };

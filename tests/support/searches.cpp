@@ -7,6 +7,7 @@
 #include "sim/catalog.hpp"
 #include "sim/report.hpp"
 #include "tests/support/boards.hpp"
+#include "tests/support/called_parts.hpp"
 #include "tests/support/catch.hpp"
 
 namespace ackboard::testing {
@@ -22,7 +23,7 @@ SearchOptions usual_search(std::uint32_t faults) {
 Variant searched(const std::string& scenario, const std::string& variant) {
   ReadOptions options;
   if (!variant.empty()) options.variants = {variant};
-  ReadResult result = read_scenario(scenario, options);
+  ReadResult result = read_scenario(without_uncalled_parts(scenario), options);
   std::string problems;
   for (const Problem& problem : result.problems) problems += problem.path + ": " + problem.message + "\n";
   INFO(scenario << '\n' << problems);

@@ -247,7 +247,7 @@ class Options(Trials):
             "kafka://HOST:PORT": "--kafka a --broker amqp://127.0.0.1 -- true",
             "MODULE.HANDLER": "--lambda ledger.py",
             "no Python or JavaScript module": "--lambda absent.handler",
-            "from 1 to 900": "--lambda ledger.handler --function Timeout=3s",
+            "from 1 to 5": "--lambda ledger.handler --function Timeout=3s",
             "has no setting Memory": "--lambda ledger.handler --function Memory=1",
             "such as nodejs24.x": "--lambda lambda_handlers.parallel --function Runtime=node24",
             "needs a python runtime": "--lambda ledger.handler --function Runtime=nodejs24.x",

@@ -1,4 +1,5 @@
 // `fix` repairs designs with entity locks, fetches, calls that set and relays.
+#include "tests/support/called_parts.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/entity_designs.hpp"
@@ -8,7 +9,7 @@ namespace ackboard::testing::entity_repairs_test {
 namespace {
 
 void check_repair(const std::string& scenario, const std::string& advice) {
-  const auto fix = ackboard_says({"fix", "-", "--faults", "1"}, scenario);
+  const auto fix = ackboard_says({"fix", "-", "--faults", "1"}, without_uncalled_parts(scenario));
   INFO(fix.out << fix.error);
   CHECK(fix.out.starts_with("REPAIR FOUND"));
   CHECK(says(fix.out, advice));

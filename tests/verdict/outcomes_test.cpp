@@ -5,6 +5,7 @@
 #include "explain/story/story.hpp"
 #include "io/json/json.hpp"
 #include "sim/report.hpp"
+#include "tests/support/called_parts.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cli_session.hpp"
 #include "tests/support/searches.hpp"
@@ -137,8 +138,9 @@ TEST_CASE("an outcome that is a part of another hides no lost write", "[outcomes
       "handler": [{"step": "effect", "name": "order", "does": "set"}, "ack", {"step": "call", "to": "bank", "key": "business_id"}]}},
       "faults": [{"kind": "crash", "part": "worker", "before": "call", "job": 1}]})");
   check_run(early_ack, {{"declined", 1}, {"lost_writes of charge", 1}, {"half_done", 0}, {"met", 0}});
-  check_search(patched(early_ack, R"({"goals": {"lost_writes": null}, "outcomes": {"nothing": []}})"), 0,
-               "whether `charge` is missing");
+  check_search(without_uncalled_parts(
+                   patched(early_ack, R"({"goals": {"lost_writes": null}, "outcomes": {"nothing": []}})")),
+               0, "whether `charge` is missing");
   check_run(design("cancelled-order-keeps-its-row", R"({"board": {"worker": {"on_giving_up": null}},
       "outcomes": {"sold": ["order", "charge"], "declined": ["order"]}})"),
             {{"declined", 1}, {"dead_lettered", 1}, {"met", 1}});

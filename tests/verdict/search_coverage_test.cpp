@@ -10,6 +10,7 @@
 #include "tests/support/texts.hpp"
 #include "verdict/search/coverage_notes.hpp"
 #include "verdict/search/scenario_search.hpp"
+#include "verdict/search/search_limits.hpp"
 
 namespace ackboard::testing::search_coverage_test {
 namespace {
@@ -64,10 +65,12 @@ TEST_CASE("a pass names what it never reached and what no goal checks", "[covera
       "`alarm`); the outcome `late`.");
 }
 
-TEST_CASE("a pass names a provider that no step calls", "[coverage]") {
+TEST_CASE("a provider that no step calls prevents a pass", "[coverage]") {
   Json file = parsed_json(shop(R"({"board": {"bank": {"kind": "payment_provider"}}})"));
   file["links"].push_back({{"from", "worker"}, {"to", "bank"}, {"protocol", "http1"}});
-  check_search(file.dump(), Conclusion::pass, "Never reached: bank, which no step calls.");
+  const Answer answer = ackboard_says({"search", "-", "--faults", "1"}, file.dump());
+  CHECK(answer.status == 3);
+  CHECK(says(answer.out, "board.bank is never called"));
 }
 
 TEST_CASE("a limit that keeps the search from a compensation or a scan is inconclusive",
@@ -101,6 +104,17 @@ TEST_CASE("a search prints the notes on its file, except those that its own faul
   file["links"][1]["heartbeat"] = "30 s";
   CHECK(says(ackboard_says({"check", "-"}, file.dump()).error, "heartbeat"));
   CHECK_FALSE(says(ackboard_says({"search", "-", "--faults", "1"}, file.dump()).error, "heartbeat"));
+}
+
+TEST_CASE("a pass that left out the pairs of faults says so", "[coverage]") {
+  const Scenario scenario =
+      read_scenario(shop(R"({"board": {"worker": {"on_giving_up": null}}})"), {}).scenario.value();
+  ScenarioSearch search = search_scenario(scenario, {.most_faults = 2}, {});
+  const auto untested = [&] { return joined(own_limits(search.variants.at(0), search).untested, "; "); };
+  CHECK_FALSE(says(untested(), "pairs of faults, because"));
+  search.variants.at(0).result.skipped_pairs = true;
+  CHECK(says(untested(), "pairs of faults, because there are too many (--all-jobs)"));
+  CHECK(says(joined(limits_of_search(search), " "), "Pairs of faults were left out"));
 }
 
 TEST_CASE("a step that its own handler always skips is inconclusive", "[coverage]") {

@@ -6,13 +6,11 @@
 #include <string_view>
 #include <system_error>
 
-#include "io/document/strict_json.hpp"
-#include "io/files/whole_file.hpp"
 #include "io/json/stored_values.hpp"
-#include "io/text/encoding.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
+#include "verdict/baseline/old_values.hpp"
 #include "verdict/baseline/search_changes.hpp"
 #include "verdict/baseline/weakening.hpp"
 #include "verdict/run/run_words.hpp"
@@ -119,6 +117,11 @@ class Comparing {
     lost_checks.push_back(where_ + ": " + what);
   }
 
+  void note_change(Subject& variant, const std::string& what, std::vector<std::string>& list) const {
+    variant.changes.push_back(what);
+    list.push_back(where_ + ": " + what);
+  }
+
   void add_new(Subject& variant) {
     for (Check& check : variant.checks) {
       if (!check.passes() && !check.is_unfinished()) regress(check, "the variant is not in the baseline");
@@ -126,6 +129,7 @@ class Comparing {
   }
 
   void add_variant(const Json& old, Subject& variant) {
+    add_old_values(old, variant);
     if (variant.variant->is_for_comparison) return;
     const std::string before = old.value("verdict", ""), now(verdict_name(variant));
     const bool was_fine = before == name_of(Verdict::meets) || before == name_of(Verdict::misses_as_expected);
@@ -143,21 +147,22 @@ class Comparing {
       } else if (variant.doubts.size() > member_of(old, "inconclusive_because").size()) {
         regress(check, "the baseline was inconclusive for fewer reasons");
       }
+      check.is_known = check.regression.empty() && !check.is_unjudged();
     }
     if (variant.search != nullptr)
       add_search(member_of(old, "search"), variant, before == name_of(Verdict::misses));
     const Differences differences = differences_in_demands(old, variant);
     for (const std::string& regression : differences.regressions) lose(regression);
-    for (const std::string& change : differences.changes) moved.push_back(where_ + ": " + change);
-    if (variant.run != nullptr) add_moved(old, variant.run->report);
+    for (const std::string& change : differences.changes) note_change(variant, change, moved);
+    if (variant.run != nullptr) add_moved(old, variant);
   }
 
   // A known failure must not hide a new one.
-  void add_search(const Json& before, const Subject& variant, bool was_failing) {
+  void add_search(const Json& before, Subject& variant, bool was_failing) {
     for (const std::string& margin : shrunk_margins(before, variant.margins))
-      margins.push_back(where_ + ": " + margin);
+      note_change(variant, margin, margins);
     for (const std::string& point : newly_unreached(before, *variant.search))
-      moved.push_back(where_ + ": the search no longer reaches " + point);
+      note_change(variant, "the search no longer reaches " + point, moved);
     const bool is_told = std::any_of(variant.checks.begin(), variant.checks.end(),
                                      [](const Check& check) { return !check.regression.empty(); });
     if (!was_failing || is_told) return;
@@ -203,14 +208,17 @@ class Comparing {
     }
   }
 
-  void add_moved(const Json& old, const RunReport& run) {
+  void add_moved(const Json& old, Subject& variant) {
     const Json old_measures = old.value("measures", Json::object());
-    for (const MeasureResult& result : run.measures) {
+    for (const MeasureResult& result : variant.run->report.measures) {
       const std::string name(result.measure->name);
       const Json now = amount_json(result.measure->unit, result.value);
       if (!old_measures.contains(name) || old_measures[name].value("value", Json()) == now) continue;
-      moved.push_back(where_ + ": " +
-                      change_words(*result.measure, old_measures[name].value("value", Json()), now));
+      const std::string change =
+          change_words(*result.measure, old_measures[name].value("value", Json()), now);
+      moved.push_back(where_ + ": " + change);
+      if (std::count(overview_measures().begin(), overview_measures().end(), result.measure) == 0)
+        variant.changes.push_back(change);
     }
   }
 
@@ -218,74 +226,24 @@ class Comparing {
   std::string where_;  // file and variant, for people
 };
 
-bool has_text(const Json& object, const char* member) {
-  return object.is_object() && object.contains(member) && object[member].is_string();
-}
-
-bool is_list(const Json& object, const char* member, bool (*is_right)(const Json&)) {
-  if (!object.contains(member)) return true;
-  const Json& list = object[member];
-  return list.is_array() && std::all_of(list.begin(), list.end(), is_right);
-}
-
-// As far as it is read here. Whoever edited it by hand is told before anything runs.
-bool is_report(const Json& report) {
-  const auto is_goal = [](const Json& goal) {
-    return has_text(goal, "measure") && has_text(goal, "goal") && goal.contains("met") &&
-           (goal["met"].is_boolean() || goal["met"].is_null());
-  };
-  const auto is_variant = [](const Json& variant) {
-    const bool has_names = has_text(variant, "name") && has_text(variant, "verdict");
-    if (has_names && member_of(variant, "search").is_object() && !variant.contains("measures")) return true;
-    if (!has_names || !member_of(variant, "measures").is_object()) return false;
-    const Json& measures = variant["measures"];
-    return std::all_of(measures.begin(), measures.end(), [](const Json& each) { return each.is_object(); });
-  };
-  if (!has_text(report, "engine") || !report.contains("files")) return false;
-  if (!is_list(report, "files", [](const Json& file) { return has_text(file, "file"); })) return false;
-  for (const Json& file : report["files"]) {
-    if (!is_list(file, "variants", is_variant)) return false;
-    for (const Json& variant : file.value("variants", Json::array())) {
-      if (!is_list(variant, "goals", is_goal)) return false;
-    }
-  }
-  return true;
-}
-
 }  // namespace
 
-Baseline read_stored_report(const std::string& file) {
-  const std::string name = "the baseline " + in_quotes(file);
-  const std::optional<std::string> text = read_whole_file(file);
-  if (!text) return {file, {}, name + " cannot be read"};
-  Baseline baseline{file, {}, {}};
-  baseline.report = parsed_json(strict_json(as_utf8(*text)), true);
-  const Json& report = baseline.report;
-  if (!has_text(report, "engine")) {
-    baseline.fault = name + " is not a JSON report of Ackboard";
-  } else if (report.value("schema_version", Json()) != kSchemaVersion) {
-    baseline.fault =
-        name + " has a different schema version, from " + printable(report["engine"].get<std::string>());
+std::vector<std::string> variants_known_to_fail(const Baseline& baseline, FileFindings file) {
+  const Json& files = baseline.report["files"];
+  const auto before = std::find_if(files.begin(), files.end(), [&file](const Json& each) {
+    return normal_path(each.value("file", "")) == normal_path(file.file);
+  });
+  if (before == files.end()) return {};
+  Comparing(false).add(*before, file);
+  std::vector<std::string> names;
+  for (const Subject& variant : file.subjects) {
+    const auto is_known = [](const Check& check) { return check.is_known; };
+    const auto is_new = [](const Check& check) { return !check.passes() && !check.is_known; };
+    if (std::any_of(variant.checks.begin(), variant.checks.end(), is_known) &&
+        std::none_of(variant.checks.begin(), variant.checks.end(), is_new))
+      names.push_back(variant.name);
   }
-  return baseline;
-}
-
-Baseline read_baseline(const std::string& file, std::string_view command) {
-  Baseline baseline = read_stored_report(file);
-  const Json& report = baseline.report;
-  const std::string wanted = "`ackboard " + std::string(command) + "`";
-  if (!baseline.fault.empty()) {
-    baseline.fault += "; write one with --report json=FILE";
-  } else if (!is_report(report)) {
-    baseline.fault =
-        in_quotes(file) + " is not a JSON report of " + wanted + "; write one with --report json=FILE";
-  } else if (const std::string writer = has_text(report, "command") ? report["command"].get<std::string>()
-                                                                    : std::string(kRunCommand);
-             writer != command) {
-    baseline.fault = in_quotes(file) + " is a report of `ackboard " + printable(writer) + "`; " + wanted +
-                     " needs a baseline of its own, which it writes with --report json=FILE";
-  }
-  return baseline;
+  return names;
 }
 
 void compare_with(const Baseline& baseline, Findings& report, bool of_all_variants) {
@@ -318,11 +276,17 @@ void compare_with(const Baseline& baseline, Findings& report, bool of_all_varian
                      !comparing.margins.empty()};
 }
 
-ExitStatus status_since_baseline(const Findings& report) {
-  if (!report.baseline.regressions.empty()) return worse(report.status, ExitStatus::goal_missed);
-  const bool is_known = report.status == ExitStatus::goal_missed || report.status == ExitStatus::inconclusive;
-  if (!is_known) return report.status;
-  return report.has_unfinished_search() ? ExitStatus::budget_ended : ExitStatus::all_met;
+void accept_known_failures(Findings& report) {
+  for (FileFindings& file : report.files) {
+    for (Subject& variant : file.subjects) {
+      for (Check& check : variant.checks) check.is_accepted = check.is_known;
+    }
+  }
+  if (!report.baseline.regressions.empty()) {
+    report.status = worse(report.status, ExitStatus::goal_missed);
+  } else if (report.status == ExitStatus::goal_missed || report.status == ExitStatus::inconclusive) {
+    report.status = report.has_unfinished_search() ? ExitStatus::budget_ended : ExitStatus::all_met;
+  }
 }
 
 }  // namespace ackboard

@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "io/json/json.hpp"
 #include "verdict/findings/findings.hpp"
@@ -29,8 +30,11 @@ Baseline read_baseline(const std::string& file, std::string_view command);
 // Also records each regression in the check that failed, or else in `lost_checks`.
 void compare_with(const Baseline& baseline, Findings& report, bool of_all_variants);
 
-// The status of a check that may be as bad as its baseline, but no worse. A baseline never excuses an error
-// or an unfinished search.
-ExitStatus status_since_baseline(const Findings& report);
+// The names of the file's variants that fail, and only as they do in the baseline.
+std::vector<std::string> variants_known_to_fail(const Baseline& baseline, FileFindings file);
+
+// Lets the compared findings be as bad as their baseline, but no worse. This sets their status and
+// Check::is_accepted. A baseline never excuses an error or an unfinished search.
+void accept_known_failures(Findings& report);
 
 }  // namespace ackboard

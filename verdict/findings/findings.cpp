@@ -79,7 +79,8 @@ std::vector<FailedCheck> failed_checks(const Findings& report) {
 
 std::string sentence_of(const Check& check) {
   const bool has_end = check.message.ends_with('.') || check.message.ends_with('?');
-  if (!check.regression.empty()) return check.message + "; regression: " + check.regression + '.';
+  if (!check.regression.empty()) return check.message + "; new: " + check.regression + '.';
+  if (check.is_known) return check.message + "; known from the baseline.";
   return has_end ? check.message : check.message + '.';
 }
 
@@ -102,6 +103,24 @@ std::string details_of(const Check& check) {
   add("Reproduce: ", check.replay);
   add("Limits: ", check.limits);
   return text;
+}
+
+std::string_view standing_of(const Check& check) {
+  if (!check.regression.empty()) return "new";
+  if (check.is_known) return "known";
+  return check.gone.empty() ? "" : "gone";
+}
+
+std::string baseline_summary(const Findings& report) {
+  std::size_t known = 0, gone = 0;
+  for (const FileFindings& file : report.files) {
+    for (const Subject& variant : file.subjects) {
+      gone += variant.gone.size();
+      for (const Check& check : variant.checks) known += std::size_t{check.is_known};
+    }
+  }
+  return regressions_text(report) + (known > 0 ? ", " + counted(known, "known failure") : "") +
+         (gone > 0 ? ", " + counted(gone, "failure") + " gone" : "");
 }
 
 std::string regressions_text(const Findings& report) {

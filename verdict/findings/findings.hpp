@@ -37,6 +37,9 @@ struct Check {
   std::uint32_t first_jobs = 0;  // set if the counterexample has only that many of the file's jobs
   Sequence explanation{};        // the short form of the cause; a real consumer has none
   std::string value{};           // what was measured: "0", "1, fails as expected"
+  bool is_known = false;         // it fails no worse than in the baseline
+  bool is_accepted = false;      // it is known, and the command fails only on regressions
+  std::string gone{};            // how it failed in the baseline, if it passes now
 
   [[nodiscard]] bool passes() const { return conclusion == Conclusion::pass; }
   // A search or a trial did not get to a result, which no baseline can excuse.
@@ -54,6 +57,12 @@ inline constexpr const char* kLimitOfRun =
     "`ackboard run` injected only the faults listed in the file. No search ran: `ackboard search FILE` "
     "injects faults at every point.";
 
+// What a measure or a goal of a variant was in the baseline.
+struct OldValue {
+  const MeasureKind* measure = nullptr;
+  std::string text;  // as a table has it: "77.7 s", and for a search also "met"
+};
+
 // A variant that was run or searched, or a real consumer.
 struct Subject {
   std::string name, title;
@@ -69,6 +78,10 @@ struct Subject {
   const Variant* variant = nullptr;
   const VariantResult* run = nullptr;
   const VariantSearch* search = nullptr;
+  // These compare it with a baseline. Each string is a sentence without its period.
+  std::vector<OldValue> old_values{};  // of a run, only those that have changed
+  std::vector<std::string> gone{};     // the failures of the baseline that it no longer has
+  std::vector<std::string> changes{};  // in what the table of the four measures does not show
 
   // Whether a goal without a counterexample counts as met.
   [[nodiscard]] bool is_decided() const {
@@ -97,6 +110,7 @@ struct FileFindings {
   // After a search, `run` is that of its first counterexample, and is set only if a page shows it.
   std::shared_ptr<const FileRun> run{};
   std::shared_ptr<const ScenarioSearch> search{};
+  std::string unswitched{};  // as in Scenario
 };
 
 // How the findings differ from an earlier report. Each entry is a sentence without its period.
@@ -113,15 +127,17 @@ struct Findings {
   ExitStatus status = ExitStatus::all_met;
   std::vector<FileFindings> files{};
   BaselineComparison baseline{};
-  bool has_overview = false;  // a folder or several files were given, so the reports have a table of all
+  bool has_overview =
+      false;  // a folder, several files or a baseline were given, so the reports have a table of all
 
   void add(FileFindings file);
+  [[nodiscard]] bool has_baseline() const { return !baseline.file.empty(); }
   [[nodiscard]] bool is_search() const { return command == kSearchCommand; }
   [[nodiscard]] bool is_all_skipped() const;
   [[nodiscard]] bool has_unfinished_search() const;
 };
 
-// `read` goes into the commands that reproduce a failure. Each violated goal is run again to find its cause.
+// `read` goes into the commands that reproduce a failure. The causes are those that the results have.
 FileFindings findings_of(const std::shared_ptr<const FileRun>& run, const ReadOptions& read,
                          const char* limit = kLimitOfRun);
 // Precondition: `file` has the scenario that was searched.
@@ -155,7 +171,13 @@ struct FailedCheck {
 };
 std::vector<FailedCheck> failed_checks(const Findings& report);
 
+// "new", "known" or "gone". Empty without a baseline, and for a check that passed before too.
+std::string_view standing_of(const Check& check);
+
 // "2 regressions", "no regressions".
 std::string regressions_text(const Findings& report);
+
+// "1 regression, 2 known failures, 1 failure gone".
+std::string baseline_summary(const Findings& report);
 
 }  // namespace ackboard

@@ -9,9 +9,6 @@
 namespace ackboard {
 namespace {
 
-// With more, the trace of a run takes gigabytes, and its story minutes.
-constexpr std::uint32_t kMostToldJobs = 20'000;
-
 Check check_of_goal(const Variant& variant, const VariantResult& result, std::size_t at, std::uint64_t seed) {
   const GoalResult& goal = result.report.goals[at];
   Check check;
@@ -25,9 +22,9 @@ Check check_of_goal(const Variant& variant, const VariantResult& result, std::si
     check.value += is_fine(verdict_of(result)) ? ", fails as expected" : ", fails";
   if (goal.met || result.may_fail()) return check;
   check.conclusion = Conclusion::fail;
-  check.explanation = explain_goal(variant.board, goal.goal, *check.seed, kMostToldJobs);
+  if (at < result.causes.size()) check.explanation = result.causes[at];
   check.cause = check.explanation.cause;
-  if (result.fix) check.fix = joined(fix_sentences(*result.fix), " ");
+  check.fix = result.fix ? joined(fix_sentences(*result.fix), " ") : result.hint;
   return check;
 }
 
@@ -99,7 +96,8 @@ FileFindings findings_of(const std::shared_ptr<const FileRun>& run, const ReadOp
                         .scenario = results.name,
                         .notes = run_notes(*file.scenario, results),
                         .limits = {limit},
-                        .run = run};
+                        .run = run,
+                        .unswitched = file.scenario->unswitched};
   for (std::size_t at = 0; at < results.variants.size(); ++at) {
     const Variant& variant = file.scenario->variants[at];
     const VariantResult& result = results.variants[at];

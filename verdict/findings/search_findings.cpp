@@ -215,7 +215,8 @@ FileFindings findings_of(const std::shared_ptr<const ScenarioSearch>& search, co
                         .scenario = search->name,
                         .notes = file.scenario->notes,
                         .is_skipped = search->variants.empty(),
-                        .search = search};
+                        .search = search,
+                        .unswitched = file.scenario->unswitched};
   if (!findings.is_skipped) findings.limits = limits_of_search(*search);
   for (const VariantSearch& each : search->variants) {
     for (Check& check : findings.subjects.emplace_back(subject_of_search(each, *search)).checks) {

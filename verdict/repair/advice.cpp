@@ -6,13 +6,12 @@
 #include "io/document/document.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/quoted_text.hpp"
+#include "io/text/unit_text.hpp"
 #include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
 #include "sim/search/run_judge.hpp"
 #include "verdict/repair/brief_repair.hpp"
-#include "verdict/run_verdict.hpp"
 #include "verdict/search/recovery.hpp"
-#include "verdict/search/scenario_search.hpp"
 #include "verdict/search/search_words.hpp"
 
 namespace ackboard {
@@ -58,38 +57,6 @@ bool worsens_own_run(const Variant& variant, const std::vector<Remedy>& changes,
                      [&known](const MeasureKind* each) { return !includes(known, each); });
 }
 
-FixAdvice advice_of(const Repair& repair, std::string evidence) {
-  FixAdvice fix{{}, settings_of(repair), std::move(evidence)};
-  for (const Remedy& change : repair.changes) add_once(fix.advice, change.reason);
-  if (!repair.caution().empty()) fix.evidence += " " + repair.caution();
-  return fix;
-}
-
-// A repair also guards against faults that the run does not have. For a long one, this names what the run
-// needs.
-std::string needed_part_of(const Repair& repair, const Variant& variant, std::uint64_t seed,
-                           const SearchOptions& options) {
-  const std::size_t all = settings_of(repair).size();
-  if (all < 3) return {};
-  Screener screen(variant, {options});
-  Repair needed = repair;
-  for (std::size_t at = needed.changes.size(); at-- > 0 && needed.changes.size() > 1;) {
-    std::vector<Remedy> fewer = needed.changes;
-    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
-    const std::optional<TriedDesign> design = screen.read(changed_document(variant, fewer), fewer);
-    if (!design) continue;
-    const RunReport run =
-        run_without_fingerprint(design->variant.board, seed, design->variant.goals,
-                                [&options](const RunProgress&) { return !options.stop || !options.stop(); });
-    if (run.met && !run.interrupted) needed.changes = std::move(fewer);
-  }
-  std::vector<std::string> paths;
-  for (const FixSetting& setting : settings_of(needed))
-    paths.push_back(usual_key(setting.path, KeyScope::part));
-  return paths.size() == all ? ""
-                             : " It needs only " + listed(paths) + "; the rest guards against other faults.";
-}
-
 // The search advises only a change that passes all of it, which takes more work than finding the change.
 constexpr BriefLimits kLimitsOfSearchAdvice{4 * kLimitsOfAdvice.events, kLimitsOfAdvice.allows};
 
@@ -103,26 +70,31 @@ std::string goal_labels(const std::vector<const MeasureKind*>& measures) {
   return listed(labels);
 }
 
-std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context) {
-  SearchOptions options = search_options_of(seed, {}, context);
-  options.stop = context.interrupt;
-  const std::optional<BriefRepair> found = brief_repair(variant, {options, false}, kLimitsOfAdvice);
-  if (!found) return std::nullopt;
-  const Variant& fixed = found->repair.design.variant;
-  const RunReport run = run_without_fingerprint(
-      fixed.board, seed, fixed.goals, [&context](const RunProgress&) { return !context.is_interrupted(); });
-  const Conclusion conclusion = conclusion_of(judge_run(fixed, run));
-  if (run.interrupted || (conclusion != Conclusion::pass && conclusion != Conclusion::inconclusive))
-    return std::nullopt;
-  std::string evidence = run.draws > 0 ? "This run (seed " + std::to_string(seed) + ")" : "This run";
-  evidence +=
-      conclusion == Conclusion::pass ? " passes with the change." : " violates no goal with the change.";
-  evidence += needed_part_of(found->repair, variant, seed, options);
-  evidence += found->standing == BriefRepair::Standing::confirmed
-                  ? " The search passes too: no violation in " +
-                        tried_schedules_text(found->repair.screening.search.result) + "."
-                  : " `ackboard fix` also tries other faults.";
-  return advice_of(found->repair, std::move(evidence));
+FixAdvice advice_of(const Variant& original, const Repair& repair, std::string evidence) {
+  FixAdvice fix{{}, settings_of(repair), std::move(evidence)};
+  for (const Remedy& change : repair.changes) add_once(fix.advice, change.reason);
+  if (repair.added_cost > 0) {
+    const std::int64_t before = original.board.monthly_cost_micro_usd();
+    fix.evidence += " It raises the monthly cost from " + rounded_text(Quantity::money, before) + " to " +
+                    rounded_text(Quantity::money, before + repair.added_cost) + ".";
+  }
+  if (!repair.caution().empty()) fix.evidence += " Caution: " + repair.caution();
+  return fix;
+}
+
+std::vector<std::string> guards_of(const Variant& original, const Repair& whole, const Repair& needed,
+                                   const std::string& evidence) {
+  FixAdvice more = advice_of(original, whole, evidence);
+  const FixAdvice first = advice_of(original, needed, {});
+  for (const std::string& sentence : first.advice) std::erase(more.advice, sentence);
+  for (const FixSetting& setting : first.settings) {
+    std::erase_if(more.settings, [&](const FixSetting& each) {
+      return each.path == setting.path && each.value == setting.value;
+    });
+  }
+  std::vector<std::string> sentences = fix_sentences(more);
+  sentences.front().insert(0, "Other faults need more. ");
+  return sentences;
 }
 
 std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& in_file,
@@ -132,16 +104,14 @@ std::optional<FixAdvice> fix_for_search(const Variant& variant, const Variant& i
   if (!found || found->standing != BriefRepair::Standing::confirmed ||
       (&in_file != &variant && worsens_own_run(in_file, found->repair.changes, options)))
     return std::nullopt;
-  return advice_of(found->repair, "The search passes with this change: no violation in " +
-                                      tried_schedules_text(found->repair.screening.search.result) + ".");
+  return advice_of(variant, found->repair,
+                   "The search passes with this change: no violation in " +
+                       tried_schedules_text(found->repair.screening.search.result) + ".");
 }
 
 std::string fix_command_sentence(const VariantHead& variant, bool has_advice) {
   const std::string purpose =
       has_advice ? "For its code and for other repairs" : "For repairs that pass the whole search";
-  // `fix` edits a file, so it has no switches.
-  if (!variant.switch_arguments.empty())
-    return purpose + ", save this board with --out FILE, and run ackboard fix FILE.";
   return purpose + ", run ackboard fix FILE" + (variant.name == "default" ? "" : selection_of(variant)) + ".";
 }
 
@@ -150,6 +120,7 @@ std::vector<std::string> fix_sentences(const FixAdvice& fix) {
   for (const FixSetting& setting : fix.settings)
     sentences.push_back("Set " + usual_key(setting.path, KeyScope::part) + " to " + setting.value + ".");
   sentences.push_back(fix.evidence);
+  sentences.insert(sentences.end(), fix.guards.begin(), fix.guards.end());
   return sentences;
 }
 

@@ -22,9 +22,20 @@ struct FixAdvice {
   std::vector<std::string> advice;  // one sentence for each change to the design
   std::vector<FixSetting> settings;
   std::string evidence;  // a sentence that says what was simulated with these settings, and the result
+  // Sentences about further changes that the run does not need, but without which the search fails.
+  std::vector<std::string> guards{};
 };
 
-// Advice for a variant whose run fails with its own faults and this seed. That run passes with the advice.
+struct Repair;
+
+// The evidence also gets the repair's added cost and its cautions.
+FixAdvice advice_of(const Variant& original, const Repair& repair, std::string evidence);
+// FixAdvice::guards for the changes of `whole` that are not in `needed`.
+std::vector<std::string> guards_of(const Variant& original, const Repair& whole, const Repair& needed,
+                                   const std::string& evidence);
+
+// Advice for a variant whose run fails with its own faults and this seed. That run passes with the advice,
+// and fails if any of its changes is left out.
 std::optional<FixAdvice> fix_for_run(const Variant& variant, std::uint64_t seed, const Context& context);
 
 // Advice for a variant from variant_to_search(), whose search with these options has failed. `in_file` is
@@ -39,7 +50,7 @@ std::string fix_command_sentence(const VariantHead& variant, bool has_advice);
 // "Duplicates" and "Lost writes", with the quotes. Null stands for a run that never finishes.
 std::string goal_labels(const std::vector<const MeasureKind*>& measures);
 
-// The advice, one "Set PATH to VALUE." for each setting, and the evidence.
+// The advice, one "Set PATH to VALUE." for each setting, the evidence, and the guards.
 std::vector<std::string> fix_sentences(const FixAdvice& fix);
 
 }  // namespace ackboard

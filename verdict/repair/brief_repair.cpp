@@ -28,6 +28,23 @@ std::optional<BriefRepair> best_lead(RepairSearch& search) {
   return std::nullopt;
 }
 
+std::optional<BriefRepair> search_within(const Variant& variant, ScreenOptions options, std::uint64_t events,
+                                         const RepairLimits& limits, const JudgedSearch* failed) {
+  std::atomic<std::uint64_t> spent{0};
+  std::uint64_t allowed = events;
+  // With one thread, the budget always ends at the same event.
+  options.search.threads = 1;
+  options.search.spent_events = &spent;
+  options.search.stop = [&, stop = options.search.stop] { return spent > allowed || (stop && stop()); };
+  options.search.progress = nullptr;
+  options.search.stage = nullptr;
+  RepairSearch search(variant, std::move(options), limits);
+  std::vector<Repair> repairs = search.run(failed);
+  if (!repairs.empty()) return BriefRepair{BriefRepair::Standing::confirmed, std::move(repairs.front())};
+  allowed = spent + events;
+  return best_lead(search);
+}
+
 }  // namespace
 
 bool can_be_set(const Remedy& change) {
@@ -37,21 +54,31 @@ bool can_be_set(const Remedy& change) {
 }
 
 std::optional<BriefRepair> brief_repair(const Variant& variant, ScreenOptions options, BriefLimits limits,
-                                        const JudgedSearch* failed) {
-  std::atomic<std::uint64_t> spent{0};
-  std::uint64_t allowed = limits.events;
-  // With one thread, the budget always ends at the same event.
-  options.search.threads = 1;
-  options.search.spent_events = &spent;
-  options.search.stop = [&, stop = options.search.stop] { return spent > allowed || (stop && stop()); };
-  options.search.progress = nullptr;
-  options.search.stage = nullptr;
-  RepairSearch search(variant, std::move(options),
-                      {.repairs = 1, .is_brief = true, .designs = kBriefDesigns, .allows = limits.allows});
-  std::vector<Repair> repairs = search.run(failed);
-  if (!repairs.empty()) return BriefRepair{BriefRepair::Standing::confirmed, std::move(repairs.front())};
-  allowed = spent + limits.events;
-  return best_lead(search);
+                                        const JudgedSearch* failed, const std::vector<Remedy>& start) {
+  RepairLimits within{
+      .repairs = 1, .is_brief = true, .designs = kBriefDesigns, .allows = limits.allows, .start = start};
+  std::optional<BriefRepair> found = search_within(variant, options, limits.events, within, failed);
+  if (!found || found->repair.added_cost == 0) return found;
+  within.is_free = true;
+  // The budget may have cut a search of the first round short.
+  options.searches = ScreenOptions{}.searches;
+  std::optional<BriefRepair> free = search_within(variant, std::move(options), limits.events, within, failed);
+  return free && free->standing <= found->standing ? free : found;
+}
+
+std::optional<Repair> repair_of_run(const Variant& variant, SearchOptions options) {
+  options.most_faults = 0;
+  for (const bool is_free : {true, false}) {
+    const RepairLimits limits{.repairs = 1,
+                              .confirms = false,
+                              .work = kLimitsOfAdvice.events,
+                              .designs = kBriefDesigns,
+                              .is_free = is_free,
+                              .allows = can_be_set};
+    std::vector<Repair> repairs = RepairSearch(variant, {options, true}, limits).run();
+    if (!repairs.empty()) return std::move(repairs.front());
+  }
+  return std::nullopt;
 }
 
 }  // namespace ackboard

@@ -25,9 +25,15 @@ struct BriefLimits {
 bool can_be_set(const Remedy& change);
 inline constexpr BriefLimits kLimitsOfAdvice{6'000'000, can_be_set};
 
-// `failed` is the variant's search, if the caller has it. The result is the same on every machine, unless
-// options.search.stop ends the work.
+// `failed` is the variant's search, if the caller has it. For `start`, see RepairLimits. If the repair costs
+// money, a second search with the same limits looks for a free one. The result is the same on every machine,
+// unless options.search.stop ends the work.
 std::optional<BriefRepair> brief_repair(const Variant& variant, ScreenOptions options, BriefLimits limits,
-                                        const JudgedSearch* failed = nullptr);
+                                        const JudgedSearch* failed = nullptr,
+                                        const std::vector<Remedy>& start = {});
+
+// The first change with which the variant's own run passes, and a free one if there is any. It searches no
+// other faults.
+std::optional<Repair> repair_of_run(const Variant& variant, SearchOptions options);
 
 }  // namespace ackboard

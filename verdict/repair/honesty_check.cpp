@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "explain/time/replay.hpp"
 #include "io/text/layout.hpp"
 #include "sim/job_end.hpp"
 #include "sim/search/probes.hpp"
@@ -202,6 +203,36 @@ bool HonestyCheck::postpones_failure(const TriedDesign& design, const std::vecto
       std::none_of(failures.begin(), failures.end(), returns_later))
     return false;
   add_once(rejections_, "the failure comes after \"until\"");
+  return true;
+}
+
+bool HonestyCheck::only_changes_accounting(const TriedDesign& design,
+                                           const std::vector<KnownFailure>& failures) {
+  const auto what_happens = [this](const Board& board, const Schedule& faults, std::uint64_t event_limit) {
+    const RunRecipe recipe{&board, runs_.options().search.seed, faults, {}, event_limit};
+    RunPass pass(recipe, Keep::tally);
+    const Tally& tally = pass.finish();
+    const Counters& all = tally.counters;
+    runs_.spend(all.events);
+    std::vector<std::uint64_t> counts{all.publishes,     all.deliveries, all.provider_calls,
+                                      all.effects,       all.held,       all.dropped,
+                                      all.dead_lettered, all.suppressed, tally.told_failed};
+    for (const EffectSum& effect : tally.effects) counts.push_back(effect.effects);
+    return counts;
+  };
+  // Only the conditions of steps and the guards of statuses tell which writes a job is owed.
+  if (!design.searched.board.has_conditions && !design.searched.board.has_statuses) return false;
+  const auto is_unchanged = [&](const KnownFailure& known) {
+    if (known.measure == nullptr || known.measure->told_by != ToldBy::lost_write) return false;
+    const Variant* variant = runs_.in_scope(design, known.scope);
+    if (variant == nullptr) return false;
+    const auto faults = carried_over(known.faults, *known.board, variant->board);
+    const std::uint64_t limit = runs_.limited_options(*variant).event_limit;
+    return faults &&
+           what_happens(*known.board, known.faults, limit) == what_happens(variant->board, *faults, limit);
+  };
+  if (std::none_of(failures.begin(), failures.end(), is_unchanged)) return false;
+  add_once(rejections_, "a write no longer counts as lost, although the job does the same");
   return true;
 }
 

@@ -25,6 +25,8 @@ class HonestyCheck {
   // Whether one of the failures, or a goal that some design has violated, returns after `until`.
   bool postpones_failure(const TriedDesign& design, const std::vector<KnownFailure>& failures,
                          const MeasureList& violated);
+  // Whether a lost write of one of the failures is gone although the same things happen in its run.
+  bool only_changes_accounting(const TriedDesign& design, const std::vector<KnownFailure>& failures);
   // A warning if an added undo takes back a job that had succeeded in one of the failures. Otherwise empty.
   std::string reversal_of(const TriedDesign& design, const std::vector<KnownFailure>& failures);
   // See wait_sentence().

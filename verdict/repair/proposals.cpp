@@ -21,27 +21,17 @@ struct Declaration {
 };
 
 constexpr Declaration kDeclarations[] = {
-    {Role::called, propose_for_called_part},
-    {Role::consumer, propose_for_full_batch},
-    {Role::consumer, propose_for_statuses},
-    {Role::consumer, propose_for_totals},
-    {Role::consumer, propose_for_undos},
-    {Role::consumer, propose_missing_undos},
-    {Role::consumer, propose_conditions},
-    {Role::consumer, propose_for_event_order},
-    {Role::consumer, propose_claim_replacement},
-    {Role::consumer, propose_for_handler},
-    {Role::consumer, propose_for_claim},
-    {Role::consumer, propose_for_entities},
-    {Role::store, propose_for_store},
-    {Role::consumer, propose_for_store},
-    {Role::publisher, propose_for_users},
-    {Role::consumer, propose_for_consumer},
-    {Role::broker, propose_for_broker},
-    {Role::consumer, propose_for_calls},
-    {Role::consumer, propose_new_parts},
-    {Role::relay, propose_for_relay},
-    {Role::scheduler, propose_for_scheduler},
+    {Role::called, propose_for_called_part},    {Role::consumer, propose_for_full_batch},
+    {Role::broker, propose_for_idle_consumers}, {Role::consumer, propose_for_statuses},
+    {Role::consumer, propose_for_totals},       {Role::consumer, propose_for_undos},
+    {Role::consumer, propose_missing_undos},    {Role::consumer, propose_conditions},
+    {Role::consumer, propose_for_event_order},  {Role::consumer, propose_claim_replacement},
+    {Role::consumer, propose_for_handler},      {Role::consumer, propose_for_claim},
+    {Role::consumer, propose_for_entities},     {Role::store, propose_for_store},
+    {Role::consumer, propose_for_store},        {Role::publisher, propose_for_users},
+    {Role::consumer, propose_for_consumer},     {Role::broker, propose_for_broker},
+    {Role::consumer, propose_for_calls},        {Role::consumer, propose_new_parts},
+    {Role::relay, propose_for_relay},           {Role::scheduler, propose_for_scheduler},
 };
 
 // Three values above or below the current one, within the parameter's bounds.

@@ -40,8 +40,7 @@ struct Remedy {
       false;              // it changes somebody else's system, so it can only explain why there is no repair
   bool may_lose = false;  // it skips or undoes work, so only the complete search can tell whether it helps
   std::string list = "handler";  // the parameter that `change_handler` changes
-  bool ends_waste = false;  // without it, work fails even without a fault, so advice keeps it although the
-                            // goals do not need it
+  bool ends_waste = false;       // without it, work fails even without a fault, so advice tries it first
 
   [[nodiscard]] bool has_topic_of(const Remedy& other) const {
     return part == other.part && topic == other.topic;

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "io/scenario/blind_spots.hpp"
+#include "verdict/ignored_limits.hpp"
 #include "verdict/repair/brief_repair.hpp"
 #include "verdict/repair/delivery_choices.hpp"
 #include "verdict/repair/traffic_check.hpp"
@@ -35,6 +37,19 @@ RepairReport search_repairs(const Variant& variant, const ScreenOptions& options
     report.outcome = is_error ? RepairOutcome::error : RepairOutcome::inconclusive;
   }
   return report;
+}
+
+// A paid change can lead the search away from a free repair, which takes a search of its own.
+void add_free_repair(RepairReport& report, const Variant& variant, const ScreenOptions& options,
+                     RepairLimits limits) {
+  if (report.repairs.empty() || report.repairs.front().added_cost == 0) return;
+  const std::size_t most = std::exchange(limits.repairs, 1);
+  limits.is_free = true;
+  limits.work /= 4;
+  std::vector<Repair> free = RepairSearch(variant, options, limits).run();
+  if (free.empty()) return;
+  report.repairs.insert(report.repairs.begin(), std::move(free.front()));
+  if (report.repairs.size() > most) report.repairs.pop_back();
 }
 
 // A repair should pass under the variant's own faults too. If none does, one that passes the search and makes
@@ -222,7 +237,11 @@ void add_obstacles_or_closest(RepairReport& report, const Variant& variant, cons
 
 RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, bool is_thorough) {
   const Variant searched = variant_to_search(variant, options.keeps_faults);
-  if (!searched.doubts.empty()) return {.outcome = RepairOutcome::inconclusive, .doubts = searched.doubts};
+  // No change of the design removes these doubts, so no repair could be confirmed.
+  for (const std::vector<std::string>& doubts :
+       {searched.doubts, blind_spots_of(searched), doubts_about_unsearched_limits(searched)}) {
+    if (!doubts.empty()) return {.outcome = RepairOutcome::inconclusive, .doubts = doubts};
+  }
   if (JudgedSearch storm = judge_retry_storm(searched, options.search); !storm.doubts.empty())
     return {.outcome = RepairOutcome::inconclusive, .doubts = std::move(storm.doubts)};
   const UncertainCalls uncertain = uncertain_calls(searched, options.search);
@@ -233,6 +252,7 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
   if (!uncertain.rule_out_repair && options.search.most_faults > 0)
     advice = advised_changes(searched, options);
   RepairReport report = search_repairs_after(advice, variant, lenient, limits);
+  add_free_repair(report, variant, lenient, limits);
   if (report.outcome == RepairOutcome::not_found) {
     lenient = tolerating_targets(variant, lenient);
     if (uncertain.rule_out_repair) {
@@ -247,6 +267,8 @@ RepairReport find_repairs(const Variant& variant, const ScreenOptions& options, 
     if (!report.uncertain_effects.empty()) add_choices(report, variant, options, lenient, is_thorough);
     if (!uncertain.rule_out_repair) prefer_original_goals(report, variant, options);
   }
+  if (report.closest && !options.search.is_stopped())
+    report.deadline = missed_deadline_of(*report.closest, report.violated, options);
   report.was_stopped = options.search.is_stopped();
   if (report.was_stopped &&
       (report.outcome == RepairOutcome::impossible || report.outcome == RepairOutcome::not_found))

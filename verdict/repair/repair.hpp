@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "verdict/repair/missed_deadline.hpp"
 #include "verdict/repair/repair_search.hpp"
 
 namespace ackboard {
@@ -30,7 +31,7 @@ struct DeliveryChoice {
 struct RepairReport {
   RepairOutcome outcome = RepairOutcome::not_found;
   MeasureList violated{};         // by the variant, in the first run or search that failed
-  std::vector<Repair> repairs{};  // smallest first; judge_search() has passed each
+  std::vector<Repair> repairs{};  // best first; judge_search() has passed each
   std::vector<std::string> doubts{};
   std::vector<std::string> rejections{};         // see Screener::rejections()
   std::vector<std::string> obstacles{};          // sentences about other people's systems
@@ -39,6 +40,7 @@ struct RepairReport {
   // If there is no repair: changes that remove the duplicates and losses, or those of all single faults, but
   // leave screening.violated.
   std::optional<Repair> closest{};
+  std::optional<MissedDeadline> deadline{};  // set if that is all that `closest` leaves
   // Goals that the repairs still violate under the variant's own faults, which a search leaves out.
   MeasureList violated_by_own_faults{};
   std::size_t designs_tried = 0, unconfirmed = 0;

@@ -4,6 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "io/text/layout.hpp"
+#include "verdict/repair/open_calls.hpp"
 #include "verdict/repair/proposals.hpp"
 
 namespace ackboard {
@@ -15,6 +17,11 @@ constexpr std::size_t kMostConfirmations = 8, kMostConfirmationsIfLarge = 4;
 constexpr std::uint64_t kWorkForAlternatives = 2'000'000;
 constexpr std::uint64_t kThoroughFactor = 10;
 
+std::int64_t added_cost_of(const Variant& original, const Variant& changed) {
+  return std::max<std::int64_t>(
+      changed.board.monthly_cost_micro_usd() - original.board.monthly_cost_micro_usd(), 0);
+}
+
 bool has_topics_of(const std::vector<Remedy>& changes, const std::vector<Remedy>& others) {
   return std::all_of(others.begin(), others.end(), [&changes](const Remedy& other) {
     return std::any_of(changes.begin(), changes.end(),
@@ -22,19 +29,37 @@ bool has_topics_of(const std::vector<Remedy>& changes, const std::vector<Remedy>
   });
 }
 
-// Whether the repair has all the edits of another that needs no caution, so that its further edits add
+// Whether the repair has all the edits of another that is not doubtful, so that its further edits add
 // nothing.
 bool extends_one_of(const std::vector<Repair>& others, const Repair& repair) {
   return std::any_of(others.begin(), others.end(), [&repair](const Repair& other) {
-    return other.caution().empty() &&
+    return !other.is_doubtful() &&
            other.size + edit_count(other.design.variant, repair.design.variant) == repair.size;
   });
 }
 
 }  // namespace
 
+std::string Repair::caution() const {
+  std::vector<std::string> sentences;
+  for (const std::string& each : {reliance, reversal, open_calls}) add_once(sentences, each);
+  return joined(sentences, " ");
+}
+
+Repair repair_with(const Variant& original, std::vector<Remedy> changes, TriedDesign design,
+                   Screening screening) {
+  const Variant& changed = design.variant;
+  const std::size_t size = edit_count(original, changed);
+  const std::int64_t added = added_cost_of(original, changed);
+  std::string open_calls = open_call_caution(original.board, changed.board);
+  return {std::move(changes), std::move(design), size, std::move(screening), added, std::move(open_calls)};
+}
+
 bool is_better_repair(const Repair& one, const Repair& other) {
-  return std::pair(!one.caution().empty(), one.size) < std::pair(!other.caution().empty(), other.size);
+  const auto rank = [](const Repair& each) {
+    return std::tuple(each.added_cost > 0, each.is_doubtful(), each.size, each.added_cost);
+  };
+  return rank(one) < rank(other);
 }
 
 void RepairSearch::extend(const TriedDesign& design, const std::vector<Remedy>& changes,
@@ -100,7 +125,7 @@ void RepairSearch::try_attempt(const Extension& attempt) {
   const std::string text = document_text(document);
   if (!seen_.insert(text).second) return;
   std::optional<TriedDesign> design = screen_.read(document, attempt.changes);
-  if (!design) return;
+  if (!design || (limits_.is_free && added_cost_of(screen_.original(), design->variant) > 0)) return;
   const std::size_t size = edit_count(screen_.original(), design->variant);
   if (is_covered(attempt.changes, size)) {
     seen_.erase(text);
@@ -117,31 +142,34 @@ void RepairSearch::try_attempt(const Extension& attempt) {
     if (!is_idle || !attempt.follows_idle_change)
       extend(*design, attempt.changes, *screening.failure, is_idle);
   }
-  Repair repair{attempt.changes, std::move(*design), size, std::move(screening)};
+  Repair repair = repair_with(screen_.original(), attempt.changes, std::move(*design), std::move(screening));
   if (repair.screening.passes) return add_promising(std::move(repair));
   if (limits_.is_brief && !repair.screening.failure && screen_.is_stopped())
     leads_.push_back(std::move(repair));
 }
 
-void RepairSearch::add_promising(Repair repair) {
-  // Without its last change, the design is known to fail, unless it is the start.
-  const std::size_t count = repair.changes.size();
-  for (std::size_t at = count == limits_.start.size() ? count : count - 1; at-- > 0;) {
-    if (limits_.is_brief && repair.changes[at].ends_waste) continue;
+// A change may have been needed only because of another one, so all are tried again after each that goes.
+Repair RepairSearch::without_needless_changes(Repair repair) {
+  for (std::size_t at = repair.changes.size(); at-- > 0 && repair.changes.size() > 1;) {
     std::vector<Remedy> fewer = repair.changes;
     fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
     std::optional<TriedDesign> design = screen_.read(changed_document(screen_.original(), fewer), fewer);
     Screening screening = design ? examine(*design) : Screening{};
     if (!design || !screening.passes) continue;
-    const std::size_t size = edit_count(screen_.original(), design->variant);
-    repair = {std::move(fewer), std::move(*design), size, std::move(screening)};
+    repair = repair_with(screen_.original(), std::move(fewer), std::move(*design), std::move(screening));
+    at = repair.changes.size();
   }
+  return repair;
+}
+
+void RepairSearch::add_promising(Repair repair) {
+  repair = without_needless_changes(std::move(repair));
   if (is_covered(repair.changes, repair.size)) return;
   repair.reliance = screen_.reliance_of(repair.design, repair.changes);
   repair.reversal = screen_.reversal_of(repair.design);
   // The first design may only wait longer, or work around a faulty undo that a smaller change corrects.
   const bool is_doubtful =
-      !repair.caution().empty() || (screen_.original().board.has_undos && repair.changes.size() > 1);
+      repair.is_doubtful() || (screen_.original().board.has_undos && repair.changes.size() > 1);
   const std::uint64_t factor = limits_.is_thorough                 ? 2 * kThoroughFactor
                                : !is_doubtful || !limits_.confirms ? 1
                                                                    : 3;
@@ -155,8 +183,7 @@ void RepairSearch::add_promising(Repair repair) {
 
 void RepairSearch::explore() {
   while (!queue_.empty() && !screen_.is_stopped()) {
-    if ((limits_.is_brief || !limits_.confirms) && !promising_.empty() &&
-        promising_.front().caution().empty())
+    if ((limits_.is_brief || !limits_.confirms) && !promising_.empty() && !promising_.front().is_doubtful())
       return;
     if (seen_.size() > limits_.designs) return;
     const auto is_single = [](const Extension& each) { return each.changes.size() == 1; };

@@ -27,6 +27,7 @@ struct RepairLimits {
   bool is_brief = false;            // it confirms the first design that passes the screen, and keeps leads()
   std::uint64_t work = 30'000'000;  // see Screener::work(); until something passes the screen
   std::size_t designs = 1500;
+  bool is_free = false;                     // it tries only designs that cost no more than the original
   bool (*allows)(const Remedy&) = nullptr;  // null allows every change that is not foreign
   std::vector<Remedy> start{};  // the search builds on these changes, and drops those that it does not need
 };
@@ -36,17 +37,25 @@ struct Repair {
   TriedDesign design;
   std::size_t size = 0;  // see edit_count()
   Screening screening;
-  std::string reliance{};      // see Screener::reliance_of()
-  std::string wait{};          // see Screener::wait_of()
-  std::string failing_pair{};  // a sentence, if the design passes only the search of single faults
-  std::string reversal{};      // see HonestyCheck::reversal_of()
+  std::int64_t added_cost = 0;  // a month, in millionths of a USD; 0 if the design is cheaper
+  std::string open_calls{};     // see open_call_caution()
+  std::string reliance{};       // see Screener::reliance_of()
+  std::string wait{};           // see Screener::wait_of()
+  std::string failing_pair{};   // a sentence, if the design passes only the search of single faults
+  std::string reversal{};       // see HonestyCheck::reversal_of()
 
-  [[nodiscard]] std::string caution() const {
-    return reliance + (reliance.empty() || reversal.empty() ? "" : " ") + reversal;
-  }
+  // Whether it may only postpone or move its failure.
+  [[nodiscard]] bool is_doubtful() const { return !reliance.empty() || !reversal.empty(); }
+  // All warnings about it, as sentences.
+  [[nodiscard]] std::string caution() const;
 };
 
-// A repair without a caution is better, and then a smaller one.
+// Fills in what follows from the two designs alone.
+Repair repair_with(const Variant& original, std::vector<Remedy> changes, TriedDesign design,
+                   Screening screening);
+
+// A free repair is better than a paid one. After that, one that is not doubtful is better, then a smaller
+// one, and then a cheaper one.
 bool is_better_repair(const Repair& one, const Repair& other);
 
 class RepairSearch {
@@ -54,7 +63,7 @@ class RepairSearch {
   RepairSearch(const Variant& original, ScreenOptions options, const RepairLimits& limits)
       : screen_(original, std::move(options)), limits_(limits) {}
 
-  // Returns the repairs, smallest first, but those with a caution last. It returns none if the original
+  // Returns the repairs in the order of is_better_repair(). It returns none if the original
   // passes or cannot be judged.
   // `failed` is the search of the original, if the caller has it.
   std::vector<Repair> run(const JudgedSearch* failed = nullptr);
@@ -87,6 +96,7 @@ class RepairSearch {
   Extension take_next();
   Screening examine(const TriedDesign& design);
   void try_attempt(const Extension& attempt);
+  Repair without_needless_changes(Repair repair);
   void add_promising(Repair repair);
   [[nodiscard]] bool is_covered(const std::vector<Remedy>& changes, std::size_t size) const;
   Screening confirm(const TriedDesign& design, const Screening& screened);

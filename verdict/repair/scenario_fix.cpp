@@ -71,8 +71,25 @@ std::optional<Variant> with_traffic_of_file(const std::string& text, Variant var
   return differs ? reread(std::move(variant)) : std::nullopt;
 }
 
-std::string text_with_repair(const std::string& text, std::uint64_t seed, const Repair& repair) {
-  const Variant& variant = repair.design.variant;
+// A switched variant is written as the one that it was made from. The switched base board of a file with
+// variants becomes a further variant. Returns the text that has the variant under its new name.
+std::string with_place_for(const std::string& text, Variant& variant) {
+  if (variant.switch_arguments.empty()) return text;
+  const Node before = parse_document(text).root.value_or(Node{});
+  const Node& variants = node_at(before, "variants");
+  if (!variant.switched_from.empty() || variants.members.empty()) {
+    variant.name = variant.switched_from.empty() ? "default" : variant.switched_from;
+    return text;
+  }
+  while (variants.find(variant.name) != nullptr) variant.name += "-fixed";
+  Node after = before;
+  object_at(object_at(after, "variants"), variant.name);
+  return edited_text(text, before, after);
+}
+
+std::string text_with_repair(const std::string& original, std::uint64_t seed, const Repair& repair) {
+  Variant variant = repair.design.variant;
+  const std::string text = with_place_for(original, variant);
   return repaired_file(text, with_traffic_of_file(text, variant).value_or(variant), seed,
                        repair.screening.violated_in_run.empty(), repair.screening.violated.empty());
 }
@@ -89,7 +106,9 @@ ShownRepair shown_repair(const ScenarioFile& file, const VariantFix& fix, const 
                          const ScreenOptions& options, const Context& context) {
   const std::uint64_t seed = file.scenario->seed;
   const std::string name = printable(file.file), text = text_with_repair(file.text, seed, repair);
-  const std::optional<Variant> filed = with_traffic_of_file(file.text, repair.design.variant);
+  Variant placed = repair.design.variant;
+  const std::string with_variant = with_place_for(file.text, placed);
+  const std::optional<Variant> filed = with_traffic_of_file(with_variant, placed);
   return {&repair, "--- " + name + "\n+++ " + name + "\n" + diff_hunks(file.text, text),
           cost_changes(*fix.variant, repair.design.variant, seed, context),
           repair_code(fix.variant->board, repair.design.variant.board),
@@ -124,6 +143,7 @@ ScenarioFix fix_scenario(const ScenarioFile& file, const SearchPolicy& settings,
   const auto passes = [](const VariantFix& each) { return each.report.outcome == RepairOutcome::passes; };
   for (const bool is_expected_to_fail : {false, true}) {
     for (const Variant& variant : scenario.variants) {
+      if (variant.is_for_comparison) continue;
       if ((!settings.takes_all_variants && variant.search_expects_miss) != is_expected_to_fail) continue;
       fix.variants.push_back({&variant, find_repairs(variant, options, is_thorough)});
     }

@@ -181,7 +181,7 @@ Screening Screener::search_recoveries(const TriedDesign& design, ReachLog& reach
 Screening Screener::search_scopes(const TriedDesign& design, Timings timings) {
   if (design.searched.goals.size() > kMostSearchedGoals) return {};
   if (const std::optional<Violation> failure = replay_all(design)) return {failure};
-  if (honesty_.disables_recovery(design)) return {};
+  if (honesty_.disables_recovery(design) || honesty_.only_changes_accounting(design, known_)) return {};
   if (Screening moved = search_known_places(design); moved.failure) return moved;
   ReachLog reached(design.searched.board.parts.size());
   const auto search_in = [&](Scope scope) {

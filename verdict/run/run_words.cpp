@@ -50,6 +50,17 @@ std::size_t count_of(const ScenarioResult& scenario, Verdict verdict) {
                     [&](const VariantResult& variant) { return verdict_of(variant) == verdict; }));
 }
 
+// A run without a fault says little about a design, so its verdict must not read like that of a test.
+std::string faultless_words(const ScenarioResult& scenario) {
+  const std::vector<VariantResult>& all = scenario.variants;
+  const auto untested =
+      static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const VariantResult& each) {
+        return !each.has_faults() && verdict_of(each) == Verdict::meets;
+      }));
+  if (untested == all.size()) return untested == 1 ? " without faults" : ", all without faults";
+  return untested == 0 ? "" : "; " + std::to_string(untested) + " passed without faults";
+}
+
 }  // namespace
 
 std::string_view name_of(Verdict verdict) {
@@ -80,7 +91,7 @@ std::string verdict_sentence(const ScenarioResult& scenario) {
       sentence += " " + std::string(count == 1 ? wording.one : wording.many);
     }
   }
-  if (scenario.is_complete()) return sentence + ".";
+  if (scenario.is_complete()) return sentence + faultless_words(scenario) + ".";
   return "stopped after " + std::to_string(scenario.variants.size()) + " of " +
          counted(scenario.asked, "variant") + (sentence.empty() ? "" : "; " + sentence) + ".";
 }

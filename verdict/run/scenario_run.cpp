@@ -87,8 +87,10 @@ std::vector<FaultResult> fault_results(const Variant& variant, const RunReport& 
   return results;
 }
 
-// A trace of more jobs takes too much memory for a run. `ackboard explain` still records it.
-constexpr std::uint32_t kMostExplainedJobs = 5'000;
+// The trace of more jobs takes gigabytes. `ackboard explain` still records it.
+constexpr std::uint32_t kMostExplainedJobs = 20'000;
+// A fix for more jobs takes many times as long as the run.
+constexpr std::uint32_t kMostAdvisedJobs = 5'000;
 
 class ScenarioRun {
  public:
@@ -133,6 +135,10 @@ class ScenarioRun {
   std::size_t finished_ = 0;
 };
 
+std::uint64_t worst_seed_of(const VariantResult& result, std::size_t goal, std::uint64_t first_seed) {
+  return result.spreads.empty() ? first_seed : result.spreads[goal].worst_seed;
+}
+
 // One fault of the file: variants that do not change it share it.
 struct SharedFault {
   std::uint64_t hits = 0;
@@ -152,20 +158,40 @@ bool is_explained(const std::vector<Problem>& notes, const std::string& path) {
 
 }  // namespace
 
+bool VariantResult::has_faults() const {
+  return std::any_of(faults.begin(), faults.end(), [](const FaultResult& fault) { return fault.hits > 0; });
+}
+
+void explain_violations(const Variant& variant, std::uint64_t seed, VariantResult& entry,
+                        const Context& context) {
+  const auto stop = [&context] { return context.is_interrupted(); };
+  entry.causes.resize(entry.report.goals.size());
+  for (std::size_t at = 0; at < entry.report.goals.size() && !context.is_interrupted(); ++at) {
+    const GoalResult& result = entry.report.goals[at];
+    if (result.met) continue;
+    entry.causes[at] =
+        explain_goal(variant.board, result.goal, worst_seed_of(entry, at, seed), kMostExplainedJobs, stop);
+    if (entry.causes[at].cause.empty() && variant.board.jobs > kMostExplainedJobs)
+      entry.hint = "A run of more than " + number_text(kMostExplainedJobs) +
+                   " jobs is not traced. `ackboard explain` gives the cause, and `ackboard fix` a repair.";
+    if (entry.hint.empty()) entry.hint = outcomes_hint(result.goal, variant.board);
+  }
+}
+
 void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& entry,
                      const Context& context) {
-  const auto stop = [&context] { return context.is_interrupted(); };
-  std::optional<std::uint64_t> first_seed;
-  for (std::size_t at = 0; at < entry.report.goals.size() && !context.is_interrupted(); ++at) {
-    if (entry.report.goals[at].met) continue;
-    const std::uint64_t worst = entry.spreads.empty() ? seed : entry.spreads[at].worst_seed;
-    if (!first_seed) first_seed = worst;
-    add_distinct(entry.causes,
-                 explain_goal(variant.board, entry.report.goals[at].goal, worst, kMostExplainedJobs, stop));
-    if (entry.hint.empty()) entry.hint = outcomes_hint(entry.report.goals[at].goal, variant.board);
+  explain_violations(variant, seed, entry, context);
+  const std::vector<GoalResult>& goals = entry.report.goals;
+  const auto first =
+      std::find_if(goals.begin(), goals.end(), [](const GoalResult& each) { return !each.met; });
+  if (first == goals.end() || context.is_interrupted()) return;
+  if (variant.board.jobs <= kMostAdvisedJobs) {
+    entry.fix = fix_for_run(
+        variant, worst_seed_of(entry, static_cast<std::size_t>(first - goals.begin()), seed), context);
+  } else if (entry.hint.empty()) {
+    entry.hint = "A run of more than " + number_text(kMostAdvisedJobs) +
+                 " jobs gets no advice. `ackboard fix` looks for a repair.";
   }
-  if (first_seed && variant.board.jobs <= kMostExplainedJobs)
-    entry.fix = fix_for_run(variant, *first_seed, context);
 }
 
 // A fault of which the file alone shows why it hits nothing gets no second note.

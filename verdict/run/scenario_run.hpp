@@ -45,11 +45,12 @@ struct VariantResult : JudgedRun {
   bool replaces_faults = false;  // it does not meet those of the file, for it has its own
   std::string simplification;    // see hosted_provider_line()
   Assumptions stated, assumed;   // `search.assume`: as the file states it, and with defaults
-  // Filled in for a failing variant if RunnerOptions::explain is explain_failure.
-  std::vector<Sequence> causes;
-  std::string hint{};  // see outcomes_hint()
+  // Filled in for a failing variant by explain_failure().
+  std::vector<Sequence> causes;  // one for each goal of the report; empty if the goal is met
+  std::string hint{};            // what the explanation leaves out, or see outcomes_hint()
   std::optional<FixAdvice> fix;
 
+  [[nodiscard]] bool has_faults() const;  // that were injected
   [[nodiscard]] const std::string& title() const { return label.empty() ? name : label; }
 };
 
@@ -68,7 +69,10 @@ struct ScenarioResult {
 using Runner =
     std::function<RunReport(const Board&, std::uint64_t seed, const std::vector<Goal>&, const KeepGoing&)>;
 
-// Adds the cause of each violated goal, on the seed that gave its worst value, and a fix for the first.
+// Adds the cause of each violated goal, on the seed that gave its worst value.
+void explain_violations(const Variant& variant, std::uint64_t seed, VariantResult& result,
+                        const Context& context);
+// Also adds a fix for the first of them.
 void explain_failure(const Variant& variant, std::uint64_t seed, VariantResult& result,
                      const Context& context);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <mutex>
+#include <tuple>
 
 #include "explain/story/story.hpp"
 #include "io/document/spot.hpp"
@@ -13,11 +14,11 @@
 
 namespace ackboard {
 
-void find_fixes(ScenarioSearch& search, const Context& context) {
+void find_fixes(ScenarioSearch& search, const Context& context, const std::vector<std::string>& known) {
   SearchOptions options = search.options;
   options.stop = [&context] { return context.should_stop(); };
   for (VariantSearch& each : search.variants) {
-    if (each.fails())
+    if (each.fails() && std::count(known.begin(), known.end(), each.stated->name) == 0)
       each.fix = fix_for_search(*each.stated, each.with_own_faults ? *each.with_own_faults : *each.stated,
                                 each, options);
   }
@@ -50,18 +51,13 @@ ExitStatus status_of(const ScenarioSearch& search) {
 
 namespace {
 
-BrokenGoal broken_goal(const Variant& variant, const SearchOptions& options, const Break& found) {
-  BrokenGoal broken;
-  broken.found = found;
-  broken.variant = &variant;
-  for (std::size_t at = 0; at < variant.goals.size(); ++at) {
-    if (found.bit == std::uint64_t{1} << at) broken.goal = variant.goals[at];
-  }
-  for (const Injection& injection : found.faults) {
-    broken.faults.push_back(fault_words(variant.board, injection));
-  }
-  find_cause(variant.board, options, broken);
-  return broken;
+// Damage to jobs comes before a missed deadline. Then fewer faults come first, where each pause of a race
+// counts too, and then the worse damage.
+auto rank_of(const BrokenGoal& broken) {
+  const MeasureKind* const measure = broken.goal ? broken.goal->measure : nullptr;
+  const bool is_target = measure != nullptr && (is_on_time(*measure) || measure->unit == Unit::money);
+  const bool is_harm = measure != nullptr && counts_harm(*measure);
+  return std::tuple(is_target, broken.found.fault_count(), broken.found.faults.size(), !is_harm);
 }
 
 void add_broken_goals(VariantSearch& one, const JudgedSearch& stage, const SearchOptions& options) {
@@ -76,7 +72,7 @@ void add_broken_goals(VariantSearch& one, const JudgedSearch& stage, const Searc
     });
     if (known == one.broken.end()) {
       one.broken.push_back(std::move(broken));
-    } else if (found.fault_count() < known->found.fault_count()) {
+    } else if (rank_of(broken) < rank_of(*known)) {
       *known = std::move(broken);
     }
   }
@@ -87,9 +83,9 @@ void search_variant(VariantSearch& one, const SearchOptions& options) {
   one.variant = &searched_variant(one, *one.stated);
   add_broken_goals(one, one, options);
   for (const JudgedSearch& stage : one.later_failures) add_broken_goals(one, stage, options);
-  // The verdict counts the smallest counterexamples, so one of those is shown and saved first.
+  // The first one is shown and saved.
   std::stable_sort(one.broken.begin(), one.broken.end(), [](const BrokenGoal& left, const BrokenGoal& right) {
-    return left.found.fault_count() < right.found.fault_count();
+    return rank_of(left) < rank_of(right);
   });
 }
 

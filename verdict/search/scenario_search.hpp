@@ -108,7 +108,7 @@ void run_search(ScenarioSearch& search, const Context& context, std::int64_t per
 ScenarioSearch search_scenario(const Scenario& scenario, const SearchPolicy& settings,
                                const Context& context);
 
-// Looks for a fix for each variant that has a counterexample.
-void find_fixes(ScenarioSearch& search, const Context& context);
+// Looks for a fix for each variant that has a counterexample, except for those named in `known`.
+void find_fixes(ScenarioSearch& search, const Context& context, const std::vector<std::string>& known = {});
 
 }  // namespace ackboard

@@ -158,6 +158,8 @@ void add_limits_of_pass(std::vector<std::string>& limits, const VariantSearch& s
     add_once(limits,
              "Goals and limits that depend on the traffic were checked at some jobs only. --all-jobs "
              "tries every fault and pair at every job.");
+  if (options.most_faults > 1 && search.result.skipped_pairs)
+    add_once(limits, "Pairs of faults were left out, because there are too many. --all-jobs tries them.");
   add_once(limits, forced_faults_of_search(*search.variant));
   if (longest_period(search.variant->board) > 0s && can_move_arrivals(search.variant->board))
     add_once(limits, "The first job also arrived just in time for each periodic timer, and just too late.");
@@ -204,6 +206,8 @@ std::vector<std::string> untested_faults(const VariantSearch& search, const Sear
   const Coverage& covered = search.coverage;
   const std::vector<SearchDepth>& depths = search.result.depths;
   const std::uint32_t jobs = search.stated->board.jobs;
+  if (options.most_faults > 1 && search.result.skipped_pairs)
+    gaps.emplace_back("pairs of faults, because there are too many (--all-jobs)");
   if (covered.chosen_jobs > 0 && covered.chosen_jobs < jobs) {
     gaps.push_back("faults at " + number_text(jobs - covered.chosen_jobs) + " of " + number_text(jobs) +
                    " jobs (--all-jobs)");

@@ -26,6 +26,7 @@ Json plan_json(const SweepPlan& plan) {
           {"set", plan.read.set},
           {"seed", plan.read.seed ? Json(*plan.read.seed) : Json()},
           {"variants", plan.read.variants},
+          {"switches", plan.read.switches.choices},
           {"axes", std::move(axes)},
           {"seeds", plan.seeds},
           {"minimize", plan.minimize}};
@@ -38,6 +39,7 @@ SweepPlan plan_of_json(const Json& json) {
   json.at("set").get_to(plan.read.set);
   if (!json.at("seed").is_null()) plan.read.seed = json.at("seed").get<std::uint64_t>();
   json.at("variants").get_to(plan.read.variants);
+  json.at("switches").get_to(plan.read.switches.choices);
   for (const Json& axis : json.at("axes"))
     plan.axes.push_back(
         {axis.at("path").get<std::string>(), axis.at("values").get<std::vector<std::string>>()});

@@ -68,7 +68,7 @@ LambdaFunction::LambdaFunction(const TrialOptions& options) {
       runtime = value;
       error = runtime_name_error(value);
     } else if (name == "Timeout") {
-      error = read_function_number(name, value, 900, timeout_seconds);
+      error = read_function_number(name, value, 5'400, timeout_seconds);  // on Managed Instances
     } else if (name == "BatchSize") {
       error = read_function_number(name, value, 10'000, batch_size);
     } else if (name == "ReportBatchItemFailures") {

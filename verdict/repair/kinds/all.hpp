@@ -17,6 +17,7 @@ void propose_claim_replacement(Proposals& proposals);
 void propose_for_consumer(Proposals& proposals);
 void propose_for_entities(Proposals& proposals);
 void propose_for_full_batch(Proposals& proposals);
+void propose_for_idle_consumers(Proposals& proposals);
 void propose_for_handler(Proposals& proposals);
 void propose_for_event_order(Proposals& proposals);
 void propose_conditions(Proposals& proposals);

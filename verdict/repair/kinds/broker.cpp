@@ -91,6 +91,17 @@ void propose_redrive(Proposals& proposals, const BrokerParams& params) {
 
 }  // namespace
 
+// More threads in the busy consumers would help too, but the idle ones are paid for already.
+void propose_for_idle_consumers(Proposals& proposals) {
+  if (!proposals.part().queue_kind->has_positions) return;
+  for (const QueueId id : proposals.part().queues) {
+    const BrokerQueue& queue = proposals.board().queues[index(id)];
+    if (queue.consumers.size() > queue.partitions)
+      proposals.set("partitions", std::to_string(queue.consumers.size()), kTooSlow,
+                    later("use {1} partitions, so that more consumers can work at once."));
+  }
+}
+
 void propose_for_broker(Proposals& proposals) {
   const QueueKind& kind = *proposals.part().queue_kind;
   const auto& params = std::any_cast<const BrokerParams&>(proposals.part().params);

@@ -16,6 +16,8 @@ namespace {
 
 constexpr Symptoms kAnyHarm = kDuplicated | kUnapplied | kReordered;
 constexpr const char* kSmallerBatch = later("reduce the batch to {1}, so that it finishes in time.");
+constexpr const char* kHigherPrefetch =
+    later("raise the prefetch count to {1}, so that no worker stands idle.");
 
 constexpr Tuning kOfEveryConsumer[] = {
     {"auto_ack", "false", kUnapplied,
@@ -40,7 +42,7 @@ constexpr Tuning kOfCapacity[] = {
     {"workers", kHigher, kTooSlow | kUnapplied,
      later("handle {1} messages at once, so that fewer of them wait.")},
     {"replicas", kHigher, kTooSlow, later("run {1} processes, so that fewer messages wait.")},
-    {"prefetch", kHigher, kTooSlow, later("raise the prefetch count to {1}, so that no worker stands idle.")},
+    {"prefetch", kHigher, kTooSlow, kHigherPrefetch},
     {"requeue_after", kLower, kTooSlow,
      later("retry a failed message after {1}, so that it finishes sooner.")},
     {"replicas", kLower, kTooCostly, later("lower the number of processes to {1}, which costs less.")},
@@ -69,7 +71,7 @@ constexpr Tuning kWithOffsets[] = {
 
 // The lease grows with the timeout, because AWS requires that and advises six times as much.
 void propose_timeout(Proposals& proposals, const ConsumerParams& params, Duration timeout) {
-  constexpr Duration kLongestLambdaTimeout = 15min;
+  constexpr Duration kLongestLambdaTimeout = 30min;
   if (params.runtime) timeout = std::min(timeout, kLongestLambdaTimeout);
   if (timeout <= params.timeout) return;
   const Part& broker = proposals.server_of(proposals.part().links.front());
@@ -149,6 +151,8 @@ void propose_for_consumer(Proposals& proposals) {
   if (const std::int64_t busy = params.workers * params.batch; busy < params.prefetch.value_or(INT64_MAX))
     proposals.set("prefetch", std::to_string(busy), kAnyHarm | kTooSlow,
                   later("set the prefetch count to {1}, so that no message waits in the client's buffer."));
+  if (const std::int64_t busy = params.workers * params.batch; busy > params.prefetch.value_or(INT64_MAX))
+    proposals.set("prefetch", std::to_string(busy), kTooSlow, kHigherPrefetch);
   proposals.tune(kOfCapacity);
   for (const int factor : {2, 8, 64}) {
     if (params.timeout && *params.timeout <= 24h)

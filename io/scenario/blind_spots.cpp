@@ -1,0 +1,131 @@
+#include "io/scenario/blind_spots.hpp"
+
+#include <algorithm>
+#include <variant>
+
+#include "io/document/error_limit.hpp"
+#include "io/document/node_edit.hpp"
+#include "io/scenario/variants.hpp"
+#include "io/text/layout.hpp"
+#include "io/text/nearest.hpp"
+#include "io/text/quoted_text.hpp"
+#include "io/text/say.hpp"
+#include "io/text/usual_terms.hpp"
+#include "io/values/value_text.hpp"
+#include "sim/parts/effect_notes.hpp"
+#include "sim/search/search.hpp"
+
+namespace ackboard {
+namespace {
+
+// A refund does not stand for the charge.
+bool is_ever_called(const Board& board, const Part& called) {
+  return std::any_of(called.links.begin(), called.links.end(), [&](LinkId link) {
+    const Part& worker = board.parts[index(board.links[index(link)].client)];
+    return std::any_of(worker.steps.begin(), worker.steps.end(), [link](const BoardStep& step) {
+      return step.link == link && asks_service(step.role) && !step.undoes;
+    });
+  });
+}
+
+void add_doubts_of_part(const Board& board, const Part& part, std::vector<std::string>& doubts) {
+  if (part.role == Role::called && !is_ever_called(board, part)) {
+    doubts.push_back("board." + part.drafted +
+                     R"( is never called, so the result says nothing about it; add a "call" step to the )"
+                     "handler, or remove the part");
+  }
+  for (const BoardStep& step : part.steps) {
+    if (const Sentence doubt = doubt_about_second_subscription(board, part, step); !doubt.empty())
+      add_once(doubts, "board." + part.drafted + " " + said(doubt));
+  }
+}
+
+void add_doubts_of_omissions(const Variant& variant, std::vector<std::string>& doubts) {
+  for (const Node& entry : node_at(variant.document, kNotModeledMember).items) {
+    std::vector<std::string> goals;
+    for (const Goal& goal : variant.goals) {
+      if (!goal.is_implied && !goal.is_any() &&
+          (text_at(entry, "affects") == "all" || is_on_time(*goal.measure)))
+        goals.push_back(in_quotes(goal.measure->name));
+    }
+    if (goals.empty() && text_at(entry, "affects") != "all") continue;
+    std::string what = text_at(entry, "what");
+    if (what.ends_with('.')) what.pop_back();
+    doubts.push_back((goals.empty() ? "the result" : listed(goals)) + " may depend on what is not modeled (" +
+                     what + "); if that does not matter, delete the entry from \"not_modeled\"");
+  }
+}
+
+struct IgnorableLimit {
+  std::string_view setting;
+  IgnoredLimit::On on;
+};
+constexpr IgnorableLimit kIgnorableLimits[] = {
+    {"tries", IgnoredLimit::On::attempts},
+    {"gives_up_after", IgnoredLimit::On::attempts},
+    {"lease", IgnoredLimit::On::time_unacknowledged},
+    {"ack_timeout", IgnoredLimit::On::time_unacknowledged},
+    {"response_timeout", IgnoredLimit::On::time_unacknowledged},
+    {"poll_timeout", IgnoredLimit::On::time_unacknowledged},
+    {"unsettled_limit", IgnoredLimit::On::messages_in_flight},
+    {"length_limit", IgnoredLimit::On::queue_length},
+};
+
+}  // namespace
+
+void check_not_modeled(const Spot& list) {
+  static constexpr std::string_view kMembers[] = {"affects", "what"};
+  if (!list.expect(Node::Kind::array, "a list of what the scenario leaves out")) return;
+  for (std::size_t at = 0; at < list.node.items.size() && !has_too_many_errors(list.problems); ++at) {
+    const Spot entry = list.at(at);
+    if (!entry.expect(Node::Kind::object, R"(an object with "affects" and "what")")) continue;
+    entry.refuse_others(kMembers);
+    const std::optional<Spot> affects = entry.find("affects"), what = entry.find("what");
+    if (!affects || !what) {
+      entry.complain(R"(An entry needs both "affects" and "what".)");
+    } else if (what->expect(Node::Kind::string, "a sentence") &&
+               affects->expect(Node::Kind::string, choice_text(kAffectedGoals)) &&
+               !is_one_of(kAffectedGoals, affects->node.text)) {
+      affects->complain_expected(choice_text(kAffectedGoals),
+                                 nearest_name(affects->node.text, kAffectedGoals));
+    }
+  }
+}
+
+std::vector<std::string> blind_spots_of(const Variant& variant) {
+  std::vector<std::string> doubts;
+  const Board& board = variant.board;
+  for (std::size_t at = 0; at < board.parts.size(); ++at) {
+    if (board.parts[at].first_replica == at) add_doubts_of_part(board, board.parts[at], doubts);
+  }
+  add_doubts_of_omissions(variant, doubts);
+  return doubts;
+}
+
+std::vector<IgnoredLimit> ignored_limits_of(const Variant& variant, const std::vector<Problem>& notes) {
+  std::vector<IgnoredLimit> limits;
+  const Board& board = variant.board;
+  for (std::size_t at = 0; at < board.draft->parts.size() && !notes.empty(); ++at) {
+    const PartDraft& part = board.draft->parts[at];
+    for (const ParamSpec& spec : part.kind->params()) {
+      const auto* const kind =
+          std::find_if(std::begin(kIgnorableLimits), std::end(kIgnorableLimits),
+                       [&spec](const IgnorableLimit& each) { return each.setting == spec.name; });
+      const Node* const stated = node_at(node_at(variant.document, "board"), part.name).find(spec.name);
+      if (kind == std::end(kIgnorableLimits) || stated == nullptr) continue;
+      const std::string path = "board." + part.name + "." + std::string(spec.name);
+      const bool has_note = std::any_of(notes.begin(), notes.end(), [&](const Problem& note) {
+        return note.path == path && note.place == stated->place;
+      });
+      const Sentence why = has_note ? spec.in_vain(board, at) : Sentence{};
+      const Value value = spec.get(part.params);
+      if (why.empty() || value == Value{} || option_number(value) == INT64_MAX) continue;
+      limits.push_back({kind->on, PartId{static_cast<std::uint16_t>(at)}, option_number(value),
+                        usual_key(path, KeyScope::part) + " of " + value_text(spec, value),
+                        in_usual_terms(said(why))});
+    }
+  }
+  return limits;
+}
+
+}  // namespace ackboard

@@ -1,0 +1,13 @@
+// Warns about a repair that moves a call into an open transaction.
+#pragma once
+
+#include <string>
+
+#include "sim/board.hpp"
+
+namespace ackboard {
+
+// A sentence for each worker that has more calls inside a transaction than before. Empty if there is none.
+std::string open_call_caution(const Board& before, const Board& after);
+
+}  // namespace ackboard
