@@ -1,6 +1,8 @@
 #include "verdict/repair/honesty_check.hpp"
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "explain/time/replay.hpp"
 #include "io/text/layout.hpp"
@@ -23,6 +25,14 @@ bool recovers_from(Simulation& run, std::uint64_t seed, const Injection& fault) 
   run.step(UINT64_MAX);
   const Tally& tally = run.finish();
   return tally.applied == tally.jobs && tally.duplicates == 0 && tally.wrong_outcomes == 0;
+}
+
+// Whether a broker, a store, a service or a client is different after such an event. After a lookup, none is.
+bool is_seen_outside(What what) {
+  constexpr What kSeen[] = {What::stored,        What::sent,         What::settled,    What::dead_lettered,
+                            What::dropped,       What::told_failed,  What::work_begun, What::applied,
+                            What::applied_again, What::applied_late, What::undone,     What::undone_again};
+  return std::find(std::begin(kSeen), std::end(kSeen), what) != std::end(kSeen);
 }
 
 // Whether a status with which a deadline had ended the job was overwritten. That is a race, not a recovery.
@@ -210,15 +220,19 @@ bool HonestyCheck::only_changes_accounting(const TriedDesign& design,
                                            const std::vector<KnownFailure>& failures) {
   const auto what_happens = [this](const Board& board, const Schedule& faults, std::uint64_t event_limit) {
     const RunRecipe recipe{&board, runs_.options().search.seed, faults, {}, event_limit};
-    RunPass pass(recipe, Keep::tally);
+    RunPass pass(recipe, Keep::trace);
+    std::map<std::pair<JobId, What>, std::uint64_t> deeds;
+    while (pass.step()) {
+      for (const Entry& entry : pass.entries()) {
+        if (is_seen_outside(entry.what)) ++deeds[{entry.job, entry.what}];
+      }
+    }
     const Tally& tally = pass.finish();
-    const Counters& all = tally.counters;
-    runs_.spend(all.events);
-    std::vector<std::uint64_t> counts{all.publishes,     all.deliveries, all.provider_calls,
-                                      all.effects,       all.held,       all.dropped,
-                                      all.dead_lettered, all.suppressed, tally.told_failed};
-    for (const EffectSum& effect : tally.effects) counts.push_back(effect.effects);
-    return counts;
+    runs_.spend(tally.counters.events);
+    std::vector<std::uint64_t> applications;
+    applications.reserve(tally.effects.size());
+    for (const EffectSum& effect : tally.effects) applications.push_back(effect.effects);
+    return std::pair(deeds, applications);
   };
   // Only the conditions of steps and the guards of statuses tell which writes a job is owed.
   if (!design.searched.board.has_conditions && !design.searched.board.has_statuses) return false;
