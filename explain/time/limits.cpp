@@ -20,6 +20,7 @@ constexpr const char* kEndsTooSoon = later("The `{3}` of {1} is only {2}");
 
 constexpr LimitKind kLimitKinds[] = {
     {"workers", Is::capacity, Spent::worker, later("{1} has too few workers: its `{3}` is {2}")},
+    {"replicas", Is::processes, Spent::worker, later("{1} has too few replicas: only {2}"), Role::consumer},
     {"prefetch", Is::capacity, Spent::prefetch, later("{1} has idle workers, because its prefetch is {2}")},
     {"prefetch", Is::grouping, Spent::buffer,
      later("Jobs wait in the prefetch buffers of {1}, whose prefetch is {2}")},
@@ -148,9 +149,11 @@ class LimitFinder {
         kind.is_of_step ? add_steps(kind, id) : add_parameter(kind, id);
       }
     }
-    std::stable_sort(ladders_.begin(), ladders_.end(), [this](const Ladder& one, const Ladder& other) {
-      return time_behind(one.front()) > time_behind(other.front());
-    });
+    const auto rank = [this](const Ladder& ladder) {
+      return std::pair(ladder.front().kind->is != Is::processes, time_behind(ladder.front()));
+    };
+    std::stable_sort(ladders_.begin(), ladders_.end(),
+                     [&rank](const Ladder& one, const Ladder& other) { return rank(one) > rank(other); });
     return std::move(ladders_);
   }
 
@@ -225,7 +228,8 @@ class LimitFinder {
 
   // A count is raised to at least `natural`, and to at most `most`.
   void add_ladder(Relaxation limit, std::int64_t natural, std::int64_t most) {
-    const bool is_higher = limit.kind->is == Is::capacity || limit.kind->is == Is::time_limit;
+    const Is is = limit.kind->is;
+    const bool is_higher = is == Is::capacity || is == Is::processes || is == Is::time_limit;
     const auto* const now = std::get_if<std::int64_t>(&limit.from);
     if (now != nullptr && is_higher && *now >= most) return;
     Ladder ladder;

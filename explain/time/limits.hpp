@@ -16,6 +16,7 @@ namespace ackboard {
 struct LimitKind {
   enum class Is : std::uint8_t {
     capacity,    // how much runs at once; it is raised
+    processes,   // how many replicas run; it is raised
     grouping,    // how many messages one worker takes from the others; it is lowered
     recovery,    // how long a job waits after something has failed; it is shortened
     interval,    // how long a job waits although nothing has failed; it is shortened
@@ -41,7 +42,8 @@ struct Relaxation {
 // The values to try for one setting, from the mildest to the strongest.
 using Ladder = std::vector<Relaxation>;
 
-// The settings of the parts on the late job's path. Those that took most of its time come first.
+// The settings of the parts on the late job's path. Those that took most of its time come first, and
+// replicas come last, because they get around nearly every limit of a worker and so explain least.
 std::vector<Ladder> limits_on_path(const Board& board, const TimeAccount& account);
 
 // Also raises `vcpu` if the new number of workers needs that.

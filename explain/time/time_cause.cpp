@@ -15,6 +15,9 @@ class CauseFinder {
     if (!experiments_.removes_most(value_at_arrival())) return {TimeCause::Kind::arrivals};
     faults_ = faults_that_hit();
     ladders_ = limits_on_path(*recipe_.board, account_);
+    // The faults of a search name their parts and links by numbers that another replica would shift.
+    if (!recipe_.injected.empty())
+      std::erase_if(ladders_, [](const Ladder& each) { return each.front().kind->is == Is::processes; });
     try_faults();
     try_limits(false);
     if (explains(best_)) return single_cause();
@@ -104,7 +107,7 @@ class CauseFinder {
       const std::optional<Experiment> best = climb(ladder);
       keep_better(best_, best);
       if (is == Is::capacity) together_.push_back(ladder[std::min<std::size_t>(1, ladder.size() - 1)]);
-      if (is != Is::capacity && best) together_.push_back(best->change.limits.front());
+      if (is != Is::capacity && is != Is::processes && best) together_.push_back(best->change.limits.front());
     }
   }
 

@@ -152,11 +152,22 @@ TEST_CASE("a freeze and a slow dependency are named instead of the backlog that 
             .starts_with("db was 10 times slower"));
 }
 
+TEST_CASE("replicas are named if no single limit of the worker is the cause", "[time]") {
+  CHECK(cause_of_lateness(slow_board("prefetch-9"))
+            .headline.starts_with("w has too few replicas: only 1. With `replicas` set to 4, the run takes"));
+}
+
 TEST_CASE("two limits that are equally tight are named together, and no further than needed", "[time]") {
-  CHECK(cause_of_lateness(slow_board("prefetch-9")).headline ==
-        "No single fault or limit causes most of the overrun. With `prefetch` of w set to 36 and "
-        "`concurrency` of w "
-        "set to 40, the run takes 2.83 s instead of 11.3 s.");
+  const Variant variant = with_settings(slow_board("idle-threads"), {{"board.worker.prefetch", "10"},
+                                                                     {"board.db.concurrency", "1"},
+                                                                     {"board.queue.unsettled_limit", "1"}})
+                              .value();
+  const std::string headline = cause_of_lateness(variant).headline;
+  INFO(headline);
+  CHECK(headline.starts_with("No single fault or limit causes most of the overrun. With "));
+  CHECK(contains(headline, "`max_in_flight` of queue set to 4"));
+  CHECK(contains(headline, "`concurrency` of db set to 4"));
+  CHECK_FALSE(contains(headline, "of worker"));
 }
 
 TEST_CASE("a wait that follows a 429 belongs to the rate limit", "[time]") {

@@ -85,12 +85,13 @@ TEST_CASE("a result names what the learner can change", "[player][idea]") {
     CHECK(causes(driver).starts_with("Dan"));
     CHECK_FALSE(contains(causes(driver), "\nCleo"));
   }
-  SECTION("too small a prefetch") {
+  SECTION("too few workers") {
     driver.open_to_build("the-waiting-room");
     set(driver, "worker", "prefetch", "1");
     driver.run_to_verdict();
-    // Each of 12 payments takes 2 s, and without a prefetch also a round trip of 0.5 s.
-    CHECK(contains(causes(driver), "With `prefetch` set to 12, the run takes 24.3 s instead of 29.8 s."));
+    // Each of 12 payments takes 2 s and a round trip of 0.5 s, but the last needs no way back. No prefetch
+    // would meet the goal of 24 s.
+    CHECK(contains(causes(driver), "With `replicas` set to 2, the run takes 14.8 s instead of 29.8 s."));
     CHECK(marked_text(stage.why().at(0).diagram.rows.back()).starts_with("Too late"));
   }
   SECTION("a missing ack") {
