@@ -621,6 +621,8 @@ Sentence lacked_by_product(const Board& board, std::size_t part, std::string_vie
       (param == "time_to_live" && params.time_to_live > most) ||
       (param == "dead_letter_retention" && params.dead_letter_retention > most))
     return {"is simulated, but {1} allows at most {2}", {product, std::to_string(most / 24h) + " d"}};
+  if (param == "session_timeout" && kind_of_queues(params).has_positions && params.session_timeout < 6s)
+    return "is simulated, but Kafka requires at least 6 s unless you lower `group.min.session.timeout.ms`";
   if (param == "tries" && params.tries != INT64_MAX && !params.dead_letter_queue &&
       limit_needs_dead_letters(*params.product))
     return {

@@ -11,6 +11,8 @@
 #include "tests/support/texts.hpp"
 #include "tests/support/told.hpp"
 #include "verdict/repair/advice.hpp"
+#include "verdict/repair/brief_repair.hpp"
+#include "verdict/repair/proposals.hpp"
 #include "verdict/repair/scenario_fix.hpp"
 #include "verdict/run_doubts.hpp"
 
@@ -69,6 +71,36 @@ TEST_CASE("idle consumers get partitions", "[slow]") {
   CHECK(settings_of(fix) == Settings{{"board.queue.partitions", "4"}});
 }
 
+TEST_CASE("advice has no session timeout that Kafka would refuse") {
+  const Variant variant = board_in("tests/data/slow/session-timeout.json");
+  Screener screen(variant, {});
+  std::vector<std::string> tried;
+  for (const Remedy& change : candidate_changes(variant.board)) {
+    if (change.topic == "session_timeout" && screen.read(changed_document(variant, {change}), {change}))
+      tried.push_back(change.settings.front().value);
+  }
+  CHECK(tried == std::vector<std::string>{"15 s", "6 s"});
+}
+
+TEST_CASE("a condition that changes only what counts as lost is no repair") {
+  // With `running` as an outcome of its own, a job that has reached it owes its work.
+  const Variant variant =
+      with_settings(
+          variants_of(read_whole_file(source_path("tests/data/blind-spots/given-up.json")).value()).back(),
+          {{"outcomes.working", R"(["running"])"}})
+          .value();
+  Screener screen(variant, {search_options_of(1, {.most_faults = 1}, {})});
+  REQUIRE(screen.examine(screen.read(variant.document, {}).value(), Timings::until_violation).failure);
+  const std::vector<Remedy> changes = candidate_changes(variant.board);
+  const auto skip = std::find_if(changes.begin(), changes.end(), [](const Remedy& each) {
+    return contains(each.reason, "skip `work` if `failed` stands");
+  });
+  REQUIRE(skip != changes.end());
+  CHECK_FALSE(
+      screen.examine(screen.read(changed_document(variant, {*skip}), {*skip}).value(), Timings::none).passes);
+  CHECK(contains(joined(screen.rejections(), " "), "although the job does the same"));
+}
+
 TEST_CASE("a missed time goal gets the change that it needs, and no deduplication table", "[slow]") {
   const Variant slow = with_settings(board_in("tests/data/pull-request/events.json"),
                                      {{"board.loader.handling_time", "50 ms"}})
@@ -89,7 +121,7 @@ TEST_CASE("advice that costs money says how much", "[slow]") {
   CHECK(contains(fix.evidence, "It raises the monthly cost from 12 USD to 16 USD."));
 }
 
-TEST_CASE("a repair shrinks no machine without need, and warns of a call in a transaction", "[slow][large]") {
+TEST_CASE("a repair shrinks no machine without need, and warns of a call in a transaction", "[long]") {
   const RepairReport report =
       repair_variant(board_in("tests/data/pull-request/payouts.json"), 1, {}, false, {});
   REQUIRE_FALSE(report.repairs.empty());
@@ -105,7 +137,7 @@ TEST_CASE("a repair shrinks no machine without need, and warns of a call in a tr
   }
 }
 
-TEST_CASE("a run fails if any setting of its advice is left out", "[slow][large]") {
+TEST_CASE("a run fails if any setting of its advice is left out", "[long]") {
   std::size_t advised = 0;
   for (const Variant& variant : changed_boards(1, 24, 30)) {
     const std::optional<FixAdvice> fix = fix_for_run(variant, 1, {});
@@ -128,6 +160,8 @@ TEST_CASE("the run or the search fails if any change of a repair is left out", "
   const SearchPolicy policy{.most_faults = 1};
   std::size_t combined = 0;
   for (const Variant& variant : changed_boards(2, 12, 6)) {
+    // With a deadline that no design meets, `fix` spends all its budgets and has no repair to check.
+    if (!repair_of_run(variant, {})) continue;
     const RepairReport report = repair_variant(variant, 1, policy, false, {});
     CHECK(std::is_sorted(
         report.repairs.begin(), report.repairs.end(),
@@ -151,7 +185,7 @@ TEST_CASE("the run or the search fails if any change of a repair is left out", "
 }
 
 TEST_CASE("a repair of the duplicates is reported apart from the deadline that a crash still misses",
-          "[slow][large]") {
+          "[long]") {
   const std::vector<std::string> fix{"fix",      source_path("tests/data/pull-request/events.json"),
                                      "--faults", "1",
                                      "--set",    "board.phones.jobs=1",

@@ -45,6 +45,9 @@ constexpr Tuning kOfLeases[] = {
      later("acknowledge each message by itself, so that <an ack> never covers unfinished work.")},
 };
 
+constexpr const char* kShorterSession =
+    later("lower the session timeout to {1}, so that a crashed consumer's partitions move sooner.");
+
 constexpr Tuning kOfTopics[] = {
     {"begins_at", "earliest", kUnapplied,
      later("start at the earliest offset, so that a group without a committed offset skips nothing.")},
@@ -55,8 +58,7 @@ constexpr Tuning kOfTopics[] = {
     {"partition_by", "key", kDuplicated | kReordered,
      later("partition by key, so that one consumer handles an entity's messages in order.")},
     {"partitions", kHigher, kTooSlow, later("use {1} partitions, so that more consumers can work at once.")},
-    {"session_timeout", kLower, kTooSlow,
-     later("lower the session timeout to {1}, so that a crashed consumer's partitions move sooner.")},
+    {"session_timeout", kLower, kTooSlow, kShorterSession},
 };
 
 void propose_dead_letters(Proposals& proposals, const BrokerParams& params) {
@@ -108,6 +110,9 @@ void propose_for_broker(Proposals& proposals) {
   if (!kind.is_sender) {
     propose_dead_letters(proposals, params);
     proposals.tune(kind.has_positions ? std::span<const Tuning>(kOfTopics) : kOfQueues);
+    // A shorter session gets a note from Kafka's products, and advice never has a value with a note.
+    if (kind.has_positions && params.session_timeout > 6s)
+      proposals.set("session_timeout", "6 s", kTooSlow, kShorterSession);
     if (kind.is_timed()) proposals.tune(kOfLeases);
     proposals.tune(kOfEveryBroker);
   }
