@@ -12,6 +12,7 @@
 #include "io/text/say.hpp"
 #include "io/text/usual_terms.hpp"
 #include "io/values/value_text.hpp"
+#include "sim/parts/effect_layout.hpp"
 #include "sim/parts/effect_notes.hpp"
 #include "sim/search/search.hpp"
 
@@ -37,6 +38,11 @@ void add_doubts_of_part(const Board& board, const Part& part, std::vector<std::s
   for (const BoardStep& step : part.steps) {
     if (const Sentence doubt = doubt_about_second_subscription(board, part, step); !doubt.empty())
       add_once(doubts, "board." + part.drafted + " " + said(doubt));
+    if (asks_service(step.role) && stated_step(part, step).step.takes)
+      add_once(doubts,
+               "board." + part.drafted +
+                   R"( has "takes" on a request, and that time is not simulated; set "handling_time" )"
+                   "on the called part instead");
   }
 }
 
@@ -54,6 +60,16 @@ void add_doubts_of_omissions(const Variant& variant, std::vector<std::string>& d
     doubts.push_back((goals.empty() ? "the result" : listed(goals)) + " may depend on what is not modeled (" +
                      what + "); if that does not matter, delete the entry from \"not_modeled\"");
   }
+}
+
+// Whether the variant states the setting, and the file has a note on that value.
+bool is_noted(const Variant& variant, const std::vector<Problem>& notes, const std::string& part,
+              std::string_view setting) {
+  const Node* const stated = node_at(node_at(variant.document, "board"), part).find(setting);
+  const std::string path = "board." + part + "." + std::string(setting);
+  return stated != nullptr && std::any_of(notes.begin(), notes.end(), [&](const Problem& note) {
+           return note.path == path && note.place == stated->place;
+         });
 }
 
 struct IgnorableLimit {
@@ -102,6 +118,23 @@ std::vector<std::string> blind_spots_of(const Variant& variant) {
   return doubts;
 }
 
+std::vector<std::string> doubts_about_unspent_times(const Variant& variant,
+                                                    const std::vector<Problem>& notes) {
+  std::vector<std::string> doubts;
+  for (const Part& part : variant.board.parts) {
+    if (part.role != Role::consumer || !is_noted(variant, notes, part.drafted, "handling_time")) continue;
+    const Value time = find_param_value(part, "handling_time");
+    const auto spends = [](const BoardStep& step) { return step.handling; };
+    if (std::get<Delay>(time).mean == 0ns || std::any_of(part.steps.begin(), part.steps.end(), spends))
+      continue;
+    add_once(doubts,
+             "board." + part.drafted +
+                 ".handling_time is not simulated, because no step of the handler uses it; remove it, or "
+                 "state that time on the called part");
+  }
+  return doubts;
+}
+
 std::vector<IgnoredLimit> ignored_limits_of(const Variant& variant, const std::vector<Problem>& notes) {
   std::vector<IgnoredLimit> limits;
   const Board& board = variant.board;
@@ -111,13 +144,9 @@ std::vector<IgnoredLimit> ignored_limits_of(const Variant& variant, const std::v
       const auto* const kind =
           std::find_if(std::begin(kIgnorableLimits), std::end(kIgnorableLimits),
                        [&spec](const IgnorableLimit& each) { return each.setting == spec.name; });
-      const Node* const stated = node_at(node_at(variant.document, "board"), part.name).find(spec.name);
-      if (kind == std::end(kIgnorableLimits) || stated == nullptr) continue;
+      if (kind == std::end(kIgnorableLimits) || !is_noted(variant, notes, part.name, spec.name)) continue;
       const std::string path = "board." + part.name + "." + std::string(spec.name);
-      const bool has_note = std::any_of(notes.begin(), notes.end(), [&](const Problem& note) {
-        return note.path == path && note.place == stated->place;
-      });
-      const Sentence why = has_note ? spec.in_vain(board, at) : Sentence{};
+      const Sentence why = spec.in_vain(board, at);
       const Value value = spec.get(part.params);
       if (why.empty() || value == Value{} || option_number(value) == INT64_MAX) continue;
       limits.push_back({kind->on, PartId{static_cast<std::uint16_t>(at)}, option_number(value),

@@ -18,8 +18,13 @@ inline constexpr std::string_view kAffectedGoals[] = {"time", "all"};
 void check_not_modeled(const Spot& list);
 
 // The reasons why the variant cannot pass, each as the end of a sentence: a service that a worker is linked
-// to but never calls, an effect that two subscriptions apply, and a goal that depends on what is not modeled.
+// to but never calls, an effect that two subscriptions apply, a request with a time of its own, and a goal
+// that depends on what is not modeled.
 std::vector<std::string> blind_spots_of(const Variant& variant);
+
+// A further reason for each worker whose `handling_time` no variant of the file spends.
+std::vector<std::string> doubts_about_unspent_times(const Variant& variant,
+                                                    const std::vector<Problem>& notes);
 
 // The limits of the variant about which the file has a note that the simulation ignores them. A limit that
 // another variant uses has no such note.

@@ -73,8 +73,11 @@ class ScenarioReader {
                       std::move(head.show)};
     scenario.notes = notes_.take();
     scenario.unswitched = joined(unswitched_, " ");
-    for (Variant& variant : scenario.variants)
+    for (Variant& variant : scenario.variants) {
       variant.ignored_limits = ignored_limits_of(variant, scenario.notes);
+      for (std::string& doubt : doubts_about_unspent_times(variant, scenario.notes))
+        variant.doubts.push_back(std::move(doubt));
+    }
     name_settings(scenario.notes, options_.set);
 
     ReadResult result{std::nullopt, problems_.merged()};

@@ -39,6 +39,22 @@ TEST_CASE("an effect that two subscriptions apply in one store is inconclusive")
             .status == 0);
 }
 
+TEST_CASE("a stated time that is not simulated makes a run inconclusive") {
+  const auto run_with = [](const std::string& steps, const std::string& setting) {
+    return says_of("run", design("never-called.json"),
+                   {"board.worker.handler=[" + steps + R"(, "ack"])", setting});
+  };
+  const Answer unspent = run_with(R"("call")", "board.worker.handling_time=1 min");
+  CHECK(unspent.status == 3);
+  CHECK(says(unspent.out, "board.worker.handling_time is not simulated"));
+  const Answer taken = run_with(R"({"step": "call", "takes": "1 min"})", "board.shop.jobs=1");
+  CHECK(taken.status == 3);
+  CHECK(says(taken.out, "that time is not simulated"));
+  CHECK(run_with(R"("call")", "board.worker.handling_time=0 s").status == 0);
+  CHECK(run_with(R"("call")", "board.bank.handling_time=1 s").status == 0);
+  CHECK(run_with(R"("call", "effect")", "board.worker.handling_time=1 s").status == 0);
+}
+
 TEST_CASE("an ignored limit makes a run inconclusive only if the run exceeds it") {
   const std::string file = design("ignored-attempts.json");
   const Answer answer = says_of("run", file);
