@@ -80,6 +80,8 @@ std::string expected_headline(const Node& explained, const Board& board) {
 
 // The stage puts an article before the name of a part, or quotes it.
 std::string with_bare_names(std::string text) {
+  // The player begins a sentence with a capital, also if its first word is the name of a part.
+  if (!text.empty() && text.front() >= 'A' && text.front() <= 'Z') text.front() += 'a' - 'A';
   for (const std::string_view extra : {"the ", "`"}) {
     while (text.find(extra) != std::string::npos) text.erase(text.find(extra), extra.size());
   }

@@ -305,8 +305,8 @@ TEST_CASE("the action and the hook fail a key that comes from the message's ID",
                         "INPUT_FILES=" + file + " " + inputs + " node " + source_path("package/action.cjs"));
   };
   CHECK(action_says("INPUT_SEARCH=false").status == 0);
-  CHECK(action_says("INPUT_SEARCH-OPTIONS=--faults=1").status == 1);
   CHECK(contains(file_text(designs.output("summary")), "No search ran"));
+  CHECK(action_says("INPUT_SEARCH-OPTIONS=--faults=1").status == 1);
 
   const std::string options = "--variant payment-id --faults 1 --kinds lose";
   const std::string inputs = "INPUT_SEARCH=true INPUT_SEARCH-OPTIONS=\"$(printf '%s\\n' " + options + ")\"";

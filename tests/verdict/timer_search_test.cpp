@@ -141,7 +141,11 @@ TEST_CASE("a declined charge is retried only until its message expires", "[slow]
   const std::string expiring =
       saga(R"({"variants": {"some": null}, "goals": {"undone": null, "partially_applied": null},
     "outcomes": {"sold": ["charge", "paid"], "declined": []},
+    "links": [{"from": "app", "to": "queue", "protocol": "amqp"},
+              {"from": "queue", "to": "worker", "protocol": "amqp"},
+              {"from": "worker", "to": "bank", "protocol": "http1"}],
     "board": {"queue": {"product": "sqs-standard", "max_attempts": null, "dead_letter_queue": null},
+              "warehouse": null,
               "worker": {"handler": [{"step": "call", "to": "bank", "key": "business_id"},
                                      {"step": "effect", "name": "paid", "does": "set"}, "ack"]}}})");
   CHECK(status_of_search(expiring, "none") == 0);
