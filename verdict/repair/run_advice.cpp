@@ -67,16 +67,23 @@ class RunAdviser {
     return BriefRepair{BriefRepair::Standing::unchecked, std::move(*quick)};
   }
 
-  // Drops changes until the run fails without each one that is left.
+  // Drops changes until the run fails without each one that is left. The search for a repair answers the
+  // run's own failure first, so the earliest changes are kept, although a later one may get this run through
+  // too.
   [[nodiscard]] Repair needed_part_of(Repair repair) const {
     Screener screen(variant_, {options_});
+    const auto keep_if_enough = [&](std::vector<Remedy> fewer) {
+      std::optional<TriedDesign> design = screen.read(changed_document(variant_, fewer), fewer);
+      if (!design || !passes(run_of(design->variant))) return false;
+      repair = repair_with(variant_, std::move(fewer), std::move(*design), {});
+      return true;
+    };
+    for (std::ptrdiff_t count = 1; count < std::ssize(repair.changes); ++count)
+      keep_if_enough({repair.changes.begin(), repair.changes.begin() + count});
     for (std::size_t at = repair.changes.size(); at-- > 0 && repair.changes.size() > 1;) {
       std::vector<Remedy> fewer = repair.changes;
       fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(at));
-      std::optional<TriedDesign> design = screen.read(changed_document(variant_, fewer), fewer);
-      if (!design || !passes(run_of(design->variant))) continue;
-      repair = repair_with(variant_, std::move(fewer), std::move(*design), {});
-      at = repair.changes.size();
+      if (keep_if_enough(std::move(fewer))) at = repair.changes.size();
     }
     return repair;
   }
