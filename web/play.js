@@ -112,6 +112,7 @@ const page = {
   },
   paste: () => navigator.clipboard?.readText?.().then(pasted, () => {}),
   cursor(name) { if (canvas.style.cursor !== name) canvas.style.cursor = name; },
+  setTheme(name) { if (document.body.dataset.theme !== name) document.body.dataset.theme = name; },
   async bringCatalog(code) {
     const answer = await fetch(new URL(`${code}.mo`, import.meta.url));
     if (!answer.ok) return;  // English it is
@@ -315,16 +316,15 @@ async function start() {
       return {};
     },
   });
-  const canDraw = program.ccall('ackboard_start', 'number', ['string', 'string', 'string', 'number', 'string'],
-                                 ['#canvas', line.join('\n'), navigator.language.replace('-', '_'), ratio(), playerUrl]);
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  const canDraw = program.ccall('ackboard_start', 'number', ['string', 'string', 'string', 'number', 'string', 'boolean'],
+                                 ['#canvas', line.join('\n'), navigator.language.replace('-', '_'), ratio(), playerUrl, reducedMotion.matches]);
   if (!canDraw) {
     wait.innerHTML = '<p>The player draws with WebGL 2, which this browser has not, or has switched off.<br><a href="./">The page</a> can be read without it.</p>';
     return;
   }
   if (fault) program.ccall('ackboard_tell', null, ['string'], [fault]);
-  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   reducedMotion.onchange = () => program._ackboard_reduce_motion(reducedMotion.matches ? 1 : 0);
-  reducedMotion.onchange();
   listenToPointers();
   listenToKeys();
   listenToScreenKeyboard();

@@ -30,6 +30,7 @@ EM_JS(void, page_copy, (const char* text), { Module.page.copy(UTF8ToString(text)
 EM_JS(void, page_paste, (), { Module.page.paste(); });
 EM_JS(void, page_open_file, (), { Module.page.openFile(); });
 EM_JS(void, page_cursor, (const char* name), { Module.page.cursor(UTF8ToString(name)); });
+EM_JS(void, page_set_theme, (const char* name), { Module.page.setTheme(UTF8ToString(name)); });
 EM_JS(void, page_leave, (), { Module.page.leave(); });
 EM_JS(void, page_bring_catalog, (const char* code), { Module.page.bringCatalog(UTF8ToString(code)); });
 EM_JS(void, page_set_address, (const char* address), { Module.page.setAddress(UTF8ToString(address)); });
@@ -248,7 +249,7 @@ extern "C" {
 
 // `words`: the options in the address, "name=value" on each line. 0: this browser has no WebGL 2, so nothing else may be called.
 EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, const char* language, double scale,
-                                        const char* player_url) {
+                                        const char* player_url, int reduces_motion) {
   if (!open_canvas(canvas)) return 0;
   ImGui::CreateContext();
   page = new BrowserPage;
@@ -258,6 +259,7 @@ EMSCRIPTEN_KEEPALIVE int ackboard_start(const char* canvas, const char* words, c
   Player& player = page->player;
   player.system_language = language;
   player.player_url = player_url;
+  player.system_reduces_motion = reduces_motion != 0;
   player.ui.records = true;
   player.monitor_scale = static_cast<float>(scale);
   player.load("/settings", "/progress");
@@ -301,6 +303,7 @@ EMSCRIPTEN_KEEPALIVE int ackboard_frame(int width, int height, double scale, dou
   while (!page->input.empty());
   paint_if_changed(width, height);
   page_cursor(cursor_name(ImGui::GetMouseCursor()));
+  page_set_theme(player.settings.theme.c_str());
   describe_screen(player, now);
   update_address(player);
   page->frames_wanted = std::max(0, page->frames_wanted - 1);

@@ -14,6 +14,7 @@ constexpr float kBetweenCards = 20;
 constexpr float kLaneClearance = 6;  // on each side of a link
 constexpr float kLabelOffset = 11;   // from a link, so that a message passes below its label
 constexpr float kPortPitch = 30;     // between two links at one card
+constexpr float kStackedPort = 16;   // from the corner of a stacked card, and between its links
 constexpr float kLeastBend = 11, kMostBend = 48, kMostStretch = 150;
 constexpr int kSweeps = 8, kCurveSegments = 12;
 
@@ -68,7 +69,7 @@ LayoutPoint mirrored(LayoutPoint point) { return {point.y, point.x}; }
 class Layering {
  public:
   Layering(const BoardGraph& graph, Flow flow) : graph_(graph), flow_(flow) {
-    const std::vector<std::size_t> ranks = flow_ranks(graph);
+    const std::vector<std::size_t> ranks = flow == Flow::stacked ? stacked_ranks(graph) : flow_ranks(graph);
     for (std::size_t card = 0; card < ranks.size(); ++card) {
       const LayoutPoint size = oriented(graph.cards[card].size);
       const float half = (size.y + kBetweenCards) / 2;
@@ -79,7 +80,7 @@ class Layering {
   }
 
   BoardLayout lay_out(float length) {
-    place_nodes();
+    flow_ == Flow::stacked ? stack_nodes() : place_nodes();
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
       place_ports(node, true);
       place_ports(node, false);
@@ -114,7 +115,16 @@ class Layering {
   };
 
   [[nodiscard]] LayoutPoint oriented(LayoutPoint size) const {
-    return flow_ == Flow::downward ? mirrored(size) : size;
+    return flow_ == Flow::rightward ? size : mirrored(size);
+  }
+
+  [[nodiscard]] bool is_lane(std::size_t node) const { return node >= graph_.cards.size(); }
+  [[nodiscard]] bool bypasses(const Hop& hop) const {
+    return flow_ == Flow::stacked && (is_lane(hop.left) || is_lane(hop.right));
+  }
+  // A label is above a rightward link and right of a downward one, except where that would widen a stack.
+  [[nodiscard]] bool has_label_before(const Hop& hop) const {
+    return flow_ == Flow::rightward || bypasses(hop);
   }
 
   void add_hops(std::size_t arrow) {
@@ -157,6 +167,16 @@ class Layering {
     }
   }
 
+  // Aligns the cards at their left edges, and puts the lanes on their right.
+  void stack_nodes() {
+    std::vector<float> edges(columns_.size());
+    for (std::size_t node = 0; node < nodes_.size(); ++node) {
+      Vertex& each = nodes_[node];
+      each.spot.y = is_lane(node) ? edges[each.rank] + 2 * kLaneClearance : each.size.y / 2;
+      edges[each.rank] = each.spot.y + each.size.y / 2;
+    }
+  }
+
   // Spreads the links over one edge of a card, in the order of their other ends.
   void place_ports(std::size_t node, bool leaving) {
     std::vector<Hop*> hops;
@@ -166,10 +186,17 @@ class Layering {
     const auto other_end = [&](const Hop* hop) { return nodes_[leaving ? hop->right : hop->left].spot.y; };
     std::stable_sort(hops.begin(), hops.end(),
                      [&](const Hop* one, const Hop* other) { return other_end(one) < other_end(other); });
+    const bool is_stacked = flow_ == Flow::stacked;
     const auto count = static_cast<float>(hops.size());
-    const float pitch = std::min(kPortPitch, nodes_[node].size.y / (count + 1));
-    float y = nodes_[node].spot.y - pitch * (count - 1) / 2;
-    for (Hop* hop : hops) (leaving ? hop->leaves : hop->arrives) = std::exchange(y, y + pitch);
+    const float edge = nodes_[node].size.y, middle = nodes_[node].spot.y;
+    const float pitch = std::min(is_stacked ? kStackedPort : kPortPitch, edge / (count + 1));
+    // A stack has its ports at the corners, and so keeps the middle free for the caller.
+    const float spare = edge - pitch * (count + 1);
+    float y = middle - edge / 2;
+    for (Hop* hop : hops) {
+      y += pitch;
+      (leaving ? hop->leaves : hop->arrives) = y + (!is_stacked ? spare / 2 : bypasses(*hop) ? spare : 0);
+    }
   }
 
   // A label stands at the end of its link that has fewer neighbors, so that most links bend only once.
@@ -182,11 +209,12 @@ class Layering {
         return std::count_if(hops_.begin(), hops_.end(),
                              [&](const Hop& each) { return each.*end == hop.*end; });
       };
-      hop.run.wanted = with_same(&Hop::left) < with_same(&Hop::right) ? hop.leaves : hop.arrives;
+      const bool stays = bypasses(hop) || with_same(&Hop::left) < with_same(&Hop::right);
+      hop.run.wanted = stays ? hop.leaves : hop.arrives;
       runs.push_back(&hop.run);
       if (!hop.has_label) continue;
       const LayoutPoint label = oriented(graph_.arrows[hop.arrow].label);
-      (flow_ == Flow::downward ? hop.run.after : hop.run.before) += kLabelOffset + label.y;
+      (has_label_before(hop) ? hop.run.before : hop.run.after) += kLabelOffset + label.y;
       column.run = std::max(column.run, label.x);
     }
     sort_and_pack(runs);
@@ -227,9 +255,8 @@ class Layering {
       const float run = column.x + column.width + column.first_bend;
       if (hop.has_label) {
         const LayoutPoint size = oriented(graph_.arrows[arrow].label);
-        const LayoutPoint corner{
-            run + (column.run - size.x) / 2,
-            hop.run.y + (flow_ == Flow::downward ? kLabelOffset : -kLabelOffset - size.y)};
+        const LayoutPoint corner{run + (column.run - size.x) / 2,
+                                 hop.run.y + (has_label_before(hop) ? -kLabelOffset - size.y : kLabelOffset)};
         route.label = {corner, {corner.x + size.x, corner.y + size.y}};
         route.points.push_back({box_of(nodes_[hop.left]).to.x, hop.leaves});
       }
@@ -291,7 +318,7 @@ BoardLayout lay_out_board(const BoardGraph& graph, Flow flow, float length) {
   for_each_point(layout, [&](LayoutPoint& point) { top = std::min(top, point.y); });
   for_each_point(layout, [&](LayoutPoint& point) {
     point.y -= top;
-    if (flow == Flow::downward) point = mirrored(point);
+    if (flow != Flow::rightward) point = mirrored(point);
     layout.size = {std::max(layout.size.x, point.x), std::max(layout.size.y, point.y)};
   });
   return layout;

@@ -46,7 +46,9 @@ struct LinkRoute {
   [[nodiscard]] LayoutPoint at(float share) const;
 };
 
-enum class Flow : std::uint8_t { rightward, downward };
+// `stacked` flows downward too, with all cards in one column. It suits cards that are as wide as the screen.
+// A link between neighbors runs at the left, and any other link passes the cards on the right.
+enum class Flow : std::uint8_t { rightward, downward, stacked };
 
 struct BoardLayout {
   LayoutPoint size;
@@ -56,6 +58,9 @@ struct BoardLayout {
 
 // Each card's rank is higher than those of the cards that send it work, except where the links form a cycle.
 std::vector<std::size_t> flow_ranks(const BoardGraph& graph);
+
+// Gives each card a rank of its own. Cards that no producer's work reaches, such as a recovery, come last.
+std::vector<std::size_t> stacked_ranks(const BoardGraph& graph);
 
 // If the board is shorter than `length` in the direction of the flow, its links grow towards that length.
 BoardLayout lay_out_board(const BoardGraph& graph, Flow flow, float length = 0);

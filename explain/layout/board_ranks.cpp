@@ -1,5 +1,6 @@
 // The first step of the layout: the order in which work reaches the parts.
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "explain/layout/board_layout.hpp"
@@ -80,6 +81,27 @@ std::vector<std::size_t> flow_ranks(const BoardGraph& graph) {
     }
   }
   close_gaps(ranks);
+  return ranks;
+}
+
+std::vector<std::size_t> stacked_ranks(const BoardGraph& graph) {
+  const Successors next = successors_of(graph);
+  std::vector<bool> is_reached(graph.cards.size());
+  const auto reach = [&](const auto& self, std::size_t card) -> void {
+    if (is_reached[card]) return;
+    is_reached[card] = true;
+    for (const std::size_t each : next[card]) self(self, each);
+  };
+  for (std::size_t card = 0; card < graph.cards.size(); ++card) {
+    if (graph.cards[card].role == Role::publisher) reach(reach, card);
+  }
+  std::vector<std::size_t> ranks = flow_ranks(graph);
+  std::vector<std::tuple<bool, std::size_t, Role, std::size_t>> order;
+  order.reserve(ranks.size());
+  for (std::size_t card = 0; card < ranks.size(); ++card)
+    order.emplace_back(!is_reached[card], ranks[card], graph.cards[card].role, card);
+  std::sort(order.begin(), order.end());
+  for (std::size_t at = 0; at < order.size(); ++at) ranks[std::get<3>(order[at])] = at;
   return ranks;
 }
 

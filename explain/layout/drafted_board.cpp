@@ -1,6 +1,5 @@
 #include "explain/layout/drafted_board.hpp"
 
-#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -9,21 +8,21 @@
 namespace ackboard {
 
 DraftedBoard::DraftedBoard(const Board& board) {
+  // A first replica comes before the others.
   for (std::size_t at = 0; at < board.parts.size(); ++at) {
-    if (board.parts[at].first_replica != at) continue;
-    parts.push_back(PartId{board.parts[at].first_replica});
-    graph.cards.push_back({board.parts[at].role, {}});
+    const Part& part = board.parts[at];
+    card_of_part.push_back(part.first_replica == at ? parts.size() : card_of_part[part.first_replica]);
+    if (part.first_replica != at) continue;
+    parts.push_back(PartId{part.first_replica});
+    graph.cards.push_back({part.role, {}});
   }
   const auto add_arrow = [&](PartId from, PartId to, std::string label) {
-    const auto card_of = [&](PartId part) {
-      const PartId first{board.parts[index(part)].first_replica};
-      return static_cast<std::size_t>(std::find(parts.begin(), parts.end(), first) - parts.begin());
-    };
-    graph.arrows.push_back({card_of(from), card_of(to), {}});
+    graph.arrows.push_back({card_of_part[index(from)], card_of_part[index(to)], {}});
     labels.push_back(std::move(label));
   };
   for (std::size_t at = 0; at < board.links.size(); ++at) {
     const Link& link = board.links[at];
+    arrow_of_link.push_back(link.first_replica == at ? labels.size() : arrow_of_link[link.first_replica]);
     if (link.first_replica == at) add_arrow(link.from, link.to, protocol_words(*link.protocol));
   }
   for (const PartId part : parts) {
@@ -33,9 +32,9 @@ DraftedBoard::DraftedBoard(const Board& board) {
 }
 
 std::string protocol_words(const ProtocolKind& protocol) {
-  static const std::map<std::string_view, std::string_view> kWords{{"amqp", "AMQP"},    {"http1", "HTTP/1.1"},
-                                                                   {"http2", "HTTP/2"}, {"sql", "SQL"},
-                                                                   {"sqs", "SQS"},      {"resp", "RESP"}};
+  static const std::map<std::string_view, std::string_view> kWords{
+      {"amqp", "AMQP"}, {"http1", "HTTP/1.1"}, {"http2", "HTTP/2"}, {"sql", "SQL"},
+      {"sqs", "SQS"},   {"kafka", "Kafka"},    {"resp", "RESP"}};
   const auto found = kWords.find(protocol.name);
   return name_as_words(found != kWords.end() ? found->second : protocol.name);
 }

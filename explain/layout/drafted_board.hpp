@@ -15,6 +15,7 @@ struct DraftedBoard {
   BoardGraph graph;                 // its sizes are left to the caller
   std::vector<PartId> parts;        // the first replica of each card
   std::vector<std::string> labels;  // of each arrow: its protocol, or "events" from a provider
+  std::vector<std::size_t> card_of_part, arrow_of_link;  // for each part and link of the compiled board
 };
 
 // The usual spelling of a protocol: "HTTP/1.1", "in process".

@@ -80,7 +80,7 @@ PlacedCard with_card_dropped(const Node& handler, const Node& card, std::size_t 
   const std::optional<std::size_t> old = step_replaced_by(handler_steps(handler), card);
   if (!old) return {with_step(handler, before, card), before};
   const std::size_t place = before > *old ? before - 1 : before;
-  return {with_step(without_step(handler, *old), place, card), place, true};
+  return {with_step(without_step(handler, *old), place, card), place};
 }
 
 PlacedCard with_card_clicked(const Session& session, const Node& card, std::optional<std::size_t> selected) {

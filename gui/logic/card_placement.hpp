@@ -10,7 +10,6 @@ namespace ackboard {
 struct PlacedCard {
   Node handler;
   std::size_t place = 0;
-  bool has_replaced = false;  // a step of the card's kind, with the same effect
 };
 
 // Puts the card before that place, and removes the step that it replaces.

@@ -1,6 +1,5 @@
 #include "gui/logic/document_edit.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "io/document/node_edit.hpp"
@@ -17,17 +16,14 @@ constexpr std::string_view kFaults = "faults";
 
 std::vector<std::string> variant_names(const Node& document) {
   std::vector<std::string> names;
-  const Node* variants = document.find(kVariants);
-  if (variants == nullptr) return names;
-  for (const Member& member : variants->members) names.push_back(member.name);
+  for (const Member& member : node_at(document, kVariants).members) names.push_back(member.name);
   return names;
 }
 
 Node seen_by(const Node& document, std::string_view variant) {
   Node seen = document;
   set_member(seen, kVariants, {});
-  const Node* variants = document.find(kVariants);
-  const Node* patch = variants != nullptr ? variants->find(variant) : nullptr;
+  const Node* patch = node_at(document, kVariants).find(variant);
   if (patch == nullptr) return seen;
   Node changes = empty_node(Node::Kind::object);
   for (const Member& member : patch->members) {
@@ -38,10 +34,7 @@ Node seen_by(const Node& document, std::string_view variant) {
 
 Node with_value(Node document, std::string_view variant, const std::vector<std::string>& path, Node value) {
   const bool in_patch = !variant_names(document).empty();
-  Node* at = &document;
-  if (in_patch) {
-    at = &object_at(object_at(document, std::string(kVariants)), std::string(variant));
-  }
+  Node* at = in_patch ? &object_at(object_at(document, kVariants), variant) : &document;
   for (std::size_t step = 0; step + 1 < path.size(); ++step) at = &object_at(*at, path[step]);
   // In a patch a null takes the member of the file away; elsewhere the member itself goes.
   if (value.kind == Node::Kind::null && !in_patch) {
@@ -59,9 +52,7 @@ Node faults_of(const Node& document, std::string_view variant) {
 }
 
 Node with_faults(Node document, std::string_view variant, Node faults, bool alone) {
-  const Node* variants = document.find(kVariants);
-  const Node* patch = variants != nullptr ? variants->find(variant) : nullptr;
-  if (alone || (patch != nullptr && patch->find(kFaults) != nullptr))
+  if (alone || node_at(node_at(document, kVariants), variant).find(kFaults) != nullptr)
     return with_value(std::move(document), variant, {std::string(kFaults)}, std::move(faults));
   object_at(document, std::string(kFaults)) = std::move(faults);
   return document;

@@ -4,6 +4,7 @@
 
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
+#include "io/document/node_edit.hpp"
 #include "io/values/value_text.hpp"
 #include "levels/level/changes.hpp"
 
@@ -11,10 +12,7 @@ namespace ackboard {
 namespace {
 
 Value value_now(const ChangeRule& rule, const Session& session) {
-  const Node* board = session.seen().find("board");
-  const Node* part = board != nullptr ? board->find(rule.part) : nullptr;
-  const Node* written = part != nullptr ? part->find(rule.spec->name) : nullptr;
-  if (written != nullptr) {
+  if (const Node* written = node_at(node_at(session.seen(), "board"), rule.part).find(rule.spec->name)) {
     if (const Parsed<Value> read = read_value(*rule.spec, *written)) return *read.value;
   }
   // The default may come from the part's product.

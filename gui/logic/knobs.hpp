@@ -18,11 +18,6 @@ struct Knob {
   [[nodiscard]] std::string means() const;  // the plain gloss
 };
 
-// How many tiles a setting takes. Lists of steps do not fit between − and +, so each has a tile of its own.
-inline std::size_t tiles_of(const ChangeRule& rule) {
-  return !rule.steps.empty() ? 0 : rule.spec->type == ParamType::steps ? rule.one_of.size() : 1;
-}
-
 // Of the board as it stands, in the order of the level.
 std::vector<Knob> knobs_of(const Level& level, const Session& session);
 void turn(Session& session, const Knob& knob, std::size_t to);

@@ -98,7 +98,7 @@ void LevelPlay::close() {
   not_judged_.clear();
   generation_ = 0;
   hints_ = 0;
-  solved_ = predicted_ = false;
+  predicted_ = false;
 }
 
 const ChangeRule* LevelPlay::rule(const std::string& part, std::string_view parameter) const {
@@ -180,9 +180,7 @@ void LevelPlay::end_run(Progress& progress) {
   stars_ = judgement_.stars;
   if (!stars_[Star::goals]) return;
   search_->start(*answer_, star_search(level, {}), SearchFor::star);
-  if (is_shown_solution()) return;
-  solved_ = true;
-  changed_ = keep(progress) || changed_;
+  if (!is_shown_solution()) changed_ = keep(progress) || changed_;
 }
 
 BestBoard LevelPlay::board_now() const {

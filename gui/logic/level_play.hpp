@@ -74,8 +74,6 @@ class LevelPlay {
   [[nodiscard]] bool has_own_faults() const { return has_own_faults_; }
   // The level's document with the board of a code; nothing if it is no board of this level.
   [[nodiscard]] std::optional<Node> document_of(const std::string& code) const;
-  // The level was solved since it was opened.
-  [[nodiscard]] bool solved() const { return solved_; }
 
   // The level's document with the solution; the board that it makes solves nothing until the level is opened
   // again. Nothing in free play.
@@ -127,7 +125,6 @@ class LevelPlay {
   std::vector<LeftBehind> left_behind_;
   bool builds_on_solution_ = false;
   std::size_t hints_ = 0;
-  bool solved_ = false;
   bool has_own_faults_ = false;
   bool predicted_ = false;
   bool changed_ = false;

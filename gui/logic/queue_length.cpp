@@ -1,7 +1,5 @@
 #include "gui/logic/queue_length.hpp"
 
-#include <algorithm>
-
 namespace ackboard {
 
 std::vector<QueueSample> queue_lengths(Playback& playback) {

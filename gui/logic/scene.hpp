@@ -2,6 +2,7 @@
 // `explain`; this class adds where the messages are drawn, and where a worker died.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <vector>
 
@@ -44,6 +45,10 @@ class Scene : public Ledger, public Attempts {
 
   // The attempt that started last at this replica; by default, at any replica of the worker on the stage.
   [[nodiscard]] const Held* latest(PartId replica = kNoPart) const;
+  [[nodiscard]] bool is_down(PartId part) const {
+    return std::any_of(broken.begin(), broken.end(),
+                       [part](const Broken& each) { return each.part == part; });
+  }
 
  private:
   void take_of_queue(const Entry& entry);

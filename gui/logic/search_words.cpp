@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "gui/logic/texts.hpp"
-#include "io/text/unit_text.hpp"
+#include "io/text/layout.hpp"
 #include "levels/level/coverage_words.hpp"
 
 namespace ackboard {
@@ -17,9 +17,6 @@ bool fails_only_by_timing(const SearchResult& result) {
 }
 
 std::string failure_summary(const SearchResult& result) {
-  const auto count = [](std::uint64_t number) {
-    return rounded_text(Quantity::count, static_cast<std::int64_t>(number));
-  };
   const auto needs_no_fault = [](const Break& broken) { return broken.fault_count() == 0; };
   if (std::any_of(result.breaks.begin(), result.breaks.end(), needs_no_fault))
     return say("A goal is violated even without a fault.");
@@ -29,10 +26,10 @@ std::string failure_summary(const SearchResult& result) {
   if (fails_only_by_timing(result)) {
     return say(
         "A single fault violates a goal in {1} of {2} races and other timings. The first for each goal:",
-        {count(result.timings.broken), count(result.timings.safe + result.timings.broken)});
+        {number_text(result.timings.broken), number_text(result.timings.safe + result.timings.broken)});
   }
   return say("{1} of {2} single faults violate a goal. The first for each goal:",
-             {count(result.depths[1].broken), count(single_faults_tried(result))});
+             {number_text(result.depths[1].broken), number_text(single_faults_tried(result))});
 }
 
 std::string covered_words(const SearchOptions& options) {

@@ -9,10 +9,9 @@
 namespace ackboard {
 
 struct Selection {
-  std::string part;          // whose parameters are shown; empty: those of the consumer
-  std::size_t board = 0;     // on which board the rest is
-  JobId job = kNoJob;        // whose story is told
-  EntryId entry = kNoEntry;  // the line of the log
+  std::string part;       // whose parameters are shown; empty: those of the consumer
+  std::size_t board = 0;  // on which board the rest is
+  JobId job = kNoJob;     // whose story is told
 };
 
 }  // namespace ackboard

@@ -13,7 +13,6 @@
 #include "gui/logic/variant_labels.hpp"
 #include "io/document/document.hpp"
 #include "io/document/node_edit.hpp"
-#include "io/document/patch.hpp"
 #include "io/files/whole_file.hpp"
 #include "io/scenario/standard_words.hpp"
 #include "levels/level/level.hpp"
@@ -22,15 +21,12 @@ namespace ackboard {
 namespace {
 
 std::string first_consumer(const Node& seen) {
-  const Node* board = seen.find("board");
-  if (board == nullptr) return {};
-  for (const Member& part : board->members) {
-    const PartKind* kind = find_part_kind(text_at(part.value, "kind"));
-    if (kind != nullptr && kind->role == Role::consumer && !kind->can_be_called) return part.name;
-  }
-  for (const Member& part : board->members) {
-    const PartKind* kind = find_part_kind(text_at(part.value, "kind"));
-    if (kind != nullptr && kind->role == Role::consumer) return part.name;
+  for (const bool can_be_called : {false, true}) {
+    for (const Member& part : node_at(seen, "board").members) {
+      const PartKind* kind = find_part_kind(text_at(part.value, "kind"));
+      if (kind != nullptr && kind->role == Role::consumer && kind->can_be_called == can_be_called)
+        return part.name;
+    }
   }
   return {};
 }

@@ -107,6 +107,9 @@ class Session {
   [[nodiscard]] std::uint64_t generation() const { return generation_; }
 
   void pass(Duration passed);
+  void go_to_entry(std::size_t at, EntryId id) {
+    cursor_.go_to_position(at, board(at).playback.position_of(id));
+  }
   // Pauses at the event that breaks the first goal of the board in hand; false if it meets all.
   std::optional<Goal> go_to_break();
 

@@ -1,6 +1,5 @@
 #include "gui/logic/stale_faults.hpp"
 
-#include <algorithm>
 #include <set>
 #include <string>
 #include <utility>

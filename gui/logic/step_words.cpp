@@ -1,7 +1,5 @@
 #include "gui/logic/step_words.hpp"
 
-#include <algorithm>
-
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/texts.hpp"
 #include "io/document/node_edit.hpp"
@@ -10,18 +8,12 @@
 #include "io/text/quoted_text.hpp"
 #include "io/text/usual_terms.hpp"
 #include "io/values/value_parts.hpp"
-#include "sim/part_kind.hpp"
 
 namespace ackboard {
 namespace {
 
 StepLine line_with(const char* term, std::string does, std::string title = {}) {
   return {{}, std::move(title), say(term), std::move(does)};
-}
-
-std::string member_text(const Node& step, std::string_view member) {
-  const Node* found = step.find(member);
-  return found != nullptr ? found->text : std::string();
 }
 
 // What names the payment, to a record or to the bank.
@@ -34,8 +26,8 @@ std::string key_words(const std::string& key) {
 }
 
 StepLine effect_line(const Node& step) {
-  const std::string name = member_text(step, "name"), what = with_words(name);
-  if (member_text(step, "does") == "add_to_read")
+  const std::string name = text_at(step, "name"), what = with_words(name);
+  if (text_at(step, "does") == "add_to_read")
     return line_with(later("write back"), say("save $20 less than was read"));
   if (name == "balance") return line_with(later("atomic update"), say("take $20 from the account"));
   if (name.empty() || name == "charge")
@@ -43,13 +35,13 @@ StepLine effect_line(const Node& step) {
   if (step.find("only_if") != nullptr)
     return line_with(later("conditional write"),
                      say("set the {1}, unless the stored version is newer", {what}));
-  if (member_text(step, "does") == "set")
+  if (text_at(step, "does") == "set")
     return line_with(later("upsert"), say("set the {1}; a duplicate adds no row", {what}));
   return line_with(later("insert"), say("add a row: {1}", {what}));
 }
 
 StepLine status_line(const Node& step) {
-  const std::string status = with_words(member_text(step, "becomes"));
+  const std::string status = with_words(text_at(step, "becomes"));
   const Node& from = node_at(step, "from");
   std::string guard = from.text.empty() ? "" : with_words(from.text);
   for (const Node& each : from.items)
@@ -64,8 +56,8 @@ StepLine status_line(const Node& step) {
 }
 
 StepLine call_line(const Node& step) {
-  const std::string name = member_text(step, "name"), key = step_key(step);
-  const std::string timeout = member_text(step, "timeout");
+  const std::string name = text_at(step, "name"), key = step_key(step);
+  const std::string timeout = text_at(step, "timeout");
   const bool has_key = key != "none";
   std::string does = !name.empty() && name != "charge" ? with_words(name)
                      : has_key                         ? say("charge once per key")
@@ -76,9 +68,9 @@ StepLine call_line(const Node& step) {
 }
 
 StepLine undo_line(const Node& step) {
-  const std::string what = member_text(step, "undoes"), key = step_key(step);
+  const std::string what = text_at(step, "undoes"), key = step_key(step);
   const std::string title = what == "charge" ? say("refund") : say("undo");
-  const bool is_checked = member_text(step, "does") == "set";  // it does nothing without a charge
+  const bool is_checked = text_at(step, "does") == "set";  // it does nothing without a charge
   const std::string refund = is_checked ? say("pay back if the charge exists") : say("pay $20 back");
   return line_with(later("compensation"), what == "charge" ? refund : with_words(what),
                    key.empty() || key == "none" ? title : title + " + " + key_words(key));
@@ -94,7 +86,7 @@ StepLine record_line(const Node& step, const StepKind& kind) {
 }
 
 StepLine cache_line(const Node& step, const StepKind& kind) {
-  const std::string ttl = member_text(step, "ttl"), busy = member_text(step, "on_busy");
+  const std::string ttl = text_at(step, "ttl"), busy = text_at(step, "on_busy");
   const std::string title = ttl.empty() ? "" : say("{1}, TTL {2}", {kind.name, ttl});
   if (kind.name == "complete") return line_with("SET", say("mark the ID as done"), title);
   if (kind.name != "claim") return line_with("", say(kind.meaning));
@@ -161,10 +153,10 @@ StepLine step_line(const Node& step, const QueueKind* queue) {
   line.name = step_name(step);
   if (line.title.empty()) line.title = line.name;
   if (kind != nullptr) line.role = kind->role;
-  if (const std::string required = member_text(step, "requires"); !required.empty())
+  if (const std::string required = text_at(step, "requires"); !required.empty())
     line.does = say("{1}; needs {2} first", {line.does, with_words(required)});
   const auto condition = [&step](std::string_view member) {
-    const std::string name = member_text(step, member);
+    const std::string name = text_at(step, member);
     if (name == kFirstStatus) return say("the status is new");
     return names_effect(name) ? say("the {1} exists", {with_words(name)})
            : name == kEnough  ? say("there is enough")

@@ -6,7 +6,6 @@
 #include <locale>
 #include <map>
 #include <string>
-#include <utility>
 
 #include "io/files/embedded.hpp"
 

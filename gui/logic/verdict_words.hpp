@@ -1,7 +1,6 @@
 // What a run on the stage came to, told of this very board: whose money, which goal, and what saved it.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>

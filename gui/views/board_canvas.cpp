@@ -32,15 +32,6 @@ LayoutPoint size_of_card(const Ui& ui, const CardFace& face) {
                      (status > 0 ? status + 3 : 0) + (face.has_chips ? kChipRow : 0) + 8};
 }
 
-// A triangle whose tip is at that point.
-void draw_tip(ImVec2 from, ImVec2 tip, float length, ImU32 colour) {
-  const float share = length / std::max(0.01F, std::hypot(tip.x - from.x, tip.y - from.y));
-  const ImVec2 back((from.x - tip.x) * share, (from.y - tip.y) * share);
-  ImGui::GetWindowDrawList()->AddTriangleFilled(
-      tip, {tip.x + back.x + back.y * 0.55F, tip.y + back.y - back.x * 0.55F},
-      {tip.x + back.x - back.y * 0.55F, tip.y + back.y + back.x * 0.55F}, colour);
-}
-
 }  // namespace
 
 void Camera::zoom_by(float factor, ImVec2 around) {
@@ -119,7 +110,7 @@ LinkPath BoardCanvas::path(std::size_t link, bool forwards) const {
 
 void BoardCanvas::draw_links() const {
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  Signs signs = this->signs();
+  const Signs signs = this->signs();
   for (std::size_t link = 0; link < links_.size(); ++link) {
     const LinkRoute& route = layout_.routes[link];
     const ImU32 colour = links_[link].is_down     ? ui_.theme.warning
@@ -131,7 +122,7 @@ void BoardCanvas::draw_links() const {
     list.PathLineTo(
         Track{tip, before}.at(std::min(0.9F, signs.px(4) / std::hypot(tip.x - before.x, tip.y - before.y))));
     list.PathStroke(colour, 0, signs.px(2.5F));
-    draw_tip(before, tip, signs.px(11), colour);
+    signs.arrow_head(before, tip, 11, colour);
     signs.centred(on_screen(route.label.center()), kSmallText,
                   links_[link].is_down ? colour : ui_.theme.faint, links_[link].label);
     if (links_[link].is_down) signs.cross(on_screen(route.at(0.75F)), signs.px(5), colour, 2);
@@ -142,7 +133,7 @@ void BoardCanvas::draw_card(std::size_t card, bool is_hovered) const {
   const CardFace& face = cards_[card];
   const Theme& theme = ui_.theme;
   const Box box = box_of(card);
-  Signs signs = this->signs();
+  const Signs signs = this->signs();
   for (int behind = face.has_replicas ? 2 : 0; behind > 0; --behind) {
     const float by = signs.px(4) * static_cast<float>(behind);
     signs.panel({box.from.x + by, box.from.y - by}, {box.to.x + by, box.to.y - by}, theme.panel,
@@ -176,7 +167,7 @@ void BoardCanvas::draw_card(std::size_t card, bool is_hovered) const {
 }
 
 void BoardCanvas::draw_chips(const CardFace& face, ImVec2 left, float right) const {
-  Signs signs = this->signs();
+  const Signs signs = this->signs();
   std::size_t drawn = 0;
   for (const Chip& chip : face.chips) {
     const std::string number = std::to_string(job_number(chip.job));
@@ -187,9 +178,15 @@ void BoardCanvas::draw_chips(const CardFace& face, ImVec2 left, float right) con
     if (left.x + width + signs.px(4) + rest > right) break;
     const ImU32 colour = chip.is_repeat ? ui_.theme.warning : ui_.theme.accent;
     signs.panel({left.x, left.y - signs.px(11)}, {left.x + width, left.y + signs.px(11)},
-                chip.is_filled ? colour : 0, colour, chip.is_repeat ? 5 : 11, 1.2F);
+                !chip.is_filled  ? 0
+                : chip.is_repeat ? ui_.theme.gold
+                                 : colour,
+                colour, chip.is_repeat ? 5 : 11, 1.2F);
     signs.centred({left.x + width / 2, left.y}, kSmallText,
-                  chip.is_filled ? ui_.theme.on_accent : ui_.theme.text, number, true);
+                  !chip.is_filled  ? ui_.theme.text
+                  : chip.is_repeat ? kOnGold
+                                   : ui_.theme.on_accent,
+                  number, true);
     left.x += width + signs.px(4);
     ++drawn;
   }
@@ -199,13 +196,13 @@ void BoardCanvas::draw_chips(const CardFace& face, ImVec2 left, float right) con
 
 void BoardCanvas::draw_message(const LinkPath& path, double share, std::uint32_t number, bool forwards,
                                bool is_repeat) const {
-  Signs signs = this->signs();
+  const Signs signs = this->signs();
   const ImVec2 at = path.at(share);
   if (forwards) return signs.payment(at, signs.px(11), number, is_repeat);
   const ImVec2 behind = path.at(share - 0.04), ahead = path.at(share + 0.04);
   const ImVec2 tip = Track{at, {at.x + ahead.x - behind.x, at.y + ahead.y - behind.y}}.at(
       signs.px(8) / std::max(0.01F, std::hypot(ahead.x - behind.x, ahead.y - behind.y)));
-  draw_tip(at, tip, signs.px(14), is_repeat ? ui_.theme.warning : ui_.theme.good);
+  signs.arrow_head(at, tip, 14, is_repeat ? ui_.theme.warning : ui_.theme.good);
 }
 
 }  // namespace ackboard

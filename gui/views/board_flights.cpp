@@ -1,6 +1,5 @@
 // The messages on the links of a board, and the places where lost ones ended.
 #include <algorithm>
-#include <cmath>
 
 #include "gui/views/board_view.hpp"
 
@@ -85,7 +84,7 @@ class LaneDrawing {
   }
 
   void look_for_pointer(std::size_t flight, ImVec2 point, std::optional<PickedFlight>& under_pointer) {
-    const Box box{{point.x - reach_, point.y - reach_}, {point.x + reach_, point.y + reach_}};
+    const Box box = Box{point, point}.grown(reach_);
     if (player_.ui.records)
       player_.ui.note(std::string(name_of(lane_.kind)) + " of job " +
                           std::to_string(job_number(lane_.flights[flight].job)),

@@ -73,19 +73,22 @@ ResultLine unfinished_line(Player& player) {
   return {player.ui.theme.warning, say("This board cannot run yet."), first};
 }
 
-// Only a board that a search has passed is green, because one run proves little.
+// Describes the board that is drawn. Only a passed search is green, because one run proves little.
 ResultLine result_line(Player& player) {
   if (!player.can_run()) return unfinished_line(player);
   const Theme& theme = player.ui.theme;
-  const JudgedRun& run = player.session.board(0).judged;
+  const std::size_t board = player.front_board();
+  const JudgedRun& run = player.session.board(board).judged;
   const auto show_goals = [](Player& each) { each.open_drawer(Drawer::goals); };
   if (conclusion_of(run) == Conclusion::inconclusive)
     return {theme.warning, say("? inconclusive"), run.doubts.empty() ? "" : run.doubts.front(),
             later("Goals"), show_goals};
   if (!run.report.met)
     return {theme.bad, say("✗ violates a goal"),
-            player.failures(0).empty() ? "" : player.failures(0).front().headline, later("Show me"),
+            player.failures(board).empty() ? "" : player.failures(board).front().headline,
+            board == 0 ? later("Show me") : nullptr,
             [](Player& each) { each.go_to_break(), each.show("story"); }};
+  if (board != 0) return {theme.text, say("✓ passes this one run")};
   if (verdict_of(run) == Verdict::meets_unexpectedly)
     return {theme.text, say("✓ passes this one run"), say("The file still expects this variant to fail."),
             later("Expect a pass"), [](Player& each) {
@@ -106,7 +109,7 @@ ResultLine result_line(Player& player) {
 // Returns where the line ends.
 float draw_result_line(Player& player, Box box) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const ResultLine line = result_line(player);
   const std::string link = line.link != nullptr ? say(line.link) : "";
   const float link_width = signs.size_of(kBodyText, link, true).x, gap = ui.px(16);
@@ -136,12 +139,17 @@ float draw_board_head(Player& player, Box box) {
   Ui& ui = player.ui;
   const std::vector<Switch> switches = switches_shown(player);
   const bool has_tile = !switches.empty() && !ui.is_narrow;
-  const Box tile{{box.to.x - (has_tile ? ui.px(310) : 0), box.from.y}, box.to};
+  float width = 0;
+  for (const Switch which : switches) {
+    const std::string words = position_words(which, player.session.state_of(which)) + say("Compare");
+    width = std::max({width, ui.px(310), Signs(ui).size_of(kBodyText, words, true).x + ui.px(90)});
+  }
+  const Box tile{{box.to.x - (has_tile ? width : 0), box.from.y}, box.to};
   const Box measures{box.from, {tile.from.x - (has_tile ? ui.px(12) : 0), box.to.y}};
   const bool compares = player.can_run() && player.session.shown().size() > 1;
   float bottom = box.from.y + (compares ? draw_measure_table : draw_measure_tiles)(player, measures);
   if (has_tile) {
-    const float height = std::min(bottom - box.from.y, ui.px(100)),
+    const float height = bottom - box.from.y,
                 rows = ImGui::GetFrameHeight() * static_cast<float>(switches.size());
     Signs(ui).panel(tile.from, {tile.to.x, tile.from.y + height}, ui.theme.panel, ui.theme.outline);
     bottom = std::max(bottom, draw_switches(player, switches,

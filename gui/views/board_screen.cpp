@@ -3,7 +3,6 @@
 
 #include "gui/logic/board_edit.hpp"
 #include "gui/logic/step_words.hpp"
-#include "gui/logic/variant_labels.hpp"
 #include "gui/views/board_view.hpp"
 #include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
@@ -117,8 +116,7 @@ void draw_board_screen(Player& player) {
   if (ui.is_narrow) return draw_narrow_board_screen(player, {{0, bar}, room});
   const float bottom = room.y - ui.px(18), time = bottom - (player.can_run() ? ui.px(kTimeline) : 0);
   const float panel = player.drawer == Drawer::none ? 0 : std::clamp(room.x * 0.3F, ui.px(360), ui.px(440));
-  const float right = room.x - margin - (panel > 0 ? panel + gap : 0),
-              tools = time - ui.px(player.can_run() ? 46 : 38);
+  const float right = room.x - margin - (panel > 0 ? panel + gap : 0), tools = time - ui.px(46);
   begin_fixed_pane("Board", {{0, head}, {panel > 0 ? right + gap : room.x, time}});
   draw_shown_boards(player, {{margin, head}, {right - (panel > 0 ? gap : 0), tools}});
   draw_board_tools(player, {{margin, tools}, {right, tools + ui.px(38)}});

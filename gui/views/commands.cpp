@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/logic/board_edit.hpp"
 #include "gui/logic/handler_edit.hpp"
 #include "gui/logic/step_words.hpp"
 #include "gui/logic/texts.hpp"
@@ -31,14 +30,9 @@ void move(Player& player, float x, float y) {
 }
 
 void next_part(Player& player) {
-  const Node* board = player.session.seen().find("board");
-  if (board == nullptr || board->members.empty()) return;
-  const std::string now = player.part_in_hand();
-  const auto at = std::find_if(board->members.begin(), board->members.end(),
-                               [&](const Member& member) { return member.name == now; });
-  const auto next =
-      at == board->members.end() || at + 1 == board->members.end() ? board->members.begin() : at + 1;
-  player.select_part(next->name);
+  const Sketch& sketch = player.sketch(0);
+  const std::size_t next = sketch.index_of(player.part_in_hand()) + 1;
+  if (!sketch.parts.empty()) player.select_part(sketch.parts[next < sketch.parts.size() ? next : 0].name);
 }
 
 void next_theme(Player& player) {
@@ -55,25 +49,12 @@ void change_step(Player& player, int by) {
   if (!player.may_change(part, "handler")) return;
   const std::string_view list = player.focuses_compensation ? kGivingUpList : kHandlerList;
   const Node handler = steps_in(player.session.seen(), part, list);
-  if (by == 0 && player.levels.level() == nullptr)
-    return player.session.change_variant(
-        with_part_steps(player.session.scenario(), part, list, without_step(handler, *step)),
-        say("a step less"));
-  if (by == 0)
-    return player.session.set_value({"board", part, "handler"}, without_step(handler, *step),
-                                    say("a step less"));
+  if (by == 0) return player.change_steps(part, list, without_step(handler, *step), say("a step less"));
   const std::size_t to = by < 0 ? *step - 1 : *step + 1;
   if (to >= handler_steps(handler).size()) return;
-  if (player.levels.level() == nullptr) {
-    player.ui.focus_wanted =
-        (player.focuses_compensation ? "compensation step " : "step ") + std::to_string(to + 1);
-    return player.session.change_variant(
-        with_part_steps(player.session.scenario(), part, list, with_step_moved(handler, *step, to)),
-        say("move a step"));
-  }
-  player.session.set_value({"board", part, "handler"}, with_step_moved(handler, *step, to),
-                           say("move a step"));
-  player.ui.focus_wanted = "step " + std::to_string(to + 1);
+  player.ui.focus_wanted =
+      (player.focuses_compensation ? "compensation step " : "step ") + std::to_string(to + 1);
+  player.change_steps(part, list, with_step_moved(handler, *step, to), say("move a step"));
 }
 
 void close_or_clear(Player& player) {
@@ -107,13 +88,12 @@ void change_chosen_step(Player& player, int by) {
   const std::optional<std::size_t> step = player.selected_step;
   const ChangeRule* rule = player.levels.rule(player.session.consumer(), "handler");
   if (!step || player.stage.act() != Act::build || rule == nullptr || rule->steps.empty()) return;
-  const std::string part = player.session.consumer();
-  const Node handler = handler_in(player.session.seen(), part);
+  const Node handler = handler_in(player.session.seen(), player.session.consumer());
   const std::size_t last = handler_steps(handler).size() - 1;
   const std::size_t to = by < 0 ? (*step == 0 ? 0 : *step - 1) : std::min(*step + 1, last);
-  player.session.set_value({"board", part, "handler"},
-                           by == 0 ? without_step(handler, *step) : with_step_moved(handler, *step, to),
-                           say("move a step"));
+  player.change_steps(player.session.consumer(), kHandlerList,
+                      by == 0 ? without_step(handler, *step) : with_step_moved(handler, *step, to),
+                      say("move a step"));
   player.selected_step = by == 0 ? std::nullopt : std::optional(to);
 }
 

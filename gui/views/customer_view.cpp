@@ -82,7 +82,7 @@ std::vector<SeenCustomer> seen_customers(const Scene& scene, const Board& board,
 float draw_faces(const Ui& ui, const Stage& stage, Box box, const Scene& scene, bool is_over) {
   const std::vector<SeenCustomer> all = seen_customers(scene, stage.run().playback.board(), is_over);
   if (all.size() > kMostFaces) return draw_crowd(ui, all, box);
-  Signs signs(ui);
+  const Signs signs(ui);
   const auto count = static_cast<float>(all.size());
   const float rows = std::ceil(count / std::floor(box.width() / ui.px(54))),
               columns = std::ceil(count / rows);

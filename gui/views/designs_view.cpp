@@ -59,7 +59,6 @@ void draw_designs(Player& player) {
     if (summary != nullptr) wrapped(player.ui.theme.faint, player.ui.fonts.small, summary->text);
     ImGui::Dummy({0, player.ui.px(4)});
   }
-  scroll_by_dragging();
 }
 
 }  // namespace ackboard

@@ -12,27 +12,15 @@ struct DrawerContent {
   void (*draw)(Player&);
 };
 
-DrawerContent content_of(Drawer drawer) {
-  switch (drawer) {
-    case Drawer::part:
-      return {"", draw_editor_part};
-    case Drawer::goals:
-      return {later("Goals"), draw_editor_goals};
-    case Drawer::variants:
-      return {later("Variants"), draw_editor_variants};
-    case Drawer::log:
-      return {later("Log"), draw_log};
-    case Drawer::story:
-      return {later("Why"), draw_story};
-    case Drawer::faults:
-      return {later("Faults"), draw_faults};
-    case Drawer::search:
-      return {later("Fault search"), draw_search};
-    case Drawer::none:
-      break;
-  }
-  return {"", [](Player&) {}};
-}
+// These are in the order of Drawer.
+constexpr DrawerContent kDrawerContents[] = {{"", [](Player&) {}},
+                                             {"part", draw_editor_part},
+                                             {later("Goals"), draw_editor_goals},
+                                             {later("Variants"), draw_editor_variants},
+                                             {later("Log"), draw_log},
+                                             {later("Why"), draw_story},
+                                             {later("Faults"), draw_faults},
+                                             {later("Fault search"), draw_search}};
 
 }  // namespace
 
@@ -43,16 +31,12 @@ void draw_drawer(Player& player, Box box) {
   ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, ImGui::GetStyle().FrameBorderSize);
   begin_pane("Drawer", box.from, box.to);
   ImGui::PopStyleVar(2);
-  const DrawerContent content = content_of(player.drawer);
-  ImGui::AlignTextToFramePadding();
-  text(ui.theme.text, ui.fonts.title, player.drawer == Drawer::part ? player.part_in_hand() : content.title);
-  const float side = ImGui::GetFrameHeight();
-  ImGui::SameLine(ImGui::GetWindowContentRegionMax().x - side);
+  const DrawerContent& content = kDrawerContents[static_cast<std::size_t>(player.drawer)];
   const bool closed =
-      button(ui, "✗##close", ButtonLook::quiet, later("Close (Esc)"), "close drawer", {side, 0});
+      title_row(ui, player.drawer == Drawer::part ? player.part_in_hand() : content.title, "close drawer");
   const bool needs_run = player.drawer == Drawer::log || player.drawer == Drawer::story;
-  const bool scrolls_itself = player.drawer >= Drawer::log;
-  if (!scrolls_itself) begin_flat_child(*content.title != 0 ? content.title : "part");
+  const bool scrolls_itself = player.drawer == Drawer::log;
+  if (!scrolls_itself) begin_flat_child(content.title);
   needs_run && !player.can_run() ? wrapped(ui.theme.faint, ui.fonts.body, "This board cannot run yet.")
                                  : content.draw(player);
   if (!scrolls_itself) {

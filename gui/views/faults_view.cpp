@@ -36,12 +36,9 @@ std::pair<std::string, std::string> fault_words(const Node& fault) {
 
 void draw_faults(Player& player) {
   const Node* faults = player.session.seen().find("faults");
-  if (faults == nullptr || faults->items.empty()) {
-    wrapped(player.ui.theme.faint, player.ui.fonts.body,
-            "No fault. Click a message on its way to lose it, or crash a part.");
-    return;
-  }
-  begin_flat_child("faults");
+  if (faults == nullptr || faults->items.empty())
+    return wrapped(player.ui.theme.faint, player.ui.fonts.body,
+                   "No fault. Click a message on its way to lose it, or crash a part.");
   for (std::size_t at = 0; at < faults->items.size(); ++at) {
     const auto [title, rest] = fault_words(faults->items[at]);
     ImGui::PushID(static_cast<int>(at));
@@ -55,7 +52,6 @@ void draw_faults(Player& player) {
     player.session.remove_fault(at, say("without {1}", {title}));
     break;
   }
-  ImGui::EndChild();
 }
 
 }  // namespace ackboard

@@ -33,21 +33,15 @@ Typed draw_choice(Ui& ui, const ParamField& field, const std::string& shown) {
   const auto words = [of_parts](std::string_view choice) {
     return choice.empty() ? say("default") : of_parts ? std::string(choice) : term_words(choice);
   };
-  ImGui::SetNextItemWidth(-1);
-  const bool open = ImGui::BeginCombo("##value", words(shown).c_str(), ImGuiComboFlags_HeightLarge);
-  ui.note(field.name);
-  if (!open) return std::nullopt;
-  std::vector<std::string_view> choices(field.spec.choices.begin(), field.spec.choices.end());
-  if (of_parts) choices.assign(field.parts.begin(), field.parts.end());
-  if (!field.spec.required && field.written.kind != Node::Kind::null) choices.emplace_back();
-  Typed chosen;
-  for (const std::string_view choice : choices) {
-    const std::string name = std::string(field.name).append(" ").append(choice.empty() ? "default" : choice);
-    if (menu_item(ui, words(choice), name, choice == shown)) chosen = choice;
-  }
-  scroll_by_dragging();
-  ImGui::EndCombo();
-  return chosen;
+  std::vector<std::string_view> values(field.spec.choices.begin(), field.spec.choices.end());
+  if (of_parts) values.assign(field.parts.begin(), field.parts.end());
+  if (!field.spec.required && field.written.kind != Node::Kind::null) values.emplace_back();
+  std::vector<FieldChoice> choices;
+  choices.reserve(values.size());
+  for (const std::string_view value : values)
+    choices.push_back({std::string(value.empty() ? "default" : value), words(value)});
+  const std::optional<std::size_t> chosen = choice_field(ui, field.name, words(shown), choices);
+  return chosen ? Typed(values[*chosen]) : std::nullopt;
 }
 
 Typed draw_count_buttons(Ui& ui, const ParamField& field, const std::string& shown) {
@@ -129,7 +123,7 @@ void text_field(Ui& ui, const std::string& name, const std::string& shown, float
 
 bool switch_field(Ui& ui, const std::string& label, const std::string& name, bool is_on, ImU32 colour,
                   float width) {
-  Signs signs(ui);
+  const Signs signs(ui);
   const ImVec2 from = ImGui::GetCursorScreenPos();
   const float indent = ui.px(54), room = (width > 0 ? width : ImGui::GetContentRegionAvail().x) - indent;
   const float words = signs.height_of_lines(kBodyText, label, room, true);
@@ -143,6 +137,30 @@ bool switch_field(Ui& ui, const std::string& label, const std::string& name, boo
                eased(ui, name, is_on ? 1 : 0), colour != 0 ? colour : ui.theme.good);
   signs.lines({from.x + indent, middle - words / 2 + ui.px(1)}, kBodyText, ui.theme.text, label, room, true);
   return pressed;
+}
+
+std::optional<std::size_t> choice_field(Ui& ui, const std::string& name, const std::string& shown,
+                                        const std::vector<FieldChoice>& choices) {
+  ImGui::SetNextItemWidth(-1);
+  const bool open = ImGui::BeginCombo(("##" + name).c_str(), shown.c_str(), ImGuiComboFlags_HeightLarge);
+  ui.note(name);
+  if (!open) return std::nullopt;
+  std::optional<std::size_t> chosen;
+  for (std::size_t at = 0; at < choices.size(); ++at) {
+    if (menu_item(ui, choices[at].label, (name + " ").append(choices[at].name), choices[at].label == shown))
+      chosen = at;
+  }
+  scroll_by_dragging();
+  ImGui::EndCombo();
+  return chosen;
+}
+
+bool title_row(Ui& ui, std::string_view title, std::string_view close_name) {
+  ImGui::AlignTextToFramePadding();
+  text(ui.theme.text, ui.fonts.title, title);
+  const float side = ImGui::GetFrameHeight();
+  ImGui::SameLine(ImGui::GetWindowContentRegionMax().x - side);
+  return button(ui, "✗##close", ButtonLook::quiet, later("Close (Esc)"), close_name, {side, 0});
 }
 
 bool begin_params() {

@@ -1,4 +1,4 @@
-// Input widgets that the workbench and the editor share.
+// The input widgets of panels and dialogs.
 #pragma once
 
 #include <optional>
@@ -22,6 +22,16 @@ void text_field(Ui& ui, const std::string& name, const std::string& shown, float
 // A switch with its translated label beside it. Returns whether it was pressed.
 bool switch_field(Ui& ui, const std::string& label, const std::string& name, bool is_on, ImU32 colour = 0,
                   float width = 0);
+
+struct FieldChoice {
+  std::string name, label;  // of the widget, and as translated
+};
+// A drop-down list as wide as the room that is left. Returns the index of the choice that was clicked.
+std::optional<std::size_t> choice_field(Ui& ui, const std::string& name, const std::string& shown,
+                                        const std::vector<FieldChoice>& choices);
+
+// The title of a panel or dialog. Returns whether its ✗ was pressed.
+bool title_row(Ui& ui, std::string_view title, std::string_view close_name);
 
 struct ParamField {
   const ParamSpec& spec;

@@ -28,7 +28,7 @@ Saying first_stop_saying(Player& player) {
 
 void draw_id_switch(Player& player, Box box) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const bool is_on = player.is_id_check_on();
   const Touched touched = touch(ui, "ID check", box);
   ImGui::SetItemDefaultFocus();
@@ -47,7 +47,7 @@ void draw_id_switch(Player& player, Box box) {
 // Returns its height, which does not change while the run plays.
 float draw_first_stop_head(Player& player, Box box) {
   const Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const Saying saying = first_stop_saying(player);
   const float button = ui.is_narrow ? std::min(box.width(), ui.px(360)) : ui.px(330);
   const float width = ui.is_narrow ? box.width() : box.width() - button - ui.px(24);
@@ -64,7 +64,7 @@ float draw_first_stop_head(Player& player, Box box) {
 }
 
 // The producer, the broker and the provider, with the payments that each of them has now.
-std::vector<CardFace> first_stop_cards(Player& player) {
+std::vector<CardFace> first_stop_cards(Player& player, float width) {
   const Scene& scene = player.stage.scene();
   const Board& board = player.stage.run().playback.board();
   const std::array titles{say("Customers"), say("Message broker"), say("Payment provider")};
@@ -77,10 +77,10 @@ std::vector<CardFace> first_stop_cards(Player& player) {
   for (std::size_t at = 0; at < titles.size(); ++at)
     cards.push_back(
         {board.parts[at].name, board.parts[at].kind, board.parts[at].role, titles[at], subtitles[at]});
-  cards[1].least_width = player.ui.is_narrow ? 240 : 290;
-  cards[0].least_width = 200;
-  cards[2].least_width = 250;
-  cards[1].has_chips = cards[2].has_chips = true;
+  for (CardFace& card : cards) {
+    card.least_width = std::max(240.0F, player.ui.is_narrow ? 0 : width * 0.22F);
+    card.has_chips = card.role != Role::publisher || !player.ui.is_narrow;
+  }
   for (const Kept& kept : scene.queue)
     cards[1].add_chip({kept.job, !kept.is_out, kept.deliveries > (kept.is_out ? 1U : 0U)});
   for (const Held& held : scene.held) cards[2].add_chip({held.job, held.runs, held.key.delivery > 1});
@@ -92,7 +92,7 @@ std::vector<CardFace> first_stop_cards(Player& player) {
 void draw_first_stop_travels(Player& player, BoardCanvas& canvas) {
   const Stage& stage = player.stage;
   const Theme& theme = player.ui.theme;
-  Signs signs = canvas.signs();
+  const Signs signs = canvas.signs();
   for (const Travel& travel : stage.film().travels()) {
     const Lane& lane = stage.run().flights.lanes()[travel.lane];
     const Flight& flight = lane.flights[travel.flight];
@@ -120,7 +120,8 @@ float draw_first_stop_board(Player& player, Box box) {
   links.reserve(drafted.labels.size());
   for (std::size_t at = 0; at < drafted.labels.size(); ++at)
     links.push_back({drafted.graph.arrows[at].from, drafted.graph.arrows[at].to, drafted.labels[at]});
-  BoardCanvas canvas(player.ui, first_stop_cards(player), std::move(links), box.width());
+  BoardCanvas canvas(player.ui, first_stop_cards(player, box.width() / player.ui.scale), std::move(links),
+                     box.width());
   box.to.y = box.from.y + canvas.natural_height();
   Camera camera;
   canvas.place(box, camera);
@@ -133,7 +134,7 @@ float draw_first_stop_board(Player& player, Box box) {
 // The counts so far, and a disc for each delivery. Returns their height.
 float draw_first_stop_counts(Player& player, Box box) {
   const Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const std::span<const Entry> trace = player.stage.run().playback.trace();
   std::uint64_t deliveries = 0, applied = 0, twice = 0;
   const float pitch = std::min(ui.px(28), box.width() / 13);
@@ -160,7 +161,7 @@ float draw_first_stop_counts(Player& player, Box box) {
 // Returns where the content ends.
 float draw_first_stop_body(Player& player, Box box) {
   Ui& ui = player.ui;
-  const float gap = std::clamp((box.height() - ui.px(440)) / 4, ui.px(12), ui.px(44));
+  const float gap = std::clamp((box.height() - ui.px(460)) / 3, ui.px(12), ui.px(44));
   const auto faces = [&] { return draw_faces(ui, player.stage, box, player.stage.scene(), false); };
   box.from.y += draw_first_stop_head(player, box);
   if (ui.is_narrow) {

@@ -25,7 +25,7 @@ bool draw_fix_offer(Player& player, bool for_own_faults) {
   Editor::Advice& advice = player.editor.advice;
   if (player.levels.level() != nullptr || !player.session.problems().empty()) return false;
   if (advice.revision != player.session.revision()) {
-    if (button(ui, "Suggest a fix", ButtonLook::accent) || std::exchange(player.editor.wants_fix, false))
+    if (button(ui, "Suggest a fix", ButtonLook::outlined) || std::exchange(player.editor.wants_fix, false))
       advice = {player.session.revision(), 2, {}};
   } else if (advice.frames_to_wait > 0) {
     wrapped(ui.theme.text, ui.fonts.body, "Looking for a fix…");

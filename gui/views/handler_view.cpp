@@ -29,11 +29,7 @@ struct EditedSteps {
 };
 
 void change(Player& player, const EditedSteps& list, Node handler, std::string name) {
-  Session& session = player.session;
-  if (player.levels.level() != nullptr)
-    return session.set_value({"board", list.part, "handler"}, std::move(handler), std::move(name));
-  session.change_variant(with_part_steps(session.scenario(), list.part, list.member(), std::move(handler)),
-                         std::move(name));
+  player.change_steps(list.part, list.member(), std::move(handler), std::move(name));
 }
 
 // Draws a field for everything that the step can state, such as its key, its destination and its conditions.

@@ -18,8 +18,7 @@ void draw_solution(Player& player) {
   if (player.levels.is_shown_solution())
     return wrapped(player.ui.theme.faint, player.ui.fonts.body,
                    say("The solution is on the board. It wins no star; undo takes it back."));
-  if (!button(player.ui, say("Put the solution on the board").c_str(), ButtonLook::plain, nullptr,
-              "Show the solution"))
+  if (!button(player.ui, "Put the solution on the board", ButtonLook::plain, nullptr, "Show the solution"))
     return;
   player.overlay = Overlay::none;
   player.show_solution();
@@ -73,7 +72,7 @@ void draw_hint(Player& player) {
   }
   static constexpr std::array kNext{later("A hint"), later("Another hint"), later("The answer")};
   if (player.levels.hints() < kHints) {
-    if (button(player.ui, say(kNext[player.levels.hints()]).c_str(), ButtonLook::accent, nullptr, "hint"))
+    if (button(player.ui, kNext[player.levels.hints()], ButtonLook::accent, nullptr, "hint"))
       player.next_hint();
   } else {
     draw_solution(player);
@@ -82,7 +81,6 @@ void draw_hint(Player& player) {
   float& overflow = *ImGui::GetStateStorage()->GetFloatRef(ImGui::GetID("overflow"));
   if (std::exchange(overflow, ImGui::GetScrollMaxY()) != ImGui::GetScrollMaxY()) ImGui::SetScrollHereY(1);
   draw_best_boards(player, *level);
-  scroll_by_dragging();
 }
 
 // The end of the path leads to real code.
@@ -98,8 +96,7 @@ void draw_ending(Player& player) {
                        "ackboard try --webhook /webhook -- python3 app.py", "copy try", ButtonLook::plain);
   thin_separator();
   wrapped(ui.theme.faint, ui.fonts.body, say("{1} of {2} stars.", {won, all}));
-  if (button(player.ui, say("Map").c_str(), ButtonLook::plain, nullptr, "ending levels"))
-    player.overlay = Overlay::levels;
+  if (button(player.ui, "Map", ButtonLook::plain, nullptr, "ending levels")) player.overlay = Overlay::levels;
   if (flowing_button(ui, say("A board of your own"), "free play", false)) player.overlay = Overlay::designs;
   const bool copies = flowing_button(ui, say("Copy my result"), "copy result", false);
   std::string result = say("Ackboard: {1} of {2} stars", {won, all});
@@ -115,7 +112,6 @@ void draw_ending(Player& player) {
     ImGui::PopStyleColor();
     wrapped(ui.theme.text, ui.fonts.body, say(taught->meaning));
   }
-  scroll_by_dragging();
   if (!copies) return;
   ImGui::SetClipboardText(result.c_str());
   player.tell(say("Your stars and the terms are copied."));

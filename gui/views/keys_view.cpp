@@ -1,5 +1,6 @@
 // The cheat sheet: read off the table of commands.
 #include "gui/views/commands.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 
@@ -26,21 +27,16 @@ void draw_group(const Player& player, std::string_view group) {
 
 void draw_key_help(Player& player) {
   ImGui::BeginChild("sheet", {0, 0}, false);
-  if (ImGui::BeginTable("columns", 2)) {
-    ImGui::TableNextColumn();
-    for (const std::string_view group : {"Time", "Changes", "Files", "Levels"}) {
-      ImGui::PushID(group.data());
-      draw_group(player, group);
-      ImGui::PopID();
-    }
-    ImGui::TableNextColumn();
-    for (const std::string_view group : {"Boards", "Why", "Player"}) {
+  if (ImGui::BeginTable("columns", player.ui.is_narrow ? 1 : 2)) {
+    for (const std::string_view group : {"Time", "Changes", "Files", "Levels", "Boards", "Why", "Player"}) {
+      if (group == "Time" || group == "Boards") ImGui::TableNextColumn();
       ImGui::PushID(group.data());
       draw_group(player, group);
       ImGui::PopID();
     }
     ImGui::EndTable();
   }
+  scroll_by_dragging();
   ImGui::EndChild();
 }
 

@@ -1,6 +1,5 @@
 // The whole lesson of a won level: the concept, its code in a real product, and what the stars leave out.
 #include "gui/logic/search_words.hpp"
-#include "gui/views/fields.hpp"
 #include "gui/views/imgui_compat.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
@@ -58,7 +57,6 @@ void draw_lesson(Player& player) {
   if (player.levels.found())
     wrapped(ui.theme.faint, ui.fonts.body, star_summary(player.levels.found()->result));
   wrapped(ui.theme.faint, ui.fonts.body, untried_words(lesson.fault_kinds));
-  scroll_by_dragging();
 }
 
 }  // namespace ackboard

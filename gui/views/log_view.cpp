@@ -10,7 +10,6 @@
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/sequence_view.hpp"
-#include "io/text/decimal_text.hpp"
 #include "io/text/unit_text.hpp"
 
 namespace ackboard {
@@ -53,9 +52,7 @@ bool draw_line(Player& player, const Chronicle& chronicle, EntryId id, bool is_n
   ImGui::PopFont();
   ImGui::PopID();
   if (hovered) tooltip(ui, words);
-  if (!clicked) return focused;
-  player.session.cursor().go_to_position(0, player.session.board(0).playback.position_of(id));
-  player.selection.entry = id;
+  if (clicked) player.session.go_to_entry(0, id);
   return focused;
 }
 
@@ -64,6 +61,13 @@ void draw_in_full(const Player& player, const Chronicle& chronicle, std::optiona
   begin_flat_child("in full");
   if (id) wrapped(player.ui.theme.text, player.ui.fonts.small, line_words(chronicle, *id));
   ImGui::EndChild();
+}
+
+// Returns kNoJob unless the filter names a job of the board.
+JobId filtered_job(const Player& player) {
+  const std::int64_t job = parse_amount(Quantity::count, player.log_filter.data()).value.value_or(0);
+  const bool exists = job >= 1 && job <= player.session.board(0).playback.board().jobs;
+  return exists ? JobId{static_cast<std::uint32_t>(job - 1)} : kNoJob;
 }
 
 void draw_filter(Player& player) {
@@ -77,18 +81,9 @@ void draw_filter(Player& player) {
   if (player.log_filter[0] == '\0') return;
   ImGui::SameLine();
   if (button(player.ui, "All")) player.log_filter[0] = '\0';
-  const Parsed<std::int64_t> job = parse_amount(Quantity::count, player.log_filter.data());
-  if (!job || *job.value < 1 || *job.value > player.session.board(0).playback.board().jobs) return;
+  if (filtered_job(player) == kNoJob) return;
   ImGui::SameLine();
-  if (button(player.ui, "Explain its job"))
-    show_story(player, 0, JobId{static_cast<std::uint32_t>(*job.value - 1)}, kNoEntry);
-}
-
-// The entries that are listed: all, or those of the job.
-std::span<const EntryId> listed(const Player& player, const Chronicle& chronicle) {
-  const Parsed<std::int64_t> job = parse_amount(Quantity::count, player.log_filter.data());
-  if (!job || *job.value < 1 || *job.value > chronicle.board().jobs) return {};
-  return chronicle.entries_of(JobId{static_cast<std::uint32_t>(*job.value - 1)});
+  if (button(player.ui, "Explain its job")) show_story(player, 0, filtered_job(player));
 }
 
 }  // namespace
@@ -96,7 +91,8 @@ std::span<const EntryId> listed(const Player& player, const Chronicle& chronicle
 void draw_log(Player& player) {
   draw_filter(player);
   const Chronicle& chronicle = player.chronicle(0);
-  const std::span<const EntryId> of_job = listed(player, chronicle);
+  const JobId job = filtered_job(player);
+  const auto of_job = job == kNoJob ? std::span<const EntryId>() : chronicle.entries_of(job);
   const bool all = player.log_filter[0] == '\0';
   const std::size_t lines = all ? chronicle.trace().size() : of_job.size();
   const auto id_at = [&](std::size_t at) {

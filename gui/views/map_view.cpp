@@ -56,7 +56,7 @@ void open_stop(Player& player, const MapStop& stop) {
 void draw_level_pill(Player& player, const std::string& name, const std::string& words,
                      const std::vector<std::size_t>& places, ImVec2 left, bool is_centered) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const float width = signs.size_of(kSmallText, words, true).x + ui.px(36);
   if (is_centered) left.x -= width / 2;
   const Touched touched =
@@ -75,7 +75,7 @@ void draw_level_pill(Player& player, const std::string& name, const std::string&
     if (ImGui::Selectable(("##" + level.name).c_str(), false, 0, {0, ui.px(40)}))
       player.after_frame([place](Player& each) { each.open_level(place); });
     ui.note(level_widget(place));
-    Signs row(ui);
+    const Signs row(ui);
     row.words(at, kBodyText, ui.theme.text, say(level.lesson.title), true);
     if (level.lesson.at_work)
       row.words({at.x, at.y + ui.px(21)}, kSmallText, ui.theme.faint, say(level.lesson.at_work->term));
@@ -196,7 +196,7 @@ class MapDrawing {
 // Returns the heading's height.
 float draw_map_heading(Player& player, Box box) {
   const Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const std::span<const Level> levels = player.levels.levels();
   const std::string total =
       say("{1} of {2}", {player.progress.progress.stars_won_on(levels), kStars * levels.size()});

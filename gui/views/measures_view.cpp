@@ -41,7 +41,7 @@ MeasureWords measure_words_of(const char* name, const BoardRun* run) {
 void draw_measure_column(Player& player, std::size_t board, float left, float right,
                          std::span<const float> rows) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const BoardRun& run = player.session.board(board);
   const Box box{{left, rows.front()}, {right, rows.back()}};
   const bool is_front = board == player.front_board();
@@ -64,7 +64,7 @@ void draw_measure_column(Player& player, std::size_t board, float left, float ri
 
 float draw_measure_tiles(Player& player, Box box) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const std::size_t columns = box.width() < ui.px(600) ? 2 : 4;
   const float gap = ui.px(ui.is_narrow ? 8 : 12), inset = ui.px(ui.is_narrow ? 12 : 16);
   const float width = (box.width() + gap) / static_cast<float>(columns) - gap, room = width - 2 * inset;
@@ -107,7 +107,7 @@ float draw_measure_tiles(Player& player, Box box) {
 
 float draw_measure_table(Player& player, Box box) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const std::vector<std::size_t>& boards = player.session.shown();
   const bool has_goals = box.width() > ui.px(480);
   const float left = box.from.x + ui.px(has_goals ? 24 : 10), right = box.to.x - ui.px(5);

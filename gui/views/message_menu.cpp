@@ -109,19 +109,13 @@ void draw_message_menu(Player& player, std::size_t board) {
     heading(player.ui, flight_words(player, picked));
     text(player.ui.theme.faint, player.ui.fonts.small,
          say("sent at {1}", {exact_text(flight->start - kStart)}));
-    if (board == 0 && flight->end != FlightEnd::lost) {
-      if (button(player.ui, "Lose it", ButtonLook::accent)) {
-        ImGui::CloseCurrentPopup();
-        lose(player, picked);
-        ImGui::EndPopup();
-        return;
-      }
-      ImGui::SameLine();
-    }
-    if (button(player.ui, "Why is it here?")) {
-      show_story(player, board, flight->job, flight->sent);
-      ImGui::CloseCurrentPopup();
-    }
+    const bool can_lose = board == 0 && flight->end != FlightEnd::lost;
+    const bool loses = can_lose && button(player.ui, "Lose it", ButtonLook::accent);
+    if (can_lose) ImGui::SameLine();
+    const bool asks = button(player.ui, "Why is it here?");
+    if (loses || asks) ImGui::CloseCurrentPopup();
+    if (asks) show_story(player, board, flight->job);
+    if (loses) lose(player, picked);
   }
   ImGui::EndPopup();
 }
@@ -151,10 +145,9 @@ void crash_now(Player& player, const std::string& part) {
   player.tell(say("{1} crashes at {2}. Ctrl+Z takes it back.", {part, exact_text(now - kStart)}));
 }
 
-void show_story(Player& player, std::size_t board, JobId job, EntryId entry) {
+void show_story(Player& player, std::size_t board, JobId job) {
   player.selection.board = board;
   player.selection.job = job;
-  player.selection.entry = entry;
   player.drawer = Drawer::story;
 }
 

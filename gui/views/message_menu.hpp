@@ -20,6 +20,6 @@ void draw_message_menu(Player& player, std::size_t board);
 void lose(Player& player, const PickedFlight& picked);
 void crash_now(Player& player, const std::string& part);
 // Selects the job of the message and shows its story.
-void show_story(Player& player, std::size_t board, JobId job, EntryId entry);
+void show_story(Player& player, std::size_t board, JobId job);
 
 }  // namespace ackboard

@@ -1,52 +1,35 @@
 #include <algorithm>
 
 #include "gui/logic/texts.hpp"
+#include "gui/views/fields.hpp"
 #include "gui/views/overlays.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/screen_frame.hpp"
-#include "gui/views/stage_layout.hpp"
 
 namespace ackboard {
 namespace {
 
 struct Look {
+  Overlay overlay;
   const char* title;
   ImVec2 size;  // before the scale
   void (*draw)(Player&);
 };
 
-Look look_of(Overlay overlay) {
-  switch (overlay) {
-    case Overlay::lesson:
-      return {later("The lesson"), {720, 680}, draw_lesson};
-    case Overlay::settings:
-      return {later("Settings"), {580, 440}, draw_settings};
-    case Overlay::keys:
-      return {later("Keys"), {1040, 680}, draw_key_help};
-#ifdef __EMSCRIPTEN__
-    case Overlay::open_file:
-    case Overlay::save_file:
-      break;  // the browser shows its own dialogs
-#else
-    case Overlay::open_file:
-      return {later("Open a scenario"), {640, 520}, draw_open_file};
-    case Overlay::save_file:
-      return {later("Save the scenario"), {600, 230}, draw_save_file};
+// The map is a screen of its own, and a browser has its own dialogs for files.
+const Look kLooks[] = {
+    {Overlay::lesson, later("The lesson"), {720, 680}, draw_lesson},
+    {Overlay::settings, later("Settings"), {480, 560}, draw_settings},
+    {Overlay::keys, later("Keys"), {1040, 680}, draw_key_help},
+#ifndef __EMSCRIPTEN__
+    {Overlay::open_file, later("Open a scenario"), {640, 520}, draw_open_file},
+    {Overlay::save_file, later("Save the scenario"), {600, 230}, draw_save_file},
 #endif
-    case Overlay::unsaved:
-      return {later("Save the changes?"), {540, 230}, draw_unsaved};
-    case Overlay::hint:
-      return {later("Hint"), {560, 400}, draw_hint};
-    case Overlay::ending:
-      return {later("Next: real code"), {760, 640}, draw_ending};
-    case Overlay::designs:
-      return {later("Sandbox"), {680, 620}, draw_designs};
-    case Overlay::levels:  // the map is a screen of its own
-    case Overlay::none:
-      break;
-  }
-  return {"", {0, 0}, nullptr};
-}
+    {Overlay::unsaved, later("Save the changes?"), {540, 230}, draw_unsaved},
+    {Overlay::hint, later("Hint"), {560, 400}, draw_hint},
+    {Overlay::ending, later("Next: real code"), {760, 640}, draw_ending},
+    {Overlay::designs, later("Sandbox"), {680, 620}, draw_designs},
+};
 
 // A hint is as high as its text, and leaves the handler and the main button visible.
 void place_hint(const Player& player, ImVec2 room) {
@@ -76,10 +59,11 @@ void draw_overlay(Player& player, ImVec2 room) {
     player.overlay = Overlay::none;
   ImGui::End();
   ImGui::PopStyleColor();
-  const Look look = look_of(player.overlay);
-  if (look.size.x == 0) return;
-  const ImVec2 size(std::min(ui.px(look.size.x), room.x - ui.px(24)),
-                    std::min(ui.px(look.size.y), room.y - ui.px(24)));
+  const Look* look = std::find_if(std::begin(kLooks), std::end(kLooks),
+                                  [&](const Look& each) { return each.overlay == player.overlay; });
+  if (look == std::end(kLooks)) return;
+  const ImVec2 size(std::min(ui.px(look->size.x), room.x - ui.px(24)),
+                    std::min(ui.px(look->size.y), room.y - ui.px(24)));
   ImGui::SetNextWindowPos({room.x / 2, room.y / 2}, ImGuiCond_Always, {0.5F, 0.5F});
   ImGui::SetNextWindowSize(size);
   if (is_beside_handler) place_hint(player, room);
@@ -91,19 +75,15 @@ void draw_overlay(Player& player, ImVec2 room) {
   ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, ui.theme.border_width);
   ImGui::PushStyleColor(ImGuiCol_Border,
                         is_beside_handler ? ui.theme.accent : ImGui::GetColorU32(ImGuiCol_Border));
-  ImGui::Begin(look.title, nullptr, kPaneFlags | (is_beside_handler ? ImGuiWindowFlags_NoScrollbar : 0));
+  ImGui::Begin(look->title, nullptr, kPaneFlags | (is_beside_handler ? ImGuiWindowFlags_NoScrollbar : 0));
   ImGui::PopStyleColor(2);
   player.ui.note("overlay", ImGui::GetWindowPos(),
                  {ImGui::GetWindowPos().x + ImGui::GetWindowWidth(),
                   ImGui::GetWindowPos().y + ImGui::GetWindowHeight()});
   ImGui::PopStyleVar(3);
-  ImGui::AlignTextToFramePadding();
-  text(ui.theme.text, ui.fonts.title, look.title);
-  const float side = ImGui::GetFrameHeight();
-  ImGui::SameLine(ImGui::GetWindowContentRegionMax().x - side);
-  if (button(player.ui, "✗", ButtonLook::quiet, later("Close (Esc)"), "close overlay", {side, 0}))
-    player.overlay = Overlay::none;
-  if (player.overlay != Overlay::none) look.draw(player);  // its button may have closed it
+  if (title_row(player.ui, look->title, "close overlay")) player.overlay = Overlay::none;
+  if (player.overlay != Overlay::none) look->draw(player);  // its button may have closed it
+  scroll_by_dragging();
   ImGui::End();
 }
 

@@ -8,7 +8,6 @@
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
 #include "gui/views/fields.hpp"
-#include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/scenario/variants.hpp"

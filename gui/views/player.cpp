@@ -1,7 +1,6 @@
 #include "gui/views/player.hpp"
 
 #include <algorithm>
-#include <array>
 #include <iostream>
 #include <utility>
 
@@ -10,7 +9,6 @@
 #include "gui/views/commands.hpp"
 #include "gui/views/screens.hpp"
 #include "gui/views/stage_actions.hpp"
-#include "gui/views/stage_layout.hpp"
 #include "io/counterexample/counterexample.hpp"
 #include "io/document/node_edit.hpp"
 #include "io/files/whole_file.hpp"
@@ -25,11 +23,6 @@ constexpr double kNotice_s = 6;
 constexpr double kKeepBoard_s = 0.5;                       // after it changed
 const ImVec2 kDesignedRoom{1280, 720};                     // a larger window enlarges everything
 constexpr float kLeastWidth = 320, kLeastWideWidth = 900;  // before the scale
-
-ThemeName theme_named(const std::string& name) {
-  if (name == "light") return ThemeName::light;
-  return name == "high-contrast" ? ThemeName::high_contrast : ThemeName::dark;
-}
 
 // ImGui itself closes a menu by Escape, and moves in it by the arrows.
 bool is_menu_open() {
@@ -58,7 +51,7 @@ void Player::apply_scale() {
 }
 
 void Player::apply_settings() {
-  ui.theme = theme_of(theme_named(settings.theme));
+  ui.theme = theme_of(settings.theme);
   ui.reduced_motion = settings.reduced_motion || system_reduces_motion;
   sketches_ = {};  // they have translated texts
   use_language(settings.language == "system" ? system_language : settings.language);

@@ -229,6 +229,8 @@ class Player {
   // Why that value is not allowed; empty if it is.
   [[nodiscard]] std::string refusal_of(const std::string& part, const ParamSpec& spec,
                                        const Value& value) const;
+  // `list` is the part's `handler` or `on_giving_up`, and `name` that of the change.
+  void change_steps(const std::string& part, std::string_view list, Node steps, std::string name);
   std::optional<std::size_t> focused_step;  // of the handler, by the keyboard or a click
   bool focuses_compensation = false;        // that step is one of `on_giving_up`
 

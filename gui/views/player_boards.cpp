@@ -3,6 +3,7 @@
 #include <bit>
 #include <utility>
 
+#include "gui/logic/board_edit.hpp"
 #include "gui/views/player.hpp"
 
 namespace ackboard {
@@ -11,12 +12,7 @@ std::string Player::part_in_hand() const {
   return kind_of(selection.part) != nullptr ? selection.part : session.consumer();
 }
 
-const PartKind* Player::kind_of(const std::string& part) const {
-  const Node* board = session.seen().find("board");
-  const Node* node = board != nullptr ? board->find(part) : nullptr;
-  const Node* kind = node != nullptr ? node->find("kind") : nullptr;
-  return kind != nullptr ? find_part_kind(kind->text) : nullptr;
-}
+const PartKind* Player::kind_of(const std::string& part) const { return kind_of_part(session.seen(), part); }
 
 bool Player::may_change(const std::string& part, std::string_view parameter) const {
   return levels.level() == nullptr || levels.rule(part, parameter) != nullptr;
@@ -32,6 +28,12 @@ bool Player::may_use_step(const std::string& part, std::string_view step) const 
 std::string Player::refusal_of(const std::string& part, const ParamSpec& spec, const Value& value) const {
   const ChangeRule* rule = levels.rule(part, spec.name);
   return rule == nullptr ? std::string() : refusal(*rule, canonical(value));
+}
+
+void Player::change_steps(const std::string& part, std::string_view list, Node steps, std::string name) {
+  if (levels.level() != nullptr)
+    return session.set_value({"board", part, std::string(list)}, std::move(steps), std::move(name));
+  session.change_variant(with_part_steps(session.scenario(), part, list, std::move(steps)), std::move(name));
 }
 
 const std::vector<PartCounts>& Player::counts(std::size_t board) {

@@ -1,5 +1,4 @@
 // How the player opens levels and files, and saves.
-#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <utility>
@@ -121,13 +120,11 @@ void Player::open_level(std::size_t place) {
   if (place >= levels.all_levels().size()) return;
   if (has_unsaved_edits()) return leave_for([this, place] { open_level(place); });
   if (keeps_board_at_) keep_progress();
-  if (const std::string told = progress.load(); !told.empty())
-    warn(told);  // another player may have written it
+  // Another player may have written the file.
+  if (const std::string told = progress.load(); !told.empty()) warn(told);
   levels.open(place, session);
   session.set_has_switch(levels.has_switch(session.consumer()));
   opened();
-  drawer = Drawer::none;
-  overlay = Overlay::none;
   begin_level(*this);
   // A picture is one of the level.
   if (only_reads_) return;
@@ -160,8 +157,6 @@ void Player::open_text(std::string_view text, const std::filesystem::path& file)
   session.set_has_switch(true);
   opened();
   screen = Screen::board;
-  drawer = Drawer::none;
-  overlay = Overlay::none;
 }
 
 void Player::open_first_stop() {
@@ -197,6 +192,8 @@ void Player::keep_draft() {
 void Player::opened() {
   kept_draft_ = document_text(session.edits().document());
   ui.typing = {};
+  drawer = Drawer::none;
+  overlay = Overlay::none;
   selection = {};
   editor = {};
   notice.reset();  // it was about the board before

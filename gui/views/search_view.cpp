@@ -6,7 +6,6 @@
 #include "gui/logic/search_words.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
-#include "gui/views/fields.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/sequence_view.hpp"
 #include "io/text/layout.hpp"
@@ -179,7 +178,6 @@ void draw_found(Player& player, const FinishedSearch& found) {
 }  // namespace
 
 void draw_search(Player& player) {
-  begin_flat_child("search");
   if (player.search.is_running()) {
     draw_running(player);
   } else if (player.found) {
@@ -188,14 +186,12 @@ void draw_search(Player& player) {
         !player.session.board(0).playback.board().faults.empty())
       wrapped(player.ui.theme.faint, player.ui.fonts.small,
               "The search leaves out the scenario's own faults.");
-    if (!player.found) return ImGui::EndChild();  // a fix was applied
+    if (!player.found) return;  // a fix was applied
     const std::uint32_t most_faults = player.found->options.most_faults;
     if (button(player.ui, "Try again")) player.try_every_fault(most_faults);
   } else if (button(player.ui, "Try every fault", ButtonLook::accent, nullptr, "start search")) {
     player.try_every_fault();
   }
-  scroll_by_dragging();
-  ImGui::EndChild();
 }
 
 }  // namespace ackboard

@@ -22,7 +22,7 @@ constexpr float kFigureZoom = kSmallText / 12;
 
 void paint_shape(const Ui& ui, const FigureShape& shape, ImVec2 origin, float scale, ImU32 colour) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  Signs signs(ui, list, scale / ui.scale / kFigureZoom);
+  const Signs signs(ui, list, scale / ui.scale / kFigureZoom);
   const auto place = [&](FigurePoint point) {
     return ImVec2(origin.x + scale * static_cast<float>(point.x),
                   origin.y + scale * static_cast<float>(point.y));
@@ -99,7 +99,7 @@ EntryId draw_sequence(Ui& ui, const Sequence& sequence, bool is_clickable, float
 
 void draw_sequence(Player& player, std::size_t board, const Sequence& sequence) {
   if (const EntryId clicked = draw_sequence(player.ui, sequence, true); clicked != kNoEntry)
-    player.session.cursor().go_to_position(board, player.session.board(board).playback.position_of(clicked));
+    player.session.go_to_entry(board, clicked);
 }
 
 void draw_part_icon(const Ui& ui, std::string_view kind, ImVec2 center, float side, ImU32 colour) {

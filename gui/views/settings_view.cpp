@@ -1,7 +1,6 @@
 // Settings, kept at once.
-#include <algorithm>
-#include <array>
 #include <string>
+#include <utility>
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/fields.hpp"
@@ -11,114 +10,72 @@
 namespace ackboard {
 namespace {
 
-struct Choice {
-  const char* label;
-  double value;
-};
+template <class Value>
+using Options = std::vector<std::pair<Value, std::string>>;
 
-constexpr std::array kScales{Choice{later("Monitor's own"), 0},
-                             Choice{"75 %", 0.75},
-                             Choice{"100 %", 1},
-                             Choice{"125 %", 1.25},
-                             Choice{"150 %", 1.5},
-                             Choice{"200 %", 2},
-                             Choice{"300 %", 3}};
-constexpr std::array kSpeeds{Choice{later("Watch each message"), 0},
-                             Choice{"0.1x", 0.1},
-                             Choice{"1x", 1},
-                             Choice{"10x", 10},
-                             Choice{"100x", 100},
-                             Choice{"1000x", 1000}};
-
-void row(const Player& player, const char* words, const char* meaning) {
-  ImGui::TableNextRow();
-  ImGui::TableNextColumn();
-  ImGui::AlignTextToFramePadding();
-  text(player.ui.theme.text, player.ui.fonts.body, words);
-  wrapped(player.ui.theme.faint, player.ui.fonts.small, meaning);
-  ImGui::TableNextColumn();
-  ImGui::SetNextItemWidth(-1);
+void draw_setting_name(const Ui& ui, const char* name, const char* meaning) {
+  heading(ui, name);
+  wrapped(ui.theme.faint, ui.fonts.small, meaning);
 }
 
-template <class Choices>
-bool choose(Player& player, const char* name, const Choices& choices, double& value) {
-  const char* shown = later("its own");
-  for (const Choice& choice : choices) {
-    if (choice.value == value) shown = choice.label;
+// Returns whether the user chose an option.
+template <class Value>
+bool choose(Ui& ui, const std::string& setting, Value& value, const Options<Value>& options) {
+  std::vector<FieldChoice> choices;
+  std::string shown = say("its own");
+  for (const auto& [each, label] : options) {
+    choices.push_back({label, say(label)});
+    if (each == value) shown = say(label);
   }
-  bool changed = false;
-  const bool open = ImGui::BeginCombo((std::string("##") + name).c_str(), say(shown).c_str());
-  player.ui.note(name);
-  if (!open) return false;
-  for (const Choice& choice : choices) {
-    if (menu_item(player.ui, say(choice.label), std::string(name).append(" ") + choice.label,
-                  choice.value == value)) {
-      value = choice.value;
-      changed = true;
-    }
-  }
-  ImGui::EndCombo();
-  return changed;
+  const std::optional<std::size_t> chosen = choice_field(ui, setting, shown, choices);
+  if (chosen) value = options[*chosen].first;
+  return chosen.has_value();
 }
 
-// Like choose(), for a setting whose value is a name in the settings file.
-bool choose_name(Player& player, const std::string& setting, const std::vector<std::string_view>& names,
-                 std::string (*label_of)(std::string_view), std::string& value) {
-  const bool open = ImGui::BeginCombo(("##" + setting).c_str(), label_of(value).c_str());
-  player.ui.note(setting);
-  if (!open) return false;
-  bool changed = false;
-  for (const std::string_view name : names) {
-    if (menu_item(player.ui, label_of(name), (setting + " ").append(name), value == name)) {
-      value = name;
-      changed = true;
-    }
-  }
-  ImGui::EndCombo();
-  return changed;
-}
-
-std::string name_of_theme(std::string_view name) {
-  if (name == "high-contrast") return say("high contrast");
-  return name == "dark" ? say("dark") : name == "light" ? say("light") : std::string(name);
-}
-
-// Each in itself.
+// Each language has its name in that language.
 std::string name_of_language(std::string_view code) {
-  if (code == "system") return say("The system’s own");
   return code == "en" ? "English" : code == "id" ? "Bahasa Indonesia" : std::string(code);
 }
 
 }  // namespace
 
 void draw_settings(Player& player) {
+  Ui& ui = player.ui;
   Settings& settings = player.settings;
-  bool changed = false;
-  if (!ImGui::BeginTable("settings", 2)) return;
-  ImGui::TableSetupColumn("name", ImGuiTableColumnFlags_WidthStretch, 1.2F);
-  ImGui::TableSetupColumn("value", ImGuiTableColumnFlags_WidthStretch, 1.0F);
-  row(player, later("Scale"), later("How large everything is."));
-  changed = choose(player, "scale", kScales, settings.scale) || changed;
-  row(player, later("Theme"), later("Colours. T takes the next one."));
-  changed |= choose_name(player, "theme", {"dark", "light", "high-contrast"}, name_of_theme, settings.theme);
-  row(player, later("Language"), later("Of the levels and of the player."));
-  std::vector<std::string_view> codes = languages();
-  codes.insert(codes.begin(), "system");
-  changed |= choose_name(player, "language", codes, name_of_language, settings.language);
-  row(player, later("Reduced motion"), later("Stars, switches and steps change without animation."));
-  if (switch_field(player.ui, "", "reduced motion", settings.reduced_motion)) {
+  draw_setting_name(ui, later("Scale"), later("How large everything is."));
+  bool changed = choose(ui, "scale", settings.scale,
+                        {{0, later("Monitor's own")},
+                         {0.75, "75 %"},
+                         {1, "100 %"},
+                         {1.25, "125 %"},
+                         {1.5, "150 %"},
+                         {2, "200 %"},
+                         {3, "300 %"}});
+  draw_setting_name(ui, later("Theme"), later("Colours. T takes the next one."));
+  changed |=
+      choose(ui, "theme", settings.theme,
+             {{"dark", later("dark")}, {"light", later("light")}, {"high-contrast", later("high contrast")}});
+  draw_setting_name(ui, later("Language"), later("Of the levels and of the player."));
+  Options<std::string> codes{{"system", later("The system’s own")}};
+  for (const std::string_view code : languages()) codes.emplace_back(code, name_of_language(code));
+  changed |= choose(ui, "language", settings.language, codes);
+  draw_setting_name(ui, later("Speed at the start"),
+                    later("Of each board that is opened. Boards with many jobs start at 1x."));
+  if (choose(ui, "speed", settings.speed,
+             {{std::nullopt, later("Watch each message")},
+              {0.1, "0.1x"},
+              {1, "1x"},
+              {10, "10x"},
+              {100, "100x"},
+              {1000, "1000x"}})) {
+    player.session.cursor().clock().set_speed(settings.speed);
+    changed = true;
+  }
+  if (switch_field(ui, say("Reduced motion"), "reduced motion", settings.reduced_motion)) {
     settings.reduced_motion = !settings.reduced_motion;
     changed = true;
   }
-  row(player, later("Speed at the start"),
-      later("Of each board that is opened. Boards with many jobs start at 1x."));
-  double speed = settings.speed.value_or(0);
-  if (choose(player, "speed", kSpeeds, speed)) {
-    settings.speed = speed > 0 ? std::optional(speed) : std::nullopt;
-    if (player.session.is_open()) player.session.cursor().clock().set_speed(settings.speed);
-    changed = true;
-  }
-  ImGui::EndTable();
+  wrapped(ui.theme.faint, ui.fonts.small, "Stars, switches and steps change without animation.");
   if (changed) player.keep_settings();
 }
 

@@ -23,16 +23,18 @@ Stage::Run run_of(const Player& player, Variant variant) {
   return std::make_shared<BoardRun>(std::move(variant), player.session.seed());
 }
 
-// The board on the stage with one fault more; nothing if that cannot be.
-std::optional<Variant> with_mishap(const Player& player, const Node& fault) {
+// Returns nullptr if the file has an error.
+Stage::Run run_of_file(const Player& player, const Node& file) {
+  ReadResult read = read_scenario(document_text(file), {});
+  return read.scenario ? run_of(player, std::move(read.scenario->variants.front())) : nullptr;
+}
+
+Stage::Run run_with_fault(const Player& player, const Node& fault) {
   const Variant& now = player.stage.run().playback.variant();
   Node faults = faults_of(now.document, "");
   faults.items.push_back(fault);
-  const Node file =
-      with_faults(variant_file(now, "mishap", "", player.session.seed()), "", std::move(faults));
-  ReadResult read = read_scenario(document_text(file), {});
-  if (!read.scenario) return std::nullopt;
-  return std::move(read.scenario->variants.front());
+  return run_of_file(
+      player, with_faults(variant_file(now, "mishap", "", player.session.seed()), "", std::move(faults)));
 }
 
 // The answer whose loss the first level is about, in the run without it.
@@ -169,9 +171,8 @@ void lose_on_stage(Player& player, const Travel& travel) {
   const LostByHand lost{travel.lane, travel.flight, std::clamp(travel.place(stage.now()), 0.05, 0.95)};
   // In the arrival that is the fault of the level itself.
   if (stage.act() == Act::arrival) return stage.go_on_with(player.session.shared_run(), lost);
-  std::optional<Variant> variant =
-      with_mishap(player, loss_of(run.playback, lane, lane.flights[travel.flight]));
-  if (variant) stage.go_on_with(run_of(player, std::move(*variant)), lost);
+  if (Stage::Run next = run_with_fault(player, loss_of(run.playback, lane, lane.flights[travel.flight])))
+    stage.go_on_with(std::move(next), lost);
 }
 
 void crash_on_stage(Player& player, int after_step) {
@@ -194,9 +195,8 @@ void crash_on_stage(Player& player, int after_step) {
                          .job = attempt->job,
                          .copy = message.copy,
                          .number = attempt->key.delivery};
-  std::optional<Variant> variant = with_mishap(player, fault_at(playback, point));
-  if (!variant) return;
-  Stage::Run run = run_of(player, std::move(*variant));
+  Stage::Run run = run_with_fault(player, fault_at(playback, point));
+  if (!run) return;
   // An attempt that skips to its end, or fails before, never comes to that step.
   if (run->playback.report().faults.back() == 0)
     return player.tell(
@@ -207,13 +207,13 @@ void crash_on_stage(Player& player, int after_step) {
 void play_break(Player& player, std::size_t which) {
   const std::optional<FinishedSearch>& found = player.levels.found();
   if (!found || which >= found->result.breaks.size()) return;
-  Variant variant = found->variant;
+  const Variant& variant = found->variant;
   const std::vector<Injection>& faults = found->result.breaks[which].faults;
   Node file = variant_file(variant, "mishap", "", player.session.seed());
   add_schedule(file, variant, found->options, faults);
-  ReadResult read = read_scenario(document_text(file), {});
-  if (!read.scenario) return;
-  player.stage.play(run_of(player, std::move(read.scenario->variants.front())));
+  Stage::Run run = run_of_file(player, file);
+  if (!run) return;
+  player.stage.play(std::move(run));
   std::string added;
   for (const Injection& fault : faults)
     added.append(added.empty() ? "" : "; ") += fault_words(variant.board, fault);
@@ -224,10 +224,8 @@ void open_workbench(Player& player) {
   Stage& stage = player.stage;
   const bool has_run = stage.has_film() && (stage.act() == Act::run || stage.act() == Act::verdict);
   if (has_run && stage.is_disturbed()) {
-    Node document = player.session.edits().document();
     if (const Node* faults = stage.run().playback.variant().document.find("faults"))
-      player.session.change(with_value(std::move(document), player.session.variant(), {"faults"}, *faults),
-                            "your faults");
+      player.session.set_value({"faults"}, *faults, "your faults");
   }
   stage.set_playing(false);
   player.screen = Screen::board;
@@ -235,7 +233,7 @@ void open_workbench(Player& player) {
   if (!has_run) return;
   const std::size_t over = stage.film().entries_at(stage.now());
   const EntryId entry{static_cast<std::uint32_t>(std::max<std::size_t>(over, 1))};
-  player.session.cursor().go_to_position(0, player.session.board(0).playback.position_of(entry));
+  player.session.go_to_entry(0, entry);
 }
 
 void back_to_stage(Player& player) {
@@ -245,9 +243,8 @@ void back_to_stage(Player& player) {
   player.session.cursor().clock().pause();
   // A board is judged under the level's own faults alone.
   if (player.levels.has_own_faults())
-    player.session.change(with_value(player.session.edits().document(), player.session.variant(), {"faults"},
-                                     *player.levels.level()->untouched.document.find("faults")),
-                          "without your faults");
+    player.session.set_value({"faults"}, *player.levels.level()->untouched.document.find("faults"),
+                             "without your faults");
   // What was changed there has not been seen to run.
   const bool is_same = player.stage.has_film() && player.stage.shared_run() == player.session.shared_run();
   if (!is_same && player.stage.act() != Act::guess) player.stage.build();

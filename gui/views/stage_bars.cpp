@@ -57,15 +57,14 @@ void draw_timeline_of(const StageDrawing& drawing, Box box) {
   const float now = x_of(stage.now());
   drawing.list.AddRectFilled({box.from.x, y - drawing.px(2)}, {now, y + drawing.px(2)}, drawing.theme.accent);
   drawing.list.AddCircleFilled({now, y}, drawing.px(8), drawing.theme.accent, 24);
-  Signs signs = drawing.signs;
-  signs.right({box.to.x, y - drawing.px(17)}, 12, drawing.theme.faint,
-              rounded_text(stage.simulated() - kStart));
+  drawing.signs.right({box.to.x, y - drawing.px(17)}, 12, drawing.theme.faint,
+                      rounded_text(stage.simulated() - kStart));
   float last = -1e9F;
   for (const Mark& mark : stage.run().marks) {
     const float x = x_of(stage.film().beat_of(mark.entry).from);
     // What is still to come is not given away.
     if (mark.kind != MarkKind::fault || x > now || x - last < drawing.px(12)) continue;
-    signs.cross({x, y - drawing.px(17)}, drawing.px(4.5F), drawing.theme.warning);
+    drawing.signs.cross({x, y - drawing.px(17)}, drawing.px(4.5F), drawing.theme.warning);
     last = x;
   }
   if (!touched.held) return;
@@ -85,9 +84,8 @@ void draw_tempo(const StageDrawing& drawing, Box box) {
     const Touched touched = touch(drawing.ui, kTempos[at], part);
     if (is_on || touched.hovered)
       drawing.list.AddRectFilled(part.from, part.to, drawing.theme.card, drawing.px(8));
-    Signs signs = drawing.signs;
-    signs.centred(part.middle(), 13, is_on ? drawing.theme.text : drawing.theme.faint, say(kTempos[at]),
-                  is_on);
+    drawing.signs.centred(part.middle(), 13, is_on ? drawing.theme.text : drawing.theme.faint,
+                          say(kTempos[at]), is_on);
     if (touched.pressed) drawing.stage.tempo = static_cast<Tempo>(at);
   }
 }
@@ -120,11 +118,11 @@ void draw_build_bar(const StageDrawing& drawing, Box& row) {
   if (session.edits().can_undo() && bar_button(ui, row, BarEnd::left, say("Undo"), "Undo")) session.undo();
   if (ui.is_narrow) return;  // there the third star stands below the story
   if (session.edits().can_redo() && bar_button(ui, row, BarEnd::left, say("Redo"), "Redo")) session.redo();
-  Signs signs = drawing.signs;
   const float x = std::max(drawing.layout.worker.from.x, row.from.x + ui.px(8));
-  signs.words({x, row.from.y + ui.px(2)}, kSmallText, ui.theme.text, say("The third star needs"), true);
-  signs.lines({x, row.from.y + ui.px(21)}, kSmallText, ui.theme.faint,
-              par_words(*drawing.player.levels.level()), row.to.x - ui.px(196) - x);
+  drawing.signs.words({x, row.from.y + ui.px(2)}, kSmallText, ui.theme.text, say("The third star needs"),
+                      true);
+  drawing.signs.lines({x, row.from.y + ui.px(21)}, kSmallText, ui.theme.faint,
+                      par_words(*drawing.player.levels.level()), row.to.x - ui.px(196) - x);
 }
 
 void draw_verdict_bar(const StageDrawing& drawing, Box& row) {
@@ -184,9 +182,8 @@ void draw_bottom_bar(const StageDrawing& drawing) {
   const Act act = drawing.stage.act();
   if (act == Act::guess) return draw_guesses(drawing, row);
   if (drawing.stage.to_lose() != nullptr)
-    Signs(drawing.signs)
-        .beside({row.from.x, row.middle().y}, kBodyText, drawing.theme.faint,
-                say("The clock waits for you."));
+    drawing.signs.beside({row.from.x, row.middle().y}, kBodyText, drawing.theme.faint,
+                         say("The clock waits for you."));
   if (act == Act::run) draw_run_bar(drawing, row);
   if (act == Act::build) draw_build_bar(drawing, row);
   if (act == Act::verdict) draw_verdict_bar(drawing, row);

@@ -4,15 +4,9 @@
 
 #include "gui/logic/card_placement.hpp"
 #include "gui/logic/handler_edit.hpp"
-#include "gui/logic/knobs.hpp"
 #include "gui/logic/texts.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_drawing.hpp"
-#include "io/document/node_edit.hpp"
-#include "io/document/patch.hpp"
-#include "io/text/unit_text.hpp"
-#include "io/values/value_parts.hpp"
-#include "io/values/value_text.hpp"
 
 namespace ackboard {
 namespace {
@@ -91,9 +85,7 @@ class BuildPainter {
     const Box row{{rows_.dot - d_.px(22), y - half}, {right, y + half}};
     StepLine line = lines_[at];
     const ImU32 colour = is_dragged ? faded(theme_.faint, 0.4F) : theme_.text;
-    if (is_chosen) {
-      signs_.panel(row.from, row.to, theme_.card, theme_.accent, 8, 1.5F);
-    }
+    if (is_chosen) signs_.panel(row.from, row.to, theme_.card, theme_.accent, 8, 1.5F);
     const float end = right - (is_chosen ? 3 * tool : grip);
     if (can_build_)
       hold_row(at, "step " + std::to_string(at + 1) + " " + line.name,
@@ -156,7 +148,7 @@ class BuildPainter {
     const std::string name = step_line(dragged.step).name;
     const ImVec2 room = signs_.size_of(17, name, true);
     ImDrawList& over = *ImGui::GetForegroundDrawList();
-    Signs signs(d_.ui, over);
+    const Signs signs(d_.ui, over);
     over.AddRectFilled({mouse.x - room.x / 2 - d_.px(20), mouse.y - d_.px(21)},
                        {mouse.x + room.x / 2 + d_.px(20), mouse.y + d_.px(21)}, theme_.accent, d_.px(5));
     signs.centred(mouse, 17, theme_.on_accent, name, true);
@@ -200,7 +192,7 @@ class BuildPainter {
 
 void change_handler(Player& player, Node handler, std::string name, std::optional<std::size_t> selects) {
   player.after_frame([handler = std::move(handler), name = std::move(name), selects](Player& each) {
-    each.session.set_value({"board", each.session.consumer(), "handler"}, handler, name);
+    each.change_steps(each.session.consumer(), kHandlerList, handler, name);
     each.selected_step = selects;
   });
 }

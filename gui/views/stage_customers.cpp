@@ -1,6 +1,5 @@
 // The customers, and what was taken from them.
 #include <algorithm>
-#include <cmath>
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/customer_view.hpp"
@@ -40,24 +39,23 @@ bool is_fresh(const StageDrawing& drawing, const Taken& taken, JobId job) {
 
 float draw_chip(const StageDrawing& drawing, const Taken& taken, const SeenCustomer& seen, ImVec2 at) {
   const Theme& theme = drawing.theme;
-  Signs signs = drawing.signs;
+  const Signs& signs = drawing.signs;
   const bool is_money = taken.effect == seen.money;
   const std::vector<Effect>& effects = drawing.stage.run().playback.board().effects_of(seen.job);
   std::string words = is_money ? "−$20" : with_words(effects[taken.effect].name);
   if (taken.undoes)
-    return signs.chip(at, is_money ? "+$20" : "✗ " + words, taken.again ? theme.bad : theme.warning,
-                      theme.on_accent, false, 13);
-  const float size = 13;
-  if (taken.ink == Writing::pencil) return signs.chip(at, words, 0, theme.pencil, true, size);
+    return signs.chip(at, is_money ? "+$20" : "✗ " + words, taken.again ? theme.bad : theme.gold,
+                      taken.again ? theme.on_accent : kOnGold);
+  if (taken.ink == Writing::pencil) return signs.chip(at, words, 0, theme.pencil);
   if (taken.ink == Writing::erased) {
-    const float left = signs.chip(at, words, 0, faded(theme.pencil, 0.6F), true, size);
+    const float left = signs.chip(at, words, 0, faded(theme.pencil, 0.6F));
     signs.line({left, at.y}, {at.x, at.y}, theme.pencil, 2);
     return left;
   }
-  if (taken.again) return signs.chip(at, words, theme.bad, theme.on_accent, false, size);
+  if (taken.again) return signs.chip(at, words, theme.bad, theme.on_accent);
   if (is_money && is_fresh(drawing, taken, seen.job))
-    return signs.chip(at, words, theme.text, theme.background, false, size);
-  return signs.chip(at, words, theme.ink, theme.text, false, size);
+    return signs.chip(at, words, theme.text, theme.background);
+  return signs.chip(at, words, theme.ink, theme.text);
 }
 
 // The chips of a customer, from the right; money stands last.
@@ -74,9 +72,8 @@ float draw_chips(const StageDrawing& drawing, const SeenCustomer& seen, ImVec2 r
   const std::size_t most = 4;
   float x = right.x;
   std::size_t drawn = 0;
-  Signs signs = drawing.signs;
   if (const std::size_t times = seen.times(); times > 3) {
-    x = signs.chip(right, "× " + std::to_string(times), drawing.theme.bad, drawing.theme.on_accent) -
+    x = drawing.signs.chip(right, "× " + std::to_string(times), drawing.theme.bad, drawing.theme.on_accent) -
         drawing.px(5);
     all.erase(all.end() - static_cast<std::ptrdiff_t>(times - 1), all.end());
   }
@@ -84,13 +81,13 @@ float draw_chips(const StageDrawing& drawing, const SeenCustomer& seen, ImVec2 r
     x = draw_chip(drawing, *taken, seen, {x, right.y}) - drawing.px(5);
 
   if (seen.is_free() && seen.customer.taken.empty())
-    x = signs.chip(right, "$0", drawing.theme.bad, drawing.theme.on_accent);
+    x = drawing.signs.chip(right, "$0", drawing.theme.bad, drawing.theme.on_accent);
   return x;
 }
 
 void draw_row(const StageDrawing& drawing, const SeenCustomer& seen, Box row) {
   const Theme& theme = drawing.theme;
-  Signs signs = drawing.signs;
+  const Signs& signs = drawing.signs;
   const bool focus = is_in_focus(drawing, seen.job);
   const bool wronged = seen.is_wronged();
   const ImU32 border = wronged ? theme.bad : focus ? theme.faint : theme.outline;

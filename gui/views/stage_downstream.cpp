@@ -1,6 +1,5 @@
 // What lies behind the worker: its outbox, the relay, the second queue and the consumer of that queue.
 // On a board without a relay, a scheduler takes that row.
-#include <algorithm>
 #include <span>
 
 #include "gui/views/stage_drawing.hpp"
@@ -17,10 +16,11 @@ struct Station {
   JobId uncommitted = kNoJob;
 };
 
-void draw_station(const StageDrawing& drawing, const Station& station, Box box, bool is_down) {
+void draw_station(const StageDrawing& drawing, const Station& station, Box box, const Scene* scene) {
   const Theme& theme = drawing.theme;
-  Signs signs = drawing.signs;
-  signs.panel(box.from, box.to, theme.panel, is_down ? theme.bad : theme.outline);
+  const Signs& signs = drawing.signs;
+  signs.panel(box.from, box.to, theme.panel,
+              scene != nullptr && scene->is_down(station.part) ? theme.bad : theme.outline);
   const float left = box.from.x + drawing.px(12), room = box.to.x - left - drawing.px(4),
               radius = drawing.px(12);
   signs.words({left, box.from.y + drawing.px(8)}, kBodyText, theme.text, station.term, true, room);
@@ -38,19 +38,16 @@ void draw_station(const StageDrawing& drawing, const Station& station, Box box, 
 void draw_stations(const StageDrawing& drawing, std::span<const Station> stations, const Scene* scene) {
   const Box& row = drawing.layout.downstream;
   const std::size_t columns = drawing.layout.is_stacked ? 2 : stations.size();
-  Signs signs = drawing.signs;
   const float gap = drawing.px(drawing.layout.is_stacked ? 18 : 44), height = drawing.px(84);
   const float width = (row.width() + gap) / static_cast<float>(columns) - gap;
   for (std::size_t at = 0; at < stations.size(); ++at) {
     const Station& station = stations[at];
     const float x = row.from.x + (width + gap) * static_cast<float>(at % columns),
                 y = at < columns ? row.from.y : row.to.y - height;
-    const bool is_down =
-        scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
-                                        [&](const Broken& each) { return each.part == station.part; });
-    draw_station(drawing, station, {{x, y}, {x + width, y + height}}, is_down);
+    draw_station(drawing, station, {{x, y}, {x + width, y + height}}, scene);
     if (at % columns > 0)
-      signs.arrow({x - gap * 0.9F, y + height / 2}, {x - gap * 0.1F, y + height / 2}, drawing.theme.faint);
+      drawing.signs.arrow({x - gap * 0.9F, y + height / 2}, {x - gap * 0.1F, y + height / 2},
+                          drawing.theme.faint);
   }
 }
 
@@ -70,19 +67,17 @@ void draw_sweeper(const StageDrawing& drawing, const Board& board, const Scene* 
   const PartId id = board.schedulers.front();
   const auto& params = board.params<SchedulerParams>(id);
   Station station{say("Sweeper: scans every {1}", {exact_text(params.every)}),
-                  say("republishes unfinished payments after {1}", {exact_text(params.older_than)})};
+                  say("republishes unfinished payments after {1}", {exact_text(params.older_than)}), id};
   const PartId queue = board.links[index(board.parts[index(id)].links.front())].server;
   if (queue != broker_of(board)) return draw_deadline(drawing, board, board.parts[index(queue)], scene);
   if (scene != nullptr) station.jobs = scene->selected;
-  const bool is_down = scene != nullptr && std::any_of(scene->broken.begin(), scene->broken.end(),
-                                                       [id](const Broken& each) { return each.part == id; });
   const StageLayout& layout = drawing.layout;
   draw_station(drawing, station, {layout.downstream.from, {layout.worker.to.x, layout.downstream.to.y}},
-               is_down);
-  Signs signs = drawing.signs;
+               scene);
   const float x = layout.queue.middle().x;
   if (scene != nullptr && !layout.is_stacked)
-    signs.arrow({x, layout.downstream.from.y}, {x, layout.queue.to.y - drawing.px(16)}, drawing.theme.faint);
+    drawing.signs.arrow({x, layout.downstream.from.y}, {x, layout.queue.to.y - drawing.px(16)},
+                        drawing.theme.faint);
 }
 
 }  // namespace

@@ -5,7 +5,6 @@
 #include "gui/logic/knobs.hpp"
 #include "gui/logic/verdict_words.hpp"
 #include "gui/views/customer_view.hpp"
-#include "gui/views/imgui_compat.hpp"
 #include "gui/views/sequence_view.hpp"
 #include "gui/views/stage_drawing.hpp"
 #include "io/text/say.hpp"

@@ -6,6 +6,7 @@
 #include "gui/logic/knobs.hpp"
 #include "gui/views/stage_actions.hpp"
 #include "gui/views/stage_drawing.hpp"
+#include "io/document/patch.hpp"
 #include "io/text/say.hpp"
 #include "io/text/unit_text.hpp"
 #include "io/values/value_parts.hpp"
@@ -37,8 +38,8 @@ float height_of_tile(const StageDrawing& drawing, const StepLine& line, float wi
 
 void draw_step_tile(const StageDrawing& drawing, const StepLine& line, Box tile, bool is_hovered,
                     ImU32 border, ImU32 colour) {
-  Signs(drawing.signs)
-      .panel(tile.from, tile.to, is_hovered ? drawing.theme.card_hovered : drawing.theme.card, border, 10);
+  drawing.signs.panel(tile.from, tile.to, is_hovered ? drawing.theme.card_hovered : drawing.theme.card,
+                      border, 10);
   draw_step_words(drawing, line,
                   {{tile.from.x + drawing.px(kTileInset), tile.from.y},
                    {tile.to.x - drawing.px(kTileInset / 2), tile.to.y}},
@@ -105,7 +106,7 @@ float draw_choices(const StageDrawing& drawing, const Knob& knob, Box box) {
 
 // A yes or no is a switch, and any other value stands between − and +.
 void draw_knob_control(const StageDrawing& drawing, const Knob& knob, Box box) {
-  Signs signs = drawing.signs;
+  const Signs& signs = drawing.signs;
   const bool can_turn = drawing.stage.act() == Act::build;  // who guesses may look, and change it later
   if (const bool* is_on = std::get_if<bool>(&knob.values[knob.now])) {
     if (can_turn && touch(drawing.ui, knob_widget(knob) + " switch", box).pressed)
@@ -147,7 +148,7 @@ float draw_knob(const StageDrawing& drawing, const Knob& knob, Box box) {
   const float words = box.width() - 2 * inset - (is_beside ? control : 0);
   const float text = height_of_step_words(drawing, line, words) + inset;
   box.to.y = box.from.y + (is_beside ? std::max(text, side + inset) : text + side + inset / 2);
-  Signs(drawing.signs).panel(box.from, box.to, drawing.theme.card, drawing.theme.outline, 10);
+  drawing.signs.panel(box.from, box.to, drawing.theme.card, drawing.theme.outline, 10);
   draw_step_words(drawing, line,
                   {{box.from.x + inset, box.from.y},
                    {box.from.x + inset + words, is_beside ? box.to.y : box.from.y + text}},
@@ -183,9 +184,8 @@ Box draw_palette(const StageDrawing& drawing) {
   draw_title(drawing, box, chooses ? say("Choose one {1}", {knobs[0].name()}) : say("Settings"));
   if (level_counts_cost(level)) {
     const std::int64_t cost = player.session.board(0).playback.board().monthly_cost_micro_usd();
-    Signs(drawing.signs)
-        .right({box.to.x, box.from.y - drawing.px(16)}, kSmallText, drawing.theme.text,
-               say("{1} a month", {rounded_text(Quantity::money, cost)}));
+    drawing.signs.right({box.to.x, box.from.y - drawing.px(16)}, kSmallText, drawing.theme.text,
+                        say("{1} a month", {rounded_text(Quantity::money, cost)}));
   }
   for (const Knob& knob : knobs) box.from.y = draw_knob(drawing, knob, box);
   layout.reach(box.from.y - drawing.px(kTileGap));

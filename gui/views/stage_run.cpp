@@ -132,7 +132,7 @@ void RunPainter::draw_travel(const Travel& travel) {
   if (travel.most < 1 && now > travel.to) return draw_broken(at, travel, number, is_answer);
   const bool again = flight.number > 1 && !is_answer;
   if (is_answer) {
-    signs_.answer(at, radius, number, d_.layout.is_stacked ? 0 : -1);
+    signs_.answer(at, radius, number, d_.layout.is_stacked);
   } else {
     signs_.payment(at, radius, number, again);
   }
@@ -163,9 +163,8 @@ void RunPainter::offer_loss(const Travel& travel, const Flight& flight, ImVec2 a
   const float wide = std::max(radius * 1.5F, d_.px(22));
   const std::string name =
       std::string(is_answer ? "lose answer " : "lose payment ") + std::to_string(job_number(flight.job));
-  const std::string hint = is_wanted ? std::string() : say("This gets lost");
-  const Touched touched = touch(d_.ui, name, {{at.x - wide, at.y - wide}, {at.x + wide, at.y + wide}},
-                                is_wanted ? nullptr : hint.c_str());
+  const Touched touched =
+      touch(d_.ui, name, Box{at, at}.grown(wide), is_wanted ? nullptr : later("This gets lost"));
   const auto beat = static_cast<float>(0.5 + 0.5 * std::sin(d_.ui.seconds * 4));
   const float pulse = d_.ui.reduced_motion ? 0 : d_.px(6) * beat;
   d_.list.AddCircle(at, radius * 1.6F, touched.hovered ? theme_.text : theme_.faint, 40, d_.px(2));
@@ -185,7 +184,7 @@ void RunPainter::draw_request(const Travel& travel, const Lane& lane, const Flig
   const ImVec2 at = back ? over.at(1 - travel.place(d_.stage.now())) : over.at(travel.place(d_.stage.now()));
   if (travel.most < 1 && d_.stage.now() > travel.to) return signs_.cross(at, d_.px(7), theme_.bad);
   if (back) {
-    signs_.answer(at, d_.px(13), job_number(flight.job), -1);
+    signs_.answer(at, d_.px(13), job_number(flight.job));
   } else {
     signs_.payment(at, d_.px(12), job_number(flight.job), flight.request > 1);
   }

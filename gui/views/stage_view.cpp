@@ -1,8 +1,6 @@
 #include <imgui_internal.h>
 
 #include <algorithm>
-#include <cmath>
-#include <utility>
 
 #include "gui/logic/texts.hpp"
 #include "gui/logic/verdict_words.hpp"
@@ -18,8 +16,8 @@
 namespace ackboard {
 
 void draw_title(const StageDrawing& drawing, const Box& column, const std::string& words) {
-  Signs(drawing.signs)
-      .beside({column.from.x, column.from.y - drawing.px(16)}, kBodyText, drawing.theme.faint, words, true);
+  drawing.signs.beside({column.from.x, column.from.y - drawing.px(16)}, kBodyText, drawing.theme.faint, words,
+                       true);
 }
 
 std::string worker_title(const Board& board) {
@@ -48,7 +46,7 @@ float height_of_step_words(const StageDrawing& drawing, const StepLine& line, fl
 }
 
 void draw_step_words(const StageDrawing& drawing, const StepLine& line, Box area, ImU32 colour, ImU32 faint) {
-  Signs signs = drawing.signs;
+  const Signs& signs = drawing.signs;
   ImVec2 at(area.from.x,
             area.middle().y - height_of_step_words(drawing, line, area.width()) / 2 + drawing.px(1));
   const ImVec2 beside(at.x + signs.size_of(kBodyText, line.title, true).x + drawing.px(8),
@@ -83,7 +81,7 @@ Rows rows_of(const StageDrawing& drawing, const std::vector<StepLine>& steps, Im
 }
 
 void draw_steps_frame(const StageDrawing& drawing, const Rows& rows, const std::vector<StepLine>& steps) {
-  Signs signs = drawing.signs;
+  const Signs& signs = drawing.signs;
   const auto own = static_cast<int>(
       std::count_if(steps.begin(), steps.end(), [](const StepLine& step) { return !step.compensates; }));
   if (own < std::ssize(steps)) {
@@ -115,8 +113,6 @@ Saying build_saying(const Player& player, const Level& level) {
   if (!player.session.problems().empty()) return {say("This cannot run yet."), why_it_cannot_run(player)};
   return {say(level.lesson.task), say(level.lesson.story)};
 }
-
-Saying verdict_saying(const StageDrawing& drawing);
 
 Saying arrival_saying(const StageDrawing& drawing) {
   const bool is_touched = drawing.layout.is_stacked;
@@ -151,78 +147,6 @@ Saying run_saying(const StageDrawing& drawing) {
                                              {rounded_text(level.lesson.prediction->measure->unit, *guessed)})
                                        : say("Let us see."),
                                {}});
-}
-
-Saying saying_now(const StageDrawing& drawing) {
-  const Level& level = *drawing.player.levels.level();
-  switch (drawing.stage.act()) {
-    case Act::arrival:
-      return arrival_saying(drawing);
-    case Act::guess:
-      return {say(level.lesson.prediction->question), say(level.lesson.story)};
-    case Act::build:
-      return build_saying(drawing.player, level);
-    case Act::run:
-      return run_saying(drawing);
-    case Act::verdict:
-      break;
-  }
-  return verdict_saying(drawing);
-}
-
-bool is_won(const StageDrawing& drawing) {
-  return drawing.stage.act() == Act::verdict && drawing.player.levels.stars()[Star::goals] &&
-         !drawing.stage.is_disturbed();
-}
-
-// Returns its height. The text of a run changes all the time, so it always gets the same room.
-float draw_voice(const StageDrawing& drawing, Box box) {
-  const Saying saying = saying_now(drawing);
-  const bool is_narrow = drawing.ui.is_narrow, is_centered = is_won(drawing) && !is_narrow;
-  const Act act = drawing.stage.act();
-  Signs signs = drawing.signs;
-  float height = 0;
-  const auto add = [&](float size, ImU32 colour, const std::string& words, bool bold = false) {
-    height += is_centered
-                  ? signs.centred_lines({box.middle().x, box.from.y + height}, size, colour, words,
-                                        box.width(), bold)
-                  : signs.lines({box.from.x, box.from.y + height}, size, colour, words, box.width(), bold);
-  };
-  const bool is_hero =
-      act == Act::verdict && signs.size_of(kHeroText, saying.headline, true).x <= box.width();
-  add(is_narrow ? (act == Act::verdict ? kTitleText : kLargeText)
-      : is_hero ? kHeroText
-                : kTitleText,
-      drawing.theme.text, saying.headline, true);
-  add(is_hero && !is_narrow ? kLargeText : kBodyText, drawing.theme.faint, saying.sentence);
-  if (act == Act::build && drawing.player.levels.place() == std::size_t{0})
-    add(kBodyText, drawing.theme.accent,
-        is_narrow ? say("Tap a step to add it, and drag it into place.")
-                  : say("Click a step to add it to the worker, and drag it into place."));
-  // Elsewhere it stands beside "Run".
-  if (is_narrow && act == Act::build)
-    add(kSmallText, drawing.theme.faint,
-        say("{1}: {2}", {say("The third star needs"), par_words(*drawing.player.levels.level())}));
-  const float least = act == Act::run || act == Act::arrival ? (is_narrow ? 92.0F : 56.0F) : 0;
-  return std::max(height, drawing.px(least)) + drawing.px(act == Act::verdict ? 20 : 10);
-}
-
-// Dan speaks, over empty ground.
-void draw_speech(const StageDrawing& drawing) {
-  if (!drawing.stage.has_seen_harm() || drawing.layout.is_stacked) return;
-  const Box& customers = drawing.layout.customers;
-  Signs signs = drawing.signs;
-  const std::string words = say("“Hey! Twenty dollars, twice?”");
-  const ImVec2 half(signs.size_of(kBodyText, words, true).x / 2 + drawing.px(18), drawing.px(24));
-  const ImVec2 tip(customers.from.x - drawing.px(4),
-                   customers.from.y + std::min(customers.height() / 10, drawing.px(51)) * 3.45F);
-  const ImVec2 middle(customers.from.x - half.x - drawing.px(20), tip.y + drawing.px(70));
-  signs.panel({middle.x - half.x, middle.y - half.y}, {middle.x + half.x, middle.y + half.y},
-              drawing.theme.text, 0);
-  drawing.list.AddTriangleFilled(tip, {middle.x + half.x - drawing.px(20), middle.y - half.y + 1},
-                                 {middle.x + half.x - drawing.px(44), middle.y - half.y + 1},
-                                 drawing.theme.text);
-  signs.centred(middle, kBodyText, drawing.theme.background, words, true);
 }
 
 // The headline answers the level's question. The guess and the reason follow.
@@ -268,6 +192,78 @@ Saying verdict_saying(const StageDrawing& drawing) {
   if (const std::string fault = costly_fault(drawing.player); !fault.empty())
     return {say("This run passed, but one {1} can break your board.", {fault}), {}};
   return outcome;
+}
+
+Saying saying_now(const StageDrawing& drawing) {
+  const Level& level = *drawing.player.levels.level();
+  switch (drawing.stage.act()) {
+    case Act::arrival:
+      return arrival_saying(drawing);
+    case Act::guess:
+      return {say(level.lesson.prediction->question), say(level.lesson.story)};
+    case Act::build:
+      return build_saying(drawing.player, level);
+    case Act::run:
+      return run_saying(drawing);
+    case Act::verdict:
+      break;
+  }
+  return verdict_saying(drawing);
+}
+
+bool is_won(const StageDrawing& drawing) {
+  return drawing.stage.act() == Act::verdict && drawing.player.levels.stars()[Star::goals] &&
+         !drawing.stage.is_disturbed();
+}
+
+// Returns its height. The text of a run changes all the time, so it always gets the same room.
+float draw_voice(const StageDrawing& drawing, Box box) {
+  const Saying saying = saying_now(drawing);
+  const bool is_narrow = drawing.ui.is_narrow, is_centered = is_won(drawing) && !is_narrow;
+  const Act act = drawing.stage.act();
+  const Signs& signs = drawing.signs;
+  float height = 0;
+  const auto add = [&](float size, ImU32 colour, const std::string& words, bool bold = false) {
+    height += is_centered
+                  ? signs.centred_lines({box.middle().x, box.from.y + height}, size, colour, words,
+                                        box.width(), bold)
+                  : signs.lines({box.from.x, box.from.y + height}, size, colour, words, box.width(), bold);
+  };
+  const bool is_hero =
+      act == Act::verdict && signs.size_of(kHeroText, saying.headline, true).x <= box.width();
+  add(is_narrow ? (act == Act::verdict ? kTitleText : kLargeText)
+      : is_hero ? kHeroText
+                : kTitleText,
+      drawing.theme.text, saying.headline, true);
+  add(is_hero && !is_narrow ? kLargeText : kBodyText, drawing.theme.faint, saying.sentence);
+  if (act == Act::build && drawing.player.levels.place() == std::size_t{0})
+    add(kBodyText, drawing.theme.accent,
+        is_narrow ? say("Tap a step to add it, and drag it into place.")
+                  : say("Click a step to add it to the worker, and drag it into place."));
+  // Elsewhere it stands beside "Run".
+  if (is_narrow && act == Act::build)
+    add(kSmallText, drawing.theme.faint,
+        say("{1}: {2}", {say("The third star needs"), par_words(*drawing.player.levels.level())}));
+  const float least = act == Act::run || act == Act::arrival ? (is_narrow ? 92.0F : 56.0F) : 0;
+  return std::max(height, drawing.px(least)) + drawing.px(act == Act::verdict ? 20 : 10);
+}
+
+// Dan speaks, over empty ground.
+void draw_speech(const StageDrawing& drawing) {
+  if (!drawing.stage.has_seen_harm() || drawing.layout.is_stacked) return;
+  const Box& customers = drawing.layout.customers;
+  const Signs& signs = drawing.signs;
+  const std::string words = say("“Hey! Twenty dollars, twice?”");
+  const ImVec2 half(signs.size_of(kBodyText, words, true).x / 2 + drawing.px(18), drawing.px(24));
+  const ImVec2 tip(customers.from.x - drawing.px(4),
+                   customers.from.y + std::min(customers.height() / 10, drawing.px(51)) * 3.45F);
+  const ImVec2 middle(customers.from.x - half.x - drawing.px(20), tip.y + drawing.px(70));
+  signs.panel({middle.x - half.x, middle.y - half.y}, {middle.x + half.x, middle.y + half.y},
+              drawing.theme.text, 0);
+  drawing.list.AddTriangleFilled(tip, {middle.x + half.x - drawing.px(20), middle.y - half.y + 1},
+                                 {middle.x + half.x - drawing.px(44), middle.y - half.y + 1},
+                                 drawing.theme.text);
+  signs.centred(middle, kBodyText, drawing.theme.background, words, true);
 }
 
 }  // namespace

@@ -9,7 +9,6 @@
 #include "gui/views/stage_drawing.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/say.hpp"
-#include "io/text/unit_text.hpp"
 #include "levels/level/coverage_words.hpp"
 
 namespace ackboard {
@@ -49,15 +48,14 @@ std::string par_star_detail(const LevelPlay& levels, const Playback& run) {
 void draw_arriving_star(const StageDrawing& drawing, Star star, ImVec2 middle, float radius) {
   constexpr double kDelay_s = 0.25, kArrival_s = 0.4;
   Ui& ui = drawing.ui;
-  Signs signs = drawing.signs;
-  signs.star(middle, radius, false);
+  drawing.signs.star(middle, radius, false);
   double& won_at = drawing.player.stars_won_at[static_cast<std::size_t>(star)];
   if (!drawing.player.levels.stars()[star]) return void(won_at = ui.seconds);
   won_at = std::max(won_at, drawing.player.act_since + kDelay_s * static_cast<double>(star));
   const auto left = static_cast<float>(
       ui.reduced_motion ? 0 : std::clamp(1 - (ui.seconds - won_at) / kArrival_s, 0.0, 1.0));
   ui.is_animating = ui.is_animating || left > 0;
-  if (left < 1) signs.star(middle, radius * (1 + left * left * (1.7F - 2.7F * left)), true);
+  if (left < 1) drawing.signs.star(middle, radius * (1 + left * left * (1.7F - 2.7F * left)), true);
   ui.note(std::string("star ").append(name_of(star)), middle, middle);
 }
 
@@ -70,7 +68,7 @@ float draw_stars(const StageDrawing& drawing, Box box) {
        {say("Survives any one {1}", {fault_kinds_words(levels.level()->lesson.fault_kinds)}),
         faults_star_detail(levels, run.board())},
        {say("Wastes nothing"), par_star_detail(levels, run)}}};
-  Signs signs = drawing.signs;
+  const Signs& signs = drawing.signs;
   const float pitch = std::min(drawing.px(290), box.width() / kStars), indent = drawing.px(60);
   float bottom = box.from.y;
   for (std::size_t at = 0; at < kStars; ++at) {
@@ -102,7 +100,7 @@ float draw_stars(const StageDrawing& drawing, Box box) {
 float draw_lesson_card(const StageDrawing& drawing, Box box) {
   const LevelPlay& levels = drawing.player.levels;
   const Lesson& lesson = levels.level()->lesson;
-  Signs signs = drawing.signs;
+  const Signs& signs = drawing.signs;
   const float inset = drawing.px(drawing.layout.is_stacked ? 16 : 26), left = box.from.x + inset,
               width = box.width() - 2 * inset;
   const std::string term = say(lesson.at_work ? lesson.at_work->term : lesson.title), idea = say(lesson.idea);

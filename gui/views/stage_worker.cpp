@@ -120,9 +120,7 @@ std::vector<RunPainter::Standing> RunPainter::attempts() const {
   std::vector<Standing> all;
   std::optional<Scene> after;
   for (const Held& held : scene_.held) {
-    const bool is_dead = std::any_of(scene_.broken.begin(), scene_.broken.end(),
-                                     [&](const Broken& each) { return each.part == held.part; });
-    if (!held.runs || is_dead || !is_on_stage(board_, held.part)) continue;
+    if (!held.runs || scene_.is_down(held.part) || !is_on_stage(board_, held.part)) continue;
     const int last = static_cast<int>(steps_.size()) - 1;
     Standing standing{held, static_cast<float>(std::clamp(scene_.standing(held), 0, last)),
                       first_lane(held.part) + std::min(held.seat, lanes_of_replica() - 1)};
@@ -307,13 +305,13 @@ void RunPainter::draw_note(const Note& note, Box box) {
 void RunPainter::draw_gaps() {
   const Held* held = scene_.latest();
   const float x = d_.layout.worker.to.x - d_.px(24);
-  const std::string hint = say("The worker dies here");
   for (int step = held != nullptr ? std::max(0, held->done + 1) : 1 << 20;
        step < static_cast<int>(steps_.size()); ++step) {
     const float y = rows_.y(step) + rows_.between / 2;
     const float radius = std::min(d_.px(13), rows_.between * 0.42F), wide = d_.px(22);
-    const Touched touched = touch(d_.ui, "crash after " + std::to_string(step + 1),
-                                  {{x - wide, y - wide}, {x + wide, y + wide}}, hint.c_str());
+    const Touched touched =
+        touch(d_.ui, "crash after " + std::to_string(step + 1), {{x - wide, y - wide}, {x + wide, y + wide}},
+              later("The worker dies here"));
     signs_.dashed({rows_.dot + d_.px(12), y}, {x - radius - d_.px(4), y},
                   faded(theme_.bad, touched.hovered ? 1.0F : 0.45F));
     d_.list.AddCircleFilled({x, y}, radius, theme_.panel, 28);

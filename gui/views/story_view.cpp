@@ -3,11 +3,9 @@
 
 #include "gui/logic/texts.hpp"
 #include "gui/views/drawers.hpp"
-#include "gui/views/fields.hpp"
 #include "gui/views/message_menu.hpp"
 #include "gui/views/player.hpp"
 #include "gui/views/sequence_view.hpp"
-#include "io/text/unit_text.hpp"
 #include "io/values/goal_text.hpp"
 
 namespace ackboard {
@@ -15,24 +13,10 @@ namespace {
 
 constexpr std::size_t kMostListed = 200;
 
-ImU32 colour_of(const Story& story, const Theme& theme) {
-  return story.kind == StoryKind::dead_lettered ? theme.warning : theme.bad;
-}
-
-const char* sign_of(const Story& story) {
-  switch (story.kind) {
-    case StoryKind::duplicate:
-      return "▲";
-    case StoryKind::lost_write:
-      return "■";
-    case StoryKind::dead_lettered:
-      break;
-  }
-  return "◆";
-}
-
 void draw_full_story(Player& player, const Story& story) {
-  text(colour_of(story, player.ui.theme), player.ui.fonts.body, sign_of(story));
+  const bool is_dead = story.kind == StoryKind::dead_lettered;
+  const char* damage = story.kind == StoryKind::duplicate ? "▲" : "■";
+  text(is_dead ? player.ui.theme.warning : player.ui.theme.bad, player.ui.fonts.body, is_dead ? "◆" : damage);
   ImGui::SameLine();
   wrapped(player.ui.theme.text, player.ui.fonts.body, story.sentence);
 }
@@ -40,17 +24,12 @@ void draw_full_story(Player& player, const Story& story) {
 void draw_story_buttons(Player& player, std::size_t board, const Story& story, bool can_be_chosen) {
   ImGui::PushID(&story);
   if (can_be_chosen && button(player.ui, "Show job", ButtonLook::plain, nullptr,
-                              "story of job " + std::to_string(job_number(story.job)))) {
-    player.selection.board = board;
-    player.selection.job = story.job;
-    player.selection.entry = story.entry;
-  }
+                              "story of job " + std::to_string(job_number(story.job))))
+    show_story(player, board, story.job);
   if (can_be_chosen) ImGui::SameLine();
   if (button(player.ui, "Go there", ButtonLook::plain, later("Pause at that event"),
-             "go to job " + std::to_string(job_number(story.job)))) {
-    player.session.cursor().go_to_position(board,
-                                           player.session.board(board).playback.position_of(story.entry));
-  }
+             "go to job " + std::to_string(job_number(story.job))))
+    player.session.go_to_entry(board, story.entry);
   ImGui::PopID();
   ImGui::Dummy({0, player.ui.px(2)});
 }
@@ -109,18 +88,15 @@ void draw_list(Player& player) {
   if (any) return;
   wrapped(player.ui.theme.faint, player.ui.fonts.body,
           told ? say("No duplicates, lost writes or dead letters. Click a message or a mark on the timeline "
-                     "to see "
-                     "what happened to its job.")
+                     "to see what happened to its job.")
                : say("Nothing went wrong: no duplicates, lost writes or dead letters. Click a message or a "
-                     "mark on "
-                     "the timeline to see what happened to its job."));
+                     "mark on the timeline to see what happened to its job."));
 }
 
 }  // namespace
 
 void draw_story(Player& player) {
   Selection& selection = player.selection;
-  begin_flat_child("story");
   if (selection.job == kNoJob || selection.board >= player.session.boards() ||
       index(selection.job) >= player.session.board(selection.board).playback.board().jobs) {
     draw_list(player);
@@ -144,8 +120,6 @@ void draw_story(Player& player) {
     }
     if (!told) wrapped(player.ui.theme.faint, player.ui.fonts.body, "Nothing went wrong with this job.");
   }
-  scroll_by_dragging();
-  ImGui::EndChild();
 }
 
 }  // namespace ackboard

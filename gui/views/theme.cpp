@@ -25,6 +25,7 @@ constexpr Theme kDark{.background = rgb(0x0F1420),
                       .good = rgb(0x4FD6A0),
                       .bad = rgb(0xFF7A7A),
                       .warning = rgb(0xFFC857),
+                      .gold = rgb(0xFFC857),
                       .pencil = rgb(0xB79BFF),
                       .shade = rgb(0x070A12, 0xB0),
                       .outline = 0,
@@ -43,6 +44,7 @@ constexpr Theme kLight{.background = rgb(0xEDF0F6),
                        .good = rgb(0x137A52),
                        .bad = rgb(0xC23535),
                        .warning = rgb(0x946200),
+                       .gold = rgb(0xFFB81F),
                        .pencil = rgb(0x6B48B5),
                        .shade = rgb(0x30363F, 0x70),
                        .outline = rgb(0xD5DBE8),
@@ -61,6 +63,7 @@ constexpr Theme kHighContrast{.background = rgb(0x000000),
                               .good = rgb(0x6CFF9A),
                               .bad = rgb(0xFF8A80),
                               .warning = rgb(0xFFD500),
+                              .gold = rgb(0xFFD500),
                               .pencil = rgb(0xCDB8FF),
                               .shade = rgb(0x000000, 0xC0),
                               .outline = rgb(0xFFFFFF),
@@ -104,16 +107,8 @@ void set_colours(const Theme& theme, ImGuiStyle& style) {
 
 }  // namespace
 
-Theme theme_of(ThemeName name) {
-  switch (name) {
-    case ThemeName::dark:
-      return kDark;
-    case ThemeName::light:
-      return kLight;
-    case ThemeName::high_contrast:
-      break;
-  }
-  return kHighContrast;
+Theme theme_of(std::string_view name) {
+  return name == "light" ? kLight : name == "high-contrast" ? kHighContrast : kDark;
 }
 
 void apply_theme(const Theme& theme, float scale, bool is_for_fingers) {

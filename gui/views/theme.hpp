@@ -3,12 +3,9 @@
 
 #include <imgui.h>
 
-#include <cstdint>
 #include <string_view>
 
 namespace ackboard {
-
-enum class ThemeName : std::uint8_t { dark, light, high_contrast };
 
 struct Theme {
   ImU32 background;  // behind the boards
@@ -23,14 +20,18 @@ struct Theme {
   ImU32 on_accent;
   ImU32 good;     // a right result
   ImU32 bad;      // damage
-  ImU32 warning;  // a redelivery, a fault or a star
+  ImU32 warning;  // a redelivery or a fault, as text or a line
+  ImU32 gold;     // the fill of a redelivery or a star
   ImU32 pencil;   // stored or uncommitted data, and a side trip
   ImU32 shade;    // over what is behind a dialogue
   ImU32 outline;  // around a panel or card; transparent where its fill sets it off
   float border_width;
 };
 
-Theme theme_of(ThemeName name);
+// Text on gold is dark in every theme.
+inline constexpr ImU32 kOnGold = IM_COL32(0x0F, 0x14, 0x20, 0xFF);
+
+Theme theme_of(std::string_view name);
 // The colours and sizes of ImGui's own widgets; `scale` of the whole interface.
 void apply_theme(const Theme& theme, float scale, bool is_for_fingers);
 ImU32 faded(ImU32 colour, float alpha);

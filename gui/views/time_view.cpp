@@ -8,7 +8,6 @@
 #include "gui/views/player.hpp"
 #include "gui/views/screen_frame.hpp"
 #include "gui/views/signs.hpp"
-#include "io/text/decimal_text.hpp"
 #include "io/text/layout.hpp"
 #include "io/text/unit_text.hpp"
 
@@ -52,7 +51,7 @@ void draw_time_buttons(Player& player, Box& row) {
 
 void draw_play_button(Player& player, ImVec2 center) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const Touched touched =
       touch(ui, "play", Box{center, center}.grown(ui.px(24)), later("Play or pause (Space)"));
   ImGui::GetWindowDrawList()->AddCircleFilled(center, ui.px(24),
@@ -66,19 +65,15 @@ void draw_play_button(Player& player, ImVec2 center) {
   if (touched.pressed) player.play_or_pause();
 }
 
-ImU32 colour_of(MarkKind kind, const Theme& theme) {
-  return kind == MarkKind::fault || kind == MarkKind::set_aside ? theme.warning : theme.bad;
-}
-
 // A fault is a cross, a duplicate a triangle, a lost write a square, a message set aside a diamond, and an
 // overwritten version a disc.
-void draw_mark(ImDrawList& list, MarkKind kind, ImVec2 at, float size, const Theme& theme) {
-  const ImU32 colour = colour_of(kind, theme);
+void draw_mark(const Ui& ui, MarkKind kind, ImVec2 at, float size) {
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  const ImU32 colour =
+      kind == MarkKind::fault || kind == MarkKind::set_aside ? ui.theme.warning : ui.theme.bad;
   switch (kind) {
     case MarkKind::fault:
-      list.AddLine({at.x - size, at.y - size}, {at.x + size, at.y + size}, colour, size / 2);
-      list.AddLine({at.x - size, at.y + size}, {at.x + size, at.y - size}, colour, size / 2);
-      return;
+      return Signs(ui).cross(at, size, colour, 2.25F);
     case MarkKind::duplicate:
       return list.AddTriangleFilled({at.x, at.y - size * 1.2F}, {at.x + size * 1.2F, at.y + size},
                                     {at.x - size * 1.2F, at.y + size}, colour);
@@ -108,14 +103,13 @@ struct Bar {
 
 // Returns the one under the pointer.
 const Mark* draw_marks(Player& player, const std::vector<PlacedMark>& marks, float y) {
-  ImDrawList& list = *ImGui::GetWindowDrawList();
   const ImVec2 mouse = ImGui::GetIO().MousePos;
   const float size = player.ui.px(4.5F);
   const Mark* under_pointer = nullptr;
   for (const PlacedMark& placed : marks) {
     const MarkKind kind = placed.mark->kind;
     const ImVec2 at(placed.x, y - static_cast<float>(placed.row) * player.ui.px(kMarkRow));
-    draw_mark(list, kind, at, size, player.ui.theme);
+    draw_mark(player.ui, kind, at, size);
     player.ui.note(std::string("mark ") + name_of(kind), {at.x - size, at.y - size},
                    {at.x + size, at.y + size});
     if (std::abs(mouse.x - at.x) <= size * 1.4F && std::abs(mouse.y - at.y) <= size * 1.2F)
@@ -129,9 +123,8 @@ void tell_of(Player& player, std::size_t board, const Mark& mark) {
   if (mark.job != kNoJob) words = say("{1}, job {2}", {words, job_number(mark.job)});
   tooltip(player.ui, words);
   if (!ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return;
-  const BoardRun& run = player.session.board(board);
-  player.session.cursor().go_to_position(board, run.playback.position_of(mark.entry));
-  if (mark.job != kNoJob) show_story(player, board, mark.job, mark.entry);
+  player.session.go_to_entry(board, mark.entry);
+  if (mark.job != kNoJob) show_story(player, board, mark.job);
 }
 
 // The queue's length as an area, over a tint where a part is down. Returns the largest length.
@@ -215,7 +208,7 @@ void draw_search_buttons(Player& player, Box box) {
 void draw_time(Player& player, Box box) {
   Ui& ui = player.ui;
   begin_fixed_pane("Time", box);
-  Signs signs(ui);
+  const Signs signs(ui);
   signs.panel(box.from, box.to, ui.theme.panel, ui.theme.outline, ui.is_narrow ? 0 : 12);
   const float inset = ui.px(16), right = box.to.x - (ui.is_narrow ? inset : ui.px(216));
   const ImVec2 play(box.from.x + ui.px(ui.is_narrow ? 40 : 52), box.from.y + ui.px(ui.is_narrow ? 30 : 50));

@@ -102,7 +102,7 @@ const TopAction* draw_top_menu(Ui& ui, const std::vector<const TopAction*>& acti
 
 Box draw_top_bar(Player& player, const std::string& title) {
   Ui& ui = player.ui;
-  Signs signs(ui);
+  const Signs signs(ui);
   const float middle = ui.px(kTopBar) / 2, right = ImGui::GetIO().DisplaySize.x - ui.margin() + ui.px(12);
   Box row{{ui.margin(), middle - ui.px(22)}, {right, middle + ui.px(22)}};
   if (bar_button(ui, row, BarEnd::right, say("Menu"), "Menu", ButtonLook::quiet)) ImGui::OpenPopup("menu");

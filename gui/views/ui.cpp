@@ -174,17 +174,6 @@ bool ends_with_number(std::string_view words) {
 
 }  // namespace
 
-std::string shortened(ImFont* font, std::string_view words, float width) {
-  if (words.empty() || text_size(font, font_size(font), words).x <= width) return std::string(words);
-  std::string cut(words);
-  while (!cut.empty() && text_size(font, font_size(font), cut + "…").x > width) {
-    // A character may have several bytes: all that follow the first, and that one.
-    while (cut.size() > 1 && (static_cast<unsigned char>(cut.back()) & 0xC0U) == 0x80U) cut.pop_back();
-    cut.pop_back();
-  }
-  return cut + "…";
-}
-
 std::string in_lines(ImFont* font, std::string_view marked, float width) {
   const std::string plain = with_curly_quotes(std::string(marked));
   std::string lines;
@@ -239,11 +228,15 @@ ImVec2 text_size(ImFont* font, float size, std::string_view words) {
 
 void draw_text(ImDrawList& list, ImFont* font, float size, ImVec2 at, ImU32 colour, std::string_view words,
                float most) {
-  if (most <= 0 || text_size(font, size, words).x <= most) {
+  if (most <= 0 || text_size(font, size, words).x <= most)
     return list.AddText(font, size, at, colour, words.data(), words.data() + words.size());
+  std::string cut(words);
+  while (!cut.empty() && text_size(font, size, cut + "…").x > most) {
+    // A character may have several bytes: all that follow the first, and that one.
+    while (cut.size() > 1 && (static_cast<unsigned char>(cut.back()) & 0xC0U) == 0x80U) cut.pop_back();
+    cut.pop_back();
   }
-  const std::string cut = shortened(font, words, most * font_size(font) / size);
-  list.AddText(font, size, at, colour, cut.data(), cut.data() + cut.size());
+  list.AddText(font, size, at, colour, (cut + "…").c_str());
 }
 
 }  // namespace ackboard

@@ -83,6 +83,14 @@ std::optional<Spot> Spot::find(std::string_view name) const {
   return Spot{*value, longer_path(path, name), problems};
 }
 
+const Member* Spot::misspelled(std::string_view name) const {
+  if (node.find(name) != nullptr) return nullptr;
+  for (const Member& member : node.members) {
+    if (nearest_name(member.name, {&name, 1}) == name) return &member;
+  }
+  return nullptr;
+}
+
 void Spot::complain(std::string sentence, std::string nearest) const {
   problems.push_back({node.place, path, std::move(sentence), std::move(nearest)});
 }

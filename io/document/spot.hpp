@@ -25,6 +25,9 @@ struct Spot {
   // The value of the member of that name, if there is one.
   [[nodiscard]] std::optional<Spot> find(std::string_view name) const;
 
+  // A member whose name is a misspelling of this one, if the object lacks this one.
+  [[nodiscard]] const Member* misspelled(std::string_view name) const;
+
   void complain(std::string sentence, std::string nearest = {}) const;
   // "Expected `expected`, found ..."
   void complain_expected(std::string_view expected, std::string nearest = {}) const;

@@ -97,6 +97,9 @@ void read_params(const Spot& object, std::span<const ParamSpec> specs, std::any&
   read_those(false);
   for (const ParamSpec& spec : specs) {
     if (!spec.required || object.node.find(spec.name) != nullptr) continue;
+    // A misspelled name has its error already.
+    const Member* typo = object.misspelled(spec.name);
+    if (typo != nullptr && find_spec(specs, typo->name) == nullptr && typo->name != other) continue;
     object.complain('"' + std::string(spec.name) + "\" is missing; expected " + form_text(spec) + '.');
   }
 }
@@ -270,11 +273,15 @@ class DraftReader {
   }
 
   void read_part(const std::string& name, const Spot& spot) {
-    // Made by a --set, which meant another part more often than a new one.
-    const bool is_new = spot.node.place.line == 0 && spot.node.kind == Node::Kind::object;
-    if (is_new && spot.node.find(kKindMember) == nullptr) {
-      complete_ = false;
-      return complain_no_part(name, spot);
+    // A --set or a variant that states no kind meant another part more often than a new one.
+    if (spot.node.kind == Node::Kind::object && spot.node.find(kKindMember) == nullptr &&
+        spot.misspelled(kKindMember) == nullptr) {
+      const std::string meant = nearest_part(name);
+      if (spot.node.place.line == 0 || !meant.empty()) {
+        complete_ = false;
+        return spot.complain(
+            "There is no part named " + in_quotes(name) + ", and a new one needs a \"kind\".", meant);
+      }
     }
     const PartKind* kind = read_kind(spot, "part", part_kinds());
     if (kind == nullptr) {
@@ -290,13 +297,12 @@ class DraftReader {
     draft_.parts.push_back(std::move(part));
   }
 
-  void complain_no_part(const std::string& name, const Spot& spot) const {
+  std::string nearest_part(const std::string& name) const {
     std::vector<std::string_view> others;
     for (const Member& member : document_.node.find("board")->members) {
-      if (member.value.place.line != 0) others.emplace_back(member.name);
+      if (member.value.find(kKindMember) != nullptr) others.emplace_back(member.name);
     }
-    spot.complain("There is no part named " + in_quotes(name) + ", and a new one needs a \"kind\".",
-                  nearest_name(name, others));
+    return nearest_name(name, others);
   }
 
   void read_list(std::string_view name, std::string_view expected,

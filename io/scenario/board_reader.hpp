@@ -48,6 +48,10 @@ const Kind* read_kind(const Spot& object, std::string_view noun, std::span<const
   const std::vector<std::string_view> names = names_of(kinds);
   if (!object.expect(Node::Kind::object, "an object that describes a " + std::string(noun))) return nullptr;
   const std::optional<Spot> kind = object.find(kKindMember);
+  if (const Member* typo = object.misspelled(kKindMember)) {
+    object.complain_name(*typo, "The name \"" + typo->name + "\" is unknown here.", std::string(kKindMember));
+    return nullptr;
+  }
   if (!kind) {
     object.complain("\"kind\" is missing; expected " + in_usual_terms(choice_text(names)) + '.');
     return nullptr;

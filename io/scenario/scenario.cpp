@@ -63,6 +63,8 @@ class ScenarioReader {
     const Node* variants = root_.find(kVariants);
     notes_.add_labels(variants, patches);
     if (switches_base_board() && states_variants()) patches.push_back(base_patch(head.name));
+    // Every error of a board without its parts or links would only follow from the misspelled name.
+    if (document.misspelled("board") != nullptr || document.misspelled("links") != nullptr) patches.clear();
     Scenario scenario{std::move(head.name),
                       std::move(head.summary),
                       head.seed,

@@ -55,7 +55,10 @@ std::size_t cost(const std::string& wrong, const std::string& candidate) {
   const std::size_t limit = (longer + 1) / 3;
   if (longer <= kLongestName && longer - shorter <= limit) {
     const std::size_t count = edits(wrong, candidate);
-    if (count <= limit && count < shorter) return count;
+    // Of two names that are equally far, the one with the same letters is meant: "wroker" is no "broker".
+    const bool is_shuffled =
+        std::is_permutation(wrong.begin(), wrong.end(), candidate.begin(), candidate.end());
+    if (count <= limit && count < shorter) return 2 * count - (is_shuffled ? 1U : 0U);
   }
   const bool begins = wrong.starts_with(candidate) || candidate.starts_with(wrong);
   return begins && shorter >= kShortestPrefix ? kPrefixCost + longer - shorter : kTooFar;
@@ -197,6 +200,18 @@ std::string_view translated(const std::string& name, std::span<const std::string
   return {};
 }
 
+// Our name for a long word of theirs with one mistake in it.
+std::string_view translated_typo(const std::string& name, std::span<const std::string_view> candidates) {
+  constexpr std::size_t kShortestWord = 8, kOneEdit = 2;
+  for (const TheirWord& word : kTheirWords) {
+    if (name.size() < kShortestWord || name[0] != word.theirs[0]) continue;
+    if (cost(name, simplified(word.theirs)) > kOneEdit) continue;
+    const auto found = std::find(candidates.begin(), candidates.end(), word.ours);
+    if (found != candidates.end()) return *found;
+  }
+  return {};
+}
+
 // "cost" means "monthly_cost", unless another name ends in that word too.
 std::string_view only_name_ending_in(std::string_view word, std::span<const std::string_view> candidates) {
   const std::string ending = "_" + lower_case(word);
@@ -233,6 +248,7 @@ std::string nearest_name(std::string_view wrong, std::span<const std::string_vie
       continue;
     if (cost(name, simplified(key.usual)) < std::min(least, kPrefixCost)) return std::string(key.usual);
   }
+  if (nearest.empty() && !is_known) nearest = translated_typo(name, candidates);
   return std::string(nearest.empty() && !is_known ? only_name_ending_in(wrong, candidates) : nearest);
 }
 

@@ -6,6 +6,7 @@
 
 #include "io/document/error_limit.hpp"
 #include "io/text/decimal_text.hpp"
+#include "io/text/nearest.hpp"
 #include "io/text/quoted_text.hpp"
 #include "io/text/say.hpp"
 #include "io/text/spelling.hpp"
@@ -133,7 +134,8 @@ class GoalReader {
   std::optional<std::int64_t> amount(std::string_view text) const {
     const bool has_digit = text.find_first_of("0123456789") != std::string_view::npos;
     if (!has_digit) {
-      spot_.complain_expected(form_of(measure_.unit));
+      static constexpr std::array<std::string_view, 2> kWords{kNoneAtAll, kAny};
+      spot_.complain_expected(form_of(measure_.unit), nearest_name(text, kWords));
       return std::nullopt;
     }
     Parsed<std::int64_t> parsed = parse_amount(quantity_, trimmed(text));

@@ -21,6 +21,7 @@ enum Layer : int { kUnder, kStill, kSlips, kMoving, kPanel };
 
 constexpr double kPanelHeight = 64, kToken = 10.5;
 constexpr std::uint8_t kMostSlips = 3;
+constexpr int kWayPoints = 6;
 
 std::string text_at(double x, double y, const std::string& classes, std::string_view text) {
   return "<text x=\"" + short_number(x) + "\" y=\"" + short_number(y) + "\" class=\"" + classes + "\">" +
@@ -75,9 +76,14 @@ class PictureWriter {
     add_counts();
     add_panel();
     const double height = panel_top() + kPanelHeight;
-    std::string svg = "<svg viewBox=\"0 0 328 " + short_number(height) + "\" role=\"img\" aria-label=\"" +
-                      html_text(description()) + "\">";
-    for (const Band& band : rows_.bands()) svg += band_markup(band);
+    const BoardLayout& layout = rows_.layout();
+    // A message on the outermost link needs room beside it.
+    const double width = layout.size.x > kCardWidth + 1 ? layout.size.x + kToken + 1 : kCardWidth;
+    std::string svg = "<svg viewBox=\"0 0 " + short_number(width) + " " + short_number(height) +
+                      "\" role=\"img\" aria-label=\"" + html_text(description()) + "\">";
+    for (std::size_t at = 0; at < layout.routes.size(); ++at)
+      svg += link_markup(layout.routes[at], rows_.drafted().labels[at]);
+    for (const PartId part : rows_.drafted().parts) svg += card_markup(part);
     svg += "<rect class=\"lane\" x=\"" + short_number(x_of(of_.followed) - 13) +
            "\" y=\"33\" width=\"26\" height=\"" + short_number(panel_top() - 33) + "\"/>";
     svg += sprites_.elements() + "</svg>";
@@ -91,7 +97,7 @@ class PictureWriter {
     const double pitch = of_.jobs > 1 ? std::min(52.0, (kColumnsTo - kColumnsFrom) / (of_.jobs - 1)) : 0;
     return kColumnsFrom + pitch * static_cast<double>(index(job) - index(of_.first));
   }
-  [[nodiscard]] double panel_top() const { return rows_.bottom() + 14; }
+  [[nodiscard]] double panel_top() const { return rows_.layout().size.y + 14; }
   [[nodiscard]] double u(const FilmMoment& moment) const { return clock_.at(film_, moment); }
   [[nodiscard]] std::string star(JobId job) const { return job == of_.followed ? " star" : ""; }
 
@@ -107,12 +113,11 @@ class PictureWriter {
                                        : "longest",
                    digits);
   }
-  [[nodiscard]] std::string token(JobId job) const {
-    return "<use href=\"#tk\" x=\"" + short_number(x_of(job)) + "\"/>" + number(job);
+  [[nodiscard]] std::string token(JobId job) const { return sign("tk", job) + number(job); }
+  static std::string sign_at(const char* name, double x) {
+    return "<use href=\"#" + std::string(name) + "\" x=\"" + short_number(x) + "\"/>";
   }
-  [[nodiscard]] std::string sign(const char* name, JobId job) const {
-    return "<use href=\"#" + std::string(name) + "\" x=\"" + short_number(x_of(job)) + "\"/>";
-  }
+  [[nodiscard]] std::string sign(const char* name, JobId job) const { return sign_at(name, x_of(job)); }
 
   // ---- what stands ----
 
@@ -224,32 +229,40 @@ class PictureWriter {
     if (trip.kind == Crossing::confirm && !trip.is_lost) return;
     const bool is_asking = trip.kind == Crossing::request || trip.kind == Crossing::answer;
     if (is_asking && trip.job != of_.followed) return;
-    const Link& link = board_.links[index(trip.link)];
-    const Band& one = rows_.band_of(link.from);
-    const Band& other = rows_.band_of(link.to);
-    const Band& upper = one.top < other.top ? one : other;
-    const Band& lower = one.top < other.top ? other : one;
-    const double above = upper.bottom - 10, below = lower.top + 12;
-    const double from = u(trip.from), to = std::min(u(trip.to), clock_.length());
-    const double gap = lower.top - lower.gap / 2;
-    // A worker can stand below the database that it shares with another.
-    const bool goes_up = is_answer != (link.talk == Talk::asking && one.top > other.top);
-    const double start = goes_up ? below : above, end = trip.is_lost ? gap : goes_up ? above : below;
+    const LinkRoute& route = rows_.route_of(trip.link);
+    const LayoutPoint start = route.at(is_answer ? 1 : 0), end = route.at(is_answer ? 0 : 1),
+                      middle = route.at(0.5F);
+    const bool goes_up = end.y < start.y;
+    const double from = u(trip.from), to = std::min(u(trip.to), clock_.length()), inside = goes_up ? -11 : 11;
     const bool is_message = trip.kind == Crossing::publish || trip.kind == Crossing::delivery;
-    const std::string x = short_number(x_of(trip.job));
-    const std::string tail = goes_up ? "<path class=\"trail\" d=\"M" + x + " 10v12\"/>"
-                                     : "<path class=\"trail\" d=\"M" + x + " -12v-12\"/>";
-    const char* look = is_message ? "token" : is_answer ? "ack" : "ask";
-    sprites_.add(kMoving, "fly " + std::string(look) + star(trip.job),
-                 tail + (is_message ? token(trip.job) : sign(is_answer ? "ak" : "qu", trip.job)),
-                 {from, to, start, end});
-    if (trip.is_lost) add_loss(trip, to, gap);
+    const std::string look = (is_message ? "token" : is_answer ? "ack" : "ask") + star(trip.job);
+    const std::string markup = is_message ? token(trip.job) : sign(is_answer ? "ak" : "qu", trip.job);
+    Appearance flight{from, to, start.y - inside, trip.is_lost ? middle.y : end.y + inside};
+    // Between two neighbors a job stays in its column. Otherwise it follows the link around the cards.
+    if (!passes_a_card(route)) {
+      const std::string tail = "<path class=\"trail\" d=\"M" + short_number(x_of(trip.job)) +
+                               (goes_up ? " 10v12\"/>" : " -12v-12\"/>");
+      sprites_.add(kMoving, "fly " + look, tail + markup, flight);
+    } else {
+      for (int at = 0; at <= kWayPoints; ++at) {
+        const float share = static_cast<float>(at) / kWayPoints * (trip.is_lost ? 0.5F : 1.0F);
+        const LayoutPoint point = route.at(is_answer ? 1 - share : share);
+        flight.way.push_back({point.x - static_cast<float>(x_of(trip.job)), point.y});
+      }
+      if (trip.is_lost) flight.x1 = flight.way.back().x;
+      sprites_.add(kMoving, look, markup, flight);
+    }
+    if (trip.is_lost) add_loss(trip, to, passes_a_card(route) ? middle.x : x_of(trip.job), middle.y);
   }
 
-  void add_loss(const Trip& trip, double from, double y) {
-    sprites_.add(kUnder, "lost", sign("ls", trip.job), {from, clock_.length(), y, y});
+  static bool passes_a_card(const LinkRoute& route) {
+    return std::any_of(route.points.begin(), route.points.end(),
+                       [](LayoutPoint point) { return point.x > kCardWidth; });
+  }
+
+  void add_loss(const Trip& trip, double from, double x, double y) {
+    sprites_.add(kUnder, "lost", sign_at("ls", x), {from, clock_.length(), y, y});
     if (trip.job != of_.followed) return;
-    const double x = x_of(trip.job);
     const bool is_right = x > 190;
     sprites_.add(kUnder, is_right ? "alarm end" : "alarm",
                  text_at(is_right ? x - 15 : x + 15, 4, "",
@@ -260,63 +273,65 @@ class PictureWriter {
   void add_outage(const Outage& outage) {
     const double from = u(outage.from), to = outage.to == kFilmEnd ? clock_.length() : u(outage.to);
     if (outage.link == kNoLink) {
-      const Band& band = rows_.band_of(outage.part);
+      const LayoutBox& card = rows_.card_of(outage.part);
       sprites_.add(kUnder, "down",
                    "<rect x=\".5\" y=\".5\" width=\"327\" height=\"" +
-                       short_number(band.bottom - band.top - 1) + "\" rx=\"9\"/>" +
+                       short_number(card.to.y - card.from.y - 1) + "\" rx=\"9\"/>" +
                        text_at(316, 22, "end", outage.is_frozen ? "frozen" : "crashed"),
-                   {from, std::max(to, std::min(from + 1.5, clock_.length())), band.top, band.top});
+                   {from, std::max(to, std::min(from + 1.5, clock_.length())), card.from.y, card.from.y});
       return;
     }
-    const Link& link = board_.links[index(outage.link)];
-    const Band& one = rows_.band_of(link.from);
-    const Band& other = rows_.band_of(link.to);
-    const Band& lower = one.top < other.top ? other : one;
-    sprites_.add(kUnder, "cut", wires(lower.gap), {from, to, lower.top - lower.gap, lower.top - lower.gap});
+    sprites_.add(kUnder, "cut", path_of(rows_.route_of(outage.link)), {from, to, 0, 0});
   }
 
   // ---- what does not move ----
 
-  static std::string wires(double height) {
-    const std::string down = "v" + short_number(height);
-    return "<path d=\"M62.5 0" + down + "M318.5 0" + down + "\"/>";
+  static std::string path_of(const LinkRoute& route) {
+    std::string path;
+    for (const LayoutPoint point : route.points)
+      path += (path.empty() ? "M" : "L") + short_number(point.x) + " " + short_number(point.y);
+    return "<path d=\"" + path + "\"/>";
   }
 
-  [[nodiscard]] std::string band_markup(const Band& band) const {
-    const Part& part = board_.parts[index(band.part)];
-    std::string svg;
-    if (!band.protocol.empty()) {
-      svg += text_at(12, band.top - band.gap / 2 + 4, "small", band.protocol);
-      const std::string top = short_number(band.top - band.gap);
-      if (band.is_wired)
-        svg += "<g class=\"wire\" transform=\"translate(0 " + top + ")\">" + wires(band.gap) + "</g>";
-    }
-    svg += "<rect class=\"box\" x=\".5\" y=\"" + short_number(band.top + 0.5) + "\" width=\"327\" height=\"" +
-           short_number(band.bottom - band.top - 1) + "\" rx=\"9\"/>";
-    svg += title_markup(band, part);
+  // A link meets its card at a right angle, so the arrowhead points straight up or down.
+  static std::string link_markup(const LinkRoute& route, const std::string& label) {
+    const LayoutPoint tip = route.points.back();
+    const std::string head = "<path class=\"head\" d=\"M" + short_number(tip.x) + " " + short_number(tip.y) +
+                             (tip.y > route.points.front().y ? "l4-7h-8z" : "l4 7h-8z") + "\"/>";
+    const bool is_left = passes_a_card(route);
+    return "<g class=\"wire\">" + path_of(route) + head + "</g>" +
+           text_at(is_left ? route.label.to.x + 4 : route.label.from.x - 4, route.label.center().y + 4,
+                   is_left ? "small end" : "small", label);
+  }
+
+  [[nodiscard]] std::string card_markup(PartId part) const {
+    const LayoutBox& card = rows_.card_of(part);
+    std::string svg = "<rect class=\"box\" x=\".5\" y=\"" + short_number(card.from.y + 0.5) +
+                      "\" width=\"327\" height=\"" + short_number(card.to.y - card.from.y - 1) +
+                      "\" rx=\"9\"/>" + title_markup(part, card.from.y + 22);
     for (const auto& [key, y] : rows_.rows()) {
-      if (key.part == part.drafted) svg += row_markup(key, y);
+      if (key.part == board_.parts[index(part)].drafted) svg += row_markup(key, y);
     }
     return svg;
   }
 
-  [[nodiscard]] std::string title_markup(const Band& band, const Part& part) const {
-    PartTitle title = title_of(board_, band.part);
-    const auto replicas = std::count_if(board_.parts.begin(), board_.parts.end(), [&](const Part& each) {
-      return PartId{each.first_replica} == band.part;
-    });
+  [[nodiscard]] std::string title_markup(PartId id, double y) const {
+    const Part& part = board_.parts[index(id)];
+    PartTitle title = title_of(board_, id);
+    const auto replicas = std::count_if(board_.parts.begin(), board_.parts.end(),
+                                        [&](const Part& each) { return PartId{each.first_replica} == id; });
     if (replicas > 1) title.size = std::to_string(replicas) + " × " + title.size;
     if (part.role == Role::scheduler)
-      title.size += "every " + exact_text(board_.params<SchedulerParams>(band.part).every);
+      title.size += "every " + exact_text(board_.params<SchedulerParams>(id).every);
     if (part.role == Role::publisher) title.size = plural(part.jobs, job_noun(board_));
     if (part.role == Role::broker && part.queue_kind->is_sender) title.size = {};  // it is not our machine
     const std::string name = clipped(title.name, 22);
     const bool fits = name.size() * 8 + title.kind.size() * 6 + title.size.size() * 6 < 290;
-    std::string svg = "<text x=\"12\" y=\"" + short_number(band.top + 22) + "\"><tspan class=\"name\">" +
-                      html_text(name) + "</tspan>";
+    std::string svg =
+        "<text x=\"12\" y=\"" + short_number(y) + "\"><tspan class=\"name\">" + html_text(name) + "</tspan>";
     if (!title.kind.empty() && fits)
       svg += "<tspan class=\"small\" dx=\"7\">" + html_text(title.kind) + "</tspan>";
-    return svg + "</text>" + text_at(316, band.top + 22, "small end", title.size);
+    return svg + "</text>" + text_at(316, y, "small end", title.size);
   }
 
   [[nodiscard]] bool has_claims(const std::string& store) const {
@@ -497,7 +512,7 @@ class PictureWriter {
   // For those who cannot see it.
   [[nodiscard]] std::string description() const {
     std::vector<std::string> parts;
-    for (const Band& band : rows_.bands()) parts.push_back(title_of(board_, band.part).name);
+    for (const PartId part : rows_.drafted().parts) parts.push_back(title_of(board_, part).name);
     const State last = states().back();
     return variant_.label + ": " + listed(parts) + ". " + last.title +
            (last.text.empty() ? "" : ", " + last.text) + ".";

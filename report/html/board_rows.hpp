@@ -1,15 +1,14 @@
-// Where the rows of a board's picture are: which parts it has from top to bottom, and what each shows of
-// jobs.
+// The rows in which each card of a board's picture shows its jobs. `lay_out_board` places the cards.
 #pragma once
 
 #include <compare>
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "explain/film/board_film.hpp"
+#include "explain/layout/drafted_board.hpp"
 
 namespace ackboard {
 
@@ -28,15 +27,7 @@ struct RowKey {
 };
 
 // In units of the picture.
-inline constexpr double kColumnsFrom = 75, kColumnsTo = 305.5;
-
-struct Band {
-  PartId part = kNoPart;  // the first of its replicas
-  double top = 0, bottom = 0;
-  std::string protocol;   // of the link by which it is reached
-  double gap = 0;         // above it
-  bool is_wired = false;  // that link comes from the part above it
-};
+inline constexpr double kCardWidth = 328, kColumnsFrom = 75, kColumnsTo = 305.5;
 
 class BoardRows {
  public:
@@ -45,16 +36,21 @@ class BoardRows {
 
   static RowKey key_of(const Board& board, const Stay& stay);
 
-  [[nodiscard]] const std::vector<Band>& bands() const { return bands_; }
-  [[nodiscard]] const Band& band_of(PartId part) const;
+  [[nodiscard]] const DraftedBoard& drafted() const { return drafted_; }
+  [[nodiscard]] const BoardLayout& layout() const { return layout_; }
+  [[nodiscard]] const LayoutBox& card_of(PartId part) const {
+    return layout_.cards[drafted_.card_of_part[index(part)]];
+  }
+  [[nodiscard]] const LinkRoute& route_of(LinkId link) const {
+    return layout_.routes[drafted_.arrow_of_link[index(link)]];
+  }
   [[nodiscard]] const std::map<RowKey, double>& rows() const { return rows_; }
   // The middle of a row; of one that is not there the middle of its part.
   [[nodiscard]] double y_of(const RowKey& key, PartId part) const;
-  [[nodiscard]] double bottom() const { return bands_.back().bottom; }
 
  private:
-  const Board& board_;
-  std::vector<Band> bands_;
+  DraftedBoard drafted_;
+  BoardLayout layout_;
   std::map<RowKey, double> rows_;
 };
 

@@ -9,8 +9,9 @@ namespace {
 
 constexpr double kJump = 0.02;  // percent of the whole, in which nobody sees a thing come or go
 
-std::string place(double y, const char* more = "") {
-  return "{transform:translateY(" + short_number(y) + "px)" + more + "}";
+std::string place(double y, double x = 0, const char* more = "") {
+  return "{transform:translate(" + (x == 0 ? "0" : short_number(x) + "px") + "," + short_number(y) + "px)" +
+         more + "}";
 }
 
 }  // namespace
@@ -41,9 +42,13 @@ std::string Sprites::frames(const Sprite& sprite) const {
     const double from = share(each.from) > 2 * kJump ? share(each.from) : 0;
     if (from > 0 && last < 0) add(0, away);
     if (from > 0) add(from - kJump, away);
-    add(from, place(each.y0, each.grows ? " scaleX(0)" : ""));
+    add(from, place(each.y0, 0, each.grows ? " scaleX(0)" : ""));
+    for (std::size_t at = 0; at < each.way.size(); ++at) {
+      const double done = static_cast<double>(at + 1) / static_cast<double>(each.way.size() + 1);
+      add(share(each.from + (each.to - each.from) * done), place(each.way[at].y, each.way[at].x));
+    }
     if (share(each.to) >= 100 - kJump && each.y0 == each.y1 && !each.grows) continue;  // it stays
-    add(share(each.to), place(each.y1, each.grows ? " scaleX(1)" : ""));
+    add(share(each.to), place(each.y1, each.x1, each.grows ? " scaleX(1)" : ""));
     if (share(each.to) < 100 - kJump) add(share(each.to) + kJump, away);
   }
   if (last < 100)

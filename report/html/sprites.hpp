@@ -10,13 +10,17 @@
 #include <string>
 #include <vector>
 
+#include "explain/layout/board_layout.hpp"
+
 namespace ackboard {
 
 // It is seen from one time to another, and moves downwards from `y0` to `y1`.
 struct Appearance {
   double from = 0, to = 0;
   double y0 = 0, y1 = 0;
-  bool grows = false;  // from no width to its own: work in progress
+  bool grows = false;              // from no width to its own: work in progress
+  std::vector<LayoutPoint> way{};  // the offsets that it passes between `y0` and `y1`, at an even pace
+  double x1 = 0;                   // its offset from its column at the end
 };
 
 class Sprites {

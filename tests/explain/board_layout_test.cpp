@@ -53,8 +53,8 @@ std::string flaw_of(const BoardGraph& graph, const BoardLayout& layout) {
   return {};
 }
 
-void check_both_flows(const BoardGraph& graph) {
-  for (const Flow flow : {Flow::rightward, Flow::downward}) {
+void check_all_flows(const BoardGraph& graph) {
+  for (const Flow flow : {Flow::rightward, Flow::downward, Flow::stacked}) {
     for (const float length : {360.0F, 1280.0F, 1920.0F})
       CHECK(flaw_of(graph, lay_out_board(graph, flow, length)).empty());
   }
@@ -86,6 +86,19 @@ TEST_CASE("work flows in one direction, and a chain of parts is straight", "[lay
   CHECK(rightward.routes[0].at(0.5F).x == (rightward.cards[3].to.x + rightward.cards[2].from.x) / 2);
 }
 
+TEST_CASE("a stack has one column, a link that passes a card beside it, and a recovery at its end",
+          "[layout]") {
+  BoardGraph graph = chain_with_a_fork();
+  graph.cards.push_back({Role::scheduler, graph.cards[0].size});
+  graph.arrows.push_back({5, 0, graph.arrows[0].label});
+  CHECK(stacked_ranks(graph) == std::vector<std::size_t>{3, 2, 1, 0, 4, 5});
+  const BoardLayout layout = lay_out_board(graph, Flow::stacked);
+  for (const LayoutBox& card : layout.cards) CHECK(card.from.x == 0);
+  CHECK(layout.routes[0].at(0).x == layout.routes[0].at(1).x);
+  CHECK(layout.routes[3].at(0.5F).x > layout.cards[0].to.x);
+  CHECK(layout.size.x < layout.cards[0].to.x + 30);
+}
+
 TEST_CASE("a relay stands after the database that it polls, and a cycle does not stretch a board",
           "[layout]") {
   const BoardGraph graph{{{Role::broker, {}}, {Role::consumer, {}}, {Role::store, {}}, {Role::relay, {}}},
@@ -108,7 +121,7 @@ TEST_CASE("nothing overlaps in the layout of a random board of up to 30 parts", 
       const BoardGraph::Arrow arrow{dice.below(parts), dice.below(parts), {between(20, 110), 16}};
       if (arrow.from != arrow.to) graph.arrows.push_back(arrow);
     }
-    check_both_flows(graph);
+    check_all_flows(graph);
   }
 }
 
@@ -125,7 +138,7 @@ TEST_CASE("a bundled board has one card for all replicas, and a figure in which 
     CHECK(drafted.parts.size() == variant.document.find("board")->members.size());
     for (BoardGraph::Card& card : drafted.graph.cards) card.size = {170, 88};
     for (BoardGraph::Arrow& arrow : drafted.graph.arrows) arrow.label = {50, 16};
-    check_both_flows(drafted.graph);
+    check_all_flows(drafted.graph);
     const Figure figure = board_figure(variant.board, {}, 328);
     const auto is_card = [](const FigureShape& shape) { return shape.kind == FigureShape::Kind::box; };
     CHECK(std::count_if(figure.shapes.begin(), figure.shapes.end(), is_card) == std::ssize(drafted.parts));

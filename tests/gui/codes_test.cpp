@@ -15,7 +15,7 @@ TEST_CASE("the solution is shown on the board, can be undone, and solves nothing
   driver.click("Show the solution");
   driver.run_to_verdict();
   CHECK(driver.player.stage.run().playback.report().met);
-  CHECK_FALSE(driver.player.levels.solved());
+  CHECK(driver.player.progress.progress.stars_of(*driver.player.levels.level()).count() == 0);
   CHECK(driver.player.progress.progress.levels.at("delivered-twice").stars.count() == 0);
   driver.key(static_cast<Key>('Z'), true);
   CHECK_FALSE(driver.player.session.board(0).playback.report().met);

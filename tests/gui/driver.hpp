@@ -22,6 +22,11 @@ class ImGuiWithoutWindow {
   ImGuiWithoutWindow& operator=(const ImGuiWithoutWindow&) = delete;
 };
 
+// How many tiles a setting has on the stage. Each list of steps has one of its own.
+inline std::size_t tiles_of(const ChangeRule& rule) {
+  return !rule.steps.empty() ? 0 : rule.spec->type == ParamType::steps ? rule.one_of.size() : 1;
+}
+
 class Driver {
  public:
   explicit Driver(float width = 1280, float height = 720);

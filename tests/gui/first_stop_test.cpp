@@ -30,6 +30,29 @@ TEST_CASE("a first launch shows 13 deliveries, and the switch replays them witho
   CHECK(driver.player.levels.place() == 0U);
 }
 
+TEST_CASE("with reduced motion the switch shows its result at once", "[player][start]") {
+  Driver driver;
+  driver.player.system_reduces_motion = true;
+  REQUIRE(driver.player.start({}).empty());
+  for (const char* result : {"1 charged twice", "0 charged twice"}) {
+    driver.frames(3);
+    CHECK_FALSE(driver.player.moves());
+    CHECK(driver.shows(result));
+    driver.click("ID check");
+  }
+}
+
+TEST_CASE("the result of a comparison is that of the board in front", "[player][start]") {
+  Driver driver;
+  driver.player.open_file(ACKBOARD_SOURCE_DIR "/scenarios/mini-board.json");
+  driver.letter('C');
+  for (const bool is_on : {true, false}) {
+    driver.click(is_on ? "show board 2" : "show board 1");
+    CHECK(driver.shows("passes this one run") == is_on);
+    CHECK(driver.shows("violates a goal") != is_on);
+  }
+}
+
 TEST_CASE("the link to the first stop keeps its switch", "[player][start]") {
   Driver driver;
   driver.player.player_url = "https://example.org/play.html";

@@ -103,6 +103,37 @@ TEST_CASE("a random board of up to 30 parts fits", "[player][fit][slow]") {
   }
 }
 
+TEST_CASE("the dialogs of a phone have whole words, and scroll by a finger", "[player][fit]") {
+  const auto [overlay, words] = GENERATE(table<Overlay, std::string>(
+      {{Overlay::keys, "play or pause"}, {Overlay::settings, "How large everything is."}}));
+  Driver driver(360, 400);
+  driver.open_bench();
+  driver.player.show(overlay);
+  driver.frames(3);
+  const auto top_of_words = [&words = words] {
+    for (const ScreenLine& line : placed_lines_on_screen()) {
+      if (line.text.ends_with(words)) return line.from.y;
+    }
+    return -1.0F;
+  };
+  const float before = top_of_words();
+  REQUIRE(before > 0);
+  for (const float y : {300.0F, 300.0F, 270.0F, 240.0F, 240.0F}) {
+    feed_pointer({60, y});
+    feed_button(0, true);
+    driver.frame();
+  }
+  CHECK(top_of_words() < before);
+}
+
+TEST_CASE("a switch that is partly on fits its tile in one line", "[player][fit]") {
+  Driver driver;
+  driver.player.open_file(ACKBOARD_SOURCE_DIR "/scenarios/charge-at-a-provider.json");
+  REQUIRE(driver.player.session.take_in_hand("dies-fresh-key"));
+  driver.frames(3);
+  CHECK(driver.widget("Idempotency key").to.y <= driver.widget("measure duplicates").to.y);
+}
+
 TEST_CASE("the first stop, the map and every level fit, in each language", "[player][fit][large]") {
   const ImVec2 size = GENERATE(ImVec2(360, 1800), ImVec2(640, 320), ImVec2(1024, 768), ImVec2(1280, 720));
   Driver driver(size.x, size.y);

@@ -24,7 +24,7 @@ TEST_CASE("every level is won by the mouse alone, and nothing is won before its 
     INFO(document_text(handler_in(driver.player.session.seen(), driver.player.session.consumer())));
     CHECK(driver.player.session.board(0).playback.report().met);
     CHECK(driver.player.levels.stars().count() == 0);
-    CHECK_FALSE(driver.player.levels.solved());
+    CHECK(driver.player.progress.progress.stars_of(*driver.player.levels.level()).count() == 0);
     driver.click("next");  // run
     CHECK(driver.player.stage.act() == Act::run);
     CHECK(driver.player.moves());
@@ -156,7 +156,7 @@ TEST_CASE("a board made from the shown solution wins no star until it is begun a
   driver.click("Show the solution");
   driver.run_to_verdict();
   CHECK(driver.player.levels.is_shown_solution());
-  CHECK_FALSE(driver.player.levels.solved());
+  CHECK(driver.player.progress.progress.stars_of(*driver.player.levels.level()).count() == 0);
   CHECK(driver.player.progress.progress.levels["charged-once"].stars.count() == 0);
   driver.key(Key::backspace, true);
   driver.frames(3);

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <string>
 
+#include "io/scenario/scenario.hpp"
 #include "tests/support/catch.hpp"
 
 namespace ackboard::nearest_test {
@@ -98,6 +99,29 @@ TEST_CASE("each of our words to which others lead is a word of the catalog") {
                           reference.find('"' + ours + '"') != std::string::npos;
     CHECK(is_there);
   }
+}
+
+TEST_CASE("the first error of a scenario is its typo, with the name that was meant") {
+  const auto [right, wrong, meant] = GENERATE(table<std::string, std::string, std::string>({
+      {R"("kind": "worker")", R"("kind": "wroker")", "worker"},
+      {R"("kind": "worker")", R"("knid": "worker")", "kind"},
+      {R"("lease")", R"("visibility_timout")", "lease"},
+      {R"("none")", R"("nome")", "none"},
+      {R"("links")", R"("link")", "links"},
+      {R"("board")", R"("baord")", "board"},
+      {R"("from")", R"("form")", "from"},
+      {R"({"queue": {"tries")", R"({"qeue": {"tries")", "queue"},
+  }));
+  std::string text = R"({"version": 1, "name": "a",
+    "board": {"shop": {"kind": "users", "jobs": 2}, "queue": {"kind": "broker", "lease": "1 s"}, "w": {"kind": "worker", "handler": ["effect", "ack"]}},
+    "links": [{"from": "shop", "to": "queue", "protocol": "amqp"}, {"from": "queue", "to": "w", "protocol": "amqp"}],
+    "goals": {"duplicates": "none"}, "variants": {"a": {"board": {"queue": {"tries": 2}}}}})";
+  REQUIRE(read_scenario(text, {}).problems.empty());
+  text.replace(text.find(right), right.size(), wrong);
+  const std::vector<Problem> problems = read_scenario(text, {}).problems;
+  INFO(wrong);
+  REQUIRE(problems.size() == 1);
+  CHECK(problems.front().nearest == meant);
 }
 
 }  // namespace ackboard::nearest_test

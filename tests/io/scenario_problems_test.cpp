@@ -39,8 +39,6 @@ TEST_CASE("wrong names are told where they stand, with the nearest right one") {
         "10:60 board.payments.prefech: The name \"prefech\" is unknown here. -> prefetch\n");
   CHECK(told("\"payment_provider\"", "\"payment_providr\"").ends_with(" -> payment_provider\n"));
   CHECK(told("\"protocol\": \"amqp\"", "\"protocl\": \"amqp\"") ==
-        "13:5 links.0: \"protocol\" is missing; expected \"amqp\", \"http1\", \"http2\", \"sql\", "
-        "\"in_process\", \"sqs\", \"kafka\" or \"resp\".\n"
         "13:39 links.0.protocl: The name \"protocl\" is unknown here; expected \"from\", \"to\", "
         "\"protocol\", "
         "\"rtt\", \"queue\" or \"heartbeat\". -> protocol\n");

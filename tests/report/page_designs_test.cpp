@@ -23,9 +23,11 @@ std::string page_of_incident(const std::string& name) {
 TEST_CASE("a page puts a provider's events between the provider and their endpoint", "[page]") {
   const std::string page = page_of_incident("webhook-before-the-order");
   CHECK(contains(page, "1 payment was left half done"));
-  const std::size_t arrow = page.find("↓ an event for each charge at bank");
-  CHECK(page.find(">Bank<") < arrow);
-  CHECK(arrow < page.find(">Endpoint<"));
+  const auto y_of = [&](const std::string& text) {
+    return std::stod(page.substr(page.rfind(" y=\"", page.find(">" + text + "<")) + 4, 10));
+  };
+  CHECK(y_of("Bank") < y_of("events"));
+  CHECK(y_of("events") < y_of("Endpoint"));
   CHECK(contains(page, "attempts for each event"));
 }
 

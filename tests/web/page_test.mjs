@@ -107,6 +107,16 @@ test('in print the boards have all their texts', () => visit('mini/', {}, async 
   assert.equal(hidden, 0);
 }));
 
+test('each link of the file is an arrow, and none crosses a card', () => visit('provider/', {}, async (page) => {
+  const {links} = JSON.parse(readFileSync(join(root, scenarios.provider), 'utf8').replace(/^ *\/\/.*/gm, ''));
+  assert.equal(await page.locator('#f0 .wire .head').count(), links.length);
+  const crossings = await page.evaluate(() => [...document.querySelectorAll('#f0 .wire path:not(.head)')].filter(link => {
+    const points = Array.from({length: 19}, (_, at) => link.getPointAtLength(link.getTotalLength() * (at + 1) / 20));
+    return [...document.querySelectorAll('#f0 svg > .box')].some(card => points.some(point => card.isPointInFill(point)));
+  }).length);
+  assert.equal(crossings, 0);
+}));
+
 test('on a phone one board is shown, and the switch shows the other', () => visit('mini/', phone, async (page) => {
   assert.deepEqual(await page.locator('.board:visible').count(), 1);
   await page.getByRole('radio', {name: 'ID check on'}).check();

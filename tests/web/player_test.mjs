@@ -199,6 +199,23 @@ test('a first visit opens the first stop, and a reload keeps its switch', () => 
   await player.reads('0 charged twice');
 }));
 
+test('with reduced motion the first stop shows each result without playing', () => play('', {reducedMotion: 'reduce'}, async (player, page) => {
+  for (const result of ['1 charged twice', '0 charged twice']) {
+    const seen = await page.evaluate(() => new Promise(done => setTimeout(() => done(document.getElementById('screen').textContent), 1000)));
+    assert.doesNotMatch(seen, /Skip/);  // the button of a run that plays
+    await player.reads(result);
+    await player.click('ID check');
+  }
+}));
+
+test('the bar above the player has the player\'s theme', () => play('?level=2&theme=light', {}, async (player, page) => {
+  const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  assert.equal(await background(), 'rgb(237, 240, 246)');
+  await page.keyboard.press('t');
+  await player.widgets();
+  assert.equal(await background(), 'rgb(0, 0, 0)');
+}));
+
 test('the link "Levels" opens the map', () => visit(browser, `${server.address}/site/`, {}, async page => {
   await page.getByRole('link', {name: 'Levels', exact: true}).click();
   await (await new Play(page).ready()).place('first stop');

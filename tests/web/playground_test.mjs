@@ -184,6 +184,17 @@ test('a cancelled search is no pass, and the next edit is checked', () =>
     assert.equal(await outcome(page), 'fail');
   }));
 
+test('a long search for a fix shows its progress, and can be stopped', () =>
+  playground(fragment(readFileSync(join(root, 'scenarios/designs/kafka-group.json'), 'utf8')), {}, async page => {
+    await press(page, 'Fix');
+    await page.getByText('Looking for a fix').waitFor();
+    await page.locator('#count', {hasText: /\d/}).waitFor();
+    await press(page, 'Cancel');
+    assert.equal(await outcome(page), 'fail');
+    assert.equal(await page.locator('#repair').isVisible(), false);
+    assert.equal(await page.locator('#fix').isVisible(), true);
+  }));
+
 test('long traffic shows the result of the default search before every job is tried', () =>
   playground(fragment(readFileSync(join(root, 'scenarios/idempotent-consumer.json'), 'utf8')) + '&variant=id-check', {}, async page => {
     await page.getByText('The default search passes. Trying single faults at more jobs').waitFor({timeout: 120_000});
