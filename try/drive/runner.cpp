@@ -1,4 +1,5 @@
-// Connects the parts of a trial, and executes what the planner asks for, one run at a time.
+#include "try/drive/runner.hpp"
+
 #include "try/core/compare/runs.hpp"
 #include "try/core/guess/account_fields.hpp"
 #include "try/core/judge/checker.hpp"
@@ -9,8 +10,6 @@
 #include "try/core/plan/usual_steps.hpp"
 #include "try/drive/driver.hpp"
 #include "try/drive/first_run_report.hpp"
-#include "try/drive/given_texts.hpp"
-#include "try/drive/occupied_stores.hpp"
 #include "try/drive/share.hpp"
 #include "try/drive/stages.hpp"
 #include "try/drive/version_check.hpp"
@@ -21,36 +20,21 @@
 #include "try/locations/locator.hpp"
 #include "try/process/memory_watch.hpp"
 #include "try/process/orphans.hpp"
+#include "try/process/protection.hpp"
 #include "try/process/shifted_clock.hpp"
-#include "try/protection/trial_protection.hpp"
 #include "try/secrets/secrets.hpp"
 #include "try/services/inherited/redirection.hpp"
 #include "try/services/provider/events.hpp"
 #include "try/services/provider/same_second.hpp"
 #include "try/services/sql/database_kind.hpp"
-#include "try/services/sql/prepared_database.hpp"
 #include "try/services/sql/script_command.hpp"
+#include "try/services/sql/script_variables.hpp"
 #include "try/services/stateless_servers.hpp"
 #include "try/sources/message/sequence.hpp"
 #include "try/verdict.hpp"
 
 namespace ackboard::trial {
 namespace {
-
-// Facts that change how a trial runs. A trial that discovers one of them begins again.
-struct Foreknowledge {
-  std::string privileged_program;  // a program such as sudo cannot work while SQLite is watched
-  std::set<std::string> privileged_commands;
-  bool has_late_rows = false;
-  bool may_have_slow_relay = true;
-  LeftWorkWait left_work_wait = LeftWorkWait::slow_sweeper;
-  bool may_lack_tables = true;
-  bool may_have_old_work = true;
-  bool rejects_usual_alone = false;
-  bool separates_api_objects = false;
-
-  friend bool operator==(const Foreknowledge&, const Foreknowledge&) = default;
-};
 
 class Runner {
  public:
@@ -144,12 +128,10 @@ class Runner {
     known.may_have_old_work = supervisor_.may_have_old_work;
     return known;
   }
-  // Why the trial must begin again with new servers and in real time, or an empty string.
   [[nodiscard]] std::string need_for_real_time() const {
     return waiter_.skipper.must_restart() && !judged_ ? waiter_.skipper.obstacle() : "";
   }
 
-  // The options with which a trial repeats only the last run.
   [[nodiscard]] TrialOptions options_for_last_run() const {
     TrialOptions again = options_;
     again.share = nullptr;
@@ -161,7 +143,6 @@ class Runner {
     return again;
   }
 
-  // Runs the trial only to learn where the consumer connects to that port.
   std::optional<CodeLine> trace_connection(std::uint16_t port) {
     locator_.trace_connections();
     execute(nullptr);
@@ -549,92 +530,21 @@ class Runner {
                  }};
 };
 
-// The connection is denied again. That run may also show the host's name.
-std::string error_with_line(const Denial& first, const TrialOptions& options, const Foreknowledge& known) {
-  const std::optional<CodeLine> line = Runner(options, known).trace_connection(first.port);
-  const Denial& again = options.protection->denial();
-  std::string error = again.port == first.port ? again.error : first.error;
-  if (line) error.insert(error.find(". "), ", at " + line->file + ":" + std::to_string(line->line));
-  return without_secrets(options, error);
-}
-
-// Returns nothing if the trial must begin again, and then sets TrialOptions::why_real_time.
-std::optional<TrialAnswer> run_with_servers(TrialOptions& options, TrialProtection& protection,
-                                            History* record) {
-  std::optional<SharedClock> clock;
-  if (options.setting("real-time").empty() && options.why_real_time.empty()) {
-    options.why_real_time = obstacle_to_skipping(options);
-    options.means_to_skip = options.why_real_time.empty();
-    if (options.means_to_skip) options.why_real_time = clock.emplace().error();
-  }
-  TrialOptions in_view = options;
-  in_view.protection = &protection;
-  const Elapsed before_servers = time_sheet().mark();
-  const PreparedDatabase database(std::move(in_view));
-  time_sheet().book(TimeSink::command, before_servers);
-  if (database.ending().end != TrialEnd::tried) return database.failed_answer();
-  const auto start = std::chrono::steady_clock::now();
-  for (Foreknowledge known;;) {
-    TrialOptions attempt = with_time_left(database.options(), start);
-    attempt.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
-    attempt.separates_api_objects = known.separates_api_objects;
-    if (known.rejects_usual_alone) make_first_message_usual(attempt);
-    auto runner = std::make_unique<Runner>(attempt, known);
-    known = runner->knowledge();
-    TrialAnswer answer = runner->execute(record);
-    if (database.has_lost_server()) return database.failed_answer();
-    if (const Denial denial = protection.denial(); !denial.error.empty()) {
-      if (denial.port == 0 || options.copy || options.interrupted()) return answer;
-      const TrialOptions again = runner->options_for_last_run();
-      protection.forget_denial();
-      runner.reset();  // it may have fixed ports
-      answer.trouble = error_with_line(denial, again, known);
-      return answer;
-    }
-    if (const std::string reason = runner->need_for_real_time(); !reason.empty()) {
-      options = with_time_left(options, start);
-      options.why_real_time = reason;
-      return std::nullopt;
-    }
-    if (runner->knowledge() == known) return answer;
-    known = runner->knowledge();
-  }
-}
-
-TrialAnswer refused_answer(const TrialOptions& options, const std::string& error) {
-  TrialAnswer answer;
-  static_cast<Ending&>(answer) = {TrialEnd::bad_input, error, "", ""};
-  answer.source = &source_of(options);
-  return answer;
-}
-
-TrialAnswer run_attempts(TrialOptions options, History* record) {
-  time_sheet() = {};
-  std::optional<TrialAnswer> answer;
-  while (!answer) {
-    TrialProtection protection(options);
-    if (!protection.error().empty()) return refused_answer(options, protection.error());
-    answer = run_with_servers(options, protection, record);
-    if (const std::string error = answer ? protection.keep_files() : ""; !error.empty())
-      static_cast<Ending&>(*answer) = {TrialEnd::harness_fault, error, "", ""};
-  }
-  answer->time = time_sheet().spent();
-  return std::move(*answer);
-}
-
 }  // namespace
 
-TrialAnswer run_trial(const TrialOptions& given, History* record) {
-  try {
-    if (auto refusal = refusal_of_occupied_store(given)) return std::move(*refusal);
-    allow_given_texts(given);
-    return run_attempts(given, record);
-  } catch (const std::exception& error) {
-    TrialAnswer answer;
-    answer.end = TrialEnd::harness_fault;
-    answer.trouble = std::string("internal error: ") + error.what();
-    return answer;
-  }
+Attempt run_attempt(const TrialOptions& options, const Foreknowledge& known, History* record) {
+  const auto runner = std::make_unique<Runner>(options, known);
+  const Foreknowledge before = runner->knowledge();
+  Attempt attempt{runner->execute(record), runner->knowledge()};
+  attempt.has_learned = attempt.known != before;
+  attempt.need_for_real_time = runner->need_for_real_time();
+  if (!options.protection->denial().error.empty()) attempt.last_run = runner->options_for_last_run();
+  return attempt;
+}
+
+std::optional<CodeLine> line_of_connection(const TrialOptions& options, const Foreknowledge& known,
+                                           std::uint16_t port) {
+  return std::make_unique<Runner>(options, known)->trace_connection(port);
 }
 
 }  // namespace ackboard::trial

@@ -1,0 +1,103 @@
+// Gives a trial its protection and its servers, and begins it again until it has learned nothing new.
+#include "try/drive/given_texts.hpp"
+#include "try/drive/occupied_stores.hpp"
+#include "try/drive/runner.hpp"
+#include "try/drive/share.hpp"
+#include "try/kinds.hpp"
+#include "try/live/skipper.hpp"
+#include "try/process/clock/shared_clock.hpp"
+#include "try/protection/trial_protection.hpp"
+#include "try/secrets/secrets.hpp"
+#include "try/services/sql/prepared_database.hpp"
+#include "try/sources/message/sequence.hpp"
+
+namespace ackboard::trial {
+namespace {
+
+// The connection is denied again. That run may also show the host's name.
+std::string error_with_line(const Denial& first, const TrialOptions& options, const Foreknowledge& known) {
+  const std::optional<CodeLine> line = line_of_connection(options, known, first.port);
+  const Denial& again = options.protection->denial();
+  std::string error = again.port == first.port ? again.error : first.error;
+  if (line) error.insert(error.find(". "), ", at " + line->file + ":" + std::to_string(line->line));
+  return without_secrets(options, error);
+}
+
+// Returns nothing if the trial must begin again, and then sets TrialOptions::why_real_time.
+std::optional<TrialAnswer> run_with_servers(TrialOptions& options, TrialProtection& protection,
+                                            History* record) {
+  std::optional<SharedClock> clock;
+  if (options.setting("real-time").empty() && options.why_real_time.empty()) {
+    options.why_real_time = obstacle_to_skipping(options);
+    options.means_to_skip = options.why_real_time.empty();
+    if (options.means_to_skip) options.why_real_time = clock.emplace().error();
+  }
+  TrialOptions in_view = options;
+  in_view.protection = &protection;
+  const Elapsed before_servers = time_sheet().mark();
+  const PreparedDatabase database(std::move(in_view));
+  time_sheet().book(TimeSink::command, before_servers);
+  if (database.ending().end != TrialEnd::tried) return database.failed_answer();
+  const auto start = std::chrono::steady_clock::now();
+  for (Foreknowledge known;;) {
+    TrialOptions next = with_time_left(database.options(), start);
+    next.interrupted = [&] { return options.interrupted() || database.has_lost_server(); };
+    next.separates_api_objects = known.separates_api_objects;
+    if (known.rejects_usual_alone) make_first_message_usual(next);
+    Attempt attempt = run_attempt(next, known, record);
+    if (database.has_lost_server()) return database.failed_answer();
+    if (attempt.last_run) {
+      if (const Denial denial = protection.denial();
+          denial.port != 0 && !options.copy && !options.interrupted()) {
+        protection.forget_denial();
+        attempt.answer.trouble = error_with_line(denial, *attempt.last_run, known);
+      }
+      return std::move(attempt.answer);
+    }
+    if (!attempt.need_for_real_time.empty()) {
+      options = with_time_left(options, start);
+      options.why_real_time = attempt.need_for_real_time;
+      return std::nullopt;
+    }
+    if (!attempt.has_learned) return std::move(attempt.answer);
+    known = attempt.known;
+  }
+}
+
+TrialAnswer refused_answer(const TrialOptions& options, const std::string& error) {
+  TrialAnswer answer;
+  static_cast<Ending&>(answer) = {TrialEnd::bad_input, error, "", ""};
+  answer.source = &source_of(options);
+  return answer;
+}
+
+TrialAnswer run_attempts(TrialOptions options, History* record) {
+  time_sheet() = {};
+  std::optional<TrialAnswer> answer;
+  while (!answer) {
+    TrialProtection protection(options);
+    if (!protection.error().empty()) return refused_answer(options, protection.error());
+    answer = run_with_servers(options, protection, record);
+    if (const std::string error = answer ? protection.keep_files() : ""; !error.empty())
+      static_cast<Ending&>(*answer) = {TrialEnd::harness_fault, error, "", ""};
+  }
+  answer->time = time_sheet().spent();
+  return std::move(*answer);
+}
+
+}  // namespace
+
+TrialAnswer run_trial(const TrialOptions& given, History* record) {
+  try {
+    if (auto refusal = refusal_of_occupied_store(given)) return std::move(*refusal);
+    allow_given_texts(given);
+    return run_attempts(given, record);
+  } catch (const std::exception& error) {
+    TrialAnswer answer;
+    answer.end = TrialEnd::harness_fault;
+    answer.trouble = std::string("internal error: ") + error.what();
+    return answer;
+  }
+}
+
+}  // namespace ackboard::trial
