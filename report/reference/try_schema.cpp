@@ -59,7 +59,7 @@ Json try_schema() {
       "secrets "
       "here.");
   members["allow_hosts"] =
-      words("The remote hosts that a broker, a database or a proxied service may be on.");
+      words("The servers that a trial may reach: a host, a host and its port, or a Unix socket.");
   members["faults"] = {{"description", "The number of faults in one run. With 2, pairs are tested too."},
                        {"type", "integer"},
                        {"minimum", 1},

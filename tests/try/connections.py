@@ -154,6 +154,62 @@ class Servers(Workspace):
         output = self.probe(2, code, "--database", database, "--migrate", "psql -c 'select 1' $DATABASE_URL")
         self.assertRegex(output, "denied your consumer's .* read DATABASE_URL")
 
+    def test_nothing_reaches_another_database_on_a_running_server(self):
+        site = self.enterContext(servers.Site(self.enterContext(servers.Servers()), self.home / "site"))
+        database = site.database()
+        server, own = database.rpartition("/")[0], f"shop_{os.getpid()}"
+
+        def ask(name, sql):
+            return subprocess.check_output([servers.program("psql"), "-XAtc", sql, f"{server}/{name}"], text=True)
+
+        ask("postgres", f"create database {own}")
+        self.addCleanup(ask, "postgres", f"drop database {own} with (force)")
+        ask(own, "create table orders as select 1")
+        (self.folder / "reset.py").write_text(f"""import os, psycopg2
+with psycopg2.connect(os.environ['ADDRESS']) as link: link.cursor().execute('truncate orders')""")
+        for address in (f"{server}/{own}", f"dbname={own} sslmode=require", f"dbname={own} sslmode=disable"):
+            output = self.probe(2, "", "--database", database, "--migrate", "python3 reset.py", ADDRESS=address)
+            self.assertIn(f"denied your --migrate command's use of the database {own},", output)
+        output = self.probe(2, "import reset", "--database", database, ADDRESS=f"dbname={own}")
+        self.assertIn(f"denied your consumer's use of the database {own},", output)
+        copy = f"pg_dump {server}/{own} | PGSSLMODE=require psql -v ON_ERROR_STOP=1"
+        self.probe(PROBED, "import psycopg2; psycopg2.connect('').close()", "--database", database, "--migrate", copy)
+        self.assertEqual([ask(name, "select count(*) from orders") for name in (own, site.name)], ["1\n", "1\n"])
+        self.probe(PROBED, "import reset", "--database", database, *remedy(output, "--allow-host"),
+                   ADDRESS=f"dbname={own}")
+        self.assertEqual(ask(own, "select count(*) from orders"), "0\n")
+
+    def test_nothing_reaches_another_database_of_a_running_mariadb(self):
+        site = self.enterContext(servers.Site(self.enterContext(servers.Servers()), self.home / "site"))
+        own = f"shop_{os.getpid()}"
+        database = site.mysql(f"create database {own}; create table {own}.orders as select 1 as id")
+        client = "mariadb --no-defaults -BN -h127.0.0.1 -P$MYSQL_PORT -u$MYSQL_USER -p$MYSQL_PASSWORD"
+        for arguments in (f"{own} -e 'truncate orders'", f"-e 'use {own}; truncate orders'",
+                          f"-e 'delete from {own}.orders'", f"-e 'drop table if exists `{own}`.orders'",
+                          f"-e 'drop database {own}'"):
+            output = self.probe(2, "", "--database", database, "--migrate", f"{client} {arguments}")
+            self.assertIn(f"denied your --migrate command's use of the database {own},", output)
+            output = self.probe(2, f"os.system({client + ' ' + arguments!r})", "--database", database)
+            self.assertIn(f"denied your consumer's use of the database {own},", output)
+        read = f"{client} $MYSQL_DATABASE -e 'create table copy as select * from {own}.orders; select * from copy'"
+        self.probe(PROBED, f"assert os.system({client + ' </dev/null'!r}) == 0", "--database", database,
+                   "--migrate", f'test "$({read})" = 1')
+
+    def test_nothing_reaches_another_database_of_a_running_redis(self):
+        site = self.enterContext(servers.Site(self.enterContext(servers.Servers()), self.home / "site"))
+        port = site.redis()
+        subprocess.run(["redis-cli", "-p", port, "set", "session", "1"], check=True, capture_output=True)
+        proxy, client = ("--proxy", f"redis=redis://127.0.0.1:{port}/5"), "redis-cli -e -p $REDIS_PORT"
+        for command in ("flushdb", "-n 5 flushall"):
+            output = self.probe(2, "", *proxy, "--migrate", f"{client} {command}")
+            self.assertIn("your --migrate command leaves the database of the URL", output)
+        output = self.probe(2, f"import redis; redis.Redis(port={port}).flushdb()", *proxy)
+        self.assertIn("That bypasses the trial's proxy", output)
+        self.probe(PROBED, "import redis; redis.from_url(os.environ['REDIS_URL']).ping()", *proxy,
+                   "--migrate", f"{client} -n 5 set seed 1")
+        keys = subprocess.check_output(["redis-cli", "-p", port, "info", "keyspace"], text=True)
+        self.assertEqual(re.findall(r"db\d:keys=\d", keys), ["db0:keys=1", "db5:keys=1"])
+
     def test_a_command_gets_the_trials_broker(self):
         decoy, port = self.listener()
         ask = "import os, confluent_kafka as k; print(*k.Producer({'bootstrap.servers': os.environ['KAFKA_BROKER']})"
@@ -213,6 +269,14 @@ class Remote(Workspace):
         (self.folder / "reset.sh").write_text("psql -h db.shop.example -c 'drop table ledger' -p 5432")
         output = self.probe(2, "", *DATABASE, "--migrate", "sh reset.sh")
         self.assertIn("--migrate command's connection to db.shop.example:5432", output)
+        self.assertFalse(was_reached(decoy))
+
+    def test_the_host_of_a_remote_test_server_opens_no_other_port(self):
+        decoy, _ = self.listener(REMOTE, 9200)
+        self.listener(REMOTE, 7000)
+        output = self.probe(2, connect("db.shop.example", 9200), "--proxy", "SEARCH=db.shop.example:7000",
+                            "--allow-host", "db.shop.example")
+        self.assertIn("add --allow-host db.shop.example:9200", output)
         self.assertFalse(was_reached(decoy))
 
     def test_a_collector_in_the_code_is_refused_quietly_and_a_route_can_be_asked_for(self):

@@ -205,6 +205,11 @@ class Mongo(Trials):
     def test_a_write_outside_test_databases_is_refused(self):
         self.endpoint(ERROR, "tried to write to the database shop", "writesElsewhere", "--env", "OTHER=shop")
 
+    def test_a_migration_outside_test_databases_is_denied(self):
+        self.store[-1] = ("node -e \"new (require('mongodb').MongoClient)(process.env.MONGODB_URI)"
+                          ".db('shop').dropDatabase().finally(process.exit)\"")
+        self.endpoint(ERROR, "denied your --migrate command's use of the database shop,", "correct")
+
     def test_mongoose_passes_a_contract(self):
         self.program = "mongoose.cjs"
         self.endpoint(PASS, "in MongoDB: credits, payments", "correct", *CONTRACT)

@@ -15,7 +15,7 @@ struct Ruling {
     allow,
     fail,    // with `error`
     drop,    // a datagram counts as sent, and goes nowhere
-    divert,  // the UDP socket gets one of Ackboard's as its peer
+    divert,  // the socket gets one of Ackboard's as its peer
   };
   // Who is at the other end of a connection.
   enum class Peer : std::uint8_t { none, trial, telemetry, stateless, named };

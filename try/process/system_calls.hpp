@@ -106,6 +106,7 @@ class SystemCallWatch {
   // Completes the call, after it has put the socket in the place of the call's own. Returns false if it
   // cannot.
   bool replace_socket(const SystemCall& call, int socket);
+  asio::any_io_executor executor() { return listener_.get_executor(); }
 
  private:
   bool respond(const SystemCall& call, std::int64_t result, int error, bool executes);

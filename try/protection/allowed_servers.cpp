@@ -3,8 +3,12 @@
 #include <boost/algorithm/string.hpp>
 
 #include "io/text/quoted_text.hpp"
-#include "try/core/url.hpp"
+#include "try/core/net/address.hpp"
 #include "try/process/view/file_tree.hpp"
+#include "try/services/proxy/proxy_variables.hpp"
+#include "try/services/proxy/redis_keys.hpp"
+#include "try/services/sql/allowed_databases.hpp"
+#include "try/services/sql/database_kind.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -67,11 +71,11 @@ std::string allowed_host_error(const TrialOptions& options) {
 AllowedServers::AllowedServers(const TrialOptions& options, HostNames& names)
     : mocked(
           mocked_hosts_of(options, options.setting("provider") == "stripe" ? Product::stripe : Product::any)),
+      options_(options),
       names_(names),
-      locations_(locations_of_texts(options.environment)),
-      database_(locations_in(options.setting("database"))) {
-  for (const char* const option : {"proxy", "broker", "emulator"})
-    locations_.merge(locations_in(options.setting(option)));
+      locations_(locations_of_texts(options.environment)) {
+  for (const char* const option : {"database", "proxy", "broker", "emulator"})
+    proxied_.merge(locations_in(options.setting(option)));
   std::erase_if(locations_, [this](const ServerLocation& each) { return mocked.find(each.host) != nullptr; });
   for (const std::string& entry : options.allowed_hosts) {
     const Url url("://" + entry);
@@ -79,23 +83,41 @@ AllowedServers::AllowedServers(const TrialOptions& options, HostNames& names)
       locations_.emplace(entry, 0);
     } else if (url.port && (entry.starts_with('[') || std::ranges::count(entry, ':') == 1)) {
       locations_.emplace(url.host, *url.port);
-    } else {
-      whole_hosts_.push_back(ServerLocation(entry, 1).host);
+    } else if (const std::string host = ServerLocation(entry, 1).host;
+               is_loopback(host) || std::ranges::count(proxied_, host, &ServerLocation::host) == 0) {
+      whole_hosts_.push_back(host);  // otherwise the entry only confirms that option's server
     }
   }
 }
 
+bool AllowedServers::is_among(const Destination& destination,
+                              const std::set<ServerLocation>& locations) const {
+  return std::ranges::any_of(locations,
+                             [&](const ServerLocation& each) { return destination.is_at(each, names_); });
+}
+
+// A server's socket would lead a command past check_for().
 bool AllowedServers::has(const Destination& destination, const Caller& caller) const {
-  const auto has_any = [&](const std::set<ServerLocation>& locations) {
-    return std::ranges::any_of(locations,
-                               [&](const ServerLocation& each) { return destination.is_at(each, names_); });
-  };
-  if (!caller.option.empty() && (has_any(locations_of_texts(caller.given)) || has_any(database_)))
+  if (!caller.option.empty() &&
+      (is_among(destination, locations_of_texts(caller.given)) || is_among(destination, proxied_)) &&
+      (destination.socket.empty() || !check_for(destination, caller).first_request_in))
     return true;
-  return has_any(locations_) ||
+  return is_among(destination, locations_) ||
          (destination.socket.empty() && std::ranges::any_of(whole_hosts_, [&](const std::string& each) {
             return destination.has_host(each, names_);
           }));
+}
+
+RequestCheck AllowedServers::check_for(const Destination& destination, const Caller& caller) const {
+  if (is_among(destination, locations_in(options_.setting("database")))) {
+    if (DatabaseRule rule = database_rule(options_, caller))
+      return known_kind_of(database_of(options_)).request_check(std::move(rule));
+  }
+  for (const auto& [name, address] : options_.pairs("proxy")) {
+    if (is_among(destination, locations_in(address)))
+      return redis_request_check(options_, name, proxied_url(address), caller);
+  }
+  return {};
 }
 
 }  // namespace ackboard::trial

@@ -5,6 +5,7 @@
 #include "try/protection/host_names.hpp"
 #include "try/services/inherited/named_servers.hpp"
 #include "try/services/mock/mocked_host.hpp"
+#include "try/services/request_check.hpp"
 
 namespace ackboard::trial {
 
@@ -29,14 +30,22 @@ class AllowedServers {
 
   [[nodiscard]] bool has(const Destination& destination, const Caller& caller) const;
 
+  // What the requests of a command to that server must pass. The check is empty if they need none.
+  [[nodiscard]] RequestCheck check_for(const Destination& destination, const Caller& caller) const;
+
   const MockedHosts mocked;
 
  private:
+  [[nodiscard]] bool is_among(const Destination& destination,
+                              const std::set<ServerLocation>& locations) const;
+
+  const TrialOptions& options_;
   HostNames& names_;
   std::vector<std::string> whole_hosts_;
   std::set<ServerLocation> locations_;
-  // Only commands get the real address of --database. The consumer could select another database there.
-  std::set<ServerLocation> database_;
+  // Only commands get the real address of a proxied server. Past the proxy, the consumer could change data
+  // that is not the trial's, and nothing would see it.
+  std::set<ServerLocation> proxied_;
 };
 
 }  // namespace ackboard::trial

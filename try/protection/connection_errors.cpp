@@ -77,6 +77,18 @@ class ConnectionError {
     for (const ServerLocation& each : locations_in(options.setting("database"))) {
       if (destination_.is_at(each, names)) product_ = product_of_scheme(database_of(options).scheme);
     }
+    for (const auto& [name, address] : options.pairs("proxy")) {
+      for (const ServerLocation& each : locations_in(address)) {
+        if (destination_.is_at(each, names)) proxy_variable_ = name;
+      }
+    }
+    for (const auto& [option, variable] :
+         {std::pair("broker", options.setting("kafka").empty() ? "AMQP_URL" : "KAFKA_BROKERS"),
+          std::pair("emulator", "AWS_ENDPOINT_URL")}) {
+      for (const ServerLocation& each : locations_in(options.setting(option))) {
+        if (destination_.is_at(each, names)) proxy_variable_ = variable;
+      }
+    }
     if (!destination_.host.empty() || !is_remote()) return;
     const std::vector<std::string> listed_names = HostNames::listed_for(destination_.address);
     if (listed_names.size() == 1) destination_.host = listed_names.front();
@@ -99,7 +111,7 @@ class ConnectionError {
            !destination_.address.is_unspecified();
   }
   [[nodiscard]] bool may_be_stateless() const {
-    return caller_.option.empty() && product_ == ServerProduct::unknown &&
+    return caller_.option.empty() && proxy_variable_.empty() && product_ == ServerProduct::unknown &&
            replacement_for(destination_, product_) == nullptr && !is_registry(destination_.host);
   }
   [[nodiscard]] bool has_name() const {
@@ -117,6 +129,9 @@ class ConnectionError {
   }
 
   [[nodiscard]] std::string advice_on_replacing(const MockedHosts& mocked) const {
+    if (!proxy_variable_.empty())
+      return "That bypasses the trial's proxy, so make " + caller_.title() + " read " + proxy_variable_ +
+             " from the environment, and let no file override it.";
     if (const Replacement* const known = replacement_for(destination_, product_)) {
       const std::string reading = "make " + caller_.title() + " read " + std::string(known->variable);
       if (!replaced_products(options_).contains(known->product))
@@ -144,6 +159,7 @@ class ConnectionError {
   const Caller& caller_;
   const TrialOptions& options_;
   std::set<std::string> variables_;  // the inherited ones that name the server
+  std::string proxy_variable_;       // it has the address of the server's proxy
   ServerProduct product_ = ServerProduct::unknown;
 };
 

@@ -73,6 +73,12 @@ Ruling ConnectionRules::rule(const SystemCall& call, const Caller& caller) {
   return rule_on_address(call.server, call, caller);
 }
 
+RequestCheck ConnectionRules::check_for(const SystemCall& call, const Caller& caller) {
+  if (caller.option.empty() || call.kind != SystemCall::Kind::connect || call.is_datagram) return {};
+  const asio::ip::address address = unmapped_address(call.server.address());
+  return allowed_.check_for({address, call.server.port(), names_.looked_up(address)}, caller);
+}
+
 bool ConnectionRules::is_own(const std::string& socket) const {
   return own_sockets_.contains(socket) ||
          std::ranges::any_of(open_files(getpid()), [&](const auto& each) { return each.second == socket; });

@@ -14,6 +14,8 @@ class ConnectionRules {
 
   // For a call that binds a socket, connects it, or sends to an address.
   Ruling rule(const SystemCall& call, const Caller& caller);
+  // For a call that rule() has allowed.
+  RequestCheck check_for(const SystemCall& call, const Caller& caller);
   void add_trial_port(std::uint16_t port, bool is_isolated) { trial_ports_.emplace(port, is_isolated); }
 
   // A server that the consumer starts may not listen yet, so a connection to a closed local port only fails.

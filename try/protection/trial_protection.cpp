@@ -115,7 +115,12 @@ Ruling TrialProtection::rule(const SystemCall& call, const Caller& caller) {
 
 Ruling TrialProtection::enforce(SystemCallWatch& watch, const SystemCall& call, const Caller& caller) {
   Ruling ruling = rule(call, caller);
-  if (ruling.action == Ruling::Action::allow) return ruling;
+  if (ruling.action == Ruling::Action::allow) {
+    RequestCheck check = connections_.check_for(call, caller);
+    if (!check.first_request_in) return ruling;
+    gate_.divert(watch, call, std::move(check));
+    return {.action = Ruling::Action::divert, .peer = ruling.peer};
+  }
   if (ruling.action == Ruling::Action::divert) {
     sinks_.divert(watch, call, std::exchange(ruling.denial, ""));
     return ruling;

@@ -1,5 +1,8 @@
 #include "try/services/mongodb/mongodb.hpp"
 
+#include "try/services/mongodb/mongo_wire.hpp"
+#include "try/services/sql/sql_text.hpp"
+
 namespace ackboard::trial {
 namespace {
 
@@ -18,6 +21,19 @@ std::string mongo_url_error(const DatabaseAddress& address) {
   return address.name.empty()
              ? "--database needs the name of the database, as in mongodb://127.0.0.1:27017/shop_test"
              : "";
+}
+
+// A driver sends its handshake and its login to the server's own databases.
+RequestCheck mongo_request_check(DatabaseRule rule) {
+  return {[rule = std::move(rule)](std::string_view bytes) {
+    CheckedRequest request{mongo_message_size(bytes)};
+    if (request.size == 0) return request;
+    const MongoMessage command(bytes.substr(0, request.size));
+    const std::string name = text_at(command.fields, "$db");
+    if (!is_among(name, " admin config local $external ") && !command.name.starts_with("sasl"))
+      request.denial = rule(name);
+    return request;
+  }};
 }
 
 }  // namespace
@@ -40,6 +56,7 @@ const DatabaseKind kMongoDb{
     .before_statement = " ",
     .before_file = " ",
     .make = make_mongo_proxy,
+    .request_check = mongo_request_check,
     .url_error = mongo_url_error};
 
 }  // namespace ackboard::trial

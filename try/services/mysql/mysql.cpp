@@ -2,6 +2,9 @@
 
 #include "io/text/shell_words.hpp"
 #include "try/process/processes.hpp"
+#include "try/services/mysql/mysql_session.hpp"
+#include "try/services/mysql/mysql_wire.hpp"
+#include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -31,6 +34,58 @@ std::string mysql_command(const DatabaseAddress& address) {
          ackboard::shell_word("--database=" + address.name);
 }
 
+std::string database_of_login(mysql::Reader login) {
+  constexpr std::uint64_t kNamesDatabase = 8;
+  const std::uint64_t capabilities = login.number(4);
+  if ((capabilities & mysql::kTls) != 0) return "behind TLS";
+  login.bytes(28);
+  login.zero_terminated();  // the user
+  login.text();             // the proof of the password
+  return (capabilities & kNamesDatabase) == 0 ? "" : std::string(login.zero_terminated());
+}
+
+// A session can switch its database, and a statement can name a table of any.
+std::set<std::string> databases_of_command(std::string_view payload) {
+  const char command = payload.empty() ? '\0' : payload.front();
+  if (command == mysql::kUseDatabase) return {std::string(payload.substr(1))};
+  std::set<std::string> names;
+  if (command != mysql::kQuery && command != mysql::kPrepare) return names;
+  const std::size_t start =
+      std::min(payload.find_first_not_of(std::string_view("\0\1", 2), 1), payload.size());
+  for (const SqlTokens& statement : statements_of(mysql::standard_sql(std::string(payload.substr(start))))) {
+    const bool drops =
+        statement.size() > 2 && statement[0] == "drop" && is_among(statement[1], " database schema ");
+    if (drops || statement.front() == "use") names.insert(unquoted_name(statement.back()));
+    for (const TableName& name : written_tables(statement)) names.insert(name.schema);
+    if (!is_among(statement.front(), " alter create drop rename ")) continue;
+    const auto subject = std::find_if(statement.begin() + 1, statement.end(), [](const std::string& each) {
+      return !is_among(each, " or replace temporary table view if not exists ");
+    });
+    if (statement.end() - subject > 1 && subject[1] == ".") names.insert(unquoted_name(*subject));
+  }
+  return names;
+}
+
+RequestCheck mysql_request_check(DatabaseRule rule) {
+  return {[rule = std::move(rule), has_logged_in = false](std::string_view bytes) mutable {
+            CheckedRequest request{mysql::packet_size(bytes)};
+            if (request.size == 0) return request;
+            const std::string_view payload = bytes.substr(0, request.size).substr(mysql::kHeaderSize);
+            if (!std::exchange(has_logged_in, true))
+              request.denial = rule(database_of_login(mysql::Reader(payload)));
+            if (bytes[mysql::kHeaderSize - 1] != 0)
+              return request;  // only a command has the sequence number 0
+            for (const std::string& name : databases_of_command(payload)) {
+              if (request.denial.empty()) request.denial = rule(name);
+            }
+            return request;
+          },
+          [](std::string bytes) {
+            if (bytes.empty() || mysql::packet_size(bytes) != bytes.size()) return bytes;
+            return mysql::packet(mysql::plain_greeting(bytes.substr(mysql::kHeaderSize)));
+          }};
+}
+
 }  // namespace
 
 const DatabaseKind kMysql{
@@ -48,6 +103,7 @@ const DatabaseKind kMysql{
     .before_statement = " --execute=",
     .before_file = " <",
     .make = make_mysql_proxy,
+    .request_check = mysql_request_check,
     .dialect = SqlDialect::mysql};
 
 }  // namespace ackboard::trial

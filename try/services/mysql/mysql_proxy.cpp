@@ -98,11 +98,16 @@ class Proxy : public SqlProxy {
     const auto link = std::static_pointer_cast<Link>(any);
     is_used_ = true;
     std::string buffer;
+    const RequestCheck check = rule_ ? kMysql.request_check(rule_) : RequestCheck();
     for (bool is_open = true; is_open;) {
       const std::string bytes = co_await read_packet(link->client->socket, buffer);
       has_left_at_greeting_ = has_left_at_greeting_ || (bytes.empty() && link->capabilities == 0);
       if (bytes.empty() || link->client->consumer->is_dead) co_return;
       if (link->capabilities == 0 && !accepts_capabilities(*link, bytes)) co_return;
+      if (const std::string denial = rule_ ? check.first_request_in(bytes).denial : ""; !denial.empty()) {
+        loop.refuse(denial);
+        co_return;
+      }
       if (link->response.awaits_client()) {
         is_open = co_await write_bytes(link->server, bytes);
         continue;

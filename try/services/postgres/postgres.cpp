@@ -5,6 +5,7 @@
 
 #include "io/text/shell_words.hpp"
 #include "try/process/processes.hpp"
+#include "try/services/postgres/postgres_messages.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -64,6 +65,23 @@ std::string psql_command(const DatabaseAddress& address) {
          "psql -XAtqw -v ON_ERROR_STOP=1 -d " + ackboard::shell_word(connection);
 }
 
+// A session stays in the database of its login.
+RequestCheck postgres_request_check(DatabaseRule rule) {
+  return {[rule = std::move(rule)](std::string_view bytes) -> CheckedRequest {
+    constexpr std::size_t kShortest = 8;
+    if (bytes.starts_with('\x16')) return {.denial = rule("behind sslnegotiation=direct")};
+    const std::size_t size =
+        std::max<std::size_t>(bytes.size() < kShortest ? 0 : read_int32(bytes), kShortest);
+    if (bytes.size() < size) return {};
+    const std::uint32_t code = read_int32(bytes.substr(4));
+    if (code == kWantsTls) return {.size = size, .reply = "S", .starts_tls = true};
+    if (code == kWantsEncryption) return {.size = size, .reply = "N"};
+    return {.size = size,
+            .denial = rule(requested_database(std::string(bytes.substr(0, size)))),
+            .is_last = true};
+  }};
+}
+
 }  // namespace
 
 const DatabaseKind kPostgres{.schemes = kPostgresSchemes,
@@ -79,6 +97,7 @@ const DatabaseKind kPostgres{.schemes = kPostgresSchemes,
                              .client_command = psql_command,
                              .before_statement = " -c ",
                              .before_file = " -f ",
-                             .make = make_postgres_proxy};
+                             .make = make_postgres_proxy,
+                             .request_check = postgres_request_check};
 
 }  // namespace ackboard::trial

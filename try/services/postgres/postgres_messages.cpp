@@ -53,7 +53,8 @@ PostgresMessage with_shifted_clock(const PostgresMessage& message) {
 }
 
 std::string requested_database(const std::string& startup) {
-  std::istringstream parameters(startup.size() < 8 ? "" : startup.substr(8));
+  if (startup.size() < 8 || read_int32(startup.substr(4)) == kCancelRequest) return "";
+  std::istringstream parameters(startup.substr(8));
   std::string user, database;
   for (std::string key, value;
        std::getline(parameters, key, '\0') && std::getline(parameters, value, '\0');) {
@@ -65,7 +66,6 @@ std::string requested_database(const std::string& startup) {
 
 std::string with_database_replaced(const std::string& startup, std::string_view name,
                                    std::string_view replacement) {
-  constexpr std::uint32_t kCancelRequest = 80877102;
   if (startup.size() < 8 || read_int32(startup.substr(4)) == kCancelRequest) return startup;
   std::istringstream parameters(startup.substr(8));
   std::string body = startup.substr(4, 4);

@@ -24,6 +24,8 @@ std::vector<std::string> bound_values(const PostgresMessage& message);
 PostgresMessage message_with(char type, std::initializer_list<std::string_view> texts);
 // A Query or Parse message, with the database's clock one day ahead.
 PostgresMessage with_shifted_clock(const PostgresMessage& message);
+// A client's first message may have one of these codes instead of the protocol's version.
+inline constexpr std::uint32_t kCancelRequest = 80877102, kWantsTls = 80877103, kWantsEncryption = 80877104;
 // The database that a startup message asks for.
 std::string requested_database(const std::string& startup);
 // A startup message that asks for `replacement` instead of `name`. It is empty if the client wants another

@@ -20,8 +20,6 @@
 namespace ackboard::trial {
 namespace {
 
-constexpr std::uint32_t kWantsTls = 80877103, kWantsEncryption = 80877104;
-
 // A client's first messages have no type. What follows one of them may be the start of TLS.
 template <class Stream>
 Task<std::optional<PostgresMessage>> read_first_message(Stream& socket) {
@@ -294,6 +292,10 @@ class PostgresProxy : public SqlProxy {
       co_return false;
     }
     link->database = boost::to_lower_copy(requested_database(startup));
+    if (const std::string denial = rule_ ? rule_(requested_database(startup)) : ""; !denial.empty()) {
+      loop.refuse(denial);
+      co_return false;
+    }
     co_await write_bytes(link->server, startup);
     co_return true;
   }

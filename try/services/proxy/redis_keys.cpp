@@ -104,7 +104,8 @@ std::string redis_refusal(const TrialOptions& options, const std::string& name, 
 }
 
 std::string redis_command_refusal(const TrialOptions& options, const std::string& name, const Url& url,
-                                  const std::string& command, const std::string& database) {
+                                  const std::string& command, const std::string& database,
+                                  const Caller& caller) {
   auto& refusals = options.before->refusals;
   const std::string store = redis_store_name(name);
   if (!refusals.contains(store)) refusals.try_emplace(store, redis_refusal(options, name, url));
@@ -113,7 +114,21 @@ std::string redis_command_refusal(const TrialOptions& options, const std::string
       command.ends_with("PUBLISH"))
     return refusals.at(store);
   const auto other = refusals.find(store + "/" + (command == "FLUSHALL" ? "all" : database));
-  return other == refusals.end() ? "" : "your consumer leaves the database of the URL, and " + other->second;
+  return other == refusals.end() ? ""
+                                 : caller.title() + " leaves the database of the URL, and " + other->second;
+}
+
+RequestCheck redis_request_check(const TrialOptions& options, const std::string& name, const Url& url,
+                                 const Caller& caller) {
+  if (!options.before->refusals.contains(redis_store_name(name) + "/all")) return {};
+  return {[=, &options, database = std::string("0")](std::string_view bytes) mutable {
+    CheckedRequest request{resp_size(bytes)};
+    if (request.size == 0) return request;
+    const std::string command = resp_command(bytes = bytes.substr(0, request.size));
+    if (command == "SELECT") database = resp_words(bytes).back();
+    request.denial = redis_command_refusal(options, name, url, command, database, caller);
+    return request;
+  }};
 }
 
 }  // namespace ackboard::trial

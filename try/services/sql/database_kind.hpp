@@ -4,6 +4,7 @@
 
 #include "try/core/database_address.hpp"
 #include "try/process/environment.hpp"
+#include "try/services/request_check.hpp"
 #include "try/services/sql/client_script.hpp"
 
 namespace ackboard::trial {
@@ -24,6 +25,7 @@ struct DatabaseKind {
   std::string (*client_command)(const DatabaseAddress& address);
   const char *before_statement, *before_file;  // to give the client another input
   std::unique_ptr<Service> (*make)(const ServiceContext&);
+  RequestCheck (*request_check)(DatabaseRule rule);
   std::string (*url_error)(const DatabaseAddress& address) = nullptr;  // for the product's own rules
   SqlDialect dialect = SqlDialect::psql;
 

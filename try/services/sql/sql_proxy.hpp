@@ -4,6 +4,7 @@
 #pragma once
 
 #include "try/live/service.hpp"
+#include "try/services/sql/allowed_databases.hpp"
 #include "try/services/sql/database_kind.hpp"
 #include "try/services/sql/sql_session.hpp"
 #include "try/services/sql/sql_transcript.hpp"
@@ -102,6 +103,7 @@ class SqlProxy : public Service, protected ServiceContext {
   void doubt_commits();
 
   DatabaseAddress database_;
+  const DatabaseRule rule_ = database_rule(options, {});
   Url url_;                                // for Ackboard's own sessions
   std::map<std::string, Job*> queue_ids_;  // the IDs that a queue in the database has given to jobs
   bool is_used_ = false, calls_procedure_ = false;

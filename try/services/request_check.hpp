@@ -1,0 +1,28 @@
+// Checks the requests of a command to a server that also has the developer's own data.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace ackboard::trial {
+
+struct CheckedRequest {
+  std::size_t size = 0;  // 0 until the request is complete
+  std::string denial{};
+  std::string reply{};      // if it is not empty, the client gets it, and the server never sees the request
+  bool starts_tls = false;  // after the reply
+  bool is_last = false;     // no later request can leave the database
+};
+
+// Each connection has its own.
+struct RequestCheck {
+  std::function<CheckedRequest(std::string_view bytes)> first_request_in;
+  // Changes the first bytes of the server, so that the client's requests stay readable.
+  std::string (*greeting)(std::string bytes) = nullptr;
+};
+
+// Returns the denial for the use of a database, or an empty string.
+using DatabaseRule = std::function<std::string(const std::string& database)>;
+
+}  // namespace ackboard::trial

@@ -1,0 +1,13 @@
+// Which databases a trial may use on the server of --database. A running server often has the developer's
+// own database too.
+#pragma once
+
+#include "try/process/protection.hpp"
+#include "try/services/request_check.hpp"
+
+namespace ackboard::trial {
+
+// It is empty if every database is allowed, because the server is temporary or --allow-host names it.
+DatabaseRule database_rule(const TrialOptions& options, const Caller& caller);
+
+}  // namespace ackboard::trial
