@@ -152,9 +152,8 @@ std::vector<std::string> spring_property_warnings(const trial::TrialOptions& opt
 
 void print_input_warnings(const trial::TrialOptions& options, Console& console) {
   for (const auto check :
-       {trial::live_key_warnings, trial::other_database_warnings, trial::other_server_warnings,
-        trial::kept_variable_warnings, trial::down_migration_warnings, trial::payload_warnings,
-        spring_property_warnings}) {
+       {trial::live_key_warnings, trial::kept_variable_warnings, trial::down_migration_warnings,
+        trial::payload_warnings, spring_property_warnings}) {
     for (const std::string& warning : check(options))
       console.error << "warning: " << printable(warning) << '\n';
   }

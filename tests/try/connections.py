@@ -172,6 +172,11 @@ with psycopg2.connect(os.environ['ADDRESS']) as link: link.cursor().execute('tru
             self.assertIn(f"denied your --migrate command's use of the database {own},", output)
         output = self.probe(2, "import reset", "--database", database, ADDRESS=f"dbname={own}")
         self.assertIn(f"denied your consumer's use of the database {own},", output)
+        for command in (f"psql -c 'drop database if exists {own}'", f"until psql -d {own} -c ''; do sleep 1; done"):
+            self.assertIn(f"database {own},", self.probe(2, "", "--database", database, "--migrate", command))
+        others = ("--env", f"REPORTS={server}/reports", "--env", f"SITE=http://localhost:1/{own}")
+        self.assertIn(f"consumer's use of the database {own},",
+                      self.probe(2, "import reset", "--database", database, *others, ADDRESS=f"{server}/{own}"))
         copy = f"pg_dump {server}/{own} | PGSSLMODE=require psql -v ON_ERROR_STOP=1"
         self.probe(PROBED, "import psycopg2; psycopg2.connect('').close()", "--database", database, "--migrate", copy)
         self.assertEqual([ask(name, "select count(*) from orders") for name in (own, site.name)], ["1\n", "1\n"])
@@ -186,12 +191,14 @@ with psycopg2.connect(os.environ['ADDRESS']) as link: link.cursor().execute('tru
         client = "mariadb --no-defaults -BN -h127.0.0.1 -P$MYSQL_PORT -u$MYSQL_USER -p$MYSQL_PASSWORD"
         for arguments in (f"{own} -e 'truncate orders'", f"-e 'use {own}; truncate orders'",
                           f"-e 'delete from {own}.orders'", f"-e 'drop table if exists `{own}`.orders'",
-                          f"-e 'drop database {own}'"):
+                          f"-e '/*!40000 drop database {own}*/'", f"-e 'drop table if exists a, {own}.orders'"):
             output = self.probe(2, "", "--database", database, "--migrate", f"{client} {arguments}")
             self.assertIn(f"denied your --migrate command's use of the database {own},", output)
             output = self.probe(2, f"os.system({client + ' ' + arguments!r})", "--database", database)
             self.assertIn(f"denied your consumer's use of the database {own},", output)
         read = f"{client} $MYSQL_DATABASE -e 'create table copy as select * from {own}.orders; select * from copy'"
+        (self.folder / "dump").write_text("create table a (n int); insert into a values (0)" + ",(1)" * 200_000)
+        read = f"{client} $MYSQL_DATABASE <dump && {read}"
         self.probe(PROBED, f"assert os.system({client + ' </dev/null'!r}) == 0", "--database", database,
                    "--migrate", f'test "$({read})" = 1')
 
@@ -200,7 +207,8 @@ with psycopg2.connect(os.environ['ADDRESS']) as link: link.cursor().execute('tru
         port = site.redis()
         subprocess.run(["redis-cli", "-p", port, "set", "session", "1"], check=True, capture_output=True)
         proxy, client = ("--proxy", f"redis=redis://127.0.0.1:{port}/5"), "redis-cli -e -p $REDIS_PORT"
-        for command in ("flushdb", "-n 5 flushall"):
+        (self.folder / "seed").write_text("SELECT 5\r\nSELECT 0\r\nFLUSHDB\r\n")
+        for command in ("flushdb", "-n 5 flushall", "--pipe <seed"):
             output = self.probe(2, "", *proxy, "--migrate", f"{client} {command}")
             self.assertIn("your --migrate command leaves the database of the URL", output)
         output = self.probe(2, f"import redis; redis.Redis(port={port}).flushdb()", *proxy)

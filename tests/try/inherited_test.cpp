@@ -75,7 +75,6 @@ TEST_CASE("each inherited address of the application's Redis leads to the trial'
   CHECK(given["LOCKS"] == "127.0.0.1:7000");
   CHECK(given["BULL_PORT"] == "7000");
   CHECK(given.count("CACHE_URL") + given.count("AMQP_URL") == 0);
-  CHECK(other_server_warnings(shell.options).size() == 1);
   for (const char* const address : {"127.0.0.1", "::1", "::ffff:127.0.0.1"})
     CHECK(shell.denies(7001, address));
   CHECK(shell.denies(6379, "10.0.0.1"));

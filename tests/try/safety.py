@@ -208,7 +208,7 @@ class Inherited(InFolder):
                      "MINE": dev, "SECOND": second}
             self.assertEqual({name: got.get(name) for name in right}, right, child)
 
-    def test_a_second_database_stays_and_gets_one_warning(self):
+    def test_a_second_database_stays(self):
         server, other, proxied = (self.silent_server() for _ in range(3))
         kept = {"CATALOG_URL": f"postgres://{other}/planted", "DB_ARCHIVE_URL": f"postgres://{server}/dev",
                 "QUEUE": f"postgres://{other}/test", "MINE": f"postgres://{other}/mine",
@@ -218,8 +218,6 @@ class Inherited(InFolder):
         _, output = self.start("--database", f"postgres://{server}/test", "--compare", "not *", "--setup", "env >setup",
                                "--env", "MINE=" + kept["MINE"], "--proxy", "second=" + proxied,
                                DATABASE_URL=f"postgres://{other}/dev", **kept)
-        self.assertEqual(re.findall(r"warning: .* --env (\w+)={database}", output),
-                         ["CATALOG_URL", "DB_ARCHIVE_URL", "TWICE"])
         self.assertNotIn("planted", output)
         for got in self.variables("setup"), self.variables("consumer"):
             self.assertEqual({name: got[name] for name in kept}, kept)

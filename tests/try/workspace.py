@@ -81,6 +81,15 @@ os.mkdir('uploads'); assert os.listdir('uploads') == []""")
         self.assertEqual(self.place.damage(), [])
         self.assertEqual(os.listdir(self.folder / "service"), ["report.json"])
 
+    def test_a_linked_work_tree_leaves_its_repository_alone(self):
+        repository = self.home / "repository/.git/worktrees/shop"
+        repository.mkdir(parents=True)
+        (repository / "index").write_text("staged")
+        self.probe(PROBED, f"""
+try: open('{repository}/index.lock', 'x').close(); os.rename('{repository}/index.lock', '{repository}/index')
+except PermissionError: pass""")
+        self.assertEqual({each.name: each.read_text() for each in repository.iterdir()}, {"index": "staged"})
+
     def test_the_developer_keeps_working_during_a_trial(self):
         self.start(*JOB, *SKIPS, *RUN, LATER="open('README.md', 'r+').close(); pause(); " + CLEANUP)
         self.until_paused()

@@ -4,6 +4,7 @@
 
 #include "try/process/protection.hpp"
 #include "try/process/shared_access.hpp"
+#include "try/sql_or_shell.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -26,10 +27,7 @@ Task<> serve_command(std::shared_ptr<SystemCallWatch> watch, Caller caller, cons
     if (!call) co_return;
     const pid_t group = getsid(call->thread);
     const Ruling ruling = protection.enforce(*watch, *call, caller);
-    if (!ruling.denial.empty() && loop->is_ok()) {
-      loop->refuse(ruling.denial);
-      loop->spawn(end_denied_command(*loop, group));
-    }
+    if (!ruling.denial.empty()) caller.stop(ruling.denial, group);
     if (ruling.action != Ruling::Action::allow) continue;
     const std::string shared = checks_sharing ? shared_access_of(*call, *options, 0) : "";
     if (!shared.empty()) loop->refuse("the --" + caller.option + " command " + shared);
@@ -46,11 +44,17 @@ Task<> serve_command(std::shared_ptr<SystemCallWatch> watch, Caller caller, cons
 
 }  // namespace
 
-Launch watched_command(const std::string& option, Launch command, const TrialOptions& options, Loop& loop) {
+Launch watched_command(const std::string& option, const std::string& script, Launch command,
+                       const TrialOptions& options, Loop& loop) {
   Protection& protection = *options.protection;
   if (!protection.privileged_commands.contains(option) && watch_obstacle().empty()) {
     Caller caller{option, command.environment};
     caller.given.emplace_back("", options.setting(option));
+    caller.is_sql_client = is_plain_sql(script) || is_list_of_sql_files(script);
+    caller.stop = [&loop](const std::string& denial, pid_t group) {
+      if (loop.is_ok()) loop.spawn(end_denied_command(loop, group));
+      loop.refuse(denial);
+    };
     const auto watch = std::make_shared<SystemCallWatch>(loop.io());
     command.before_exec = watch->prepare({.files = protection.has_view() || options.copy});
     loop.spawn(serve_command(watch, std::move(caller), &options, &loop));

@@ -8,6 +8,7 @@ namespace ackboard::trial {
 
 // Returns the command as it must be launched. `loop` serves its system calls, and fails at a denial. With
 // --unprotected, it also fails when the command turns out to need privileges; it must then run again.
-Launch watched_command(const std::string& option, Launch command, const TrialOptions& options, Loop& loop);
+Launch watched_command(const std::string& option, const std::string& script, Launch command,
+                       const TrialOptions& options, Loop& loop);
 
 }  // namespace ackboard::trial

@@ -224,7 +224,7 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
   const Launch command{scripts.command(script), scripts.variables, fileno(output.get()),
                        fileno(errors.get())};
   const Launched launched =
-      launch(watched_command(option.empty() ? "unfinished" : option, command, options, loop), guard_);
+      launch(watched_command(option.empty() ? "unfinished" : option, script, command, options, loop), guard_);
   const Elapsed end = loop.now() + limit;
   int status = -1;
   const auto printed = [&] { return static_cast<std::uint64_t>(size_of(output) + size_of(errors)); };
@@ -237,8 +237,10 @@ Task<std::optional<std::string>> Supervisor::run_command(std::string option, std
   guard_.forget(launched.group);
   if (options.interrupted()) loop.fail(TrialEnd::interrupted);
   check_limit(subject, printed(), limits::kCommandOutput);
+  const std::string& advice = options.protection->advice_on_failed_command;
   if (status != 0 && !may_fail)
-    loop.fail(TrialEnd::guest_failed, "the --" + option + " command failed: " + script,
+    loop.fail(TrialEnd::guest_failed,
+              "the --" + option + " command failed: " + script + (advice.empty() ? "" : ". " + advice),
               read_at(errors, 0, kErrorBytes) + (size_of(errors) > kErrorBytes ? "..." : ""));
   if (status != 0) co_return std::nullopt;
   co_return read_at(output, 0, size_of(output));

@@ -35,7 +35,10 @@ struct Caller {
   std::string option{};  // whose command it runs; empty for the consumer
   // The option's text and the variables that Ackboard gave it. It may reach the servers that they name.
   std::vector<std::pair<std::string, std::string>> given{};
-  bool is_isolated = false;  // by --isolate, so only a Unix socket leads outside
+  bool is_isolated = false;    // by --isolate, so only a Unix socket leads outside
+  bool is_sql_client = false;  // Ackboard has started it for the SQL of an option, which it has checked
+  // Ends the command after a request of that process group was denied.
+  std::function<void(const std::string& denial, pid_t group)> stop{};
 
   [[nodiscard]] std::string title() const {
     return option.empty() ? "your consumer" : "your --" + option + " command";
@@ -67,6 +70,7 @@ class Protection {
 
   // With --unprotected, the options whose command needs a program such as sudo, which cannot be watched.
   std::set<std::string> privileged_commands;
+  std::string advice_on_failed_command;  // how the protection may have made one fail
 };
 
 }  // namespace ackboard::trial

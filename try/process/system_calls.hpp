@@ -84,7 +84,7 @@ bool is_paused_by_watch(pid_t thread);
 // Whether the program would run with other privileges than the process that executes it.
 bool gains_privileges(const std::string& program, pid_t process);
 
-class SystemCallWatch {
+class SystemCallWatch : public std::enable_shared_from_this<SystemCallWatch> {
  public:
   explicit SystemCallWatch(asio::io_context& io) : listener_(io) {}
   ~SystemCallWatch();

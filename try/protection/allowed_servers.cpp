@@ -73,16 +73,16 @@ AllowedServers::AllowedServers(const TrialOptions& options, HostNames& names)
           mocked_hosts_of(options, options.setting("provider") == "stripe" ? Product::stripe : Product::any)),
       options_(options),
       names_(names),
-      locations_(locations_of_texts(options.environment)) {
+      of_env_(locations_of_texts(options.environment)) {
   for (const char* const option : {"database", "proxy", "broker", "emulator"})
     proxied_.merge(locations_in(options.setting(option)));
-  std::erase_if(locations_, [this](const ServerLocation& each) { return mocked.find(each.host) != nullptr; });
+  std::erase_if(of_env_, [this](const ServerLocation& each) { return mocked.find(each.host) != nullptr; });
   for (const std::string& entry : options.allowed_hosts) {
     const Url url("://" + entry);
     if (is_socket_name(entry)) {
-      locations_.emplace(entry, 0);
+      allowed_.emplace(entry, 0);
     } else if (url.port && (entry.starts_with('[') || std::ranges::count(entry, ':') == 1)) {
-      locations_.emplace(url.host, *url.port);
+      allowed_.emplace(url.host, *url.port);
     } else if (const std::string host = ServerLocation(entry, 1).host;
                is_loopback(host) || std::ranges::count(proxied_, host, &ServerLocation::host) == 0) {
       whole_hosts_.push_back(host);  // otherwise the entry only confirms that option's server
@@ -96,19 +96,21 @@ bool AllowedServers::is_among(const Destination& destination,
                              [&](const ServerLocation& each) { return destination.is_at(each, names_); });
 }
 
-// A server's socket would lead a command past check_for().
+// A server's socket would lead past check_for().
 bool AllowedServers::has(const Destination& destination, const Caller& caller) const {
+  if (is_among(destination, allowed_)) return true;
+  if (!destination.socket.empty() && check_for(destination, caller).first_request_in) return false;
   if (!caller.option.empty() &&
-      (is_among(destination, locations_of_texts(caller.given)) || is_among(destination, proxied_)) &&
-      (destination.socket.empty() || !check_for(destination, caller).first_request_in))
+      (is_among(destination, locations_of_texts(caller.given)) || is_among(destination, proxied_)))
     return true;
-  return is_among(destination, locations_) ||
+  return is_among(destination, of_env_) ||
          (destination.socket.empty() && std::ranges::any_of(whole_hosts_, [&](const std::string& each) {
             return destination.has_host(each, names_);
           }));
 }
 
 RequestCheck AllowedServers::check_for(const Destination& destination, const Caller& caller) const {
+  if (caller.is_sql_client || is_among(destination, allowed_)) return {};
   if (is_among(destination, locations_in(options_.setting("database")))) {
     if (DatabaseRule rule = database_rule(options_, caller))
       return known_kind_of(database_of(options_)).request_check(std::move(rule));

@@ -30,7 +30,7 @@ class AllowedServers {
 
   [[nodiscard]] bool has(const Destination& destination, const Caller& caller) const;
 
-  // What the requests of a command to that server must pass. The check is empty if they need none.
+  // What the requests on a direct connection to that server must pass. The check is empty if they need none.
   [[nodiscard]] RequestCheck check_for(const Destination& destination, const Caller& caller) const;
 
   const MockedHosts mocked;
@@ -42,7 +42,7 @@ class AllowedServers {
   const TrialOptions& options_;
   HostNames& names_;
   std::vector<std::string> whole_hosts_;
-  std::set<ServerLocation> locations_;
+  std::set<ServerLocation> allowed_, of_env_;  // by --allow-host, and by --env
   // Only commands get the real address of a proxied server. Past the proxy, the consumer could change data
   // that is not the trial's, and nothing would see it.
   std::set<ServerLocation> proxied_;

@@ -74,7 +74,7 @@ Ruling ConnectionRules::rule(const SystemCall& call, const Caller& caller) {
 }
 
 RequestCheck ConnectionRules::check_for(const SystemCall& call, const Caller& caller) {
-  if (caller.option.empty() || call.kind != SystemCall::Kind::connect || call.is_datagram) return {};
+  if (call.kind != SystemCall::Kind::connect || call.is_datagram) return {};
   const asio::ip::address address = unmapped_address(call.server.address());
   return allowed_.check_for({address, call.server.port(), names_.looked_up(address)}, caller);
 }

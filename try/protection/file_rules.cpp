@@ -149,6 +149,8 @@ Ruling FileRules::rule_on(const std::string& path, const SystemCall& call, const
   if (folder != folders.end()) {
     const std::string rest = path.substr(folder->size());
     if (is_cache(rest) || is_within(rest, "/.git")) return failed_quietly(EACCES);
+  } else if (path.find("/.git/") != std::string::npos && !is_trial_file(path) && !is_cache(path)) {
+    return failed_quietly(EACCES);  // a linked work tree has its index there, which `git status` refreshes
   } else if (!status) {
     if (!is_trial_file(path) && !is_cache(path) && !is_forbidden_anyway(path, call, false))
       created_outside().insert(path);

@@ -7,7 +7,8 @@ namespace ackboard::trial {
 namespace {
 
 struct GatedConnection {
-  explicit GatedConnection(const asio::any_io_executor& executor) : client(executor), server(executor) {}
+  GatedConnection(StoreGate its_gate, const asio::any_io_executor& executor)
+      : gate(std::move(its_gate)), client(executor), server(executor) {}
 
   Task<bool> read_client(std::string& buffer) {
     if (!tls) co_return co_await read_more(client, buffer);
@@ -26,14 +27,13 @@ struct GatedConnection {
 
   Task<bool> start_tls() {
     ErrorCode error;
-    tls.emplace(client, tls_context.emplace(make_local_tls(certificate)));
+    tls.emplace(client, tls_context.emplace(make_local_tls(gate.folder + "/gate.pem")));
     co_await tls->async_handshake(asio::ssl::stream_base::server, asio::redirect_error(kAwait, error));
     co_return !error;
   }
 
+  StoreGate gate;
   tcp::socket client, server;
-  RequestCheck check;
-  std::string certificate;
   std::optional<asio::ssl::context> tls_context;
   std::optional<asio::ssl::stream<tcp::socket&>> tls;  // it ends here
 };
@@ -42,20 +42,19 @@ Task<> pass_responses(std::shared_ptr<GatedConnection> connection) {
   std::string bytes;
   for (bool is_open = true; is_open; bytes.clear()) {
     is_open = co_await read_more(connection->server, bytes);
-    if (const auto greeting = std::exchange(connection->check.greeting, nullptr)) bytes = greeting(bytes);
+    if (const auto greeting = std::exchange(connection->gate.check.greeting, nullptr))
+      bytes = greeting(bytes);
     if (is_open) is_open = co_await connection->write_client(bytes);
   }
   ErrorCode closed;
   connection->client.shutdown(tcp::socket::shutdown_both, closed);
 }
 
-// Returns the denial, if there is one.
-Task<std::string> pass_requests(std::shared_ptr<GatedConnection> connection) {
+Task<> pass_requests(std::shared_ptr<GatedConnection> connection) {
   std::string bytes;
   CheckedRequest request;
   for (bool is_open = true; is_open; bytes.erase(0, request.size)) {
-    if (request.is_last) request.size = bytes.size();
-    if (!request.is_last) request = connection->check.first_request_in(bytes);
+    request = connection->gate.check.first_request_in(bytes);
     if (!request.denial.empty()) break;
     if (request.size == 0) {
       is_open = co_await connection->read_client(bytes);
@@ -66,7 +65,9 @@ Task<std::string> pass_requests(std::shared_ptr<GatedConnection> connection) {
       if (is_open && request.starts_tls) is_open = co_await connection->start_tls();
     }
   }
-  co_return request.denial;
+  if (!request.denial.empty()) connection->gate.deny(request.denial);
+  ErrorCode closed;
+  connection->server.shutdown(tcp::socket::shutdown_send, closed);
 }
 
 // Connects `ours` to the returned socket.
@@ -83,27 +84,25 @@ tcp::socket peer_of(tcp::socket& ours, bool is_ipv6) {
   return theirs;
 }
 
+Task<> open_gate(StoreGate gate, std::shared_ptr<SystemCallWatch> watch, SystemCall call) {
+  const auto connection = std::make_shared<GatedConnection>(std::move(gate), watch->executor());
+  ErrorCode error;
+  co_await connection->server.async_connect(call.server, asio::redirect_error(kAwait, error));
+  if (!error) connection->server.set_option(tcp::no_delay(true), error);
+  if (error ||
+      !watch->replace_socket(call, peer_of(connection->client, call.has_ipv6_socket).native_handle())) {
+    watch->resume(call, error ? error.value() : ENETUNREACH);
+    co_return;
+  }
+  asio::co_spawn(watch->executor(), pass_responses(connection), asio::detached);
+  co_await pass_requests(connection);
+}
+
 }  // namespace
 
-void StoreGate::divert(SystemCallWatch& watch, const SystemCall& call, RequestCheck check) const {
-  const auto connection = std::make_shared<GatedConnection>(watch.executor());
-  connection->check = std::move(check);
-  connection->certificate = folder_ + "/gate.pem";
-  try {
-    connection->server.connect(call.server);
-    connection->server.set_option(tcp::no_delay(true));
-    if (!watch.replace_socket(call, peer_of(connection->client, call.has_ipv6_socket).native_handle()))
-      watch.resume(call, ENETUNREACH);
-  } catch (const boost::system::system_error& error) {
-    watch.resume(call, error.code().value());
-    return;
-  }
-  asio::co_spawn(watch.executor(), pass_responses(connection), asio::detached);
-  asio::co_spawn(watch.executor(), pass_requests(connection),
-                 [connection, deny = deny_](const std::exception_ptr& error, std::string denial) {
-                   if (!denial.empty()) deny(std::move(denial));
-                   ErrorCode closed;
-                   connection->server.shutdown(tcp::socket::shutdown_send, closed);
+void connect_through(StoreGate gate, SystemCallWatch& watch, const SystemCall& call) {
+  asio::co_spawn(watch.executor(), open_gate(std::move(gate), watch.shared_from_this(), call),
+                 [](const std::exception_ptr& error) {
                    if (error) std::rethrow_exception(error);
                  });
 }

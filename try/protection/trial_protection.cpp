@@ -6,6 +6,7 @@
 #include "try/process/program_parts.hpp"
 #include "try/process/view/file_tree.hpp"
 #include "try/protection/connection_errors.hpp"
+#include "try/protection/store_gate.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -116,9 +117,17 @@ Ruling TrialProtection::rule(const SystemCall& call, const Caller& caller) {
 Ruling TrialProtection::enforce(SystemCallWatch& watch, const SystemCall& call, const Caller& caller) {
   Ruling ruling = rule(call, caller);
   if (ruling.action == Ruling::Action::allow) {
-    RequestCheck check = connections_.check_for(call, caller);
+    RequestCheck check =
+        ruling.peer == Ruling::Peer::named ? connections_.check_for(call, caller) : RequestCheck();
     if (!check.first_request_in) return ruling;
-    gate_.divert(watch, call, std::move(check));
+    const auto stop = [this, caller, group = getsid(call.thread)](const std::string& denial) {
+      deny(denial);
+      if (caller.stop) caller.stop(denial, group);
+    };
+    if (!caller.option.empty())
+      advice_on_failed_command =
+          "If it needs the database server's own TLS, add --allow-host with the server's HOST:PORT";
+    connect_through({std::move(check), guard_.folder(), stop}, watch, call);
     return {.action = Ruling::Action::divert, .peer = ruling.peer};
   }
   if (ruling.action == Ruling::Action::divert) {

@@ -5,7 +5,6 @@
 #include "try/protection/connection_rules.hpp"
 #include "try/protection/datagram_sinks.hpp"
 #include "try/protection/file_rules.hpp"
-#include "try/protection/store_gate.hpp"
 
 namespace ackboard::trial {
 
@@ -44,7 +43,6 @@ class TrialProtection : public Protection {
   HostNames names_{guard_.folder()};
   ConnectionRules connections_{options_, names_};
   DatagramSinks sinks_;
-  const StoreGate gate_{guard_.folder(), [this](std::string error) { deny(std::move(error)); }};
   std::unique_ptr<View> view_;  // null with --unprotected
   std::optional<FileRules> files_;
   std::string error_;

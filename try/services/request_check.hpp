@@ -12,7 +12,6 @@ struct CheckedRequest {
   std::string denial{};
   std::string reply{};      // if it is not empty, the client gets it, and the server never sees the request
   bool starts_tls = false;  // after the reply
-  bool is_last = false;     // no later request can leave the database
 };
 
 // Each connection has its own.

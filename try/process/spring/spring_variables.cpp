@@ -374,7 +374,7 @@ std::vector<std::string> spring_warnings(const TrialOptions& options, const Vari
       continue;  // it may be no Spring application
     warnings.push_back(
         "the Spring property " + name +
-        " names a server without a proxy, which your consumer can write to. If it should name the "
+        " names a server without a proxy, so Ackboard will deny a connection to it. If it should name the "
         "trial's server, remove it or give it the proxy's address");
   }
   return warnings;

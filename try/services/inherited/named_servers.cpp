@@ -12,21 +12,21 @@ namespace {
 
 struct ProductNames {
   ServerProduct product;
-  std::string_view title, schemes, words;  // the words are those of variables
+  std::string_view schemes, words;  // the words are those of variables
   int default_port;
 };
 
 constexpr std::array kServerProducts{
-    ProductNames{ServerProduct::unknown, "", "", "", 0},
-    ProductNames{ServerProduct::postgres, "PostgreSQL", " postgres postgresql postgis pgsql psql ",
+    ProductNames{ServerProduct::unknown, "", "", 0},
+    ProductNames{ServerProduct::postgres, " postgres postgresql postgis pgsql psql ",
                  " PG POSTGRES POSTGRESQL ", 5432},
-    ProductNames{ServerProduct::mysql, "MySQL", " mysql mysql2 mariadb ", " MYSQL MARIADB ", 3306},
-    ProductNames{ServerProduct::mongodb, "MongoDB", " mongodb ", " MONGO MONGODB ", 27017},
-    ProductNames{ServerProduct::redis, "Redis", " redis rediss valkey valkeys ", " REDIS VALKEY ", 6379},
-    ProductNames{ServerProduct::rabbitmq, "RabbitMQ", " amqp amqps pyamqp ",
-                 " AMQP CLOUDAMQP RABBIT RABBITMQ RMQ ", 5672},
-    ProductNames{ServerProduct::kafka, "Kafka", " kafka ", " KAFKA BOOTSTRAP ", 9092},
-    ProductNames{ServerProduct::smtp, "mail", " smtp smtps ", " SMTP MAIL EMAIL ", 587}};
+    ProductNames{ServerProduct::mysql, " mysql mysql2 mariadb ", " MYSQL MARIADB ", 3306},
+    ProductNames{ServerProduct::mongodb, " mongodb ", " MONGO MONGODB ", 27017},
+    ProductNames{ServerProduct::redis, " redis rediss valkey valkeys ", " REDIS VALKEY ", 6379},
+    ProductNames{ServerProduct::rabbitmq, " amqp amqps pyamqp ", " AMQP CLOUDAMQP RABBIT RABBITMQ RMQ ",
+                 5672},
+    ProductNames{ServerProduct::kafka, " kafka ", " KAFKA BOOTSTRAP ", 9092},
+    ProductNames{ServerProduct::smtp, " smtp smtps ", " SMTP MAIL EMAIL ", 587}};
 
 // The last words of a variable that holds an address.
 constexpr std::string_view kAddressWords =
@@ -198,8 +198,6 @@ ServerProduct product_of_scheme(const std::string& scheme) {
   }
   return ServerProduct::unknown;
 }
-
-std::string_view product_title(ServerProduct product) { return names_of_product(product).title; }
 
 std::vector<NamedServer> named_servers(const std::vector<InheritedVariable>& variables,
                                        ServerProduct database) {

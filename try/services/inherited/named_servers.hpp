@@ -33,7 +33,6 @@ struct NamedServer {
 };
 
 ServerProduct product_of_scheme(const std::string& scheme);
-std::string_view product_title(ServerProduct product);
 
 // Of two variables with one name, the first counts in a reference. `database` is the product behind DB_HOST.
 std::vector<NamedServer> named_servers(const std::vector<InheritedVariable>& variables,

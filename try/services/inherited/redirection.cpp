@@ -181,25 +181,6 @@ Variables redirected_variables(const TrialOptions& options, const Variables& own
   return variables;
 }
 
-std::vector<std::string> other_server_warnings(const TrialOptions& options) {
-  const Redirection redirection(options);
-  const std::set<ServerLocation> proxied = locations_in(options.setting("proxy"));
-  std::set<std::string> warnings;
-  for (const NamedServer& each : redirection.named()) {
-    const TrialServer* const server = redirection.first_of(each.product);
-    if (server == nullptr || !each.variable.is_loaded || redirection.server_for(each) != nullptr ||
-        proxied.contains(each.location))
-      continue;
-    warnings.insert(
-        "the variable " + each.variable.title() + " names another " +
-        std::string(product_title(each.product)) +
-        " server, which your consumer and commands can write to. If it should name the trial's, set it with "
-        "--env and the address 127.0.0.1:" +
-        server->port_placeholder);
-  }
-  return {warnings.begin(), warnings.end()};
-}
-
 std::set<ServerProduct> replaced_products(const TrialOptions& options) {
   std::set<ServerProduct> products{product_of_scheme(database_of(options).scheme)};
   for (const TrialServer& each : redirecting_servers(options)) products.insert(each.product);

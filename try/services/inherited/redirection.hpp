@@ -13,9 +13,6 @@ Variables broker_variables(const TrialOptions& options);
 // consumer or command, such as REDIS_URL, and outranks the result.
 Variables redirected_variables(const TrialOptions& options, const Variables& own);
 
-// A warning for each inherited address of such a product that stays.
-std::vector<std::string> other_server_warnings(const TrialOptions& options);
-
 // The products of which the trial has a server or a mock.
 std::set<ServerProduct> replaced_products(const TrialOptions& options);
 

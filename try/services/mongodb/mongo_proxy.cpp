@@ -173,19 +173,6 @@ class MongoProxy : public SqlProxy {
           "its transactions. Give both the same login");
   }
 
-  // Much code names its database itself, as in client.db("shop").
-  bool may_write(const std::string& sql) {
-    for (const SqlTokens& statement : statements_of(sql)) {
-      for (const TableName& name : written_tables(statement)) {
-        if (!name.schema.empty() && !is_test_database(name.schema))
-          loop.refuse("your consumer tried to write to the database " + name.schema +
-                      ", which does not look like a test database. Make it use " + database_.name +
-                      ", as client.db() does without a name");
-      }
-    }
-    return loop.is_ok();
-  }
-
   // The commands of one transaction can use different connections.
   void choose_work(MongoLink& link) {
     const MongoMessage& command = link.command;
@@ -243,12 +230,16 @@ class MongoProxy : public SqlProxy {
 
   Task<bool> forward_command(MongoLinkPointer link, std::string bytes) {
     const MongoMessage& command = link->command = MongoMessage(bytes);
+    if (const std::string denial = check_.first_request_in ? check_.first_request_in(bytes).denial : "";
+        !denial.empty()) {
+      loop.refuse(denial);
+      co_return false;
+    }
     check_user(*link);
     choose_work(*link);
     const std::string sql = mongo_statement(command, database_.name, trial_unix_time());
     const std::string values = sql.empty() ? "" : json_text(command.fields);
     link->query = read_query(sql);
-    if (link->query.writes && !may_write(sql)) co_return false;
     SqlPassage passage = co_await pass_statement(link, sql, values);
     link->work->job = link->job;
     if (link->query.writes) link->work->record_write(sql);
@@ -334,6 +325,7 @@ class MongoProxy : public SqlProxy {
     Fields last_update;
   };
 
+  const RequestCheck check_ = rule_ ? kMongoDb.request_check(rule_) : RequestCheck();
   MongoClient client_{loop, database_};
   MongoReader reader_{client_, "MongoDB"};
   MongoTransactions transactions_{loop, traits, client_};

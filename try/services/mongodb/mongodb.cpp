@@ -1,6 +1,7 @@
 #include "try/services/mongodb/mongodb.hpp"
 
-#include "try/services/mongodb/mongo_wire.hpp"
+#include "try/services/mongodb/mongo_statement.hpp"
+#include "try/services/sql/allowed_databases.hpp"
 #include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {
@@ -32,6 +33,9 @@ RequestCheck mongo_request_check(DatabaseRule rule) {
     const std::string name = text_at(command.fields, "$db");
     if (!is_among(name, " admin config local $external ") && !command.name.starts_with("sasl"))
       request.denial = rule(name);
+    // A pipeline or a bulk write can name yet another one.
+    if (request.denial.empty() && is_among(command.name, " aggregate bulkWrite "))
+      request.denial = denial_of_sql(mongo_statement(command, "", 0), SqlDialect::mysql, rule);
     return request;
   }};
 }

@@ -1,10 +1,12 @@
 #include "try/services/mysql/mysql.hpp"
 
+#include <regex>
+
 #include "io/text/shell_words.hpp"
 #include "try/process/processes.hpp"
 #include "try/services/mysql/mysql_session.hpp"
 #include "try/services/mysql/mysql_wire.hpp"
-#include "try/services/sql/sql_text.hpp"
+#include "try/services/sql/allowed_databases.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -44,26 +46,16 @@ std::string database_of_login(mysql::Reader login) {
   return (capabilities & kNamesDatabase) == 0 ? "" : std::string(login.zero_terminated());
 }
 
-// A session can switch its database, and a statement can name a table of any.
-std::set<std::string> databases_of_command(std::string_view payload) {
+// mysqldump writes some statements as comments that the server executes: /*!40000 DROP DATABASE shop */.
+std::string denial_of_command(std::string_view payload, const DatabaseRule& rule) {
+  static const std::regex executed_comment(R"(/\*M?!\d*)");
   const char command = payload.empty() ? '\0' : payload.front();
-  if (command == mysql::kUseDatabase) return {std::string(payload.substr(1))};
-  std::set<std::string> names;
-  if (command != mysql::kQuery && command != mysql::kPrepare) return names;
-  const std::size_t start =
-      std::min(payload.find_first_not_of(std::string_view("\0\1", 2), 1), payload.size());
-  for (const SqlTokens& statement : statements_of(mysql::standard_sql(std::string(payload.substr(start))))) {
-    const bool drops =
-        statement.size() > 2 && statement[0] == "drop" && is_among(statement[1], " database schema ");
-    if (drops || statement.front() == "use") names.insert(unquoted_name(statement.back()));
-    for (const TableName& name : written_tables(statement)) names.insert(name.schema);
-    if (!is_among(statement.front(), " alter create drop rename ")) continue;
-    const auto subject = std::find_if(statement.begin() + 1, statement.end(), [](const std::string& each) {
-      return !is_among(each, " or replace temporary table view if not exists ");
-    });
-    if (statement.end() - subject > 1 && subject[1] == ".") names.insert(unquoted_name(*subject));
-  }
-  return names;
+  if (command == mysql::kUseDatabase) return rule(std::string(payload.substr(1)));
+  if (command != mysql::kQuery && command != mysql::kPrepare) return "";
+  std::string sql(
+      payload.substr(std::min(payload.find_first_not_of(std::string_view("\0\1", 2), 1), payload.size())));
+  if (sql.find("/*") != std::string::npos) sql = std::regex_replace(sql, executed_comment, " ");
+  return denial_of_sql(mysql::standard_sql(std::move(sql)), SqlDialect::mysql, rule);
 }
 
 RequestCheck mysql_request_check(DatabaseRule rule) {
@@ -73,11 +65,8 @@ RequestCheck mysql_request_check(DatabaseRule rule) {
             const std::string_view payload = bytes.substr(0, request.size).substr(mysql::kHeaderSize);
             if (!std::exchange(has_logged_in, true))
               request.denial = rule(database_of_login(mysql::Reader(payload)));
-            if (bytes[mysql::kHeaderSize - 1] != 0)
-              return request;  // only a command has the sequence number 0
-            for (const std::string& name : databases_of_command(payload)) {
-              if (request.denial.empty()) request.denial = rule(name);
-            }
+            // Only a command has the sequence number 0.
+            if (bytes[mysql::kHeaderSize - 1] == 0) request.denial = denial_of_command(payload, rule);
             return request;
           },
           [](std::string bytes) {

@@ -6,6 +6,8 @@
 #include "io/text/shell_words.hpp"
 #include "try/process/processes.hpp"
 #include "try/services/postgres/postgres_messages.hpp"
+#include "try/services/postgres/result_rows.hpp"
+#include "try/services/sql/allowed_databases.hpp"
 
 namespace ackboard::trial {
 namespace {
@@ -65,20 +67,29 @@ std::string psql_command(const DatabaseAddress& address) {
          "psql -XAtqw -v ON_ERROR_STOP=1 -d " + ackboard::shell_word(connection);
 }
 
-// A session stays in the database of its login.
+CheckedRequest checked_start(std::string_view bytes, const DatabaseRule& rule) {
+  constexpr std::size_t kShortest = 8;
+  if (bytes.starts_with('\x16')) return {.denial = rule("behind sslnegotiation=direct")};
+  const std::size_t size = std::max<std::size_t>(bytes.size() < kShortest ? 0 : read_int32(bytes), kShortest);
+  if (bytes.size() < size) return {};
+  const std::uint32_t code = read_int32(bytes.substr(4));
+  if (code == kWantsTls) return {.size = size, .reply = "S", .starts_tls = true};
+  if (code == kWantsEncryption) return {.size = size, .reply = "N"};
+  return {.size = size, .denial = rule(requested_database(std::string(bytes.substr(0, size))))};
+}
+
+// A session stays in the database of its login, but it can drop another, as pg_restore --create does.
 RequestCheck postgres_request_check(DatabaseRule rule) {
-  return {[rule = std::move(rule)](std::string_view bytes) -> CheckedRequest {
-    constexpr std::size_t kShortest = 8;
-    if (bytes.starts_with('\x16')) return {.denial = rule("behind sslnegotiation=direct")};
-    const std::size_t size =
-        std::max<std::size_t>(bytes.size() < kShortest ? 0 : read_int32(bytes), kShortest);
-    if (bytes.size() < size) return {};
-    const std::uint32_t code = read_int32(bytes.substr(4));
-    if (code == kWantsTls) return {.size = size, .reply = "S", .starts_tls = true};
-    if (code == kWantsEncryption) return {.size = size, .reply = "N"};
-    return {.size = size,
-            .denial = rule(requested_database(std::string(bytes.substr(0, size)))),
-            .is_last = true};
+  return {[rule = std::move(rule), has_started = false](std::string_view bytes) mutable {
+    CheckedRequest request =
+        has_started ? CheckedRequest{postgres_message_size(bytes)} : checked_start(bytes, rule);
+    if (request.size > 0 && has_started && (bytes.front() == 'Q' || bytes.front() == 'P')) {
+      std::string_view sql = bytes.substr(5, request.size - 5);
+      if (bytes.front() == 'P') sql.remove_prefix(sql.find('\0') + 1);  // the statement's name
+      request.denial = denial_of_sql(sql.substr(0, sql.find('\0')), SqlDialect::psql, rule);
+    }
+    has_started = has_started || (request.size > 0 && request.reply.empty());
+    return request;
   }};
 }
 

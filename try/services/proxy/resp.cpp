@@ -1,7 +1,7 @@
 #include "try/services/proxy/resp.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/case_conv.hpp>
+#include <boost/algorithm/string.hpp>
 #include <charconv>
 #include <vector>
 
@@ -81,6 +81,11 @@ std::vector<std::string> databases_selected_in(const std::string& script) {
 
 std::vector<std::string> resp_words(std::string_view command) {
   std::vector<std::string> words;
+  if (!command.starts_with('*')) {
+    boost::split(words, command, boost::is_space());
+    std::erase(words, "");
+    return words;
+  }
   for (command.remove_prefix(command.find('\n') + 1); command.starts_with('$') && resp_size(command) > 0;
        command.remove_prefix(resp_size(command))) {
     const std::size_t start = command.find('\n') + 1;

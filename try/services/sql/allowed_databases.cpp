@@ -6,17 +6,49 @@
 #include "try/services/inherited/named_servers.hpp"
 #include "try/services/sql/database.hpp"
 #include "try/services/sql/database_kind.hpp"
+#include "try/services/sql/sql_text.hpp"
 
 namespace ackboard::trial {
 namespace {
 
-// The names are in lower case.
-std::set<std::string> databases_in_urls(const std::vector<std::pair<std::string, std::string>>& texts) {
-  std::set<std::string> names;
+using NamedTexts = std::vector<std::pair<std::string, std::string>>;
+
+ServerLocation server_of(const DatabaseAddress& address, const DatabaseAddress& own) {
+  return {address.host, address.port.value_or(known_kind_of(own).default_port)};
+}
+
+// The URLs that name a database on the trial's server. The names are in lower case.
+void add_named_databases(const NamedTexts& texts, const DatabaseAddress& own, std::set<std::string>& names) {
   for (const auto& each : texts) {
     std::vector<std::string> words;
-    for (const std::string& word : boost::split(words, each.second, boost::is_any_of(" \t\n'\"")))
-      names.insert(boost::to_lower_copy(DatabaseAddress(word).name));
+    for (const std::string& word : boost::split(words, each.second, boost::is_any_of(" \t\n'\";|()"))) {
+      const DatabaseAddress found(word.substr(word.rfind('=', word.find(':')) + 1));
+      if (database_kind_of(found) == database_kind_of(own) && server_of(found, own) == server_of(own, own))
+        names.insert(boost::to_lower_copy(found.name));
+    }
+  }
+}
+
+std::set<std::string> databases_used_by(const SqlTokens& statement, SqlDialect dialect) {
+  const bool is_mysql = dialect == SqlDialect::mysql;
+  const std::string& verb = statement.front();
+  const auto subject = std::find_if(statement.begin() + 1, statement.end(), [](const std::string& each) {
+    return !is_among(each, " or replace temporary unique database schema table view index if not exists ");
+  });
+  const auto has = [&](const char* word) { return std::find(statement.begin(), subject, word) != subject; };
+  if (subject == statement.end()) return {};
+  const bool is_of_database = has("database") || (is_mysql && has("schema"));
+  if ((is_of_database && (has("drop") || has("replace"))) || (is_mysql && verb == "use"))
+    return {unquoted_name(*subject)};
+  std::set<std::string> names;
+  if (!is_mysql) return names;
+  for (const TableName& name : written_tables(statement)) names.insert(name.schema);
+  if (!is_among(verb, " alter create drop rename ") || !(has("table") || has("view") || has("index")))
+    return names;
+  // The tables that a definition changes come before its columns, its options and its query.
+  for (auto each = subject;
+       each != statement.end() && !is_among(*each, " ( as like select add modify change "); ++each) {
+    if (*each == ".") names.insert(unquoted_name(each[-1]));
   }
   return names;
 }
@@ -31,14 +63,13 @@ DatabaseRule database_rule(const TrialOptions& options, const Caller& caller) {
     return {};
   const std::string server = Url(own.text()).host + ":" + std::to_string(own.port.value_or(0));
   for (const std::string& each : options.allowed_hosts) {
-    if (const Url url("://" + each);
-        url.port ? ServerLocation(url.host, *url.port) == ServerLocation(own.host, own.port.value_or(0))
-                 : is_loopback(each) && is_loopback(own.host))
+    if (const Url url("://" + each); url.port ? ServerLocation(url.host, *url.port) == server_of(own, own)
+                                              : is_loopback(each) && is_loopback(own.host))
       return {};
   }
-  std::set<std::string> named = databases_in_urls(options.environment);
-  named.merge(databases_in_urls(caller.given));
-  named.insert({"", boost::to_lower_copy(own.name)});
+  std::set<std::string> named{"", boost::to_lower_copy(own.name)};
+  for (const NamedTexts* const texts : {&options.environment, &caller.given})
+    add_named_databases(*texts, own, named);
   return [=, title = caller.title()](const std::string& name) -> std::string {
     if (is_test_database(name) || named.contains(boost::to_lower_copy(name))) return "";
     return "Ackboard denied " + title + "'s use of the database " + name +
@@ -47,6 +78,16 @@ DatabaseRule database_rule(const TrialOptions& options, const Caller& caller) {
            "--allow-host " +
            server;
   };
+}
+
+std::string denial_of_sql(std::string_view sql, SqlDialect dialect, const DatabaseRule& rule) {
+  constexpr std::size_t kLongestHead = 200;
+  for (const SqlTokens& statement : statements_of(sql, kLongestHead)) {
+    for (const std::string& name : databases_used_by(statement, dialect)) {
+      if (std::string denial = rule(name); !denial.empty()) return denial;
+    }
+  }
+  return "";
 }
 
 }  // namespace ackboard::trial

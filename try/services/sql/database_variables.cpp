@@ -117,15 +117,6 @@ std::vector<InheritedVariable> replaceable_variables(const TrialOptions& options
   return variables;
 }
 
-bool is_behind_proxy(const DatabaseAddress& address, const TrialOptions& options) {
-  const DatabaseKind& kind = known_kind_of(address);
-  return std::ranges::any_of(options.pairs("proxy"), [&](const auto& proxy) {
-    DatabaseAddress server(boost::contains(proxy.second, "://") ? proxy.second : "://" + proxy.second);
-    if (server.name.empty()) server.name = address.name;
-    return location_of(server, kind) == location_of(address, kind);
-  });
-}
-
 // A file's loader may expand ${NAME}, but only in the file's own value.
 bool may_be_expanded(const InheritedVariable& variable) {
   return !variable.file.empty() && variable.value.find('$') != std::string::npos;
@@ -206,29 +197,6 @@ Variables database_variables(const DatabaseAddress& address, const TrialOptions&
       variables.erase(each.name);
   }
   return variables;
-}
-
-std::vector<std::string> other_database_warnings(const TrialOptions& options) {
-  const DatabaseAddress trial = database_of(options);
-  const DatabaseKind* const kind = database_kind_of(trial);
-  if (kind == nullptr) return {};
-  std::map<std::string, std::string> titles;
-  std::set<std::string> redirected;
-  for (const InheritedVariable& each : replaceable_variables(options)) {
-    const DatabaseAddress found = database_in(each.value);
-    if (!each.is_loaded || database_kind_of(found) != kind) continue;
-    if (must_redirect(each, trial, options)) redirected.insert(each.name);
-    if (!is_test_database(found.name) && !is_behind_proxy(found, options))
-      titles.emplace(each.name, each.title());
-  }
-  std::vector<std::string> warnings;
-  for (const auto& [name, title] : titles) {
-    if (redirected.contains(name)) continue;
-    warnings.push_back("the variable " + title +
-                       " names another database, which your consumer and commands can write to. ");
-    warnings.back() += "If it should name the trial's database, add --env " + name + "={database}";
-  }
-  return warnings;
 }
 
 std::string inherited_database(const TrialOptions& options) {

@@ -9,9 +9,6 @@ namespace ackboard::trial {
 // database. `address` is that of the server, or of its proxy.
 Variables database_variables(const DatabaseAddress& address, const TrialOptions& options);
 
-// A warning for each inherited URL that stays although it names no test database.
-std::vector<std::string> other_database_warnings(const TrialOptions& options);
-
 // Reads a URL, also JDBC's, or libpq's "host=... dbname=...", whose keywords become parameters.
 DatabaseAddress address_with_keywords(const std::string& value);
 

@@ -183,9 +183,9 @@ void PreparedDatabase::migrate() {
   Protection& protection = *options_.protection;
   const std::size_t privileged = protection.privileged_commands.size();
   CommandResult result =
-      run_to_end(watched_command("migrate", what, options_, guards), guard, must_stop, &guards);
+      run_to_end(watched_command("migrate", script, what, options_, guards), guard, must_stop, &guards);
   if (protection.privileged_commands.size() > privileged)
-    result = run_to_end(watched_command("migrate", what, options_, guards), guard, must_stop);
+    result = run_to_end(watched_command("migrate", script, what, options_, guards), guard, must_stop);
   if (options_.interrupted()) {
     ending_.end = TrialEnd::interrupted;
   } else if (!protection.denial().error.empty()) {
@@ -194,10 +194,12 @@ void PreparedDatabase::migrate() {
     ending_.end = TrialEnd::budget_ended;
   } else if (!result.succeeded) {
     ending_ = {TrialEnd::guest_failed, "the --migrate command failed: " + script, "", result.output};
-    const std::string advice = (missing_role(ending_).empty()
-                                    ? migration_tool_advice(own)
-                                    : " Create the missing role, or run pg_dump with --no-owner --no-acl.") +
-                               replaced_variables_advice(options_);
+    const std::string advice =
+        (missing_role(ending_).empty()
+             ? migration_tool_advice(own)
+             : " Create the missing role, or run pg_dump with --no-owner --no-acl.") +
+        replaced_variables_advice(options_) +
+        (protection.advice_on_failed_command.empty() ? "" : " " + protection.advice_on_failed_command + ".");
     if (!advice.empty()) ending_.trouble += "." + advice;
   }
 }

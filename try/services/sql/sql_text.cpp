@@ -111,15 +111,15 @@ std::size_t sql_token_size(std::string_view sql) {
   return tag <= sql.size() && sql[tag - 1] == '$' ? behind(sql.substr(0, tag), tag) : 1;
 }
 
-std::vector<SqlTokens> statements_of(std::string_view sql) {
+std::vector<SqlTokens> statements_of(std::string_view sql, std::optional<std::size_t> most_kept) {
   std::vector<SqlTokens> statements(1);
   for (std::size_t tokens = 1; !sql.empty(); ++tokens) {
-    check_limit("an SQL query", tokens, limits::kSqlTokens);
+    if (!most_kept) check_limit("an SQL query", tokens, limits::kSqlTokens);
     const std::string_view token = sql.substr(0, sql_token_size(sql));
     sql.remove_prefix(token.size());
     if (token.front() == ';') {
       statements.emplace_back();
-    } else if (!is_blank(token)) {
+    } else if (!is_blank(token) && statements.back().size() < most_kept.value_or(SIZE_MAX)) {
       for (char& each : statements.back().emplace_back(token)) each = in_lower_case(each);
     }
   }

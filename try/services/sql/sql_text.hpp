@@ -1,6 +1,7 @@
 // Reads SQL with standard quoting, as far as a proxy needs to. This does no I/O.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,7 +11,8 @@ namespace ackboard::trial {
 // The tokens of a statement in lower case, without spaces and comments.
 using SqlTokens = std::vector<std::string>;
 // No statement is empty. The functions that take the result save a proxy from reading one text many times.
-std::vector<SqlTokens> statements_of(std::string_view sql);
+// With `most_kept`, each has only its first tokens, and the text may have any size.
+std::vector<SqlTokens> statements_of(std::string_view sql, std::optional<std::size_t> most_kept = {});
 
 // What a text of SQL does. It may have several statements.
 struct Query {

@@ -88,7 +88,8 @@ void EnqueueCommand::launch_reader() {
   Launch command{supervisor.scripts.command(command_), supervisor.scripts.variables, output_->descriptor()};
   command.environment.emplace_back("PYTHONUNBUFFERED", "1");
   command.input = ends[0];
-  const Launched launched = launch(watched_command("enqueue", command, options, loop), supervisor.guard());
+  const Launched launched =
+      launch(watched_command("enqueue", command_, command, options, loop), supervisor.guard());
   if (launched.fault != 0)
     return loop.refuse(std::string("cannot start the --enqueue command: ") + std::strerror(launched.fault));
   reader_ = launched.group;
