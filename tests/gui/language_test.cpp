@@ -88,7 +88,7 @@ class Names {
     add_words(words_, "English Bahasa Indonesia");
     add_words(words_, "run check");                              // of the command
     add_words(words_, "at once every for ever unlimited none");  // values, as one types them
-    add_words(words_, "SET NX HTTP GET SELECT UPDATE WHERE AMQP SQL SQS RESP");
+    add_words(words_, "SET NX HTTP GET SELECT UPDATE WHERE AMQP SQL SQS RESP Kafka");
     for (const HandlerPreset& preset : handler_presets()) add_words(words_, preset.name);
     for (const std::string_view key : key_names()) add_words(words_, key);
     for (const EmbeddedFile& file : design_files()) add_words(words_, file.name);

@@ -37,9 +37,16 @@ class Shell {
     return {list.begin(), list.end()};
   }
 
-  [[nodiscard]] bool denies(std::uint16_t port, const char* address = "127.0.0.1") const {
+  [[nodiscard]] bool denies(std::uint16_t port, const char* address = "127.0.0.1",
+                            const Caller& caller = {}) const {
     HostNames names(folder_.path());
-    return !AllowedServers(options, names).has({unmapped_address(asio::ip::make_address(address)), port}, {});
+    return !AllowedServers(options, names)
+                .has({unmapped_address(asio::ip::make_address(address)), port}, caller);
+  }
+
+  // The consumer must go through the proxy, where it meets the faults.
+  [[nodiscard]] bool is_only_for_commands(std::uint16_t port) const {
+    return denies(port) && !denies(port, "127.0.0.1", {"setup"});
   }
 
   TrialOptions options;
@@ -79,7 +86,7 @@ TEST_CASE("each inherited address of the application's Redis leads to the trial'
     CHECK(shell.denies(7001, address));
   CHECK(shell.denies(6379, "10.0.0.1"));
   CHECK(shell.denies(7002));
-  CHECK_FALSE(shell.denies(7000));
+  CHECK(shell.is_only_for_commands(7000));
 }
 
 TEST_CASE("a trial on one database of the developer's Redis stays in that database") {
@@ -87,7 +94,7 @@ TEST_CASE("a trial on one database of the developer's Redis stays in that databa
   shell.options.add_pair("proxy", "redis=redis://localhost:6379/15");
   Shell::set("JOBS", "redis://127.0.0.1/0");
   CHECK(shell.given()["JOBS"] == "redis://localhost:6379/15");
-  CHECK_FALSE(shell.denies(6379));
+  CHECK(shell.is_only_for_commands(6379));
 }
 
 TEST_CASE("variables share a database of the trial's Redis only if they shared one before") {
@@ -143,7 +150,6 @@ TEST_CASE("a server is denied unless an option names it") {
   SECTION("parts in --env") {
     shell.options.environment = {{"AUDIT_HOST", "localhost"}, {"AUDIT_PORT", "5432"}};
   }
-  SECTION("--proxy") { shell.options.add_pair("proxy", "audit=localhost:5432"); }
   SECTION("--allow-host") { shell.options.allowed_hosts = {"[::1]:5432"}; }
   CHECK_FALSE(shell.denies(5432));
   CHECK(shell.denies(5433));

@@ -107,7 +107,8 @@ TEST_CASE("a search passes a claim only if it expires, does not skip a copy, and
         steps.append(R"("}, {"step": "call", "key": ")").append(key).append(R"("}, "complete", "ack")");
         INFO(steps);
         const bool is_safe = on_busy != "ack" && ttl != "never" && key != "none";
-        CHECK((violated(queue_board("stripe-webhooks"), with(handler(steps))) == "pass") == is_safe);
+        const std::string patch = with(handler(steps, R"("handling_time": null)"));
+        CHECK((violated(queue_board("stripe-webhooks"), patch) == "pass") == is_safe);
       }
     }
   }

@@ -11,14 +11,15 @@
 namespace ackboard::trial {
 namespace {
 
-using NamedTexts = std::vector<std::pair<std::string, std::string>>;
+using VariableList = std::vector<std::pair<std::string, std::string>>;
 
 ServerLocation server_of(const DatabaseAddress& address, const DatabaseAddress& own) {
   return {address.host, address.port.value_or(known_kind_of(own).default_port)};
 }
 
 // The URLs that name a database on the trial's server. The names are in lower case.
-void add_named_databases(const NamedTexts& texts, const DatabaseAddress& own, std::set<std::string>& names) {
+void add_named_databases(const VariableList& texts, const DatabaseAddress& own,
+                         std::set<std::string>& names) {
   for (const auto& each : texts) {
     std::vector<std::string> words;
     for (const std::string& word : boost::split(words, each.second, boost::is_any_of(" \t\n'\";|()"))) {
@@ -68,7 +69,7 @@ DatabaseRule database_rule(const TrialOptions& options, const Caller& caller) {
       return {};
   }
   std::set<std::string> named{"", boost::to_lower_copy(own.name)};
-  for (const NamedTexts* const texts : {&options.environment, &caller.given})
+  for (const VariableList* const texts : {&options.environment, &caller.given})
     add_named_databases(*texts, own, named);
   return [=, title = caller.title()](const std::string& name) -> std::string {
     if (is_test_database(name) || named.contains(boost::to_lower_copy(name))) return "";
