@@ -185,7 +185,7 @@ test('a cancelled search is no pass, and the next edit is checked', () =>
   }));
 
 test('a long search for a fix shows its progress, and can be stopped', () =>
-  playground(fragment(readFileSync(join(root, 'scenarios/designs/kafka-group.json'), 'utf8')), {}, async page => {
+  playground(fragment(readFileSync(join(root, 'scenarios/designs/kafka-group.json'), 'utf8')) + '&variant=library-commits', {}, async page => {
     await press(page, 'Fix');
     await page.getByText('Looking for a fix').waitFor();
     await page.locator('#count', {hasText: /\d/}).waitFor();
