@@ -50,7 +50,7 @@ void write_repairs(const ScenarioFile& file, ScenarioFix& fix, const FixArgument
     fix.written = out;
     return;
   }
-  fix.status = worse(fix.status, ExitStatus::internal_fault);
+  fix.status = worse(fix.status, is_there(out) ? ExitStatus::bad_input : ExitStatus::internal_fault);
   console.error << "ackboard: " << failure << "\n";
 }
 

@@ -89,6 +89,8 @@ OverviewCell with_baseline(const ComparisonCell& now, const Subject& variant, co
   for (const OldValue& old : variant.old_values) {
     if (old.measure == shown && old.text != cell.value) cell.before = old.text;
   }
+  if (cell.value == "-" && !cell.before.empty())
+    cell.value = "not found";  // by a search that failed otherwise
   for (const Check& check : variant.checks) {
     if (check.measure == judged) cell.standing = standing_of(check);
   }

@@ -269,6 +269,22 @@ TEST_CASE("a known failure of a search does not hide a new one") {
   CHECK(says(worse.out, "faults that were safe in the baseline now violate a goal"));
 }
 
+TEST_CASE("a repair that adds milliseconds to a known long wait passes the gate") {
+  const Designs designs;
+  const std::string file = designs.add("a.json", R"({"version": 1, "name": "late", "board": {
+    "app": {"kind": "producer", "jobs": 2}, "db": {"kind": "database"},
+    "log": {"kind": "broker", "product": "kafka-java", "partitions": 2, "begins_at": "earliest"},
+    "worker": {"kind": "worker", "replicas": 2, "handler": ["effect", "ack"]}},
+    "links": [{"from": "app", "to": "log", "protocol": "kafka"}, {"from": "log", "to": "worker", "protocol": "kafka"},
+              {"from": "worker", "to": "db", "protocol": "sql"}],
+    "goals": {"duplicates": "none", "completion_time": "< 10 s"}})"),
+                    baseline = designs.output("baseline");
+  REQUIRE(search_says({file, "--report", "json=" + baseline}).status == 1);
+  const Answer repaired = search_since(baseline, {file, "--set", "board.worker.handler=id_check"});
+  CHECK(repaired.status == 0);
+  CHECK(says(repaired.out, "1 → not found"));
+}
+
 TEST_CASE("a search that adds jobs reports the goals of the file") {
   const Designs designs;
   const std::string file = source_path("tests/data/findings/search/gate-one-job.json"),

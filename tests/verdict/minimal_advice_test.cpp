@@ -108,6 +108,13 @@ TEST_CASE("a missed time goal gets the change that it needs, and no deduplicatio
   CHECK(settings_of(fix_for_run(slow, 1, {}).value()) == Settings{{"board.loader.workers", "2"}});
 }
 
+TEST_CASE("two slow workers in a row both get more threads, and no machine", "[slow]") {
+  const Settings settings =
+      settings_of(fix_for_run(board_in("tests/data/slow/two-in-a-row.json"), 1, {}).value());
+  CHECK(settings.size() == 2);
+  for (const auto& [path, value] : settings) CHECK(path.ends_with(".workers"));
+}
+
 TEST_CASE("advice that costs money says how much", "[slow]") {
   // One virtual processor runs at most 50 workers.
   const Variant full =

@@ -203,7 +203,8 @@ class Comparing {
       regress(check, "the baseline needed " + json_line(old_size) + " faults" + " for that");
     } else if (size == old_size &&
                member_of(*before, "first_jobs") == (check.first_jobs > 0 ? Json(check.first_jobs) : Json()) &&
-               is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value)) {
+               is_worse(result.goal, amount_of_json(measure.unit, old_value), result.value) &&
+               measure_text(measure, result.value) != value_words(measure, old_value)) {
       regress(check, "worse than the baseline's " + value_words(measure, old_value));
     }
   }

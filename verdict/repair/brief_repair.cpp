@@ -2,12 +2,30 @@
 
 #include <algorithm>
 #include <atomic>
+#include <map>
 #include <tuple>
+
+#include "verdict/repair/proposals.hpp"
 
 namespace ackboard {
 namespace {
 
 constexpr std::size_t kBriefDesigns = 200;
+
+// Slow workers in a row get faster only together. Each list gives all of them more threads than the one
+// before.
+std::vector<std::vector<Remedy>> more_threads_for_all(const Board& board) {
+  std::vector<std::vector<Remedy>> lists;
+  std::map<std::string, std::size_t> counts;
+  for (Remedy& each : candidate_changes(board)) {
+    if (each.topic != "workers" || (each.helps & kTooSlow) == 0) continue;
+    const std::size_t step = counts[each.part]++;
+    lists.resize(std::max(lists.size(), step + 1));
+    lists[step].push_back(std::move(each));
+  }
+  std::erase_if(lists, [](const std::vector<Remedy>& each) { return each.size() < 2; });
+  return lists;
+}
 
 auto rank_of_lead(const Repair& lead) {
   return std::tuple(!lead.screening.passes, !lead.changes.front().ends_waste, lead.changes.size());
@@ -68,13 +86,19 @@ std::optional<BriefRepair> brief_repair(const Variant& variant, ScreenOptions op
 
 std::optional<Repair> repair_of_run(const Variant& variant, SearchOptions options) {
   options.most_faults = 0;
-  for (const bool is_free : {true, false}) {
-    const RepairLimits limits{.repairs = 1,
-                              .confirms = false,
-                              .work = kLimitsOfAdvice.events,
-                              .designs = kBriefDesigns,
-                              .is_free = is_free,
-                              .allows = can_be_set};
+  std::vector<RepairLimits> tries(1, {.repairs = 1,
+                                      .confirms = false,
+                                      .work = kLimitsOfAdvice.events,
+                                      .designs = kBriefDesigns,
+                                      .is_free = true,
+                                      .allows = can_be_set});
+  for (std::vector<Remedy>& start : more_threads_for_all(variant.board)) {
+    RepairLimits& only_that = tries.emplace_back(tries.front());
+    only_that.start = std::move(start);
+    only_that.designs = 0;
+  }
+  tries.emplace_back(tries.front()).is_free = false;
+  for (const RepairLimits& limits : tries) {
     std::vector<Repair> repairs = RepairSearch(variant, {options, true}, limits).run();
     if (!repairs.empty()) return std::move(repairs.front());
   }

@@ -40,7 +40,7 @@ constexpr Tuning kOfLeases[] = {
     {"lease", kHigher, kDuplicated | kUnapplied | kReordered | kTooSlow,
      later("raise the <lease> to {1}, so that a message is not redelivered while its handler runs.")},
     {"lease", kLower, kTooSlow,
-     later("lower the <lease> to {1}, so that the message of a crashed worker returns sooner.")},
+     later("lower the <lease> to {1}, so that a message returns sooner after a crash or an error.")},
     {"ack_covers_earlier", "false", kUnapplied,
      later("acknowledge each message by itself, so that <an ack> never covers unfinished work.")},
 };
