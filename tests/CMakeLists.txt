@@ -52,8 +52,10 @@ if(ackboard_has_try AND EXISTS /usr/bin/python3)
   foreach(part Local Servers Remote)
     ackboard_script_test("a user's servers: ${part}" extended-try try/connections.py $<TARGET_FILE:ackboard> ${part})
   endforeach()
-  ackboard_script_test("a user's servers without namespaces: Local" extended-try try/without_namespaces.py
-                       "${CMAKE_CURRENT_SOURCE_DIR}/try/connections.py" $<TARGET_FILE:ackboard> Local)
+  foreach(part Local Servers)
+    ackboard_script_test("a user's servers without namespaces: ${part}" extended-try try/without_namespaces.py
+                         "${CMAKE_CURRENT_SOURCE_DIR}/try/connections.py" $<TARGET_FILE:ackboard> ${part})
+  endforeach()
 endif()
 
 # A sanitizer replaces operator new, changes the instruction count and cannot be installed.

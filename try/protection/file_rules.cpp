@@ -173,15 +173,18 @@ std::string FileRules::denial(const std::string& path, const Caller& caller) con
   };
   if (!is_within_any(path, view_.project.folders))
     return start + ", which lies outside the project and was not created by this trial. " +
-           option_for(fs::path(path).parent_path());
+           option_for(fs::path(path).parent_path()) +
+           (view_.inside(view_.project.folders.front()) == view_.project.folders.front()
+                ? ""
+                : ", and pass the path in a variable or an argument") +
+           ". If an earlier trial left the file, delete it, and use $TMPDIR";
   if (const std::string linked = view_.linked_part(path); !linked.empty())
     return start + ". The trial runs in a copy of the project, which only links large folders such as " +
            path_for_user(linked) + ". " + option_for(linked);
   if (view_.inside(path) == path) return start + ", because the project's folder has moved during the trial";
   return start +
-         ", which is your real file. The trial runs in a copy of the project, so use a relative path, or "
-         "pass the path in "
-         "a variable or an argument. If this checkout is disposable, add --unprotected";
+         ", which is your real file. The trial runs in a copy of its folder, so use a relative path, or pass "
+         "the path in a variable or an argument. If that folder is disposable, add --unprotected";
 }
 
 }  // namespace ackboard::trial
