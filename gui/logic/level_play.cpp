@@ -60,7 +60,7 @@ void LevelPlay::open(std::size_t place, Session& session) {
 
 // Who goes on to the next level does not lose the star that is still looked for.
 void LevelPlay::leave_behind() {
-  if (!open_ || !search_->is_running() || is_shown_solution()) return;
+  if (!open_ || !search_->is_running() || !earns_stars()) return;
   left_behind_.push_back({std::move(search_), levels_[*open_].name, board_now(), std::move(judgement_)});
   search_ = std::make_unique<BackgroundSearch>();
 }
@@ -92,7 +92,7 @@ void LevelPlay::close() {
   shown_code_.clear();
   own_code_.clear();
   borrowed_.clear();
-  builds_on_solution_ = false;
+  builds_on_solution_ = is_received_ = spares_own_board_ = false;
   stars_ = {};
   judged_ = false;
   not_judged_.clear();
@@ -126,7 +126,7 @@ bool LevelPlay::watch(const Session& session, Progress& progress) {
     found_ = std::move(finished);
     add_search(judgement_, found_->result);
     stars_ = judgement_.stars;
-    if (!is_shown_solution()) changed_ = keep(progress) || changed_;
+    if (earns_stars()) changed_ = keep(progress) || changed_;
     keep_board(session, progress);
     if (stars_[Star::faults]) seek_flaw();
   }
@@ -180,7 +180,7 @@ void LevelPlay::end_run(Progress& progress) {
   stars_ = judgement_.stars;
   if (!stars_[Star::goals]) return;
   search_->start(*answer_, star_search(level, {}), SearchFor::star);
-  if (!is_shown_solution()) changed_ = keep(progress) || changed_;
+  if (earns_stars()) changed_ = keep(progress) || changed_;
 }
 
 BestBoard LevelPlay::board_now() const {
@@ -200,6 +200,7 @@ void LevelPlay::keep_board(const Session& session, Progress& progress) {
   const std::string text = document_text(*board);
   if (text == borrowed_) return;
   borrowed_.clear();
+  if (spares_own_board_) return;
   const Node untouched = level_document(level);
   const bool is_done = stars_.count() == kStars || text == document_text(*untouched.find("board"));
   const auto known = progress.levels.find(level.name);
@@ -231,6 +232,20 @@ std::optional<Node> LevelPlay::best_board(const Progress& progress) const {
 
 void LevelPlay::borrow(const Session& session) {
   borrowed_ = document_text(node_at(session.edits().document(), "board"));
+}
+
+void LevelPlay::receive(const Session& session, const Progress& progress) {
+  borrow(session);
+  const Level& level = levels_[*open_];
+  const auto code_of = [&](const Node& document) {
+    return board_code(level, read_answer(level, document).changes);
+  };
+  const std::string code = code_of(session.edits().document());
+  const std::optional<Node> left = left_board(progress), best = best_board(progress);
+  // The address of a page has the code of its board, so a reload opens the player's own board as a link.
+  is_received_ = !(left && code_of(*left) == code) && !(best && code_of(*best) == code) &&
+                 code != code_of(level_document(level));
+  spares_own_board_ = is_received_ && left.has_value();
 }
 
 std::optional<Node> LevelPlay::document_of(const std::string& code) const {

@@ -51,9 +51,15 @@ class LevelPlay {
   [[nodiscard]] std::optional<Node> left_board(const Progress& progress) const;
   // The level's document with the best board that won the most stars; nothing before the first star.
   [[nodiscard]] std::optional<Node> best_board(const Progress& progress) const;
-  // The session's board came from a link or from the best boards. It replaces the board in the making only
-  // once the player changes it.
+  // The session's board came from the stored ones. It replaces the board in the making only once the player
+  // changes it.
   void borrow(const Session& session);
+  // The session's board came from a link. Unless it is the player's own, it wins no star until it is changed,
+  // and never replaces a board in the making.
+  void receive(const Session& session, const Progress& progress);
+  [[nodiscard]] bool is_as_received() const { return is_received_ && !borrowed_.empty(); }
+  // The player has changed such a board, and the level has no place for it.
+  [[nodiscard]] bool needs_draft() const { return spares_own_board_ && borrowed_.empty(); }
 
   // Of the board as it stands.
   [[nodiscard]] const Stars& stars() const { return stars_; }
@@ -91,6 +97,7 @@ class LevelPlay {
 
  private:
   void look_at(const Session& session);
+  [[nodiscard]] bool earns_stars() const { return !is_shown_solution() && !is_as_received(); }
   // A board that won the first star when its level was left, while others were still looked for.
   struct LeftBehind {
     std::unique_ptr<BackgroundSearch> search;
@@ -123,7 +130,7 @@ class LevelPlay {
   bool judged_ = false;
   Judgement judgement_;
   std::vector<LeftBehind> left_behind_;
-  bool builds_on_solution_ = false;
+  bool builds_on_solution_ = false, is_received_ = false, spares_own_board_ = false;
   std::size_t hints_ = 0;
   bool has_own_faults_ = false;
   bool predicted_ = false;

@@ -238,8 +238,10 @@ void Session::add_both_ways(std::vector<Variant>& boards, Switch which) {
     if (is_in_hand) continue;
     // A press gives the board that the user gets from the switch, such as a check that was not atomic before.
     SwitchPanel panel = panels_[variant()];
-    const Node twin = state_of(which) == SwitchState::partial ? switched(scenario(), which, on)
-                                                              : panel.press(scenario(), which);
+    Node twin = panel.press(scenario(), which);
+    const SwitchState pressed = switch_state(twin, which);
+    if (state_of(which) == SwitchState::partial || pressed == SwitchState::partial)
+      twin = switched(scenario(), which, on);
     ReadResult read =
         read_scenario_or_level(document_text(with_scenario(edits_->document(), variant(), twin)), {});
     if (!read.scenario) return boards.resize(1);

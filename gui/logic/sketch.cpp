@@ -39,7 +39,9 @@ SketchPart sketch_part(const Node& scenario, const PartDraft& draft, const Part*
                   called && draft.kind->role == Role::consumer ? Role::called : draft.kind->role,
                   summary_of(scenario, draft)};
   if (part.role == Role::consumer) {
-    for (const StepLine& line : lines_in(scenario, draft.name)) part.steps.push_back(line.title);
+    // The title of `publish` speaks of an outbox, which this board may not have.
+    for (const StepLine& line : lines_in(scenario, draft.name))
+      part.steps.push_back(line.role == StepRole::publishes ? line.name : line.title);
   }
   const std::any& params = built != nullptr ? built->params : draft.params;
   if (part.kind->replicas != nullptr) part.replicas = part.kind->replicas(params);

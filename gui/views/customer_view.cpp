@@ -61,7 +61,7 @@ std::string SeenCustomer::note(const Board& board) const {
   const bool is_back = std::any_of(customer.taken.begin(), customer.taken.end(), [&](const Taken& each) {
     return each.ink == Writing::erased && each.effect == money;
   });
-  if (is_back) return say("gets it back");
+  if (is_back && times() == 0) return say("gets it back");
   if (customer.standing.is_undone()) return say("refunded");
   if (customer.standing.is_declined()) return say("declined");
   if (customer.set_aside) return has_sender(board) ? say("logged as failed") : say("dead letter");

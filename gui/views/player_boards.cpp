@@ -103,9 +103,7 @@ const FailureMarks& Player::failure_marks() {
 }
 
 std::size_t Player::front_board() const {
-  if (!can_run()) return 0;
-  if (front_.first == session.generation()) return front_.second;
-  return session.place_of(0) < session.shown().size() ? 0 : session.shown().front();
+  return can_run() && front_.first == session.generation() ? front_.second : 0;
 }
 
 void Player::bring_to_front(std::size_t board) {

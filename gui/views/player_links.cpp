@@ -40,7 +40,7 @@ void Player::open_solution_code(const std::string& code) {
   if (place && levels.place() != place) open_level(*place);
   if (std::optional<Node> document = levels.document_of(code)) {
     session.change(std::move(*document), say("the board of a code"));
-    levels.borrow(session);
+    levels.receive(session, progress.progress);
     stage.build();
     tell(say("This is a shared board."));
   }

@@ -179,7 +179,7 @@ void Player::open_draft(const Draft& draft) {
 
 // A board that is as it was opened keeps the draft that it may have come from.
 void Player::keep_draft() {
-  if (!session.is_open() || levels.level() != nullptr) return;
+  if (!session.is_open() || (levels.level() != nullptr && !levels.needs_draft())) return;
   const std::string text = document_text(session.edits().document());
   const bool is_in_file = !session.file().empty() && session.edits().is_saved();
   if (!is_in_file && (text == kept_draft_ || session.edits().is_saved())) return;

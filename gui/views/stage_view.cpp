@@ -185,7 +185,7 @@ Saying verdict_saying(const StageDrawing& drawing) {
   }
   if (run.playback.report().met && !levels.stars()[Star::goals] && !levels.not_judged().empty())
     return {say("No fault was exercised."), levels.not_judged()};
-  if (levels.is_shown_solution() && run.playback.report().met)
+  if ((levels.is_shown_solution() || levels.is_as_received()) && run.playback.report().met)
     return {outcome.headline,
             say("This board was shown to you, so its stars do not count. Restart the level to win them.")};
   if (drawing.stage.answers_guess()) return guess_saying(drawing);

@@ -99,8 +99,11 @@ TEST_CASE("a switch that is partly on is compared as off and on", "[player][kept
   session.flip(Switch::id_check, session.consumer());
   REQUIRE(session.state_of(Switch::id_check) == SwitchState::partial);
   session.set_compares(true, Switch::id_check);
-  CHECK(session.board(session.shown().at(0)).playback.variant().label == "ID check off");
-  CHECK(session.board(session.shown().at(1)).playback.variant().label.starts_with("ID check on"));
+  for (int presses = 0; presses < 3; ++presses) {
+    CHECK(session.board(session.shown().at(0)).playback.variant().label == "ID check off");
+    CHECK(session.board(session.shown().at(1)).playback.variant().label.starts_with("ID check on"));
+    session.flip(Switch::id_check);
+  }
 }
 
 TEST_CASE("a link to a level changes nothing that is stored, and a won level reopens with its solution",
@@ -120,7 +123,16 @@ TEST_CASE("a link to a level changes nothing that is stored, and a won level reo
   restart(driver, folder, "play.html" + theirs);
   driver->pass(1s);
   REQUIRE(text_of(*driver) != mine);
+  driver->run_to_verdict();
+  driver->pass(1s);
+  CHECK(driver->player.levels.stars().count() == 3);
   CHECK(read_whole_file(folder.path() / "progress.json") == stored);
+  CHECK(driver->player.drafts.read().empty());
+  driver->player.stage.build();
+  driver->frames(2);
+  driver->click("add check");
+  driver->pass(1s);
+  CHECK(has_draft(driver->player, text_of(*driver)));
   restart(driver, folder, "charged-once");
   CHECK(text_of(*driver) == mine);
   driver->build_solution();
