@@ -200,8 +200,13 @@ void LevelPlay::keep_board(const Session& session, Progress& progress) {
   const std::string text = document_text(*board);
   if (text == borrowed_) return;
   borrowed_.clear();
-  if (spares_own_board_) return;
   const Node untouched = level_document(level);
+  // An undo or a restart returns to the player's own work.
+  if (const std::optional<Node> left = spares_own_board_ ? left_board(progress) : std::nullopt) {
+    if (text != document_text(node_at(*left, "board")) && text != document_text(node_at(untouched, "board")))
+      return;
+  }
+  spares_own_board_ = false;
   const bool is_done = stars_.count() == kStars || text == document_text(*untouched.find("board"));
   const auto known = progress.levels.find(level.name);
   if (is_done && (known == progress.levels.end() || !known->second.board)) return;

@@ -41,6 +41,7 @@ void Player::open_solution_code(const std::string& code) {
   if (std::optional<Node> document = levels.document_of(code)) {
     session.change(std::move(*document), say("the board of a code"));
     levels.receive(session, progress.progress);
+    kept_draft_ = document_text(session.edits().document());  // the draft of an earlier link stays
     stage.build();
     tell(say("This is a shared board."));
   }

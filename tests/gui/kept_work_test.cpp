@@ -6,6 +6,7 @@
 #include "gui/logic/board_link.hpp"
 #include "gui/logic/variant_edit.hpp"
 #include "gui/logic/written_text.hpp"
+#include "io/document/patch.hpp"
 #include "io/files/whole_file.hpp"
 #include "tests/gui/driver.hpp"
 #include "tests/gui/open_board.hpp"
@@ -132,7 +133,12 @@ TEST_CASE("a link to a level changes nothing that is stored, and a won level reo
   driver->frames(2);
   driver->click("add check");
   driver->pass(1s);
-  CHECK(has_draft(driver->player, text_of(*driver)));
+  const std::string edited = text_of(*driver);
+  driver->player.open_code(theirs);
+  driver->frames(2);
+  driver->click("add begin");
+  driver->pass(1s);
+  CHECK(has_draft(driver->player, edited));
   restart(driver, folder, "charged-once");
   CHECK(text_of(*driver) == mine);
   driver->build_solution();
