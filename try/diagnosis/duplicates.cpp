@@ -5,10 +5,11 @@ namespace ackboard::trial {
 namespace {
 
 Diagnosis keyed_by_event() {
-  return {"keyed_by_event", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
-          "The deduplication key is the event's ID.",
-          "Deduplicate by the payment's ID and the event type, not by the event ID. A provider can send two "
-          "events for one payment."};
+  return {
+      "keyed_by_event", shown::kDeliveries | shown::kWrites | shown::kCalls | shown::kSends,
+      "The deduplication key is the event's ID.",
+      "Deduplicate by the payment's ID and the name of the effect, not by the event's ID or type. A provider "
+      "can send two events for one payment, also of two types."};
 }
 
 Diagnosis diagnosis_of_changed_key(const Symptom& seen) {

@@ -150,7 +150,7 @@ class TableDifference {
     if (!removed || !added) return false;
     removed_ = all_unpacked(*removed);
     added_ = all_unpacked(*added);
-    if (!info_.key.empty() && !removed_.empty()) pair_by_key(changes);
+    if (!(info_.key.empty() && info_.unique.empty()) && !removed_.empty()) pair_by_key(changes);
     if (!info_.is_key_value && !removed_.empty()) pair_by_likeness(changes);
     for (Values& row : removed_) {
       const JobId owner = owner_of(row);
@@ -182,10 +182,12 @@ class TableDifference {
     return shortened_change(place_, before, after, owner_of(common_values(before, after)));
   }
 
+  // In a table without a primary key, the unique columns identify a row.
   [[nodiscard]] Values key_of(const Values& row) const {
     Values key = row;
     std::erase_if(key, [this](const auto& each) {
-      return std::ranges::count(info_.key, each.first.substr(0, each.first.find('.'))) == 0;
+      const std::string column = each.first.substr(0, each.first.find('.'));
+      return info_.key.empty() ? !info_.unique.contains(column) : std::ranges::count(info_.key, column) == 0;
     });
     return key;
   }
@@ -194,7 +196,9 @@ class TableDifference {
     std::multimap<Values, Values> old;
     for (const Values& row : std::exchange(removed_, {})) old.emplace(key_of(row), row);
     std::erase_if(added_, [&](const Values& row) {
-      const auto same = old.extract(key_of(row));
+      const Values key = key_of(row);
+      if (key.empty() && info_.key.empty()) return false;
+      const auto same = old.extract(key);
       if (same) changes.push_back(update(same.mapped(), row));
       return !same.empty();
     });

@@ -229,6 +229,8 @@ void Sleepers::check_process(pid_t id, Process& process) const {
   } else if (!has_clock) {
     process.obstacle =
         process_name(id) + " does not read Ackboard's clock" + (process.is_go ? hint_for_go(id) : "");
+    if (is_server)
+      process.obstacle += ". If AppArmor confines that program, put a copy of it first in your PATH";
   }
   process.is_tested = is_server || process.is_go || is_tested_program(program);
 }

@@ -49,6 +49,16 @@ installer=$(command -v mariadb-install-db || command -v mysql_install_db) || {
 exec "$installer" "$@" --skip-test-db --skip-name-resolve --auth-root-authentication-method=normal >/dev/null
 )sh";
 
+// $0 is the server. As in MySQL's official image, CONVERT_TZ and `SET time_zone` know the system's zones. The
+// folders posix and right repeat them all.
+constexpr const char* kLoadTimeZones = R"sh(
+export PATH="${0%/*}:${0%/*}/../bin:$PATH"
+converter=$(command -v mariadb-tzinfo-to-sql || command -v mysql_tzinfo_to_sql) &&
+  client=$(command -v mariadb || command -v mysql) && [ -d /usr/share/zoneinfo ] || exit 0
+mkdir zones && ln -s /usr/share/zoneinfo/* zones && rm -f zones/posix zones/right || exit
+"$converter" zones 2>/dev/null | "$client" --no-defaults --socket=data/socket --user=root mysql
+)sh";
+
 // The server runs this at each start, and reads one statement from each line.
 std::string first_mysql_statements(const std::string& database) {
   const DatabaseAddress login(std::string(kTemporaryMysqlLogin) + "127.0.0.1/");
@@ -100,7 +110,7 @@ TemporaryMysql::~TemporaryMysql() { stop(SIGKILL); }
 void TemporaryMysql::start(std::uint16_t port) {
   if (ending_.end != TrialEnd::tried) return;
   stop(SIGTERM);
-  port_ = port;
+  const bool is_first_start = std::exchange(port_, port) == 0;
   std::vector<std::string> command{program_};
   command.insert(command.end(), arguments_.begin(), arguments_.end());
   // The socket is relative to the data, because its whole path could be too long.
@@ -111,6 +121,10 @@ void TemporaryMysql::start(std::uint16_t port) {
   run(std::move(command), [](const std::string& log) {
     return read_whole_file(log).value_or("").find(": ready for connections") != std::string::npos;
   });
+  if (!is_first_start || ending_.end != TrialEnd::tried) return;
+  const CommandResult result =
+      run_to_end(as_owner({"/bin/sh", "-c", kLoadTimeZones, program_}), guard_, interrupted_);
+  if (!result.succeeded) fail(result.output);
 }
 
 std::string TemporaryMysql::url() const {
